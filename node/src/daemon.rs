@@ -86,13 +86,12 @@ use signals::Signals;
 const TOKEN_BYTES_MAX: u64 = 4 * 1024;
 /// Number of async worker threads.
 ///
-/// Storage, search and hashing have their own threads. A second worker mostly just wakes the first,
-/// which increased CPU time by a third when starting 400 nodes.
+/// One is enough, because storage, search and hashing have their own threads. A second worker
+/// increased CPU time by a third when starting 400 nodes.
 pub const WORKER_THREADS: usize = 1;
 /// Capacity of the storage job queue: the identities and catalogs of two full batches.
 pub const STORE_JOBS_MAX: usize = 4 * kreisnetz_protocol::limits::BATCH_CATALOGS_MAX;
-/// How long shutdown waits for blocking threads that are still running, although nothing needs
-/// their results.
+/// How long shutdown waits for leftover blocking tasks.
 const RUNTIME_SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Runs the node until shutdown is requested.
@@ -528,8 +527,10 @@ fn advertised_addresses(
     Ok(Some((reach, known)))
 }
 
-/// Copies this node's addresses from the published `node` entry. An embedded node listens on none,
-/// but must not withdraw those of a service that is merely stopped.
+/// Copies this node's addresses from the published `node` entry into `node`.
+///
+/// An embedded node has no listen addresses. Without the copy, it would withdraw the addresses of
+/// the county's temporarily stopped service.
 fn keep_published_addresses(node: &mut LocalNode, store_view: &StoreView) {
     let (reader, own) = (&store_view.reader, store_view.membership().own);
     let published = || {

@@ -57,7 +57,7 @@ const EXPORTS_MAX: usize = 2;
 /// state.
 const IMPORTS_MAX: usize = 1;
 
-/// Age at which the own head is signed again, as a sign of life.
+/// Age at which our head is signed again, to show that the county is still active.
 pub(crate) const RENEW_AFTER: Duration = Duration::from_hours(7 * 24);
 /// Maximum number of concurrent user-requested fetches.
 const FETCHES_MAX: usize = 4;
@@ -203,7 +203,8 @@ impl Node {
         self.lookups.clone()
     }
 
-    /// Stores a hex-encoded inception that the operator supplied, as if it had been looked up.
+    /// Stores the identity in a hex-encoded inception that the operator supplied. The identity is
+    /// treated like one that a user looked up by id.
     async fn add_identity(&self, inception: &str) -> Result<(), Failure> {
         let network = self.store_view.membership().charter.network();
         let bytes = hex::decode(inception).unwrap_or_default();

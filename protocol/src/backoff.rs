@@ -29,7 +29,8 @@ struct Wait {
 }
 
 impl<P: Ord + Clone> Backoff<P> {
-    /// Creates an empty table. Beyond `peers_max` peers, the entry that expires first is evicted.
+    /// Creates an empty table for up to `peers_max` peers. A full table evicts the peer whose
+    /// back-off ends first.
     #[must_use]
     pub const fn new(peers_max: usize) -> Self {
         Self {

@@ -17,7 +17,7 @@ pub(crate) struct CatchUp {
     pause: u64,
     /// End of the current burst of new catalogs. Each arrival extends it.
     burst_end: Option<u64>,
-    /// If heads of the burst were withheld from relaying, the publisher of the latest such head.
+    /// The publisher of the latest head in this burst that was not relayed, if any.
     withheld: Option<PublisherId>,
 }
 
@@ -26,13 +26,15 @@ impl CatchUp {
         self.due.is_some()
     }
 
-    /// Whether a burst is in progress, so that the next pull should wait for a batch.
+    /// Whether new catalogs are arriving in a burst. During a burst, pulls are delayed so that they
+    /// can be batched.
     pub(crate) const fn is_gathering(&self) -> bool {
         self.burst_end.is_some()
     }
 
-    /// Records that a publisher's first catalog was stored. This starts catch-up, or resets the
-    /// interval if catch-up is already running. Returns whether to relay the head now.
+    /// Records that a publisher's first catalog was stored. Returns whether to relay its head now.
+    ///
+    /// Starts catch-up mode. If the mode is already active, resets the reconciliation interval.
     pub(crate) fn stored(&mut self, publisher: PublisherId, now: u64) -> bool {
         self.pause = CATCH_UP_MS_MIN;
         self.due = Some(self.due.unwrap_or(u64::MAX).min(now + self.pause));
@@ -52,8 +54,8 @@ impl CatchUp {
         self.withheld.take()
     }
 
-    /// Returns whether to reconcile now. Returns `false` while the node is still pulling the
-    /// results of the last reconciliation, since a new one would mostly find the same differences.
+    /// Returns whether to reconcile now. Always `false` while `is_busy`, i.e. while the node is
+    /// still pulling catalogs.
     pub(crate) fn take_due(&mut self, now: u64, is_busy: bool) -> bool {
         if self.due.is_none_or(|due| due > now) {
             return false;

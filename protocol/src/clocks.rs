@@ -20,9 +20,8 @@ pub struct ClockDifference {
 #[derive(Debug)]
 pub(crate) struct Clocks<P> {
     due: BTreeSet<P>,
-    /// For each queried peer, the wall time that the peer had at the origin of the engine's
-    /// monotonic clock, in Unix seconds. `None` until the peer responds. Changes to the local wall
-    /// clock do not affect this value.
+    /// Each peer's wall-clock time, in Unix seconds, at the moment when our monotonic clock was
+    /// zero. `None` until the peer responds.
     origins: BTreeMap<P, Option<i64>>,
 }
 
@@ -44,7 +43,8 @@ impl<P: Clone + Ord> Clocks<P> {
         self.origins.contains_key(peer)
     }
 
-    /// Takes the peers to query now. Peers without a free slot stay queued.
+    /// Removes and returns the peers to query now. A peer stays queued if `has_slot` is false for
+    /// it.
     pub(crate) fn take_due(&mut self, has_slot: impl Fn(&P) -> bool) -> Vec<P> {
         self.due.extract_if(.., |peer| has_slot(peer)).collect()
     }

@@ -37,8 +37,7 @@ impl Config {
         }
     }
 
-    /// Whether this is an earlier epoch of the local publisher. A node ignores such heads even if
-    /// its store is empty.
+    /// Whether `publisher` is the local publisher and `epoch` is lower than its current epoch.
     pub(crate) fn is_former_epoch(&self, publisher: &PublisherId, epoch: u64) -> bool {
         let own = self.own.as_ref().map(Signed::claims);
         own.is_some_and(|own| own.publisher == *publisher && epoch < own.epoch)

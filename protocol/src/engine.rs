@@ -74,9 +74,9 @@ pub struct Engine<P> {
     other_members: usize,
     clocks: Clocks<P>,
     knowledge: Knowledge,
-    /// The newest heads received by gossip. Only includes heads whose catalogs are not stored yet.
+    /// Each publisher's newest gossiped head whose catalog is not stored yet.
     announced: BTreeMap<PublisherId, Verified<Head>>,
-    /// Publishers that were not members yet when their heads arrived. Those heads were ignored.
+    /// Publishers whose heads were ignored because the publisher was not a member yet.
     announced_too_early: BTreeSet<PublisherId>,
     head_verdicts: VerdictCache,
     relays: Relays<P>,
@@ -85,8 +85,8 @@ pub struct Engine<P> {
     backoff: Backoff<P>,
     reconciles: Reconciles<P>,
     fetches: Fetches<P>,
-    /// For each outstanding catalog, the time at which we stop waiting for its source and ask
-    /// members instead.
+    /// One timer per pending catalog. When a timer expires, we request the catalog from members
+    /// instead of its current source.
     fallbacks: BTreeMap<PublisherId, fallback::Fallback>,
     next_fallback_comparison: u64,
     inquiries: InquiryQueue<P>,
@@ -94,7 +94,7 @@ pub struct Engine<P> {
     newcomers: Newcomers,
     unreadable: later_versions::Unreadable,
     intake: Intake,
-    /// Time of the next self-announcement while this node is not a member.
+    /// When this node next announces its own head. Only used while the node is not a member.
     next_self_announcement: u64,
     /// Number of self-announcements since a peer last connected.
     self_announcements: u32,
@@ -414,8 +414,10 @@ impl<P: Clone + Ord> Engine<P> {
         self.admission.membership(publisher).is_member()
     }
 
-    /// Whether a peer is another member's node. Nodes of a recovering member are excluded: they
-    /// were listed under the old epoch and may belong to a key thief.
+    /// Whether a peer is another member's node.
+    ///
+    /// Returns `false` while that member is moving to a new epoch, because an attacker with the old
+    /// key may have listed the peer.
     fn is_members_node(&self, peer: &P) -> bool {
         self.owners
             .of(peer)
@@ -453,7 +455,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// If a publisher's catalog is being fetched, returns the highest head that arrived by gossip.
+    /// Returns a publisher's highest gossiped head, if the publisher's catalog is being fetched.
     fn awaited(&self, publisher: &PublisherId) -> Option<&Verified<Head>> {
         let target = self.fetches.target(publisher)?;
         self.announced
@@ -461,14 +463,13 @@ impl<P: Clone + Ord> Engine<P> {
             .filter(|head| head.rank() <= target)
     }
 
-    /// Whether a head of a later epoch is being fetched. The holder of an older key must not be
-    /// able to delay such a recovery.
+    /// Whether we are fetching a catalog of `publisher` whose epoch is higher than `epoch`.
     fn awaits_later_epoch(&self, publisher: &PublisherId, epoch: u64) -> bool {
         self.awaited(publisher)
             .is_some_and(|head| head.epoch > epoch)
     }
 
-    /// Whether a catalog of a later epoch than the stored one is being pulled.
+    /// Whether we are fetching a catalog whose epoch is higher than the stored catalog's epoch.
     fn is_recovering(&self, publisher: &PublisherId) -> bool {
         let held = self.held(publisher);
         held.is_some_and(|held| self.awaits_later_epoch(publisher, held.epoch))

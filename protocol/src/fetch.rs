@@ -40,12 +40,12 @@ struct Want<P> {
     tries: u32,
     /// Whether the inception must be fetched before the catalog.
     identity_first: bool,
-    /// Whether to request the full catalog, after a delta failed to match the root.
+    /// Whether to request the full catalog. Set after a delta has failed the Merkle root check.
     full: bool,
     /// Whether the catalog is excluded from batches.
     alone: bool,
     by_gossip: bool,
-    /// Sources that never announced the catalog. Each is tried once.
+    /// Peers that might have the catalog but have not announced it. Each is tried once.
     guesses: BTreeSet<P>,
     /// Sources that have failed. They are retried only after all others.
     failed: BTreeSet<P>,
@@ -56,7 +56,7 @@ struct Want<P> {
 enum Phase<P> {
     Waiting,
     Batched(Sent<P>),
-    /// The catalog or its inception has its own request.
+    /// An individual request for the catalog or its inception is in flight.
     Requested(Sent<P>, Reservation),
     Storing {
         peer: P,
@@ -149,8 +149,9 @@ impl<P: Ord + Clone> Fetches<P> {
         true
     }
 
-    /// Interrupts a pull and gives `members` priority as sources. `is_guess` means that these
-    /// members have not announced the catalog. Returns the request to cancel.
+    /// Interrupts a pull and makes `members` the preferred sources. Returns the request to cancel.
+    ///
+    /// Set `is_guess` if these members have not announced the catalog.
     pub(crate) fn reassign(
         &mut self,
         publisher: PublisherId,
@@ -271,8 +272,8 @@ impl<P: Ord + Clone> Fetches<P> {
         None
     }
 
-    /// Requeues a catalog if `peer` has already failed and another source is still untried.
-    /// Otherwise two hostile sources could alternate forever.
+    /// Requeues a catalog if `peer` has already failed to deliver it and another source is still
+    /// untried. This keeps hostile sources from starving the others.
     fn skip_failed_source(&mut self, publisher: &PublisherId, peer: &P, now: u64) -> bool {
         let want = self.wants.get_mut(publisher);
         let Some(want) = want.filter(|want| want.failed.contains(peer)) else {
@@ -342,7 +343,7 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Sets the entry bytes that a pull counts towards the limits on bytes in flight.
+    /// Sets the number of bytes that a pull counts against the in-flight limits.
     pub(crate) fn reserve(&mut self, publisher: &PublisherId, bytes: u64) {
         if let Some(want) = self.wants.get_mut(publisher)
             && let Phase::Requested(sent, reserved) = &mut want.phase
@@ -376,8 +377,8 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Marks a single-message delta as being stored. Returns `false` if the catalog is not wanted,
-    /// or is already being pulled or stored.
+    /// Marks a delta from gossip or a batch as being stored. Returns `false` if the catalog is not
+    /// wanted. Also returns `false` if it is already being pulled or stored.
     pub(crate) fn arrived(&mut self, peer: &P, delta: &Delta) -> bool {
         let (publisher, bytes) = (&delta.head.publisher, delta.entry_bytes());
         let is_open =
@@ -398,8 +399,10 @@ impl<P: Ord + Clone> Fetches<P> {
         true
     }
 
-    /// Records that a catalog was stored. Returns whether to announce the head, which is necessary
-    /// if it did not arrive by gossip. Also returns any request that is now redundant.
+    /// Records that a catalog was stored. Returns two values:
+    ///
+    /// - Whether to announce the head. Heads that arrived by gossip are not announced again.
+    /// - A request that is now redundant, if any.
     pub(crate) fn stored(
         &mut self,
         publisher: &PublisherId,
@@ -446,8 +449,8 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Records that the store rejected a catalog. Returns the sender and whether it was a full
-    /// catalog.
+    /// Records that the store rejected a catalog. Returns the sender, and whether the sender had
+    /// sent the full catalog rather than a delta.
     pub(crate) fn not_stored(&mut self, publisher: &PublisherId, now: u64) -> Option<(P, bool)> {
         let want = self.wants.get_mut(publisher)?;
         let Phase::Storing {

@@ -77,8 +77,8 @@ impl Frontier {
         true
     }
 
-    /// Records a conflict if it belongs to the current epoch and supersedes the previous conflict.
-    /// Returns whether it was recorded.
+    /// Records a conflict and returns `true`. Returns `false` if the conflict is from another epoch
+    /// or does not supersede the recorded one.
     pub(crate) fn keep_conflict(&mut self, conflict: &Conflict) -> bool {
         let Some(row) = self.row(&conflict.publisher()).filter(|row| {
             row.head.epoch == conflict.position().epoch
@@ -210,7 +210,7 @@ impl Frontier {
         &self.buckets[usize::from(bucket_of(publisher))]
     }
 
-    /// Returns a bucket for mutation, cloning it if shared and invalidating the cached
+    /// Returns a publisher's bucket for mutation (copy-on-write). Invalidates the cached
     /// fingerprints.
     fn bucket_mut(&mut self, publisher: &PublisherId) -> &mut Bucket {
         self.fingerprint = OnceLock::new();

@@ -18,8 +18,8 @@ pub(crate) struct Rejection {
     pub(crate) reason: Reason,
     /// Unverified publisher and rank, or `None` if the head could not be parsed.
     pub(crate) claims: Option<(PublisherId, Rank)>,
-    /// The head itself, if it may reveal a fork. This is the case if the head is valid, has the
-    /// same epoch as the stored head, and has a lower rank.
+    /// The rejected head, if it is valid but ranks below the stored head of the same epoch. Such a
+    /// head may reveal a fork.
     pub(crate) lower: Option<Box<Verified<Head>>>,
 }
 

@@ -25,8 +25,8 @@ pub enum Input<P> {
         /// Whether we dialled. The dialler sends the greeting.
         outbound: bool,
     },
-    /// Reports the address block of a connected peer. Unadmitted peers in the same block are
-    /// treated as one.
+    /// Reports the IP address block of a connected peer. When the engine evicts identities of
+    /// non-members, it treats all senders in one block as a single source.
     Located {
         peer: P,
         /// Identifier of the block, or 0 for none.
@@ -75,25 +75,26 @@ pub enum Input<P> {
         head: Box<Verified<Head>>,
         /// Conflict with a head in the stored history, if any.
         conflict: Option<Box<Conflict>>,
-        /// Whether the head uses our delegation, although this machine did not sign it and has not
-        /// merged it.
+        /// Whether the head is an unmerged foreign head. A head is foreign if another machine
+        /// signed it with this node's key.
         is_unmerged: bool,
     },
     /// The store has completed an [`Output::Merge`](crate::Output::Merge).
     Merged { outcome: StoreOutcome },
-    /// The store has added or removed a losing catalog. The engine offers each losing catalog to
-    /// the nodes of its publisher.
+    /// The set of stored catalogs that lost a fork has changed. The engine offers these catalogs to
+    /// their publishers' nodes.
     Losers {
         /// Heads of all losing catalogs.
         heads: Vec<Signed<Head>>,
     },
     /// A catalog was imported from a file and stored.
     Imported { head: Verified<Head> },
-    /// The store has saved an identity, and the identity did not come from a peer.
+    /// The store has saved an identity that was added locally.
     IdentityAdded { identity: Arc<Identity> },
     /// The set of members changed.
     AdmissionChanged { admission: Arc<Admission> },
-    /// Sets the current charter. Sent at startup and once each change is durable.
+    /// Sets the current charter. Send this at startup, and after each charter change has been
+    /// stored.
     CharterChanged {
         /// The current version and its ancestors.
         chain: Arc<Chain>,
@@ -105,15 +106,15 @@ pub enum Input<P> {
         /// The complete new mapping.
         owners: NodeOwners<P>,
     },
-    /// Sets the publishers whose inceptions are wanted, because a member vouches for them or a
-    /// local user requested them. Missing inceptions are fetched from peers. Inceptions that are
-    /// already known can no longer be evicted by newcomers.
+    /// Sets the publishers whose inceptions this node needs, e.g. because a member vouches for
+    /// them. The engine fetches the missing inceptions and protects the known ones from eviction.
     IdentitiesWanted {
-        /// Replaces the previous list. Each round requests a maximum of
-        /// [`STRANGERS_WANTED_MAX`](crate::limits::STRANGERS_WANTED_MAX).
+        /// Replaces the previous list. Up to
+        /// [`STRANGERS_WANTED_MAX`](crate::limits::STRANGERS_WANTED_MAX) inceptions are requested
+        /// per reconciliation round.
         publishers: Vec<PublisherId>,
     },
-    /// Requests witnesses for this publisher's head. Each witness is a head of another publisher.
+    /// Asks peers for witnesses, i.e. signed evidence that they have seen this publisher's head.
     WitnessesWanted { publisher: PublisherId },
     /// Sets the publishers whose entries are in use locally. Their nodes are contacted in every
     /// round, and their updates are pulled first.
@@ -126,7 +127,7 @@ pub enum Input<P> {
     /// New data was stored, but gossip could not announce it. Prompts all connected peers to
     /// reconcile with us.
     Unannounced,
-    /// Controls a sync, whose state is [`Engine::sync_status`](crate::Engine::sync_status).
+    /// Controls a sync. [`Engine::sync_status`](crate::Engine::sync_status) reports its progress.
     Sync(SyncCommand),
     /// Pauses or resumes pulling, e.g. while the store is full. Wanted catalogs stay queued.
     Intake {
@@ -167,7 +168,8 @@ pub enum StoreOutcome {
     RootMismatch,
     /// The catalog does not match its head. The sender is to blame.
     BadCatalog,
-    /// An entry's bytes are missing. Not an offence: the sender's charter may block the entry.
+    /// An entry's bytes are missing. The sender is not penalised, because its charter may block the
+    /// entry.
     Incomplete,
     /// A local error, reported to the driver separately.
     Failed,
@@ -176,9 +178,9 @@ pub enum StoreOutcome {
 /// A step of a sync.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum SyncCommand {
-    /// Compares with the connected peers, and from now on records what they offer.
+    /// Reconciles with the connected peers and starts recording which catalogs they offer.
     Start,
-    /// Repeats the requests that the engine would leave to its next round.
+    /// Requests the missing data again now, instead of waiting for the next reconciliation round.
     Retry,
     End,
 }

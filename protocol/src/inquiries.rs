@@ -9,7 +9,7 @@ use crate::limits::INQUIRIES_WAITING_MAX;
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) enum InquiryKind {
     Conflict,
-    /// Offers the losing catalog whose head has this digest.
+    /// Offers a catalog that lost a fork. The digest identifies the catalog's head.
     Offer(Digest),
     Witness,
 }

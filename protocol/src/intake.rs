@@ -25,7 +25,7 @@ struct Quota {
     epoch: u64,
     heads: Bucket,
     day: Day,
-    /// Daily quota shared by all lower epochs.
+    /// Daily quota shared by all epochs below `epoch`.
     older_day: Day,
     renewals: Bucket,
 }
@@ -82,8 +82,8 @@ impl Intake {
         self.available_at_unverified(&head.publisher, head.epoch, now)
     }
 
-    /// Returns the earliest time at which a catalog may be requested if its epoch is still
-    /// unverified.
+    /// Returns the earliest time at which a catalog may be requested. `epoch` is an unverified
+    /// claim.
     pub(crate) fn available_at_unverified(
         &self,
         publisher: &PublisherId,

@@ -65,8 +65,8 @@ impl Knowledge {
         }
     }
 
-    /// Records a head if its identity is known and it outranks the previous head. Returns whether
-    /// it was recorded.
+    /// Records a head and returns `true`. Returns `false` if the publisher's identity is unknown or
+    /// the head does not outrank the previous one.
     pub(crate) fn hold(&mut self, head: Arc<Verified<Head>>, is_member: bool) -> bool {
         let frontier = if is_member {
             &mut self.frontier

@@ -9,16 +9,16 @@ use kreisnetz_entries::ENTRY_BYTES_MAX;
 use kreisnetz_identity::INCEPTION_BYTES_MAX;
 use kreisnetz_identity::cose::STATEMENT_BYTES_MAX;
 
-/// Maximum size of a received gossip message. Above [`GOSSIP_MESSAGE_BYTES_MAX`], only bare heads
-/// are parsed.
+/// Maximum size of a received gossip message. A message larger than [`GOSSIP_MESSAGE_BYTES_MAX`] is
+/// parsed only if it is a head without an inline change.
 pub const GOSSIP_RECEIVED_BYTES_MAX: usize = STATEMENT_BYTES_MAX;
 /// Maximum size of a gossiped change. Larger changes are cheaper to pull, because gossip delivers
 /// some messages twice.
 pub const GOSSIP_MESSAGE_BYTES_MAX: usize = 3 * 1024 + 512;
 /// Maximum decompressed size of a gossiped change.
 pub const CHANGE_BYTES_MAX: usize = 4 * 1024 + 512;
-/// Size above which a node sends IDONTWANT for a gossip message. A bare head signed by one or two
-/// root keys is below this.
+/// A node sends gossipsub's IDONTWANT for messages larger than this. A typical head without an
+/// inline change is smaller.
 pub const DECLINED_ABOVE_BYTES: usize = 864;
 /// Percentage of nodes that relay a stored change without delay.
 pub const RELAY_AT_ONCE_PERCENT: u64 = 42;
@@ -37,31 +37,30 @@ pub const BATCH_CATALOGS_MAX: usize = 64;
 pub const BATCH_CATALOG_BYTES_MAX: usize = 32 * 1024;
 /// Catalogs with more leaves than this are not served in batches.
 pub const BATCH_CATALOG_LEAVES_MAX: u64 = 1_000;
-/// Catch-up starts if a new catalog is stored while the number of missing member catalogs exceeds
-/// this value.
+/// A node enters catch-up mode when it stores a new catalog and still lacks more than this many
+/// members' catalogs.
 pub const CATCH_UP_AFTER: usize = 32;
 /// Interval between reconciliations during catch-up, while new catalogs keep arriving.
 pub const CATCH_UP_MS_MIN: u64 = 1_000;
-/// Maximum interval between reconciliations during catch-up. Beyond it, catch-up ends and the
-/// regular rounds resume.
+/// Maximum interval between reconciliations in catch-up mode. The mode ends when the interval would
+/// grow beyond this.
 pub const CATCH_UP_MS_MAX: u64 = 64_000;
-/// A burst of new catalogs ends if no further catalog arrives for this long. If gossip announces a
-/// new catalog during a burst, its pull is also delayed this long, so that the pull can join a
-/// batch.
+/// A burst of new catalogs ends after this long without a new catalog. During a burst, pulls of new
+/// catalogs are delayed by the same time, so that they can be batched.
 pub const GATHER_MS: u64 = 10_000;
 /// Maximum number of publishers in a frontier.
 pub const PUBLISHERS_MAX: usize = kreisnetz_catalog::admission::MEMBERS_MAX;
 /// Number of frontier buckets, indexed by the first byte of the publisher ID.
 pub const BUCKETS: usize = 256;
-/// After a mismatched greeting, a frontier with up to this many items is sent as a plain list. Up
-/// to this size, the list is barely longer than the fingerprints.
+/// Maximum number of items for which a frontier is sent as a plain list. For larger frontiers,
+/// bucket fingerprints are sent first.
 pub const PLAIN_LIST_MAX: usize = 500;
 /// Per-peer rate limit on checking heads against the stored history.
 pub const EXAMINATIONS_PER_MINUTE: u32 = 60;
 /// Maximum number of addresses tried in a dial-back.
 pub const DIAL_BACK_ADDRESSES_MAX: usize = 8;
-/// Maximum size of a received witness. Larger than [`kreisnetz_catalog::WITNESS_BYTES_MAX`], so that
-/// a witness of a later protocol version is not an offence.
+/// Maximum size of a received witness. Larger than [`kreisnetz_catalog::WITNESS_BYTES_MAX`], to
+/// leave room for later protocol versions.
 pub const WITNESS_RECEIVED_BYTES_MAX: usize = STATEMENT_BYTES_MAX + 2 * 1024;
 /// Maximum number of small requests in flight per peer. Requests for conflicts, offers, witnesses,
 /// clocks and the inceptions of non-members all share this limit.
@@ -70,22 +69,19 @@ pub const SMALL_REQUESTS_PER_PEER: usize = 2;
 pub const INQUIRIES_WAITING_MAX: usize = 4_096;
 /// Maximum number of peers that we ask for a witness of one publisher.
 pub const WITNESS_PEERS_MAX: usize = 64;
-/// Maximum number of inceptions that we look for in one round. Applies to non-members that have
-/// received a vouch.
+/// Maximum number of non-members whose inceptions we request in one reconciliation round.
 pub const STRANGERS_WANTED_MAX: usize = 1_024;
 /// Maximum number of concurrent requests for non-member inceptions.
 pub const STRANGERS_AT_ONCE: usize = 8;
 /// Maximum number of peers that we ask for the inception of one non-member in each reconciliation
 /// round.
 pub const STRANGER_PEERS_MAX: usize = 8;
-/// Capacity of the queue of non-members that have announced themselves. We request the inception of
-/// each queued non-member.
+/// Maximum number of self-announced non-members whose inceptions are waiting to be requested.
 pub const SELF_ANNOUNCED_MAX: usize = 16;
 /// Per-peer rate limit on announcements of unknown non-members.
 pub const SELF_ANNOUNCEMENTS_PER_MINUTE: u32 = 4;
-/// Maximum number of identities that are stored only because a non-member announced itself. At the
-/// limit, a new identity evicts an older one. An identity does not count if it has received a vouch
-/// or was requested locally.
+/// Maximum number of stored identities of non-members that have only announced themselves. At the
+/// limit, a new identity evicts an older one.
 pub const STRANGERS_KNOWN_MAX: usize = 256;
 /// Initial interval at which a non-member re-announces its head, so that peers fetch its identity.
 /// Doubles each time, and resets when a peer connects.
@@ -113,38 +109,36 @@ pub const DELTAS_PER_PEER: usize = 4;
 /// Each uses its own stream. The transport must allow this many, since a refused stream loses its
 /// request.
 pub const REQUESTS_PER_PEER: usize = DELTAS_PER_PEER + SMALL_REQUESTS_PER_PEER + 2;
-/// Further pulls from a peer wait while this many bytes of entries are in flight from that peer.
+/// Limit on the entry bytes in flight from one peer. At the limit, further pulls from that peer
+/// wait.
 ///
-/// Large catalogs are thus pulled sequentially, and one is verified and stored while the next
-/// arrives. Four parallel pulls could time out on a slow link.
+/// Large catalogs are thus pulled one at a time, which avoids timeouts on slow links.
 pub const PULL_BYTES_PER_PEER: u64 = 8 * 1024 * 1024;
-/// Initial size of the window. The window limits how many catalog requests may be waiting for their
-/// first frame, across all peers.
+/// Initial size of the congestion window: the number of catalog requests that may await their first
+/// response frame at the same time.
 pub const WINDOW_START: u32 = 16;
 /// Minimum window size.
 pub const WINDOW_MIN: u32 = 2;
 /// Maximum window size.
 pub const WINDOW_MAX: u32 = 512;
-/// Time after which a first frame counts as late, which indicates overload.
+/// A response is late if its first frame takes longer than this. Late responses indicate overload.
 pub const LATE_MS: u64 = 2_000;
-/// Daily quota of entry bytes per publisher and epoch: twice the maximum catalog size. Once it is
-/// exhausted, further heads wait until the day ends.
+/// Daily quota of entry bytes per publisher and epoch: twice the maximum catalog size. A
+/// publisher's updates beyond the quota are delayed until the quota resets.
 pub const INTAKE_BYTES_PER_DAY: u64 = 2 * CATALOG_BYTES_MAX;
 pub const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 /// Maximum number of wanted catalogs.
 pub const WANTS_MAX: usize = PUBLISHERS_MAX;
 /// Maximum number of sources tracked per wanted catalog.
 pub const SOURCES_MAX: usize = 8;
-/// If a guest announces a catalog and does not deliver it within this time, the node falls back to
-/// members.
+/// Time that a guest gets to deliver a catalog that it has announced. After that, we request the
+/// catalog from members.
 pub const GUEST_PULL_MS: u64 = 500;
-/// Initial interval at which we ask members again for the catalog of a higher epoch. Doubles each
-/// time.
+/// Initial retry interval for fetching a catalog that starts a new epoch. Doubles each time.
 pub const RECOVERY_FALLBACK_MS: u64 = 4_000;
-/// Maximum number of retries for a higher epoch's catalog. The retries span two minutes. After
-/// that, the catalog is left to regular reconciliation.
+/// Maximum number of retries for a catalog that starts a new epoch. The retries span two minutes.
 pub const RECOVERY_FALLBACKS: u32 = 5;
-/// Number of members tried in sequence during a fallback.
+/// Number of members that we ask in turn when a catalog's original source is too slow.
 pub const FALLBACK_PEERS: usize = 3;
 /// New pulls wait while this many bytes of entries are in flight in total.
 pub const PULL_BYTES_IN_FLIGHT: u64 = 32 * 1024 * 1024;
@@ -173,32 +167,31 @@ pub const QUOTA_OFFENCE_FACTOR: u32 = 10;
 pub const REQUEST_MS_MAX: u64 = 120_000;
 /// Idle timeout of a request: the maximum time without a frame.
 pub const IDLE_MS_MAX: u64 = 15_000;
-/// Maximum time that we wait for a newer version of our own catalog after the first reconciliation.
-/// The wait is bounded because any peer can claim to have such a version.
+/// Maximum time that we wait at startup for a newer version of our own catalog. The wait is bounded
+/// because any peer can claim to have one.
 pub const CAUGHT_UP_MS_MAX: u64 = 60_000;
 /// Maximum number of times per day that a publisher gets fresh quotas by starting a new epoch.
 /// Without this limit, the holder of the root keys could bypass all quotas.
 pub const QUOTA_RENEWALS_PER_DAY: u32 = 4;
-/// Initial interval for re-offering a losing catalog. Doubles each time, up to a day.
+/// Initial interval for repeating the offer of a catalog that lost a fork. Doubles each time, up to
+/// a day.
 pub const OFFER_MS_MIN: u64 = 5_000;
-/// Once a publisher has acknowledged this many offers of a losing catalog, we stop dialling it to
-/// repeat the offer. The second offer is a retry in case the first pull failed.
+/// We stop dialling a publisher to offer it a catalog once it has acknowledged the offer this many
+/// times.
 pub const OFFER_DIALS_MAX: u32 = 2;
-/// Maximum number of our own losing catalogs that can wait to be pulled from one peer.
+/// Maximum number of queued pulls per peer for our own catalogs that lost a fork.
 pub const LOSERS_QUEUED_PER_PEER: usize = 4;
 /// Default interval between reconciliation rounds.
 pub const RECONCILE_EVERY_MS: u64 = 5 * 60 * 1_000;
-/// Maximum number of concurrent reconciliations. While catalogs are streaming in, further lists
-/// would be stale and mostly redundant.
+/// Maximum number of concurrent reconciliations. Further ones would mostly find the same
+/// differences.
 pub const COMPARISONS_MAX: usize = 8;
 /// Number of random peers per reconciliation round.
 pub const RECONCILE_PEERS: usize = 3;
 /// Maximum number of followed publishers that are contacted per round. The rest are contacted in
-/// later rounds. A county typically adopts only a few dozen entries, and some of them share a
-/// publisher.
+/// later rounds.
 pub const FOLLOWED_PER_ROUND_MAX: usize = 32;
-/// When a peer's greeting exceeds its quota, we request the peer's frontier. This is the minimum
-/// interval between such requests.
+/// Minimum interval between our frontier requests to a peer whose greetings exceed the rate limit.
 pub const REVERSE_SYNC_MS_MIN: u64 = 5_000;
 /// Maximum number of parked requests. An inbound request is parked while we are still pulling the
 /// catalog that it asks for.
@@ -230,15 +223,15 @@ pub const REQUESTS_PER_HOLDER: usize = 8;
 /// Further requests to a holder wait while this many groups are outstanding there. Limits how much
 /// work a slow holder can block.
 pub const GROUPS_PER_HOLDER: u64 = 4 * GROUPS_PER_REQUEST;
-/// Maximum number of holders per download, not counting dropped or empty ones.
+/// Maximum number of holders per download. Holders that were dropped or have no data do not count.
 pub const HOLDERS_MAX: usize = 16;
 /// Maximum size of a `Have` response.
 pub const HAVE_BYTES_MAX: usize = 64 * 1024;
-/// Time without progress after which a holder's requests are reassigned, if another holder has the
+/// If a holder makes no progress for this long, its requests move to another holder that has the
 /// data.
 pub const TRANSFER_STALLED_MS: u64 = 5_000;
-/// Initial time after which an idle holder may steal another holder's requests. Doubles each time,
-/// so that two slow holders do not steal from each other forever.
+/// An idle holder may take over another holder's requests once they have been pending this long.
+/// The time doubles with each takeover, so that requests do not move back and forth forever.
 pub const TRANSFER_STEAL_MS: u64 = 2_000;
 /// Initial back-off for a failed holder. Doubles each time.
 pub const TRANSFER_BACKOFF_MS: u64 = 1_000;
@@ -309,14 +302,14 @@ const _: () = assert!(
 pub const CHARTER_DIGESTS_MAX: usize = 128;
 /// Maximum number of charter versions in a response.
 pub const CHARTERS_PER_FRAME: usize = 64;
-/// After a member's node has sent useless versions, we send no charter request to any member's node
-/// for this long.
+/// Pause in charter requests to all members' nodes after one of them has sent unusable versions.
 pub const CHARTER_MEMBER_PAUSE_MS: u64 = 2_000;
-/// After a guest has sent useless versions, we send no charter request to any guest for this long.
-/// Verifying a full frame can take a few hundred milliseconds.
+/// Pause in charter requests to all guests after one of them has sent unusable versions. Verifying
+/// a response can take a few hundred milliseconds.
 pub const CHARTER_GUEST_PAUSE_MS: u64 = 20_000;
 
-/// Maximum number of peers whose lists are kept during a sync.
+/// Maximum number of peers that take part in a sync.
 pub const SYNC_PEERS_MAX: usize = 16;
-/// After this many failed pulls of a catalog, a sync counts the peers that offer it as failed.
+/// A sync marks a peer as failed if a catalog that the peer offers has failed to download this many
+/// times.
 pub const SYNC_TRIES_MAX: u32 = 3;

@@ -9,8 +9,8 @@ use kreisnetz_identity::{Digest, PublisherId, Signed, Verified};
 use crate::backoff::exponential;
 use crate::limits::{DAY_MS, LOSERS_QUEUED_PER_PEER, OFFER_DIALS_MAX, OFFER_MS_MIN};
 
-/// The schedule for offering the losing catalogs in the store. Each catalog is offered until it is
-/// deleted, because the publisher's node may merge it and then be restored from a backup again.
+/// Schedules offers of catalogs that lost a fork. Each catalog is offered to its publisher
+/// repeatedly, until the store deletes it.
 #[derive(Debug, Default)]
 pub(crate) struct Offers(BTreeMap<(PublisherId, Digest), Offer>);
 
@@ -50,7 +50,7 @@ impl Offers {
         }
     }
 
-    /// Whether the offer justifies a new connection. Most losers turn out to be known ancestors.
+    /// Whether to dial the publisher's nodes in order to offer this catalog.
     pub(crate) fn needs_dial(&self, publisher: PublisherId, head: Digest) -> bool {
         self.0
             .get(&(publisher, head))
@@ -84,8 +84,8 @@ impl Offers {
     }
 }
 
-/// Our own losing catalogs, pulled and merged one at a time. Failed pulls are not retried, since
-/// the peer repeats its offer.
+/// Queue of our own catalogs that lost a fork. They are pulled and merged one at a time. A failed
+/// pull is not retried, because the peer will repeat its offer.
 #[derive(Debug)]
 pub(crate) struct LoserPulls<P> {
     queue: VecDeque<(P, Verified<Head>)>,

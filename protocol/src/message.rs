@@ -67,22 +67,21 @@ messages! {
         /// Requests the frontier items in the given buckets.
         10 => Lists(buckets: Buckets),
             policy = (RateClass::Frontier, Access::Anyone);
-        /// Notifies a publisher's node that the sender has a losing catalog of that publisher.
-        /// Carries the signed head of that catalog.
+        /// Tells a publisher's node that the sender has one of its catalogs that lost a fork.
+        /// Carries the catalog's signed head.
         11 => Offer(head: Vec<u8>), if head.len() <= HEAD_BYTES_MAX,
             policy = (RateClass::Inquiry, Access::Anyone);
         /// Requests the conflict recorded for a publisher.
         12 => Conflict { publisher: PublisherId },
             policy = (RateClass::Inquiry, Access::Anyone);
-        /// Requests a witness for this publisher's head. The witness is one of the responder's own
-        /// heads, together with the proof path.
+        /// Requests a witness: signed evidence that the responder has seen this publisher's head.
         13 => Witness { publisher: PublisherId },
             policy = (RateClass::Inquiry, Access::Anyone);
         /// Requests the peer's wall-clock time.
         14 => Clock,
             policy = (RateClass::Inquiry, Access::Anyone);
-        /// Requests a losing catalog after it was offered. Only the publisher's nodes may request
-        /// it, because the catalog may contain entries that were withdrawn later.
+        /// Requests a catalog that lost a fork. Only the publisher's nodes may request it, because
+        /// it may contain withdrawn entries.
         15 => Loser {
             publisher: PublisherId,
             /// Digest of the losing head.
@@ -96,8 +95,8 @@ messages! {
         17 => Batch(wanted: Vec<(PublisherId, Option<Rank>)>),
             if (1..=BATCH_CATALOGS_MAX).contains(&wanted.len()),
             policy = (RateClass::Delta, Access::Anyone);
-        /// Requests the charter versions that follow those with the given digests. An empty list
-        /// requests the chain from its start.
+        /// Requests newer charter versions. Lists the digests of the versions that the requester
+        /// has. An empty list requests all versions.
         20 => Charter(known: Vec<Digest>), if known.len() <= CHARTER_DIGESTS_MAX,
             policy = (RateClass::Frontier, Access::Anyone);
         /// Submits the inception of a publisher that asks for a vouch.
@@ -224,7 +223,7 @@ impl Hello {
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(from = "PartRow", into = "PartRow")]
 pub struct BatchPart {
-    /// The signed inception, if the request specified no head.
+    /// The signed inception. Only sent if the requester has no head of this publisher.
     pub inception: Option<Vec<u8>>,
     /// The delta, if it is small enough.
     pub delta: Option<SmallDelta>,

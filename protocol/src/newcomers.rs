@@ -10,8 +10,8 @@ use crate::limits::STRANGERS_KNOWN_MAX;
 #[derive(Debug, Default)]
 pub(crate) struct Newcomers {
     known: BTreeMap<PublisherId, Arrival>,
-    /// Publishers that have received a vouch or were requested locally. Their identities need not
-    /// be known.
+    /// Publishers that are exempt from eviction, because they have received a vouch or were
+    /// requested locally.
     pinned: BTreeSet<PublisherId>,
     arrivals: u64,
 }
@@ -24,8 +24,8 @@ struct Arrival {
 }
 
 impl Newcomers {
-    /// Adds a newcomer. At capacity, evicts and returns the oldest newcomer of the most populated
-    /// address block.
+    /// Adds a newcomer. If the table is full, evicts another newcomer and returns it. The evicted
+    /// newcomer is the oldest one from the address block with the most newcomers.
     pub(crate) fn arrived(&mut self, publisher: PublisherId, block: u64) -> Option<PublisherId> {
         if self.pinned.contains(&publisher) {
             return None;

@@ -41,8 +41,8 @@ pub struct BatchRead {
 /// An action for the caller. Actions must be performed in order.
 #[derive(Debug)]
 pub enum Output<P> {
-    /// Report the verdict on a gossip message. For a change, this is emitted after the store has
-    /// responded.
+    /// Report the verdict on a gossip message. If the message contains a change, the verdict comes
+    /// only after the store has processed the change.
     Verdict {
         /// The token that came with the message.
         token: u64,
@@ -55,8 +55,7 @@ pub enum Output<P> {
         /// The encoded [`Announcement`](crate::Announcement).
         bytes: Vec<u8>,
     },
-    /// Dial a peer regardless of existing connections. Used to reach the nodes of followed
-    /// publishers, and to offer a losing catalog.
+    /// Dial a peer, no matter how many other peers are connected.
     Connect { peer: P },
     /// Open a stream to a connected peer and send a request.
     Request {
@@ -83,10 +82,10 @@ pub enum Output<P> {
     DialBack { peer: P, stream: StreamToken },
     /// Persist an identity before any data that depends on it.
     StoreIdentity { identity: Arc<Identity> },
-    /// Delete the identity of an evicted newcomer.
+    /// Delete the identity of a non-member to make room for another.
     ForgetIdentity { publisher: PublisherId },
-    /// Add this chain's versions and its rival to the stored charter. Then report
-    /// [`Input::CharterChanged`](crate::Input::CharterChanged).
+    /// Add this chain's versions to the stored charter, including any competing (rival) version.
+    /// Then report [`Input::CharterChanged`](crate::Input::CharterChanged).
     StoreCharter {
         /// The engine's chain, extended by versions from a peer.
         chain: Arc<Chain>,
@@ -94,8 +93,8 @@ pub enum Output<P> {
     /// Store a conflict, replacing the publisher's previous one.
     StoreConflict { conflict: Box<Conflict> },
     /// Compare a head with the stored history, and report
-    /// [`Input::Examined`](crate::Input::Examined). Record the head if another machine signed it
-    /// under our delegation.
+    /// [`Input::Examined`](crate::Input::Examined). Also record the head if another machine signed
+    /// it with this node's key.
     Examine {
         /// The peer that sent the head.
         peer: P,
@@ -115,18 +114,19 @@ pub enum Output<P> {
         /// The publisher whose head is witnessed.
         publisher: PublisherId,
     },
-    /// Verify a pulled delta against the stored catalog, persist it, and report `Stored`. Our own
-    /// catalog is merged with the stored one.
+    /// Verify a pulled delta, store it, and report `Stored`. If the delta is for this node's own
+    /// catalog, merge it with the stored catalog.
     Store { delta: Box<Delta> },
-    /// Verify one of our losing catalogs, merge it with the stored one, and report
-    /// [`Input::Merged`](crate::Input::Merged).
+    /// Verify a version of our own catalog that lost a fork, and merge it with the stored catalog.
+    /// Then report [`Input::Merged`](crate::Input::Merged).
     Merge {
         /// The full catalog.
         delta: Box<Delta>,
     },
-    /// The first reconciliation has finished and any newer version of our catalog has arrived.
-    /// Automatic signing waits for this to avoid forks. Emitted once, and only on nodes with a
-    /// signing key.
+    /// The first reconciliation has finished, and the node is no longer waiting for a newer version
+    /// of its own catalog. To avoid forks, automatic signing waits for this event.
+    ///
+    /// Emitted once, and only on nodes with a signing key.
     CaughtUp,
     /// Penalise a peer. Offences never count against a publisher.
     Offence { peer: P, offence: Offence },

@@ -5,11 +5,10 @@ use std::sync::Arc;
 
 use kreisnetz_identity::PublisherId;
 
-/// Maps each peer to the publishers that list it as their node, either in the charter or in a
-/// `node` entry. Cheap to clone.
+/// Maps each peer to the publishers that list it as their node. Cheap to clone.
 ///
-/// Listing a peer does not prove control of it, so a peer may have several owners. The peer
-/// represents only one owner at a time.
+/// A publisher lists its nodes in the charter or in a `node` entry. Anyone can list any peer, so a
+/// peer may have several owners.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct NodeOwners<P>(Arc<BTreeMap<P, BTreeSet<PublisherId>>>);
 

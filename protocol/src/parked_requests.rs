@@ -55,8 +55,7 @@ impl ParkedRequests {
         parked
     }
 
-    /// Returns the publishers with at least one expired request. All their requests are then
-    /// released together.
+    /// Returns the publishers for which a parked request has timed out.
     pub(crate) fn overdue(&self, now: u64) -> Vec<PublisherId> {
         let has_expired = |parked: &&Vec<Parked>| parked.iter().any(|parked| parked.until <= now);
         self.parked

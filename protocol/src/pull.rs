@@ -39,8 +39,8 @@ impl Pull {
         }
     }
 
-    /// Returns the bytes to account for: the declared size for a full catalog, otherwise the bytes
-    /// received so far.
+    /// Returns the bytes that this pull counts against the in-flight limits. A full catalog counts
+    /// with its declared size. A delta counts with the bytes received so far.
     pub(crate) fn bytes_held(&self) -> u64 {
         if self.since == Since::Start {
             self.head.bytes

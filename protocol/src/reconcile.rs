@@ -24,7 +24,8 @@ pub(crate) enum ReconcileStep {
     Lists(Buckets),
     /// Request the full list.
     FullList,
-    /// Skip the greeting and request the list, or the fingerprints if the list would be long.
+    /// Request the peer's frontier without a greeting. For a large frontier, request its bucket
+    /// fingerprints instead.
     List,
     /// Start with a greeting.
     Greet,
@@ -70,9 +71,10 @@ impl<P: Ord + Clone> Reconciles<P> {
         self.due.remove(peer);
     }
 
-    /// Takes the reconciliations that can start now. Each peer gets at most one. The total is
-    /// limited to [`COMPARISONS_MAX`], including the `active` ones. Priority peers bypass that
-    /// limit.
+    /// Removes and returns the reconciliations that can start now, at most one per peer.
+    ///
+    /// Together with the `active` ones, they do not exceed [`COMPARISONS_MAX`]. Priority peers are
+    /// exempt from this limit.
     pub(crate) fn take_due<'a>(
         &mut self,
         active: impl Iterator<Item = &'a P>,
@@ -126,8 +128,8 @@ impl Reconciliation {
         }
     }
 
-    /// Appends a chunk of the peer's list, which must be sorted, within the requested buckets and
-    /// within the size limit.
+    /// Appends a chunk of the peer's frontier. Fails if the items are unsorted, outside the
+    /// requested buckets or too many.
     pub(crate) fn add_items(&mut self, items: Vec<FrontierItem>) -> Result<(), Reason> {
         let is_requested = |item: &FrontierItem| {
             (self.buckets).is_none_or(|buckets| buckets.contains(bucket_of(&item.publisher)))
@@ -141,7 +143,8 @@ impl Reconciliation {
         is_valid.then_some(()).ok_or(Reason::Malformed)
     }
 
-    /// Records the peer's bucket fingerprints, which are valid only in place of a full list.
+    /// Records which of the peer's bucket fingerprints differ from ours. Fails if fingerprints are
+    /// not expected at this point of the response.
     pub(crate) fn set_fingerprints(
         &mut self,
         ours: &[Fingerprint],
@@ -160,8 +163,8 @@ impl Reconciliation {
 }
 
 impl ReconcileStep {
-    /// Returns the step that fetches the differing buckets, or the full list if more than half
-    /// differ.
+    /// Returns the step that fetches the `differing` buckets. If more than half of all buckets
+    /// differ, the step fetches the entire frontier.
     pub(crate) fn after(differing: Buckets) -> Self {
         if differing.count() as usize * 2 > BUCKETS {
             Self::FullList

@@ -14,7 +14,7 @@ use crate::limits::{IDLE_MS_MAX, LATE_MS, REQUEST_MS_MAX, SMALL_REQUESTS_PER_PEE
 use crate::pull::Pull;
 use crate::reconcile::Reconciliation;
 
-/// The immutable part of a row.
+/// The immutable data of a sent request.
 #[derive(Clone, Debug)]
 pub(crate) struct Sent<P> {
     pub(crate) id: RequestId,
@@ -55,7 +55,7 @@ pub(crate) enum Purpose {
         /// `None` until the first frame.
         pull: Option<Box<Pull>>,
     },
-    /// Newer charter versions, for the queue with this index.
+    /// Newer charter versions. The value is the index of the queue that sent the request.
     Charter(usize),
     Inquiry(Inquiry),
     /// The inception of a non-member.
@@ -69,8 +69,8 @@ pub(crate) struct DeltaPull {
     pub(crate) publisher: PublisherId,
     /// `None` until the head arrives.
     pub(crate) pull: Option<Box<Pull>>,
-    /// The bytes received so far satisfy the minimum transfer rate until this time. Set when the
-    /// first frame arrives.
+    /// The time at which the transfer would fall below the minimum rate if no more bytes arrived.
+    /// `None` until the first frame.
     pub(crate) credit_until: Option<u64>,
 }
 
@@ -151,7 +151,7 @@ impl<P: Clone + Eq> Requests<P> {
         sent
     }
 
-    /// Adds a row, or puts back one that was removed to process a frame.
+    /// Adds a request, or reinserts one after a response frame has been processed.
     pub(crate) fn insert(&mut self, pending: Pending<P>) {
         let id = pending.sent.id;
         self.by_deadline.insert((pending.deadline, id));

@@ -21,8 +21,10 @@ impl ResponseFrames {
         parts.chain([Response::End.encode()]).collect()
     }
 
-    /// Returns the frame of a batch, with as many parts as fit. `read` returns a delta of at most
-    /// [`BATCH_CATALOG_BYTES_MAX`](crate::limits::BATCH_CATALOG_BYTES_MAX) bytes, if there is one.
+    /// Encodes a batch response with as many parts as fit in one frame.
+    ///
+    /// `read` loads a delta. It must return `None` if the delta exceeds
+    /// [`BATCH_CATALOG_BYTES_MAX`](crate::limits::BATCH_CATALOG_BYTES_MAX).
     pub fn batch(
         reads: Vec<BatchRead>,
         mut read: impl FnMut(&PublisherId, Since) -> Option<SmallDelta>,

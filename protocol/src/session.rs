@@ -35,7 +35,7 @@ pub(crate) enum Allowance {
     Granted,
     /// Respond with BUSY and this delay in milliseconds.
     Busy(u64),
-    /// Like `Busy`, but so far over the quota that it is an offence.
+    /// Like `Busy`, but the peer is so far over its quota that it is also penalised.
     Abuse(u64),
 }
 
@@ -57,8 +57,7 @@ struct Session {
     examinations: Bucket,
     /// Limits the peer's announcements of unknown non-members.
     self_announcements: Bucket,
-    /// Limits how often we request the peer's frontier. We do so when a greeting from the peer
-    /// exceeds the peer's quota.
+    /// Limits our frontier requests to a peer whose greetings exceed the rate limit.
     reverse_syncs: Bucket,
     last_seen: u64,
 }
@@ -151,8 +150,7 @@ impl<P: Ord + Clone> Sessions<P> {
         self.session(peer, now).self_announcements.take(now) == Taken::Yes
     }
 
-    /// Whether we may request the frontier of a rate-limited peer, which may have just restarted
-    /// with new data.
+    /// Whether we may request the frontier of a peer whose greeting exceeded the rate limit.
     pub(crate) fn allow_reverse_sync(&mut self, peer: &P, now: u64) -> bool {
         self.session(peer, now).reverse_syncs.take(now) == Taken::Yes
     }

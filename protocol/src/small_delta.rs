@@ -7,11 +7,10 @@ use serde_bytes::ByteBuf;
 
 use crate::limits::GOSSIP_MESSAGE_BYTES_MAX;
 
-/// An unverified delta, encoded as `[head, since, [leaf, …], [entry, …]]`.
+/// An unverified delta that fits in one message, encoded as `[head, since, [leaf, …], [entry, …]]`.
 ///
-/// The delta contains the entry of every live leaf, in leaf order, so verification does not depend
-/// on which entries a node already has. As a result, a node that relays a verified delta cannot be
-/// penalised by the next hop. Deltas with a blocked entry are never sent in this form.
+/// It contains the entry of every live leaf, in leaf order. Verification therefore does not depend
+/// on which entries a node already has. A delta with a blocked entry is never sent in this form.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(try_from = "Row", into = "Row")]
 pub struct SmallDelta {
@@ -51,8 +50,8 @@ impl SmallDelta {
         })
     }
 
-    /// Builds the delta of a publication relative to head `since`, if it is small enough for
-    /// gossip.
+    /// Builds the delta from the head with sequence number `since` to `update`. Returns `None` if
+    /// the delta is too large for gossip.
     #[must_use]
     pub fn for_gossip(update: &VerifiedUpdate, since: u64) -> Option<Self> {
         Self::collect(

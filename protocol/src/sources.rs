@@ -19,7 +19,7 @@ pub(crate) struct Sources<P> {
 /// Entry bytes reserved for a request.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Reservation {
-    /// None: the request is not for a single catalog.
+    /// No bytes are reserved, because the request is for a batch or an inception.
     Nothing,
     /// The response for a full catalog has not started, so its size is unknown.
     Unknown,
@@ -41,8 +41,8 @@ struct Peer {
 }
 
 impl Peer {
-    /// Assumes that catalogs are large. The first catalog is therefore pulled alone until its size
-    /// is known.
+    /// Starts with a large size estimate, so that only one catalog is pulled until its real size is
+    /// known.
     const fn new() -> Self {
         Self {
             queue: BTreeSet::new(),
@@ -73,7 +73,8 @@ impl<P: Ord + Clone> Sources<P> {
         }
     }
 
-    /// Adds a source for a catalog. For an existing source, `not_before` can only move earlier.
+    /// Adds a source for a catalog. If the source is already known, keeps the earlier of the two
+    /// `not_before` times.
     pub(crate) fn add(&mut self, publisher: PublisherId, peer: &P, not_before: u64) {
         let known = self.publishers.entry(publisher).or_default();
         match known.get(peer) {
@@ -95,8 +96,8 @@ impl<P: Ord + Clone> Sources<P> {
         }
     }
 
-    /// Adds a source, bypassing [`SOURCES_MAX`] since guests may have filled all slots. Returns
-    /// whether the source is new.
+    /// Adds a member's node as a source, ignoring the [`SOURCES_MAX`] limit. Returns whether the
+    /// source is new.
     pub(crate) fn add_member(&mut self, publisher: PublisherId, peer: &P, now: u64) -> bool {
         let known = self.publishers.get(&publisher);
         let is_new = known.is_none_or(|known| !known.contains_key(peer));
@@ -117,7 +118,7 @@ impl<P: Ord + Clone> Sources<P> {
             .map(|(peer, _)| peer)
     }
 
-    /// Removes a source. The publisher must be suspended.
+    /// Removes a source of a catalog. Call `suspend` for the publisher first.
     pub(crate) fn remove(&mut self, publisher: &PublisherId, peer: &P) {
         if let Some(known) = self.publishers.get_mut(publisher) {
             known.remove(peer);

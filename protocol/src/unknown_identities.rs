@@ -15,8 +15,8 @@ pub(crate) struct UnknownIdentities<P> {
     /// Publishers that have received a vouch. Each maps to the peers that we have already asked in
     /// this round.
     vouched: BTreeMap<PublisherId, BTreeSet<P>>,
-    /// Publishers that have received a vouch but must wait for a later round, because a round is
-    /// limited to [`STRANGERS_WANTED_MAX`].
+    /// Publishers that wait for a later round, because each round handles at most
+    /// [`STRANGERS_WANTED_MAX`].
     backlog: VecDeque<PublisherId>,
     /// Self-announced publishers, with the peer to query.
     self_announced: BTreeMap<PublisherId, P>,

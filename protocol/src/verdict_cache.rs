@@ -7,8 +7,10 @@ use kreisnetz_identity::Digest;
 use crate::limits::VERDICTS_MAX;
 use crate::{Reason, Verdict};
 
-/// FIFO cache of verdicts by message digest. `Ignore` is cached only for old heads, since other
-/// ignored messages may become acceptable later.
+/// FIFO cache of gossip verdicts, keyed by message digest.
+///
+/// An `Ignore` verdict is cached only if the head is outdated. Other ignored messages may become
+/// acceptable later.
 #[derive(Debug, Default)]
 pub(crate) struct VerdictCache {
     verdicts: BTreeMap<Digest, Verdict>,

@@ -12,7 +12,8 @@ use std::collections::BTreeSet;
 use crate::RequestId;
 use crate::limits::{LATE_MS, WINDOW_MAX, WINDOW_MIN, WINDOW_START};
 
-/// Fixed-point units per slot, chosen so that the increment is still non-zero at [`WINDOW_MAX`].
+/// Fixed-point scale of the window size. Large enough that a window of [`WINDOW_MAX`] still has a
+/// non-zero increment.
 const PARTS: u32 = 1_024;
 
 /// A node's window, shared by all peers.

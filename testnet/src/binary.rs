@@ -107,8 +107,7 @@ pub(crate) fn is_unoptimised() -> bool {
 
 /// Replaces this process with an optimized build of itself. Returns only on failure.
 ///
-/// Only the simulator needs optimizations. Building them on demand lets the first demo start
-/// sooner.
+/// Only the simulator needs this build, so it is compiled on demand.
 pub(crate) fn run_optimised() -> BuildError {
     let mut cargo = cargo();
     cargo.args([
@@ -269,11 +268,11 @@ fn applies_to_host(condition: &Value) -> bool {
     condition.contains("not(") || !foreign.iter().any(|system| condition.contains(system))
 }
 
-/// Returns a cargo command. The package variables that this process inherited from `cargo run` or
-/// `cargo test` are removed.
+/// Returns a cargo command without the package variables inherited from `cargo run` or `cargo
+/// test`.
 ///
-/// Some build scripts, such as ring's, rerun when these variables change. That would rebuild libp2p
-/// and the node, both now and in the next build from a shell.
+/// Some build scripts, such as ring's, rerun when these variables change, which causes needless
+/// rebuilds.
 fn cargo() -> Command {
     let mut cargo = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     for (name, _) in std::env::vars_os() {

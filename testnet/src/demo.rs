@@ -23,7 +23,7 @@ use crate::{logs, up};
 
 const NODES: usize = 8;
 const SEED: u64 = 42;
-/// The publishing county and its entry.
+/// The county that publishes the demo's main entry.
 const AUTHOR: &str = "uelzen";
 const SLUG: &str = "kuubu";
 const REFERENCE: &str = "uelzen/kuubu";
@@ -37,7 +37,8 @@ const NEXT_VERSION: &str = "2.2.0";
 const EVALUATOR: &str = "coesfeld";
 const EVALUATION_SLUG: &str = "evaluation-kuubu";
 const EVALUATION_REFERENCE: &str = "coesfeld/evaluation-kuubu";
-/// Minimum number of counties that witness Uelzen's head by publishing after it.
+/// Minimum number of counties that must witness Uelzen's head. A county witnesses a head by
+/// publishing after it has received that head.
 const WITNESSES_MIN: usize = 6;
 /// Number of stewards expected to hold an asset's files.
 const STEWARDS: usize = 5;
@@ -155,8 +156,8 @@ fn content(story: &mut Story) -> Result<String, StepError> {
     ))
 }
 
-/// Returns whether this is Uelzen's `kuubu` draft, or another draft by Uelzen that refers to
-/// `kuubu`. These drafts are published in a separate step.
+/// Returns whether the draft belongs to the step that publishes `kuubu`. That step covers `kuubu`
+/// itself and Uelzen's drafts that refer to it.
 fn is_held_back(draft: &Draft) -> bool {
     draft.county() == AUTHOR && (draft.slug() == SLUG || draft.refers_to(SLUG))
 }
@@ -166,9 +167,11 @@ fn is_evaluation(draft: &Draft) -> bool {
     draft.county() == EVALUATOR && draft.slug() == EVALUATION_SLUG
 }
 
-/// Returns whether the draft is published after `kuubu`. Each county except Uelzen delays its last
-/// independent draft. A draft is independent if it does not refer to another county, and no draft
-/// of its own county refers to it.
+/// Returns whether the draft is postponed until `kuubu` has been published.
+///
+/// Each county except Uelzen postpones one draft: the last one that meets both conditions.
+/// - The draft does not refer to another county.
+/// - No other draft of the same county refers to it.
 fn is_deferred(draft: &Draft) -> bool {
     let last = |drafts: Vec<Draft>| {
         let is_referenced = |draft: &Draft| {

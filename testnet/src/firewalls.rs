@@ -31,16 +31,14 @@ use scenario::Scenario;
 const CATALOG_SYNC_MAX: Duration = Duration::from_secs(30);
 /// Time limit for a new head to reach the county behind the proxy.
 const HEAD_LATENCY_MAX: Duration = Duration::from_secs(5);
-/// Number of heads that are published to measure latency. The latency must not exceed
-/// `HEAD_LATENCY_MAX`.
+/// Number of heads published to measure latency.
 const HEAD_SAMPLES: usize = 5;
-/// Time that the nodes get to confirm the copies of the new files. Idle requests are counted
-/// afterwards.
+/// Time for the traffic to die down after the file transfers, before idle requests are counted.
 const SETTLE_TIME: Duration = Duration::from_secs(30);
 /// Length of the period in which idle requests are counted. Equals the duration of a long poll that
 /// returns no data.
 const IDLE_TIME: Duration = Duration::from_secs(25);
-/// Limit on idle requests per session. Keep-alives need about 10.
+/// Limit on the requests per minute of an idle session. Keep-alives need about 10.
 const REQUESTS_PER_MINUTE_MAX: u64 = 60;
 
 /// Arguments of the `firewalls` command.

@@ -19,8 +19,10 @@ pub(crate) fn unfounded(seed: u64) -> Chain {
     Chain::unfounded(network_id(seed), NAME)
 }
 
-/// Returns the first charter. It lists `others` as former trustees, which makes them members
-/// without an address. Founders beyond [`TRUSTEES_MAX`] are listed in the same way.
+/// Returns the first charter.
+///
+/// `others` and any founders beyond [`TRUSTEES_MAX`] are listed as former trustees. That makes them
+/// members without an address.
 ///
 /// # Errors
 ///

@@ -26,8 +26,8 @@ pub(crate) const TIMEOUT_MARGIN: Duration = Duration::from_secs(10);
 /// Timeout for a graceful shutdown. The node's own limit is 30 s.
 const STOP_TIMEOUT: Duration = Duration::from_secs(40);
 
-/// Marker that is written to a node's log at each start. The extra environment variables follow the
-/// marker.
+/// Marker written to a node's log at each start, followed by the node's extra environment
+/// variables.
 const START_MARKER: &str = "testnet: start";
 
 /// A running testnet and its directory.
@@ -289,8 +289,8 @@ fn log_tail(log: &Path) -> String {
     lines[lines.len().saturating_sub(5)..].join("\n  ")
 }
 
-/// Checks that `status` reports `total` entries. The node's own entries may be included in the
-/// replica count or counted separately.
+/// Checks that `status` reports `total` entries, whether it counts the node's own entries
+/// separately or not.
 fn check_entry_count(status: &Value, total: u64) -> Result<(), String> {
     let replica = status["replica"]["entries"].as_u64().unwrap_or_default();
     let own = status["catalog"]["entries"].as_u64().unwrap_or_default();

@@ -298,8 +298,8 @@ impl Node {
     }
 }
 
-/// Returns the arguments that disable the CLI's timeout, so that the launcher's timeout applies.
-/// Returns no arguments if `arguments` already set a timeout.
+/// Returns the extra arguments that disable the CLI's own timeout. The result is empty if
+/// `arguments` already set a timeout.
 pub(crate) fn no_timeout(arguments: &[&str]) -> &'static [&'static str] {
     if arguments.contains(&"--timeout") {
         &[]

@@ -8,11 +8,11 @@ use std::time::{Duration, Instant};
 
 use crate::interrupt;
 
-/// Maximum time without progress. An overloaded node may miss an announcement, so this is longer
-/// than the five-minute interval at which nodes reconcile their catalogs.
+/// Maximum time without progress. Longer than the five-minute reconciliation interval, so that a
+/// node can recover from a missed announcement.
 pub(crate) const STALL_MAX: Duration = Duration::from_secs(6 * 60);
-/// Overall timeout, as a multiple of the stall limit. It ends a wait whose state never stops
-/// changing, e.g. because the state contains a timestamp.
+/// Overall timeout, as a multiple of the stall limit. Applies even if the observed state keeps
+/// changing.
 const STALLS_MAX: u32 = 10;
 /// Minimum and maximum polling interval. The interval grows over time because each poll spawns a
 /// process.
@@ -39,7 +39,8 @@ impl Deadline {
         }
     }
 
-    /// Records a state. The first one is the starting point, not progress.
+    /// Records an observed state. A changed state counts as progress, but the first observation
+    /// does not.
     pub(crate) fn observe(&mut self, state: String, now: Instant) {
         if self.seen.insert(state) && self.seen.len() > 1 {
             self.last_progress = now;
@@ -57,8 +58,8 @@ impl Deadline {
 ///
 /// # Errors
 ///
-/// Returns the first non-transient error, or the last error after Ctrl-C or `stall_max` without
-/// progress.
+/// Returns a non-transient error immediately. Returns the last transient error on Ctrl-C, or after
+/// `stall_max` without progress.
 pub(crate) fn retry<T, E: Display>(
     stall_max: Duration,
     is_transient: impl Fn(&E) -> bool,

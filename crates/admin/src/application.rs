@@ -17,16 +17,19 @@ use kreisnetz_protocol::{Request, Response};
 use kreisnetz_query::{StoppedNode, Voucher};
 
 const MAIL_FILE: &str = "buergschaft.txt";
-/// Marks the argument of `vouch` that contains an inception.
+/// Prefix that marks an argument of `vouch` as an encoded identity.
 const PREFIX: &str = "kreisnetz-antrag:";
-/// Inception bytes in each line of the e-mail. Mail programs wrap lines at about 72 characters.
+/// Bytes of the encoded identity per line of the e-mail. Mail programs wrap lines at about 72
+/// characters.
 const LINE_BYTES: usize = 32;
-/// Time for reaching all members. Those that take longer still get the e-mail.
+/// Timeout for contacting all members' nodes. A member that is not reached in time still gets the
+/// e-mail.
 const SUBMIT_TIMEOUT: Duration = Duration::from_secs(8);
 /// Maximum number of nodes tried for one member.
 const NODES_MAX: usize = 2;
 
-/// Prepares the request of the home's publisher. Returns `None` if it is a member already.
+/// Prepares the local publisher's request for vouches. Returns `None` if the publisher is already a
+/// member.
 ///
 /// # Errors
 ///
@@ -51,8 +54,10 @@ pub fn prepare(
     }))
 }
 
-/// Extracts the identity from the argument of `vouch` in the e-mail. Returns `None` for any other
-/// argument. Line breaks and the quotation marks of a forwarded e-mail are ignored.
+/// Decodes an identity that was copied from the request e-mail into an argument of `vouch`. Returns
+/// `None` if the argument is something else.
+///
+/// Line breaks and e-mail quote markers are ignored.
 ///
 /// # Errors
 ///

@@ -100,20 +100,21 @@ pub fn run(loaded: &LoadedConfig, request: BackupRequest) -> Result<BackupData, 
 const METADATA: &str = "backup.json";
 /// Archive member with the county's own catalog, as a bundle.
 const CATALOG: &str = "catalog.bundle";
-/// Archive member listing the SHA-256 and path of all preceding members.
+/// Archive file that lists the SHA-256 and path of every file before it.
 const SUMS: &str = "SHA256SUMS";
-/// Archive member with the signature over `SHA256SUMS`. It is not itself listed there.
+/// Archive file with the signature over `SHA256SUMS`. `SHA256SUMS` does not list this file.
 const SIGNATURE: &str = "SHA256SUMS.sig";
 /// Schema of [`Metadata`].
 const SCHEMA: &str = "kreisnetz.backup-file/1";
-/// Maximum size of a member that is read into memory.
+/// Maximum size of an archived file that is read into memory.
 const IN_MEMORY_BYTES_MAX: u64 = 4 * 1024 * 1024;
-/// Maximum number of members in a backup.
+/// Maximum number of files in a backup.
 const MEMBERS_MAX: usize = 100_000;
 /// Maximum size of `SHA256SUMS`.
 const SUMS_BYTES_MAX: u64 = 16 * 1024 * 1024;
 
-/// Backup metadata. The publisher and network are taken from the signed catalog instead.
+/// Backup metadata. It omits the publisher id and the network, which are read from the signed
+/// catalog.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 struct Metadata {
     schema: String,

@@ -20,13 +20,14 @@ pub fn describe(chain: &Chain) -> CharterData {
     NameResolver::new(&Derived::default(), &membership, &[]).describe(chain)
 }
 
-/// Checks that a trustee can review everything a signature would approve. `description` is the
-/// description of `chain`.
+/// Checks that a trustee can see everything that signing `chain` would approve. `description` must
+/// describe `chain`.
 ///
 /// # Errors
 ///
-/// `usage` for the first version of a charter; `import_invalid` if a predecessor is missing or some
-/// content cannot be displayed; `expectation_failed` if the file forks the node's charter.
+/// - `usage` for the first version of a charter
+/// - `import_invalid` if a predecessor is missing or some content cannot be displayed
+/// - `expectation_failed` if the file forks the node's charter
 pub fn require_signable(chain: &Chain, description: &CharterData) -> Result<(), Failure> {
     let refuse = |code, detail: &str| Err(Failure::new(code).detail(detail).hint(detail));
     if chain.predecessors().is_empty() {
@@ -47,8 +48,8 @@ pub fn require_signable(chain: &Chain, description: &CharterData) -> Result<(), 
     Ok(())
 }
 
-/// Signs on behalf of each trustee with a sheet in `sheets`. `prompt` is called for any additional
-/// keys needed to reach a threshold.
+/// Signs the charter for each trustee that has a recovery sheet in `sheets`. If a trustee needs
+/// more keys, `prompt` is called to ask for them.
 ///
 /// # Errors
 ///

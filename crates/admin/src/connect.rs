@@ -16,16 +16,16 @@ use kreisnetz_net::invitation::{self, FetchError, Invitation, refused_ranges};
 use kreisnetz_net::peer_address::Contact;
 use kreisnetz_replica::address_book::AddressBook;
 
-/// Path of the invitation below a public page.
+/// URL path of the invitation, relative to a county's public page.
 const PAGE_PATH: &str = "/invitation";
 const PAGE_BYTES_MAX: u64 = 4096;
 
-/// Who chose the addresses of an invitation.
+/// Where an invitation came from.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Origin {
-    /// The user, who may name private addresses.
+    /// Entered by the user. Private addresses are allowed.
     Typed,
-    /// A web server, which may not.
+    /// Fetched from a web page. Private addresses are not allowed.
     Page,
 }
 
@@ -136,8 +136,8 @@ impl Network {
         })
     }
 
-    /// Checks that an existing home belongs to this network. The ID is not enough, because networks
-    /// that were founded separately share it until they merge.
+    /// Checks that an existing home belongs to this network. Comparing network IDs is not enough,
+    /// because separately founded networks can have the same ID.
     ///
     /// # Errors
     ///
@@ -154,7 +154,8 @@ impl Network {
             .with("name", &self.charter.name))
     }
 
-    /// Returns `loaded` with the private ranges that the contacts need. Writes nothing.
+    /// Returns a copy of `loaded` that also allows the contacts' private IP addresses. Writes
+    /// nothing.
     #[must_use]
     pub fn settings(&self, loaded: &LoadedConfig) -> LoadedConfig {
         let mut loaded = loaded.clone();
@@ -193,7 +194,8 @@ impl Network {
     }
 }
 
-/// A new reader's home. It is removed on drop and on Ctrl-C, unless it is [kept](Self::keep).
+/// Guard for a newly created reader home. The home is removed on drop and on Ctrl-C. Call
+/// [`keep`](Self::keep) to prevent that.
 #[must_use]
 pub struct NewHome {
     home: Option<Home>,

@@ -18,18 +18,19 @@ use kreisnetz_net::dial_rules::{DialRules, PORT_MIN, Refusal, socket_of};
 use kreisnetz_net::peer_address::Contact;
 
 const FILE_BYTES_MAX: u64 = 64 * 1024;
-/// Port of a host name without one, if `network.listen` names none either.
+/// Port to use if neither the host argument nor `network.listen` specifies one.
 pub const DEFAULT_PORT: u16 = 4480;
 const HTTPS_PORT: u16 = 443;
-/// Where the web server forwards to, unless `network.https_listen` is set.
+/// Default for `network.https_listen`, the address to which the web server forwards requests.
 const HTTPS_LISTEN: &str = "127.0.0.1:4481";
 
-/// How others reach a founder's node. The default is a node that only dials out.
+/// The addresses at which a founder's node can be reached. By default there are none, and the node
+/// only makes outbound connections.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Founder {
     /// Multiaddresses without the peer id.
     pub addresses: Vec<String>,
-    /// New value of `network.listen`, if the current one lacks a port of `addresses`.
+    /// New value for `network.listen`. Empty if the node already listens on the required ports.
     pub(crate) listen: Vec<String>,
     pub(crate) https_listen: Option<&'static str>,
 }
@@ -74,8 +75,8 @@ impl Founder {
     }
 }
 
-/// Converts `HOST`, `HOST:PORT` or `https://HOST/kreisnetz` to multiaddresses. Nodes dial names
-/// only over HTTPS, so the other forms are resolved here.
+/// Converts `HOST`, `HOST:PORT` or `https://HOST/kreisnetz` to multiaddresses. The first two forms
+/// are resolved to IP addresses, because nodes accept DNS names only for HTTPS.
 ///
 /// # Errors
 ///
@@ -152,12 +153,13 @@ pub(crate) fn file_path(home: &Home, identity: &Identity) -> PathBuf {
     ))
 }
 
-/// Builds the first charter's proposal from the home's own founder file and those of the others.
-/// The order of `files` does not matter.
+/// Builds the proposal for the first charter. It combines the local founder file with the other
+/// founders' `files`, whose order does not matter.
 ///
 /// # Errors
 ///
-/// `import_invalid` for a damaged file; `usage` if the founders are too few or none has an address.
+/// `import_invalid` for a damaged file; `usage` if there are too few founders or none has an
+/// address.
 pub fn proposal(home: &Home, files: &[PathBuf]) -> Result<CharterProposal, Failure> {
     let own = file_path(home, &store::own_identity(home)?);
     let mut founders = BTreeMap::new();
@@ -209,7 +211,8 @@ fn sockets(addresses: &[String]) -> impl Iterator<Item = SocketAddr> {
     (addresses.iter()).filter_map(|text| socket_of(&text.parse().ok()?).ok())
 }
 
-/// Returns the socket to bind. Behind NAT, the machine does not have its public address.
+/// Returns the local address to bind for `public`. Uses the wildcard IP, because a machine behind
+/// NAT cannot bind its public IP. A loopback IP is kept.
 fn listen_socket(public: SocketAddr) -> SocketAddr {
     let ip = match public.ip() {
         ip if ip.is_loopback() => ip,

@@ -74,11 +74,12 @@ impl SheetPresenter for NonInteractive {
 ///
 /// # Errors
 ///
-/// `not_found` or `ambiguous` for the county; `usage` for other invalid input; `network_mismatch`;
-/// `missing_input` if no network is chosen;
-/// `already_initialised` if the home has a different identity; `exists` if a file would be
-/// overwritten; `home_in_use`; `permission_denied`; `disk_full`; or an error from the
-/// [`SheetPresenter`].
+/// - `not_found` or `ambiguous` for the county, and `usage` for other invalid input
+/// - `missing_input` if no network is chosen
+/// - `already_initialised` if the home has a different identity
+/// - `exists` if a file would be overwritten
+/// - `network_mismatch`, `home_in_use`, `permission_denied` or `disk_full`
+/// - an error from the [`SheetPresenter`]
 pub fn init(
     request: &InitRequest,
     clock: Clock,
@@ -188,7 +189,8 @@ fn create(
     })
 }
 
-/// Records `identity` as the own one, in a new store or in that of a reader.
+/// Saves `identity` as the node's own. Reuses the store of a reader home, and otherwise creates
+/// one.
 fn store_identity(home: &Home, identity: &Identity) -> Result<(), Failure> {
     if !home.is_reader() {
         return store::create(home, identity).map(drop);
@@ -252,7 +254,8 @@ fn write_plain_files(
     write_new(&home.identity(), PLAIN_MODE, identity.bytes())
 }
 
-/// Lists the files that `init` writes to the home, except the store, with their roles.
+/// Returns the path and role of each file that `init` writes to the home. The store is not
+/// included.
 fn files(plan: &Plan, home: &Home) -> Vec<(PathBuf, &'static str)> {
     let mut files = Vec::from_iter((!home.is_reader()).then(|| (home.config(), "config")));
     files.extend([

@@ -80,8 +80,8 @@ pub trait Operator {
 /// A catalog with the bytes of its entries.
 #[derive(Debug)]
 struct Catalog {
-    /// During an alarm, the trusted catalog uses the stored head here, so `head` does not match
-    /// `leaves`.
+    /// The catalog's head. It may not match `leaves`, because changes signed by another machine can
+    /// be left out of them.
     head: Verified<Head>,
     leaves: Vec<Leaf>,
     entries: BTreeMap<Digest, Vec<u8>>,
@@ -97,14 +97,18 @@ impl From<VerifiedUpdate> for Catalog {
     }
 }
 
-/// Recovers the identity on the sheets into the home of `loaded`. The node must be stopped.
+/// Recovers the identity from the recovery sheets into the home. The node must be stopped.
 ///
 /// # Errors
 ///
-/// `home_in_use`; `signature_invalid` if a sheet belongs to another identity; `key_missing` if
-/// there are too few sheets; `timeout` or `not_found` if the newest catalog cannot be determined;
-/// `import_invalid` if it lacks entries; and any error from the [`Operator`]. Nothing is modified
-/// in these cases.
+/// Nothing is modified after any of these errors:
+///
+/// - `home_in_use`
+/// - `signature_invalid` if a sheet belongs to another identity
+/// - `key_missing` if there are too few sheets
+/// - `timeout` or `not_found` if the newest catalog cannot be determined
+/// - `import_invalid` if that catalog lacks entries
+/// - any error from the [`Operator`]
 pub fn run(
     loaded: &LoadedConfig,
     mut request: RecoverRequest,
@@ -266,8 +270,8 @@ fn known_identity(
         .cloned())
 }
 
-/// Looks up the identity for a manually entered key, in the bundle if one is given, otherwise in
-/// the network.
+/// Finds the identity that a manually entered key belongs to. Searches the bundle if one is given,
+/// and otherwise the network.
 fn find_identity(
     sheet: &Sheet,
     file: Option<&SourceFile>,

@@ -20,8 +20,10 @@ pub trait Endpoint: Serialize + DeserializeOwned + Send + Sync + 'static {
     /// One of the markers in [`kind`].
     type Kind;
 
-    /// Returns the arguments of a command that shows whether this request took effect. The command
-    /// is needed if the response is lost. Returns `None` if the request can simply be repeated.
+    /// Returns a command that the user can run to see whether this request took effect, in case the
+    /// response is lost.
+    ///
+    /// Returns `None` if the request is safe to repeat.
     fn check_command(&self) -> Option<Vec<String>> {
         None
     }
@@ -37,8 +39,9 @@ pub trait Endpoint: Serialize + DeserializeOwned + Send + Sync + 'static {
 
     /// Parses a request from its decoded path parameters and its query string.
     ///
-    /// Repeated parameters form a list, `-` in a name is read as `_`, and empty values are ignored,
-    /// except that they turn a boolean on.
+    /// - Repeated parameters form a list.
+    /// - `-` in a name is read as `_`.
+    /// - An empty value sets a boolean to true. For other types it is ignored.
     ///
     /// # Errors
     ///
@@ -82,15 +85,16 @@ pub trait Endpoint: Serialize + DeserializeOwned + Send + Sync + 'static {
 
 /// Markers that select the trait through which the node handles an endpoint.
 pub mod kind {
-    /// Implements `kreisnetz_query::Query`. Also works on the store of a stopped node.
+    /// Handled by `kreisnetz_query::Query`. Such an endpoint also works while the node is stopped.
     #[derive(Debug)]
     pub enum Query {}
 
-    /// Implements `Handler` in `node/src/service`.
+    /// Handled by a `Handler` in `node/src/service`.
     #[derive(Debug)]
     pub enum Operation {}
 
-    /// Streams its request or response. The server and the client each have a function for it.
+    /// The request or the response is a stream. Such an endpoint has its own function in the server
+    /// and in the client.
     #[derive(Debug)]
     pub enum Stream {}
 }
@@ -110,7 +114,8 @@ pub enum Method {
     Post,
 }
 
-/// The request body. Unless it is JSON, the fields of the request are query parameters.
+/// The type of a request's body. For any type other than JSON, the request's fields are sent as
+/// query parameters.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Body {
     None,
@@ -123,16 +128,19 @@ pub enum Body {
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Route {
     pub method: Method,
-    /// `{name}` stands for the request field of that name, and `{*name}` for one that may contain
-    /// slashes. `{county}/{slug}` stands for the field `ref`.
+    /// The path template. Its placeholders are filled from the request:
+    ///
+    /// - `{name}`: the field `name`.
+    /// - `{*name}`: the field `name`, which may contain slashes.
+    /// - `{county}/{slug}`: the field `ref`.
     pub path: &'static str,
     pub body: Body,
     /// Whether `Idempotency-Key` and `Accept: application/jsonl` are supported.
     pub idempotent: bool,
     /// Whether `If-Match` is supported. It overrides the field `expect`.
     pub conditional: bool,
-    /// Whether the client controls how long the request takes. Such requests may occupy only half
-    /// of a socket's slots.
+    /// Whether the client can keep the request open for a long time. Such requests may use at most
+    /// half of a socket's request slots.
     pub long: bool,
 }
 

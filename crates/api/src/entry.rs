@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Day, Moment, UntrustedText};
 
-/// Separator between a disputed member's slug and the first digits of its id.
+/// Text between a slug and its id suffix. The suffix is added if two members claim the same AGS.
 pub const DISPUTED_INFIX: &str = "-umstritten-";
 
 /// A publisher: an identity with a catalog.
@@ -18,8 +18,8 @@ pub struct Publisher {
     pub ags: Option<String>,
     /// Short name used in references and commands.
     pub slug: String,
-    /// For a county, its official name. For other publishers, the name also includes their class
-    /// and, for a municipality, its county.
+    /// Display name. A county has its official name. The name of any other publisher includes its
+    /// class, and that of a municipality also includes its county.
     pub name: UntrustedText,
     /// Two-digit Land code; `null` for a partner without one.
     pub land: Option<String>,
@@ -31,8 +31,8 @@ pub struct Publisher {
 }
 
 impl Publisher {
-    /// Returns the slug without the suffix added for disputed members. Used in facets and file
-    /// names.
+    /// Returns the slug without the id suffix of a disputed member. Facets and file names use this
+    /// form.
     #[must_use]
     pub fn stable_slug(&self) -> &str {
         match self.slug.rsplit_once(DISPUTED_INFIX) {
@@ -80,11 +80,11 @@ pub enum Admission {
 )]
 #[serde(rename_all = "snake_case")]
 pub enum Freshness {
-    /// None of the following applies.
+    /// The entry is up to date.
     Current,
     /// The entry has not changed for more than a year.
     Unchanged,
-    /// Its publisher has signed no head for 30 days.
+    /// The entry's publisher has not signed its catalog for 30 days.
     Silent,
     /// The entry's deadline or end date has passed.
     Expired,
@@ -99,7 +99,7 @@ pub struct AdoptionCounts {
     pub confirmed: u64,
     /// In operation, last confirmed more than 12 months ago.
     pub unconfirmed: u64,
-    /// Counties between first interest and rollout.
+    /// Adoption in progress, at any stage from first interest to rollout.
     pub on_the_way: u64,
     /// No longer in use.
     pub ended: u64,
@@ -192,8 +192,8 @@ impl Entry {
         schema::by_name(&self.kind).is_some_and(|schema| schema.adoptable)
     }
 
-    /// Whether to suggest adopting the entry. True if it belongs to another publisher and is still
-    /// on offer.
+    /// Whether to suggest adopting the entry: it must belong to another publisher and still be
+    /// available.
     #[must_use]
     pub fn is_offered(&self) -> bool {
         self.is_adoptable()
@@ -214,8 +214,8 @@ pub struct Mirror {
     pub as_of: Option<Day>,
     /// Whether the directory no longer lists the software. Searches then leave the entry out.
     pub delisted: bool,
-    /// Reference of a member's entry for the same repository. Searches show the member's entry
-    /// instead of the mirrored one.
+    /// If a member has published its own entry for the same repository, the reference of that
+    /// entry. Searches show it in place of the mirrored entry.
     pub superseded_by: Option<String>,
 }
 

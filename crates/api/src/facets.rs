@@ -51,8 +51,7 @@ use Values::{Codes, Families, Kinds, Laender, Open, Terms};
 /// The value of the facet `kind` for all kinds that this version does not know.
 pub const OTHER_KINDS: &str = "other";
 
-/// All facets. The facets that the index derives for every kind come first, followed by those
-/// declared in the schemas.
+/// All facets: first those common to all kinds of entry, then those of individual kinds.
 pub static FACETS: LazyLock<Vec<Facet>> = LazyLock::new(|| {
     let common = [
         ("kind", Kinds),

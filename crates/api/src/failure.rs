@@ -63,8 +63,8 @@ impl Failure {
 
     /// Selects the message `error-<slug>-<detail>`.
     ///
-    /// Without a detail, the context keys are tried in order, and the first existing message
-    /// `error-<slug>-<key>` is used. If there is none, `error-<slug>` is used.
+    /// If no detail is set, the message is `error-<slug>-<key>` for the first context key that has
+    /// such a message. The final fallback is `error-<slug>`.
     #[must_use]
     pub fn detail(self, detail: &str) -> Self {
         self.with(DETAIL, detail)

@@ -81,8 +81,8 @@ checks! {
     RestartNeeded "restart_needed" Warning;
     /// The local publisher is not a member.
     NotAdmitted "not_admitted" Warning;
-    /// Two members claim the same AGS. Reported if it is the AGS of the local publisher, or of a
-    /// publisher that the local publisher vouches for.
+    /// Two members claim the same AGS. Only reported if the AGS belongs to the local publisher or
+    /// to a publisher it vouches for.
     Disputed "disputed" Warning;
     /// Some statements or entries from members are ignored because they require a newer version of
     /// the program.
@@ -93,19 +93,20 @@ checks! {
     EntryBlocked "entry_blocked" Warning;
     /// This county uses a recalled entry.
     Recalled "recalled" Warning;
-    /// This county uses files whose publisher has recovered its key and has not republished them
-    /// since.
+    /// This county uses files that may be forged: their publisher replaced its key and has not
+    /// republished them since.
     FilesUnconfirmed "files_unconfirmed" Warning;
     /// Files of local or adopted assets have fewer than three confirmed copies.
     FewCopies "few_copies" Warning;
-    /// An adopted entry is losing support, and the notice is unread.
+    /// There is an unread notice that an adopted entry is losing support.
     SupportEnding "support_ending" Warning;
     /// Some local entries have gone a year without a change or confirmation.
     EntriesOld "entries_old" Warning;
 }
 
 impl CheckId {
-    /// Whether the check is about the local publisher, so that it does not apply to a reader.
+    /// Whether the check concerns the local publisher. Such a check does not apply to a node
+    /// without an identity.
     #[must_use]
     pub const fn needs_identity(self) -> bool {
         matches!(

@@ -83,8 +83,8 @@ fn document(methods: &[Method]) -> Value {
 struct Builder<'a> {
     methods: &'a [Method],
     paths: BTreeMap<String, Map<String, Value>>,
-    /// Requests need their own generator, because a field with a default is optional only during
-    /// deserialisation.
+    /// Separate generator for request schemas. A field with a default is optional in a request, but
+    /// always present in a response.
     requests: SchemaGenerator,
     responses: SchemaGenerator,
 }

@@ -39,8 +39,8 @@ endpoints! {
         ShowRequest => ApiResponse<ShowData>, Route::get("/v1/entries/{county}/{slug}");
         /// Lists the counties that use an entry.
         AdoptersRequest => ApiResponse<AdoptersData>, Route::get("/v1/entries/{county}/{slug}/adopters");
-        /// Returns an asset's publiccode.yml. This is the imported original if that is still
-        /// current. Otherwise the file is generated from the entry.
+        /// Returns an asset's publiccode.yml: the imported original if it is still current, or else
+        /// a file generated from the entry.
         PubliccodeRequest => Yaml, Route::get("/v1/entries/{county}/{slug}/publiccode");
         /// Compares entries field by field.
         CompareRequest => ApiResponse<CompareData>, Route::get("/v1/compare");
@@ -68,7 +68,7 @@ endpoints! {
         PublisherRequest => ApiResponse<PublisherData>, Route::get("/v1/publishers/{county}");
         /// Returns a publisher's signed head.
         HeadRequest => Cbor, Route::get("/v1/publishers/{county}/head");
-        /// Returns the leaves under a publisher's head.
+        /// Returns the Merkle leaves of a publisher's catalog.
         LeavesRequest => Cbor, Route::get("/v1/publishers/{county}/leaves");
         /// Returns a publisher's signed inception.
         InceptionRequest => Cbor, Route::get("/v1/publishers/{county}/inception");
@@ -121,7 +121,8 @@ endpoints! {
         DialRequest => ApiResponse<PeersData>, Route::post("/v1/peers/dial");
         /// Asks other nodes whether they can reach this one. Takes up to 25 seconds.
         ReachRequest => ApiResponse<ReachData>, Route::post("/v1/reach").body(Body::None);
-        /// Offers the own catalog and files to other members, and reports who holds them so far.
+        /// Offers the local catalog and its files to other members, and reports which members have
+        /// them so far.
         HandoverRequest => ApiResponse<HandoverData>, Route::post("/v1/handover").body(Body::None);
         /// Compares catalogs with peers, fetches what is missing and indexes it. Fails if no peer
         /// responds, or after 30 seconds without progress.
@@ -423,8 +424,8 @@ pub struct FileRequest {
 pub struct ExportRequest {
     /// Publishers to export. If empty, all searchable catalogs are exported.
     pub publisher: Vec<String>,
-    /// Used by `recover`, with exactly one `publisher`. Exports the catalog as it was just before
-    /// the first erasure that happened on or after this day.
+    /// Exports an earlier state of the catalog, for use with `recover`. The state is the one just
+    /// before the first erasure on or after this day. Requires exactly one `publisher`.
     pub before_erasure: Option<String>,
 }
 
@@ -500,15 +501,15 @@ pub struct PublishRequest {
     pub drafts: Vec<DraftText>,
     /// Slugs to publish. If empty, all changed drafts are published.
     pub slugs: Vec<String>,
-    /// Publishes the entries of a predecessor or an earlier identity instead of `drafts`. `slugs`
-    /// then selects among those entries.
+    /// A predecessor county or an earlier identity whose entries are republished. If set, `drafts`
+    /// is not used, and `slugs` selects among those entries.
     pub from: Option<String>,
     /// If set, the request fails unless the local head is at this position.
     pub expect: Option<ExpectedHead>,
-    /// Waits until this many peers have the new head.
+    /// Number of peers that must have the new head before the request returns.
     ///
-    /// If 0 and any peer is connected, waits briefly for one peer. If absent, the response's
-    /// `held_by` is empty.
+    /// With 0, the request still waits briefly for one peer if any is connected. If absent,
+    /// `held_by` in the response is empty.
     pub wait: Option<u64>,
     /// Digest of the changes that the operator confirmed. If the actual changes differ, nothing is
     /// signed.
@@ -527,15 +528,17 @@ pub struct DraftText {
     pub slug: String,
     /// Content of the file, in TOML.
     pub text: String,
-    /// Whether the draft is unmodified since it was last published. Such a draft overrides a later
-    /// `adopt` or `withdraw` only if it is listed in `slugs`.
+    /// Whether the draft is unmodified since it was last published. To let such a draft overwrite a
+    /// later `adopt` or `withdraw`, list it in `slugs`.
     #[serde(default)]
     pub published: bool,
     /// Digest of the entry that was last published from this draft, if known.
     ///
-    /// If the entry has since been changed from elsewhere, a modified draft overwrites the entry
-    /// only if the draft is listed in `slugs`. An empty string means that the draft was never
-    /// published. Such a draft replaces no entry.
+    /// This protects changes made to the entry by other means. To overwrite such changes, list the
+    /// draft in `slugs`.
+    ///
+    /// An empty string marks a draft that was never published. Such a draft cannot replace an
+    /// entry.
     #[serde(default)]
     pub entry: Option<String>,
 }
@@ -571,7 +574,8 @@ impl WithdrawRequest {
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct AcknowledgeRequest {
-    /// Number of foreign heads shown to the operator. Nothing changes if the actual number differs.
+    /// Number of heads signed by another machine, as shown to the operator. The request has no
+    /// effect if the actual number differs.
     pub count: Option<u64>,
     /// Whether the heads are only listed.
     pub dry_run: bool,

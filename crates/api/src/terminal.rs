@@ -92,8 +92,8 @@ fn is_safe(character: char) -> bool {
     is_space || matches!(character, '"' | '\'' | '\\') || is_printable(character)
 }
 
-/// Relies on the fact that `escape_debug` escapes exactly the characters that have no glyph:
-/// control, format, separator, private-use and unassigned characters.
+/// Whether `character` has a glyph. Control, format, separator, private-use and unassigned
+/// characters have none, and `escape_debug` escapes exactly those.
 fn is_printable(character: char) -> bool {
     character.escape_debug().len() == 1
 }

@@ -79,8 +79,8 @@ pub(crate) fn path_fields(parameters: &[(String, String)]) -> Vec<(String, Strin
     }
 }
 
-/// Appends the fields that differ from `defaults`. Since defaults are omitted, an older node
-/// accepts any request that does not set a newer field.
+/// Appends the fields that differ from `defaults` as a query string. Omitting defaults keeps
+/// requests compatible with older nodes, which reject unknown fields.
 pub(crate) fn with_query(mut uri: String, fields: Fields, defaults: &Fields) -> String {
     let mut separator = '?';
     for (name, value) in fields {
@@ -120,7 +120,7 @@ pub(crate) fn parse<R: Serialize + DeserializeOwned>(
     })
 }
 
-/// Validates a query string and rewrites the lenient spellings that `serde_html_form` rejects.
+/// Validates a query string, and rewrites it into a form that `serde_html_form` accepts.
 fn normalise(
     path: &[(String, String)],
     query: &str,

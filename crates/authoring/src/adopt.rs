@@ -302,8 +302,8 @@ fn resolve_provider<'v>(
     }
 }
 
-/// Selects the entry version to adopt. An existing adoption keeps its version unless the request
-/// pins a version or asks for an update.
+/// Selects the entry version to adopt. An existing adoption keeps its version by default. The
+/// request can change it by pinning a version or asking for an update.
 fn select_version(
     sources: &PlanSources,
     view: &View,
@@ -454,15 +454,18 @@ fn select_version(
     })
 }
 
-/// Resolves `pin` to a version name.
+/// Resolves `pin` to a version name. `offered` is the name of the entry's current version, and
+/// `seqs` are the heads that contain this version.
 ///
-/// The result is `offered` if the pin equals that name or is a sequence number in `seqs`. Any other
-/// pin is treated as the name of a version that is not stored locally.
+/// Returns `offered` if the pin selects the current version. Otherwise returns the pin's text as
+/// the name of another version.
 ///
 /// # Errors
 ///
-/// Returns the pin's text if the pin cannot be a version name. This happens in two cases: the entry
-/// has no version, or `offered` is not numeric and the pin is a number outside `seqs`.
+/// Returns the pin's text if it cannot name another version:
+///
+/// - The entry has no version name.
+/// - The pin is a number, but `offered` is not.
 fn resolve_pin<'a>(
     pin: &'a Pin,
     offered: Option<&'a str>,
@@ -492,7 +495,7 @@ fn load_entry(sources: &PlanSources, about: &EntryRef) -> Result<Option<Entry>, 
         .map_err(|_| Failure::new(ErrorCode::StoreDamaged).with("ref", about.slug()))
 }
 
-/// Among the versions of an entry that members have adopted, returns the newest.
+/// Returns the newest version of `subject` that any member has adopted.
 fn newest_adopted(view: &View, subject: &Subject, recall_rev: u64) -> Option<EntryRef> {
     let recall = Position {
         epoch: view.derived.head(&subject.0)?.epoch,

@@ -93,8 +93,8 @@ impl AdoptOptions {
     }
 }
 
-/// Rejects a note that contains a personal name or a phone number. In a draft, such data only
-/// causes a warning. Notes are checked more strictly because they are signed without review.
+/// Rejects a note that contains a personal name or a phone number. A warning would come too late,
+/// because notes are signed without review.
 fn reject_personal_data(note: &str) -> Result<(), Failure> {
     let number = || {
         let first = person::find_phone_numbers(note).into_iter().next()?;
@@ -243,8 +243,8 @@ fn set_stage(
     Ok(())
 }
 
-/// Returns the stage of `before` if the change can be undone just by going back to that stage.
-/// Going back must restore `before` exactly, including dates and costs.
+/// Returns the stage to which `after` must be reset to undo the change. Returns `None` if resetting
+/// the stage would not restore `before` exactly.
 pub(super) fn previous_stage<'a>(before: &'a Entry, after: &Entry, today: Date) -> Option<&'a str> {
     let stage = before.state()?;
     let mut body = after.body()?.clone();

@@ -109,9 +109,9 @@ impl DraftContext {
         }
     }
 
-    /// Looks for `pin` among the older versions that our published entries already refer to. This
-    /// allows an adoption or evaluation to be republished from its draft after its subject has
-    /// changed.
+    /// Resolves `pin` to an older version that one of our published entries already references.
+    /// This keeps the draft of an adoption or evaluation valid after the referenced entry has been
+    /// updated.
     fn find_referenced_version(
         &self,
         publisher: &PublisherId,
@@ -246,8 +246,7 @@ impl Context for DraftContext {
     }
 }
 
-/// Whether `pin` selects this revision of the entry. It must be either the entry's version name or
-/// the sequence number of a head that contains the revision.
+/// Whether `pin` is the entry's version name, or a sequence number in `rev..=newest`.
 fn matches_pin(entry: &Entry, rev: u64, newest: u64, pin: &Pin) -> bool {
     entry.content_version() == Some(pin.version())
         || pin.seq().is_some_and(|seq| (rev..=newest).contains(&seq))

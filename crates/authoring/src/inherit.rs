@@ -26,20 +26,23 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_query::naming_failure;
 use kreisnetz_replica::derived::{KnownPublisher, NamingError};
 
-/// Additional results of planning.
+/// Results of planning the copies, other than the plan itself.
 #[derive(Default)]
 struct Outcome {
     /// Our copies of the old entries, including those from earlier runs.
     entries: Vec<Entry>,
-    /// Old entries that would be invalid in our catalog or have no free slug.
+    /// Old entries that were not copied, because the copy would be invalid or no slug is free.
     skipped: Vec<String>,
     /// Whether our predecessors or successors differ from those of the earlier identity.
     lost_lineage: bool,
 }
 
 impl<N: Announce> Authoring<N> {
-    /// Plans or publishes copies of the entries of `from`. Also returns all our copies, so that a
-    /// second run can fetch files that the first one missed.
+    /// Copies the entries of the publisher `from` into our catalog, or only plans this in a dry
+    /// run.
+    ///
+    /// Also returns the copied entries, including those from earlier runs. The caller can use them
+    /// to fetch files that are still missing.
     pub async fn inherit(
         &self,
         from: String,
@@ -129,8 +132,7 @@ fn plan(
     Ok((Plan::new(sources, view.clone(), next, change_set)?, outcome))
 }
 
-/// Resolves the publisher to copy from. If `name` is our own name, it means our earlier identity,
-/// which has the same AGS.
+/// Resolves the publisher to copy from. Our own name resolves to our county's earlier identity.
 fn resolve_source<'v>(
     view: &'v View,
     own: &KnownPublisher,
@@ -190,7 +192,8 @@ struct Copier<'a> {
     reader: &'a Reader,
     own: &'a KnownPublisher,
     old: &'a KnownPublisher,
-    /// `false` if we are a new identity of the same county.
+    /// Whether we are the successor of another county, rather than a new identity of the same
+    /// county.
     is_successor: bool,
     today: String,
     /// Sequence number of the head that will be signed.
@@ -230,8 +233,10 @@ impl Copier<'_> {
         }
     }
 
-    /// Maps old slugs to the slugs of our existing copies. For a new identity, tombstones count as
-    /// copies, so that withdrawn entries are not revived.
+    /// Maps old slugs to the slugs of our existing copies.
+    ///
+    /// If we are a new identity of the same county, every slug in our catalog counts as a copy.
+    /// This includes withdrawn entries, so that they are not copied again.
     fn existing_copies(&self) -> Result<BTreeMap<Slug, Slug>, Failure> {
         let (own, succession) = (self.view.own(), &self.view.derived.succession);
         let leaves = self.reader.leaves(&own).map_err(read_failure)?;
@@ -303,9 +308,10 @@ impl Copier<'_> {
         Ok(())
     }
 
-    /// Chooses the slug for a copy. This is the old slug, or `OLDCOUNTY-SLUG` if the old slug is
-    /// taken. Returns `None` if the slug has a tombstone. The tombstone may belong to a withdrawn
-    /// copy, which must not be revived.
+    /// Chooses the slug for a copy: the old slug, or `OLDCOUNTY-SLUG` if the old slug is taken.
+    ///
+    /// Returns `None` if we have withdrawn an entry with that slug, so that a withdrawn copy does
+    /// not come back.
     fn free_slug(&self, old: &Slug) -> Result<Option<Slug>, Failure> {
         let prefixed = format!("{}-{old}", self.old.stable_slug()).parse().ok();
         for slug in std::iter::once(old.clone()).chain(prefixed) {

@@ -122,7 +122,7 @@ impl<N: Announce> Authoring<N> {
         self
     }
 
-    /// Signs a new head for the catalog at `based_on`, without changing any entries.
+    /// Signs a new head without changing any entries. `based_on` is the rank of the head to renew.
     ///
     /// # Errors
     ///
@@ -230,8 +230,8 @@ impl View {
         Ok(self.membership.publisher(known))
     }
 
-    /// Fails unless our head matches `expected`. An empty catalog has sequence number 0 in any
-    /// epoch.
+    /// Fails if our head differs from `expected`. If we have no head yet, only the sequence number
+    /// is compared, and it counts as 0.
     fn check_expected(&self, expected: Option<ExpectedHead>) -> Result<(), Failure> {
         let Some(expected) = expected else {
             return Ok(());

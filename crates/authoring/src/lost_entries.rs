@@ -26,10 +26,11 @@ const NAME_DIGITS: usize = 8;
 /// Enough bytes to read the first line of a draft, which contains the entry's digest.
 const FIRST_LINE_BYTES: u64 = 128;
 
-/// Durably writes each lost entry to `conflicts/SLUG.DIGEST8.toml`, and any locally stored files to
-/// a folder of the same name. Never overwrites existing files. Performs blocking I/O.
+/// Saves each entry that lost a merge as the draft `conflicts/SLUG.DIGEST8.toml`. The entry's
+/// locally stored files go into a folder of the same name.
 ///
-/// Returns the leaves that the store may now drop.
+/// The writes are durable and blocking, and never overwrite a file. Returns the leaves that the
+/// store may now drop.
 ///
 /// # Errors
 ///
@@ -182,8 +183,8 @@ impl Converter<'_> {
         }
     }
 
-    /// Formats a reference. An `about` reference to a superseded version stays pinned to that
-    /// version. All other references are written without a pin.
+    /// Formats a reference as it is written in a draft. Appends `@seq` only to an `about` reference
+    /// whose target has changed since.
     fn reference(&self, key: &str, to: &EntryRef) -> String {
         let publisher = to.publisher();
         let name = match self.reader.identity(&publisher) {

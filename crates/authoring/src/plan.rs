@@ -32,7 +32,7 @@ pub(super) struct Plan {
     pub(super) problems: Vec<Problem>,
     /// File manifests of the drafts.
     pub(super) manifests: Vec<(Slug, Manifest)>,
-    /// Members that would lapse because these changes end vouches.
+    /// Members that would lose their membership because these changes end vouches.
     pub(super) lapsing: Vec<Publisher>,
     /// Merkle root and leaf count of the resulting catalog.
     pub(super) root: String,
@@ -146,8 +146,10 @@ pub(super) fn vouches_after(view: &View, changes: &[Change]) -> Vec<Vouch> {
     vouches.into_values().collect()
 }
 
-/// Returns the members that would lapse after `changes`. Even adding a vouch can have this effect:
-/// vouches with earlier slugs take precedence, so a new one can displace an existing one.
+/// Returns the members that would lose their membership after `changes`.
+///
+/// Adding a vouch can also cause this. Only a limited number of vouches count, in slug order, so a
+/// new vouch can displace an existing one.
 fn lapsing(view: &View, changes: &[Change]) -> Vec<Publisher> {
     let after = vouches_after(view, changes);
     if after == vouches_after(view, &[]) {
@@ -184,8 +186,8 @@ fn select_drafts<'d>(
         .collect())
 }
 
-/// Resolves drafts into entries, collecting all errors. When publishing all drafts, the valid ones
-/// proceed even if others are invalid.
+/// Resolves drafts into entries and collects all errors. If the run publishes all drafts, an
+/// invalid draft does not block the valid ones.
 fn resolve(
     texts: &[&DraftText],
     context: &DraftContext,

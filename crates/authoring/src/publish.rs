@@ -19,8 +19,8 @@ use kreisnetz_replica::storage::{PublishCommand, PublishedHead};
 
 /// Interval for polling which peers have a head.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
-/// How long to wait for the first peer to store a head, if the caller did not ask to wait for
-/// peers. Long enough for three comparisons with peers.
+/// Default time to wait until one peer has stored a new head. Long enough to ask the peers three
+/// times.
 const FIRST_HOLDER_TIMEOUT: Duration = Duration::from_millis(2_500);
 /// Maximum time to wait for peers to store a head.
 const WAIT_MAX: Duration = Duration::from_secs(60);
@@ -50,7 +50,8 @@ impl<N: Announce> Authoring<N> {
         self.report(plan, signed, dry_run, wait).await
     }
 
-    /// Plans and signs. Retries if the catalog changed in between, unless `expect` is set.
+    /// Computes a plan and signs it. If the catalog changes in between, starts over, or fails if
+    /// `expect` is set.
     pub(super) async fn plan_and_sign(
         &self,
         expect: Option<ExpectedHead>,

@@ -23,8 +23,8 @@ pub const WITHDRAWN: &str = "draft_withdrawn";
 pub const OVERTAKEN: &str = "draft_overtaken";
 /// Problem code for an edited draft that is based on an outdated version of its entry.
 pub const BEHIND: &str = "draft_behind";
-/// Warning code for an explicitly named draft that overwrites a version that was published from
-/// elsewhere.
+/// Warning code for a draft that overwrites a version published from elsewhere. Applies only to
+/// drafts named on the command line.
 pub const REPLACES: &str = "draft_replaces";
 /// Warning code for an explicitly named draft whose entry was withdrawn for `recall`, `legal` or
 /// `personal-data`.
@@ -37,7 +37,7 @@ pub(super) struct SkippedDrafts<'a> {
     unedited: BTreeSet<&'a str>,
     /// Digest of the entry last published from each draft, by slug.
     base_digests: BTreeMap<&'a str, &'a str>,
-    /// Whether skipping is allowed, which is only the case if no draft was named explicitly.
+    /// Whether drafts may be skipped. `false` if the user named specific drafts.
     may_skip: bool,
     /// Whether a purge or `recover` may have removed entries without leaving tombstones.
     may_lack_tombstones: bool,
@@ -136,8 +136,8 @@ impl SkippedDrafts<'_> {
         })
     }
 
-    /// Whether the entry was published from elsewhere after this draft was last published. Never
-    /// true for the `node` entry, which is updated automatically.
+    /// Whether `published` differs from the entry that this draft last produced. Always `false` for
+    /// the `node` entry, which is updated automatically.
     fn is_behind(&self, draft: &Draft, published: &Entry) -> bool {
         let base = self.base_digests.get(draft.slug().as_str());
         draft.kind() != Some(Kind::Node)

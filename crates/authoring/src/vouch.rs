@@ -31,7 +31,8 @@ const DEFAULT_METHOD: &str = "phone";
 const SLUG_ID_DIGITS: usize = 16;
 
 impl<N: Announce> Authoring<N> {
-    /// Plans or publishes a vouch, replacing our vouch for any other identity with the same AGS.
+    /// Plans or publishes a vouch. If we already vouch for another identity with the same AGS, that
+    /// vouch is replaced.
     ///
     /// # Errors
     ///
@@ -151,8 +152,8 @@ fn unique_name(view: &View, known: &KnownPublisher) -> String {
     }
 }
 
-/// Resolves the identity to vouch for. If a member and a new identity have the same AGS, other
-/// commands prefer the member, but `vouch` does not.
+/// Resolves the identity to vouch for. If several identities have the same AGS, `county` must be
+/// the exact id or slug of one of them.
 fn resolve<'v>(view: &'v View, county: &str) -> Result<&'v KnownPublisher, Failure> {
     let (id, known) = (view.membership.resolve(&view.derived, county)).map_err(|error| {
         let failure = naming_failure(county, error);
@@ -219,8 +220,8 @@ fn slug_for(view: &View, vouch: &Vouch) -> Result<Slug, Failure> {
     }
 }
 
-/// Identifies the subject by AGS or ID. Names are not used, because the subject would have no way
-/// to erase its name from our catalog.
+/// Returns the AGS of the vouched-for publisher, or a prefix of its ID. Its name is not used,
+/// because it could not erase that name from our catalog.
 fn subject(vouch: &Vouch) -> String {
     vouch.ags().map_or_else(
         || (vouch.publisher().to_string().chars().take(SLUG_ID_DIGITS)).collect(),

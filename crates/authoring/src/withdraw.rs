@@ -30,9 +30,10 @@ impl<N: Announce> Authoring<N> {
     ///
     /// # Errors
     ///
-    /// `not_found`, `usage` for an unknown reason, and the errors of [`publish`](Self::publish). An
-    /// entry that is already withdrawn gives `withdrawn`, unless the request changes the reason to
-    /// a permanent one.
+    /// - `withdrawn` if the entry is already withdrawn. Changing the reason to a permanent one is
+    ///   still allowed.
+    /// - `usage` for an unknown reason.
+    /// - `not_found`, and the errors of [`publish`](Self::publish).
     pub async fn withdraw(
         &self,
         request: WithdrawRequest,
@@ -90,8 +91,10 @@ impl<N: Announce> Authoring<N> {
         Ok(response)
     }
 
-    /// Warns about live entries that the erasure does not affect. These are the predecessor's
-    /// original, and any entry with the same slug from another member that has our AGS.
+    /// Warns if the erased entry is still live in another catalog. Two places are checked:
+    ///
+    /// - The predecessor's catalog, if our entry was copied from there.
+    /// - The same slug in the catalog of any other member with our AGS.
     fn originals_warning(&self, slug: &str) -> Result<Option<Warning>, Failure> {
         let (view, Ok(slug)) = (self.sources.view(), slug.parse::<Slug>()) else {
             return Ok(None);

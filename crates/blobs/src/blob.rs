@@ -90,8 +90,8 @@ impl Blob {
         groups.end() <= group_count(self.size)
     }
 
-    /// The file name includes the size, so that a blob with a known root but a wrong size cannot
-    /// affect the real file.
+    /// Returns the blob's file name. It includes the size, so that a peer cannot overwrite a file
+    /// by claiming a wrong size for its hash.
     pub(crate) fn file_name(&self) -> String {
         format!("{}-{}", hex::encode(self.root), self.size)
     }

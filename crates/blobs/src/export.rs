@@ -32,13 +32,14 @@ const BUFFER_BYTES: usize = 256 * 1024;
 /// Error exporting a file.
 #[derive(Debug, thiserror::Error)]
 pub enum ExportError {
-    /// The target exists, and was either not written by an earlier export or modified since.
+    /// The target file exists and must not be overwritten. Only unmodified files from an earlier
+    /// export may be overwritten.
     #[error("{path}: already exists and does not match an earlier export")]
     Exists {
         /// Path of the file in the asset.
         path: String,
     },
-    /// The path is a symlink, a device, or a file in place of a folder.
+    /// The path is a symlink or a device, or one of its parents is not a folder.
     #[error("{path}: refusing to write through a symlink or special file")]
     UnsafePath {
         /// Path of the file in the asset.

@@ -17,8 +17,9 @@ pub(crate) struct Listing {
 }
 
 impl Listing {
-    /// Adds a file or a folder. Folders are added recursively, and duplicates are ignored. Inside a
-    /// folder, symlinks and cache directories are skipped, as are names that match `is_excluded`.
+    /// Adds a file, or a folder recursively. Duplicates are ignored.
+    ///
+    /// The recursion skips symlinks, cache directories and names that match `is_excluded`.
     pub(crate) fn add(
         &mut self,
         root: &OwnedFd,

@@ -259,8 +259,7 @@ fn valid_groups(blob: &Blob, data: &File, outboard: Option<&File>) -> io::Result
     Ok(groups)
 }
 
-/// Adds `range` if it verifies, and bisects it otherwise. Missing data is cheap to check, because
-/// verification fails at the first hash.
+/// Adds the groups in `range` that pass verification, finding them by bisection.
 fn add_valid_groups(
     blob: &Blob,
     data: &File,

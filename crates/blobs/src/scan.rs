@@ -42,8 +42,8 @@ pub fn scan(
     scan_excluding(root, paths, |_| false, progress).map(|(files, _)| files)
 }
 
-/// Like [`scan`], but inside folders skips names that match `is_excluded`. Also returns the skipped
-/// paths.
+/// Like [`scan`], but skips folder entries whose names match `is_excluded`. Also returns the
+/// skipped paths.
 ///
 /// # Errors
 ///

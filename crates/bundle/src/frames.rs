@@ -34,7 +34,7 @@ impl RunningDigest {
 
 /// Result of reading a frame.
 pub(crate) enum Frame {
-    /// A record, not yet added to the tally.
+    /// A record that has not been added to the running digest yet.
     Record(Vec<u8>),
     /// End of file, possibly in the middle of a record.
     Eof,
@@ -69,13 +69,13 @@ pub(crate) fn try_read_exact(source: &mut impl Read, buffer: &mut [u8]) -> io::R
     }
 }
 
-/// Adds a record and its length prefix to the tally.
+/// Adds a record and its length prefix to the running digest.
 pub(crate) fn hash_record(checksum: &mut RunningDigest, record: &[u8]) {
     checksum.update(&(record.len() as u32).to_be_bytes());
     checksum.update(record);
 }
 
-/// Writes a length-prefixed record and adds it to the tally.
+/// Writes a length-prefixed record and adds it to the running digest.
 pub(crate) fn write(
     target: &mut impl Write,
     checksum: &mut RunningDigest,

@@ -158,8 +158,7 @@ impl<R: Read> Reader<R> {
         Chain::parse(&self.charter).ok()
     }
 
-    /// Returns the network ID that the bundle claims. Each inception and head contains a signed
-    /// copy of its network ID.
+    /// Returns the network ID from the bundle's header. The header is not signed.
     #[must_use]
     pub const fn network(&self) -> NetworkId {
         self.network
@@ -301,7 +300,8 @@ impl<R: Read> Reader<R> {
         }
     }
 
-    /// Returns the next record of a known type. The trailer is not added to the tally.
+    /// Returns the next record of a known type. Adds every record but the trailer to the running
+    /// digest.
     fn next_record(&mut self) -> Result<Option<Vec<u8>>, ReadError> {
         if matches!(self.state, State::Ended(_)) {
             return Ok(None);

@@ -29,8 +29,7 @@ pub(crate) fn peek_kind(record: &[u8]) -> Option<u64> {
     kreisnetz_canonical::leading_number(record)
 }
 
-/// Reads the number of entries from the array header. A 32-bit count is capped at the length of the
-/// record.
+/// Reads the number of entries from a record's CBOR array header, without decoding the entries.
 pub(crate) fn peek_entry_count(record: &[u8]) -> u64 {
     match record.get(2..).unwrap_or_default() {
         [header @ 0x80..=0x97, ..] => u64::from(header - 0x80),

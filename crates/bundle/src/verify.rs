@@ -56,7 +56,8 @@ pub enum FindError {
     /// The catalog is present but invalid.
     #[error(transparent)]
     Refused(#[from] Refusal),
-    /// The catalog was not found, but the bundle is truncated or altered.
+    /// The catalog was not found. It may have been lost, because the bundle is truncated or
+    /// altered.
     #[error("the bundle is truncated or altered")]
     Damaged,
     #[error(transparent)]

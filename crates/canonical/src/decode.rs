@@ -58,8 +58,8 @@ pub fn decode<T: Serialize + DeserializeOwned>(
     }
 }
 
-/// A writer that compares its input with the remaining expected bytes. The field becomes `None`
-/// after a mismatch.
+/// A writer that compares the written bytes with the expected ones. Holds the bytes that are still
+/// expected, or `None` after a mismatch.
 struct ComparingWriter<'a>(Option<&'a [u8]>);
 
 impl io::Write for ComparingWriter<'_> {

@@ -10,11 +10,12 @@ use serde::{Deserialize, Serialize, Serializer, forward_to_deserialize_any, ser}
 use crate::DecodeError;
 use crate::form::{self, DEPTH_MAX};
 
-/// Decodes deterministic CBOR of at most `limit` bytes. At any depth, structs ignore unknown keys
-/// and tuples ignore additional elements. Known fields must have exactly their type.
+/// Decodes deterministic CBOR of at most `limit` bytes, ignoring unknown struct keys and extra
+/// tuple elements. Known fields must have exactly the declared type.
 ///
-/// Different bytes can give the same value, so hash and relay the bytes, not the value. Tags are
-/// supported only in ignored parts, and enums only with unit variants.
+/// Different inputs can decode to the same value, so always hash and relay the original bytes.
+///
+/// CBOR tags may appear only in the ignored parts. Enums may have only unit variants.
 ///
 /// # Errors
 ///

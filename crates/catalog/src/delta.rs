@@ -13,8 +13,8 @@ use crate::{ENTRIES_MAX, Head, LEAVES_MAX, Leaf, LeafTree};
 pub enum Since {
     /// No base: the delta lists all leaves, and the stored leaves are ignored.
     Start,
-    /// The stored catalog, whose head has this `seq`. The delta lists only leaves with a higher
-    /// `rev`.
+    /// The base is the catalog with this sequence number. The delta lists only the leaves that
+    /// changed later.
     Seq(u64),
 }
 
@@ -50,7 +50,8 @@ pub enum CatalogError {
     /// The catalog has too many leaves or live entries.
     #[error("too many leaves in the catalog")]
     TooManyLeaves,
-    /// A leaf is newer than the head, or not newer than the base.
+    /// A leaf's `rev` is out of range. It must be above the base's `seq` and at most the head's
+    /// `seq`.
     #[error("entry {0} has a `rev` out of range")]
     InvalidRev(Slug),
     /// The leaves do not match the head's root, count or size. Retry once with the full leaf list.
@@ -108,8 +109,8 @@ impl Delta {
         self.verify_excluding(stored, &BTreeSet::new(), lookup_entry)
     }
 
-    /// Like [`Self::verify_with_tree`], but entries for `blocked` slugs are not required, and are
-    /// discarded if present.
+    /// Like [`Self::verify_with_tree`], but ignores the entries of `blocked` slugs. They may be
+    /// missing, and are discarded if present.
     ///
     /// # Errors
     ///
@@ -335,9 +336,10 @@ fn difference(stored: &LeafTree, tree: &LeafTree) -> (Vec<Leaf>, Vec<Slug>) {
     (changed, removed)
 }
 
-/// Checks the root first, and only then the catalog's size limits. After a fork, applying an honest
-/// delta to our catalog can give an arbitrary result. If that result exceeds a limit, the sender
-/// must not be blamed.
+/// Checks that `tree` matches the head, then checks the limit on live entries.
+///
+/// The order matters: after a fork, an honest delta can exceed the limit, and must be reported as a
+/// root mismatch.
 fn check_summary(head: &Head, tree: &LeafTree) -> Result<(), CatalogError> {
     let summary = (tree.root(), tree.count() as u64, tree.bytes());
     // Stored leaves from another epoch may have a `rev` that peers would reject in a full list.

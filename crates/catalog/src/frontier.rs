@@ -14,7 +14,7 @@ use crate::{Head, Rank, Ranked, merkle_root};
 pub struct FrontierItem {
     pub publisher: PublisherId,
     pub rank: Rank,
-    /// Always `None` in items hashed into a `seen_root`.
+    /// Id of the publisher's conflict, if any. Always `None` when computing a head's `seen_root`.
     pub conflict: Option<Digest>,
 }
 

@@ -11,8 +11,8 @@ use serde::{Deserialize, Serialize};
 pub const HEAD_BYTES_MAX: usize = 16 * 1024;
 const VERSION: u64 = 1;
 
-/// Payload of a head. It commits to the catalog. It also commits to the heads of other publishers
-/// that the signer had seen when it signed.
+/// Payload of a signed head. It commits to the publisher's catalog, and to the other publishers'
+/// heads that were known at signing time.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Head {
     v: u64,
@@ -35,7 +35,7 @@ pub struct Head {
     pub network: NetworkId,
     /// The owner of the catalog.
     pub publisher: PublisherId,
-    /// Merkle root over the frontier of all other publishers at the time of signing.
+    /// Merkle root over the newest heads of all other publishers, as known at signing time.
     pub seen_root: Digest,
     /// The delegation to this head's signing key. Embedded so that any head can be verified with
     /// just the inception.
@@ -183,9 +183,8 @@ impl Head {
         }
     }
 
-    /// Whether the head embeds `delegation`. Only the payloads are compared, because an attacker
-    /// who has the signing key can sign the same delegation again with a different, valid
-    /// signature.
+    /// Whether the head embeds `delegation`. Signatures are not compared, because a key holder can
+    /// create several valid signatures for the same delegation.
     #[must_use]
     pub fn has_delegation(&self, delegation: &Signed<Delegation>) -> bool {
         self.delegation.claims() == delegation.claims()

@@ -144,7 +144,7 @@ impl Leaf {
         matches!(self.content(), Content::Withdrawn { reason } if ERASING_REASONS.contains(&reason.as_str()))
     }
 
-    /// Whether this is a tombstone that `purge_floor` removes from the catalog.
+    /// Whether this is a non-permanent tombstone whose `rev` is at most `purge_floor`.
     #[must_use]
     pub fn is_purged(&self, purge_floor: u64) -> bool {
         self.rev() <= purge_floor && self.entry().is_none() && !self.is_permanent()

@@ -55,16 +55,14 @@ fn precedence(leaf: &Leaf) -> (bool, u64, &Content, &str) {
     (leaf.is_permanent(), leaf.rev(), leaf.content(), leaf.kind())
 }
 
-/// Whether the higher-ranked catalog `winner` may have forked from `loser`. In that case `winner`
-/// lacks one of the changes in `loser`. Leaves must be sorted by slug.
+/// Whether `winner` may lack a change from the lower-ranked catalog `loser`. Leaves must be sorted
+/// by slug.
 ///
-/// The intermediate heads are not needed, because a descendant contains each leaf of its ancestor,
-/// either unchanged or in a later revision. However, a fork can change a leaf too. A changed leaf
-/// therefore counts as inherited only if the remaining leaves also suggest that `winner` descends
-/// from `loser`.
+/// This is a heuristic that compares leaves and needs no intermediate heads. A descendant contains
+/// each leaf of its ancestor, either unchanged or in a later revision.
 ///
-/// Returns `true` if in doubt. After such a false positive, the publisher's node recognises `loser`
-/// as one of its own heads.
+/// Returns `true` if in doubt. A false positive is harmless, because the publisher's node
+/// recognises its own earlier heads.
 #[must_use]
 pub fn is_fork(
     (loser, loser_leaves): (&Verified<Head>, &[Leaf]),

@@ -22,7 +22,7 @@ use kreisnetz_identity::{Ags, Digest, PublisherId};
 pub const STEWARDS: usize = 5;
 /// Number of stewards plus substitutes.
 pub const SHORTLIST_LEN: usize = 3 * STEWARDS;
-/// Maximum weight, in pledged GiB. Caps the ratio between the largest and the smallest share.
+/// Cap on a member's weight in the selection. The weight is the member's pledged space in GiB.
 pub const STEWARD_WEIGHT_MAX: u64 = 1_024;
 
 /// A member that may become a steward.
@@ -31,7 +31,7 @@ pub struct Candidate {
     pub publisher: PublisherId,
     /// Its AGS if it is a county. Other members are never chosen.
     pub county: Option<Ags>,
-    /// Silent members are never chosen.
+    /// Whether the member has stopped publishing heads. Such members are never chosen.
     pub is_silent: bool,
     /// Pledged space in GiB. Members that pledge none are never chosen.
     pub gib: u64,
@@ -44,11 +44,11 @@ pub struct Candidate {
 /// Domain separator for the rendezvous hash.
 const DOMAIN: &[u8] = b"kreisnetz/steward/1";
 
-/// Returns up to [`STEWARDS`] stewards for an asset. Each has a different AGS, and the asset's
-/// publisher is excluded. If no steward serves HTTPS, the best-ranked county that serves HTTPS is
-/// added.
+/// Selects up to [`STEWARDS`] counties to store copies of an asset. `manifest` is the digest of the
+/// asset's manifest.
 ///
-/// `manifest` is the digest of the asset's manifest.
+/// The asset's publisher is never selected, and no AGS is selected twice. If none of the selected
+/// counties serves HTTPS, the best-ranked county that does is added.
 pub fn stewards(
     manifest: &Digest,
     publisher: &PublisherId,
@@ -58,8 +58,8 @@ pub fn stewards(
     chosen.iter().map(|steward| steward.publisher).collect()
 }
 
-/// Returns the [`stewards`] and their substitutes in order of preference. The result has up to
-/// [`SHORTLIST_LEN`] candidates, plus one for HTTPS if needed.
+/// Returns the [`stewards`] and their substitutes in order of preference. The list has up to
+/// [`SHORTLIST_LEN`] members. One more is added if none of them serves HTTPS.
 pub fn shortlist(
     manifest: &Digest,
     publisher: &PublisherId,
@@ -313,7 +313,7 @@ mod tests {
         }
     }
 
-    // Computed in Python twice: with this integer logarithm and with a 60-digit decimal one.
+    // Expected selections, computed independently in Python.
     const GOLDEN: [[u16; 5]; 2] = [[328, 162, 377, 112, 255], [167, 387, 18, 72, 211]];
     const GOLDEN_WEIGHTED: [u16; 5] = [328, 377, 255, 162, 110];
 }

@@ -23,7 +23,7 @@ pub struct Witness {
     path: InclusionPath,
 }
 
-/// A verified witness: the head's signature is valid, and the head's frontier includes the item.
+/// Verified evidence that a county has seen another publisher's head.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct VerifiedWitness {
     head: Verified<Head>,
@@ -176,8 +176,7 @@ impl VerifiedWitness {
         self.head.publisher
     }
 
-    /// Returns the signing time of the author's head. The witnessed head was seen no later than
-    /// this.
+    /// Returns when the author signed its own head. The author had seen the witnessed head by then.
     #[must_use]
     pub fn issued(&self) -> Timestamp {
         self.head.issued

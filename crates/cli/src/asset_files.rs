@@ -53,7 +53,8 @@ pub(crate) async fn fetch(
     fetched
 }
 
-/// Returns a warning if the entry was recalled. Its adopters keep the files and can still save them.
+/// Returns a warning if the entry was recalled. Counties that adopted the entry can still save its
+/// files.
 pub(crate) async fn recall_warnings(
     session: &Session<'_>,
     client: &Client,

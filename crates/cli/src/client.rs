@@ -198,7 +198,7 @@ async fn read_body(body: Incoming) -> Result<Bytes, Failure> {
     }
 }
 
-/// Returns `outcome_unknown` if a write request got no response. `check_command` is the command
+/// Maps a lost response to a write request to `outcome_unknown`. `check_command` is the command
 /// that shows whether the write took effect.
 pub(crate) fn map_lost_response<T>(
     response: Result<T, Failure>,

@@ -200,7 +200,7 @@ pub(crate) fn find_command(words: &[String]) -> Option<&'static str> {
         .map(clap::Command::get_name)
 }
 
-/// Returns the indices of the words before `--` that are neither flags nor their values.
+/// Returns the indices of the positional arguments before `--`.
 pub(crate) fn positionals(words: &[String]) -> Vec<usize> {
     let mut found = Vec::new();
     let mut command = None;

@@ -22,13 +22,14 @@ use crate::session::Session;
 /// Polling interval while waiting for the node to start.
 const START_POLL_INTERVAL: Duration = Duration::from_millis(200);
 
-/// Polling interval for the progress of a sync, and for the end of another command's node.
+/// Polling interval while waiting for a sync, or for another command to release the home.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
-/// A client of a running node. If the node was started for this command, it stops with this value.
+/// A client of a running node. If the node was started for this command, dropping this value stops
+/// it.
 pub(super) struct Node {
     client: Client,
-    /// The lock must outlive the node.
+    /// The in-process node, if any, and the lock on its home. The lock must be dropped last.
     embedded: Option<(Guard, Option<HomeLock>)>,
 }
 
@@ -57,7 +58,7 @@ impl Node {
         self.embedded.map_or(Ok(()), |(node, _lock)| node.stop())
     }
 
-    /// Brings the catalogs up to date. The node limits the time, so `--timeout` does not apply.
+    /// Brings the catalogs up to date. The node applies its own time limit instead of `--timeout`.
     pub(super) async fn sync(&self, mut on_progress: impl FnMut(&SyncData)) -> ApiResult<SyncData> {
         let (client, request) = (self.client.clone().without_timeout(), SyncRequest {});
         let mut sync = pin!(client.call(&request));
@@ -76,7 +77,8 @@ impl Node {
         }
     }
 
-    /// If an embedded node has ended, replaces a request's failure with the reason.
+    /// Returns the embedded node's own error if `failure` occurred because that node has stopped.
+    /// Otherwise returns `failure`.
     fn cause_of(&self, failure: Failure) -> Failure {
         use ErrorCode::{NodeNotRunning, NodeStarting, OutcomeUnknown};
         match (&self.embedded, failure.code()) {
@@ -90,8 +92,8 @@ impl Node {
 
 /// Connects to the node, or starts one for the duration of the command.
 ///
-/// Waits up to `--timeout` for another command that has started one, since that node may stop at
-/// any moment.
+/// If another command is running its own temporary node, waits up to `--timeout` for that command
+/// to finish.
 pub(super) async fn node_or_embedded(session: &Session<'_>) -> Result<Node, Failure> {
     let (home, client) = (Home::new(session.home()), session.client());
     if is_running(home.root()) {
@@ -122,7 +124,7 @@ pub(super) async fn node_or_embedded(session: &Session<'_>) -> Result<Node, Fail
     }
 }
 
-/// Starts a node with settings other than the session's. It also dials `contacts`.
+/// Starts an in-process node with the given settings, and makes it dial `contacts`.
 pub(super) fn embedded(
     loaded: &LoadedConfig,
     contacts: Vec<Contact>,

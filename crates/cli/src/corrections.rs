@@ -6,7 +6,8 @@ use kreisnetz_api::i18n::Language;
 use crate::render::command_names::translate;
 use crate::shell::shell_quote;
 
-/// Repeats the command `words` once for each publisher that has an entry of the typed name.
+/// Adds suggestions to `failure` when an entry was named without its publisher. Each suggestion is
+/// the command line `words` with one possible publisher filled in.
 pub(super) fn add(failure: Failure, words: &[String], language: Language) -> Failure {
     let context = failure.context();
     let (Some(typed), Some(publishers)) = (context.get("typed"), context.get("publishers")) else {

@@ -8,8 +8,8 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_node::daemon::{Contact, Embedded};
 
-/// The nodes by their homes. The lock is held while a node stops, so that the process cannot exit
-/// before it has.
+/// The in-process nodes, keyed by home. The mutex is held while a node stops, so the process cannot
+/// exit midway.
 static NODES: Mutex<BTreeMap<PathBuf, Embedded>> = Mutex::new(BTreeMap::new());
 
 /// Stops the node of a home when dropped.
@@ -22,7 +22,8 @@ impl Guard {
         Self(home.to_owned())
     }
 
-    /// Starts a node. Ctrl-C waits for that, since a starting node creates files.
+    /// Starts a node. The Ctrl-C cleanup waits until startup has finished, because startup creates
+    /// files.
     pub(crate) fn start(loaded: &LoadedConfig, contacts: Vec<Contact>) -> Result<Self, Failure> {
         let (mut nodes, home) = (nodes(), loaded.home().to_owned());
         nodes.insert(home.clone(), Embedded::start(loaded.clone(), contacts)?);
@@ -45,15 +46,18 @@ pub(crate) fn is_running(home: &Path) -> bool {
     nodes().contains_key(home)
 }
 
-/// Stops all nodes and keeps the lock, so that none starts again. The process must exit afterwards.
+/// Stops all nodes and permanently prevents new ones from starting. The process must exit
+/// afterwards.
 pub(crate) fn stop_all() {
     let mut nodes = nodes();
     nodes.clear();
     std::mem::forget(nodes);
 }
 
-/// Runs `work` either entirely before the cleanup after Ctrl-C, or not at all. It must be short,
-/// and must not start or stop a node.
+/// Runs `work` so that the Ctrl-C cleanup cannot interrupt it. If the cleanup has already begun,
+/// `work` never runs.
+///
+/// `work` must be short, and must not start or stop a node.
 pub(crate) fn uninterrupted<T>(work: impl FnOnce() -> T) -> T {
     let _nodes = nodes();
     work()

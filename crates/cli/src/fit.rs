@@ -23,8 +23,8 @@ pub(crate) fn lines(text: &str, width: usize) -> String {
     lines.join("\n")
 }
 
-/// Returns the number of terminal rows that `text` occupies. If [`lines`] leaves a line too long,
-/// the terminal wraps that line, so it counts as several rows.
+/// Returns the number of terminal rows that `text` occupies, including the extra rows of lines that
+/// the terminal wraps.
 pub(crate) fn rows(text: &str, width: usize) -> usize {
     lines(text, width)
         .lines()

@@ -19,22 +19,24 @@ use crate::render::layout::{hanging, marked_line};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
 
-/// Delay before the user is told that a comparison is running.
+/// Delay before the user is told that the command is syncing with a peer.
 const NOTE_DELAY: Duration = Duration::from_secs(1);
 /// First pause between two attempts. It doubles up to [`PAUSE_MAX`].
 const PAUSE_MIN: Duration = Duration::from_millis(200);
-/// Peers allow one comparison a second.
+/// Longest pause between two attempts. Peers allow one attempt per second.
 const PAUSE_MAX: Duration = Duration::from_millis(1_200);
-/// Default time without progress after which the handover ends. A steward may first have to wait
-/// for an unreachable holder of other files.
+/// Default time without progress after which the handover ends. It is long because a peer may be
+/// busy with other downloads.
 const STALL_TIMEOUT: Duration = Duration::from_secs(60);
-/// The same once one copy exists, from which the remaining stewards can fetch.
+/// Time without progress after which the handover ends if everything already has one copy
+/// elsewhere. Other peers can fetch from that copy.
 const STRAGGLER_TIMEOUT: Duration = Duration::from_secs(4);
-/// Limit on the entire handover, since a peer can report progress as slowly as it likes.
+/// Time limit for the entire handover. Without it, a peer could prolong the handover forever by
+/// making slow progress.
 const DURATION_MAX: Duration = Duration::from_hours(1);
 
-/// Connects to the node for a command that signs. Without a permanent node, first catches up, so
-/// that the change builds on the latest catalog.
+/// Connects to the node for a command that signs. A temporary node syncs first, so that the change
+/// builds on the latest catalog.
 pub(crate) async fn connect(session: &mut Session<'_>) -> Result<Node, Failure> {
     if Home::new(session.home()).is_reader() {
         return Err(reader::needs_identity());
@@ -42,7 +44,7 @@ pub(crate) async fn connect(session: &mut Session<'_>) -> Result<Node, Failure> 
     connect_synced(session).await
 }
 
-/// Connects to the node. Without a permanent one, first tries to catch up, except in a dry run.
+/// Connects to the node. A temporary node first tries to sync, unless this is a dry run.
 pub(crate) async fn connect_synced(session: &mut Session<'_>) -> Result<Node, Failure> {
     let node = node_or_embedded(session).await?;
     if is_temporary(session, &node) && !session.global.dry_run {
@@ -51,7 +53,7 @@ pub(crate) async fn connect_synced(session: &mut Session<'_>) -> Result<Node, Fa
     Ok(node)
 }
 
-/// Compares with a peer. A failure is only reported, since commands also work offline.
+/// Syncs with a peer. A failure only prints a note, since commands also work offline.
 pub(crate) async fn catch_up(session: &mut Session<'_>, node: &Node) {
     let language = session.output.language;
     let mut syncing = std::pin::pin!(node.sync(|_| ()));
@@ -76,22 +78,24 @@ pub(crate) async fn catch_up(session: &mut Session<'_>, node: &Node) {
     }
 }
 
-/// Whether the node ends with this command or with another one, such as `web`.
+/// Returns whether the node runs only for the duration of a command. That may be this command or
+/// another one, such as `web`.
 pub(crate) fn is_temporary(session: &Session<'_>, node: &Node) -> bool {
     node.is_embedded() || EmbeddedMark::is_set(&Home::new(session.home()))
 }
 
-/// Who holds the own catalog and files after a handover.
+/// The result of a handover: which peers have copies of the local catalog and its files.
 pub(crate) struct Handover {
     data: HandoverData,
     /// Why the handover ended early.
     failure: Option<String>,
 }
 
-/// Hands the own catalog and files over. Returns `None` if there is nothing to hand over, or if a
-/// permanent node does it.
+/// Copies the local catalog and its files to peers. Returns `None` if there is nothing to copy, or
+/// if a permanent node takes care of it.
 ///
-/// An error is part of the result, because it must not hide that the change is signed and stored.
+/// Errors are recorded in the result, so that the caller can still report the change as signed and
+/// stored.
 pub(crate) async fn run(session: &mut Session<'_>, node: &Node) -> Option<Handover> {
     let is_reader = Home::new(session.home()).is_reader();
     if is_reader || session.global.dry_run || !is_temporary(session, node) {
@@ -103,7 +107,7 @@ pub(crate) async fn run(session: &mut Session<'_>, node: &Node) -> Option<Handov
     (data.seq > 0 || failure.is_some()).then_some(Handover { data, failure })
 }
 
-/// Repeats the request until everything is held elsewhere or progress stalls.
+/// Repeats the handover request until peers have copies of everything, or until progress stalls.
 async fn wait(
     session: &mut Session<'_>,
     node: &Node,
@@ -169,14 +173,15 @@ impl Handover {
         is_complete(&self.data)
     }
 
-    /// Adds what was not handed over to a JSON response. [`Self::render`] covers the text form.
+    /// Adds a warning to a JSON response if the handover is incomplete. For text output, see
+    /// [`Self::render`].
     pub(crate) fn warn<T>(&self, session: &Session<'_>, response: &mut ApiResponse<T>) {
         if session.output.format != OutputFormat::Text {
             response.warnings.extend(self.warning());
         }
     }
 
-    /// Fills in the holders, which were not yet known when the node responded.
+    /// Updates `published` with the peers that received a copy during the handover.
     pub(crate) fn update(&self, published: &mut PublishData) {
         published.held_by.clone_from(&self.data.held_by);
         for change in &mut published.changes {
@@ -188,7 +193,7 @@ impl Handover {
         }
     }
 
-    /// Renders the confirmed holders, and what remains to be handed over.
+    /// Renders the peers that confirmed a copy, and anything that has no copy yet.
     pub(crate) fn render(&self, screen: &Screen) -> String {
         let HandoverData {
             held_by, assets, ..
@@ -228,7 +233,7 @@ impl Handover {
     }
 }
 
-/// Hands over, then prints `response` followed by the result of the handover.
+/// Runs the handover, then prints `response` and the handover's result.
 pub(crate) async fn print<T: Document + Serialize>(
     session: &mut Session<'_>,
     node: Node,
@@ -247,7 +252,7 @@ pub(crate) async fn print<T: Document + Serialize>(
     Ok(0)
 }
 
-/// Stops an embedded node. The command's result is already stored, so an error is only reported.
+/// Stops an embedded node. An error does not fail the command, whose result is already stored.
 pub(crate) fn stop(session: &mut Session<'_>, node: Node) {
     if let Err(failure) = node.stop() {
         let language = session.output.language;

@@ -24,7 +24,8 @@ use crate::process::Process;
 /// Deadline for the cleanup, since a write to a full pipe could block forever.
 const CLEANUP_TIMEOUT: Duration = Duration::from_secs(1);
 
-/// Deadline for stopping an embedded node, which indexes for up to two seconds.
+/// Deadline for stopping an embedded node. The node may spend up to two seconds finishing its
+/// index.
 const STOP_TIMEOUT: Duration = Duration::from_secs(5);
 
 static IS_INTERRUPTED: AtomicBool = AtomicBool::new(false);
@@ -83,15 +84,16 @@ pub(crate) fn install_handler(
     Ok(())
 }
 
-/// After Ctrl-C, blocks until the handler ends the process. Stopping an embedded node makes the
-/// command fail, and that error must not replace the report of the interruption.
+/// Blocks until the process ends if Ctrl-C was pressed. This keeps the command from reporting
+/// errors that the interruption caused.
 pub(crate) fn yield_to_handler() {
     while IS_INTERRUPTED.load(Ordering::SeqCst) {
         std::thread::park();
     }
 }
 
-/// Records whether Ctrl-C removes the home, so that its message does not claim that work is kept.
+/// Records whether the home is new and will be removed on Ctrl-C. If so, the interruption message
+/// does not say that work was kept.
 pub(crate) fn set_home_new(is_new: bool) {
     IS_HOME_NEW.store(is_new, Ordering::SeqCst);
 }

@@ -121,8 +121,8 @@ pub(crate) fn block_on(command: impl Future<Output = Result<u8, Failure>>) -> Re
         .block_on(command)
 }
 
-/// Re-executes as the home's owner to get the configured language, since root does not read the
-/// home's settings. On failure, the language comes from the environment.
+/// Tries to re-execute as the home's owner, so that the language setting can be read. Root never
+/// reads the home's settings. On failure, the language comes from the environment.
 pub(crate) fn try_drop_root(process: &Process<'_>) {
     let sources = process.sources(style::flag_value("--home", process).map(Path::new));
     let _ = Home::new(sources.location.home).become_owner(&[]);

@@ -39,7 +39,7 @@ impl OutputFormat {
     }
 }
 
-/// Age from which a reader's responses say how old their data is.
+/// Data age, in seconds, from which responses in a read-only home mention that age.
 const OLD_AFTER_SECONDS: i64 = 24 * 60 * 60;
 
 pub(super) struct Output<'a> {
@@ -58,14 +58,14 @@ pub(super) struct Output<'a> {
     pub(super) accessible: bool,
     /// Whether progress bars may be drawn on stderr.
     pub(super) show_progress_bars: bool,
-    /// Whether the home is a reader's, for which a stopped node is the normal state.
+    /// Whether the home is read-only, with no identity of its own. Such a home normally has no
+    /// running node.
     pub(super) is_reader: bool,
     pub(super) now: Moment,
 }
 
 impl<'a> Output<'a> {
-    /// Creates a fallback output. It is used until the flags and settings have been parsed, and if
-    /// they are invalid.
+    /// Creates a fallback output, for use when valid flags and settings are not available.
     pub(super) fn fallback(process: &'a mut Process<'_>, grammar: &'static clap::Command) -> Self {
         let accessible = process
             .env_var("ACCESSIBLE")
@@ -268,14 +268,14 @@ impl<'a> Output<'a> {
     }
 }
 
-/// Returns the value of `--home` for suggested commands. An instance is always named, because `sudo`
-/// drops `KREISNETZ_HOME`.
+/// Returns the value of `--home` for suggested commands. For a named instance, this is always the
+/// instance name, because `sudo` drops `KREISNETZ_HOME`.
 pub(super) fn home_flag(flag: Option<&str>, home: &Path) -> Option<String> {
     let instance = Instance::of_home(home).map(|instance| instance.to_string());
     instance.as_deref().or(flag).map(shell_quote)
 }
 
-/// Replaces the unit names and the credential's path in suggested commands by those of an instance.
+/// Rewrites the systemd unit names and the credential path in `text` for the instance `name`.
 fn name_instance(text: &str, name: &str) -> String {
     let mut result = String::with_capacity(text.len());
     let mut in_arguments = false;

@@ -29,7 +29,7 @@ impl Format {
     ///
     /// # Errors
     ///
-    /// `usage` for an unknown extension, since the associated application would reject CSV.
+    /// `usage` if the extension is unknown.
     pub(crate) fn from_path(file: Option<&Path>) -> Result<Self, Failure> {
         let extension = file
             .and_then(Path::extension)

@@ -3,11 +3,11 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::reference::from_page_url;
 
-/// Returns the references that the page at `text` shows, or `None` if `text` is not a URL.
+/// Extracts the entry references from the URL of a web page. Returns `None` if `text` is not a URL.
 ///
 /// # Errors
 ///
-/// `usage` for the URL of any other page.
+/// `usage` if the URL contains no reference.
 pub(crate) fn references(text: &str) -> Result<Option<Vec<String>>, Failure> {
     let url = without_brackets(text);
     let found = from_page_url(url).or_else(|| publisher(url).map(|name| format!("{name}/county")));
@@ -26,7 +26,7 @@ pub(crate) fn reference(text: &str) -> Result<Option<String>, Failure> {
     }
 }
 
-/// Returns the publisher whose page is at `text`.
+/// Extracts the publisher name from the URL of a publisher's page.
 pub(crate) fn publisher(text: &str) -> Option<&str> {
     let url = without_brackets(text);
     let path = url.split(['?', '#']).next()?.trim_end_matches('/');
@@ -34,7 +34,7 @@ pub(crate) fn publisher(text: &str) -> Option<&str> {
     (!name.contains('/') && from_page_url(url).is_none()).then_some(name)
 }
 
-/// Returns the `ref` parameters, which comparisons, papers and maps have.
+/// Returns the values of the URL's `ref` query parameters.
 fn query_references(url: &str) -> Vec<String> {
     let url = url.split('#').next().unwrap_or_default();
     let query = url.split_once('?').map_or("", |(_, query)| query);
@@ -50,7 +50,7 @@ fn query_references(url: &str) -> Vec<String> {
     values.map(decode).collect()
 }
 
-/// E-mail programs put URLs in angle brackets.
+/// Strips the angle brackets that e-mail programs put around URLs.
 fn without_brackets(text: &str) -> &str {
     text.trim().trim_matches(['<', '>'])
 }

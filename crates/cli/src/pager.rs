@@ -12,7 +12,7 @@ use crate::output::write_out;
 use crate::process::Process;
 use crate::{fit, interrupt, style};
 
-/// Commands that print their result once and write no prompt to stdout.
+/// Commands whose output may be paged. They print a single result and never prompt on stdout.
 const PAGED: &[&str] = &[
     "adopters",
     "adoptions",
@@ -51,7 +51,8 @@ pub(crate) fn run(
     result
 }
 
-/// Returns the shell command of the pager, unless the session is not interactive.
+/// Returns the pager's shell command. Returns `None` if the session is not interactive or `PAGER`
+/// is empty.
 fn pager(process: &Process<'_>) -> Option<String> {
     let is_interactive = process.owns_signals
         && process.terminals.stdin

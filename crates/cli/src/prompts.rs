@@ -35,8 +35,8 @@ impl Session<'_> {
         self.confirm_or(true, prompt_key)
     }
 
-    /// Shows the data to be signed and asks for confirmation. Programs that read JSON are not
-    /// shown the plan.
+    /// Shows the data to be signed and asks for confirmation. The data is omitted in
+    /// non-interactive use with JSON output.
     pub(crate) fn confirm_plan(&mut self, plan: &str, prompt_key: &str) -> Result<(), Failure> {
         let is_shown = self.is_interactive() || self.output.format == OutputFormat::Text;
         self.confirm_statement(if is_shown { plan } else { "" }, prompt_key)

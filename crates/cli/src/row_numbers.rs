@@ -11,13 +11,13 @@ use serde::{Deserialize, Serialize};
 
 /// Lifetime of remembered rows, in seconds.
 const TTL_SECS: i64 = 600;
-/// Maximum size of the file of remembered rows. The file has up to `ROWS_MAX` rows.
+/// Maximum size of the file that stores the remembered rows.
 const BYTES_MAX: u64 = 1024 * 1024;
 /// Maximum number of rows in a list.
 const ROWS_MAX: usize = 1000;
 /// Programs that run a command as another user, often in a new session.
 const WRAPPERS: [&str; 3] = ["sudo", "doas", "su"];
-/// Maximum number of such wrapper processes to skip when looking up the session.
+/// Maximum number of wrapper processes, such as `sudo`, to skip when looking up the session.
 const WRAPPERS_MAX: usize = 8;
 
 /// Words that users may type between references.
@@ -110,7 +110,8 @@ pub(super) fn resolve(
     })
 }
 
-/// Uses one file per terminal session, since several users may share a node.
+/// Returns the path of the file of remembered rows. Each terminal session has its own file, since
+/// several users may share a node.
 fn path(home: &Path) -> PathBuf {
     home.join(format!(
         "run/rows-{}.json",

@@ -89,8 +89,8 @@ impl<'a> Session<'a> {
             .write_response(response, &self.global.fields, || render(response, screen))
     }
 
-    /// Appends text that is meant for another machine to the text form of a response. It is not
-    /// wrapped, and its commands get no `--home`.
+    /// Prints text that is meant to be used on another machine. The text is not wrapped, and
+    /// `--home` is not added to its commands. Only applies to text output.
     pub(super) fn print_for_others(&mut self, text: &str) -> WriteResult {
         if self.output.format != OutputFormat::Text || !self.global.fields.is_empty() {
             return Ok(());

@@ -790,7 +790,7 @@ fn translated_commands_parse_identically() {
     }
 }
 
-/// `packaging/trial/run` also executes these commands, but needs root and takes several minutes.
+/// Only checks that the commands parse. `packaging/trial/run` executes them, but needs root.
 #[test]
 fn operating_manual_commands_parse() {
     let manual = include_str!("../../../docs/operating.md").replace("\\\n", " ");

@@ -13,7 +13,7 @@ use unicode_security::confusable_detection::skeleton;
 use crate::county::{self, County};
 use crate::text::is_latin;
 
-/// Counties, indexed by the skeletons of their slug, name and full name.
+/// Counties, indexed by the Unicode skeleton (UTS 39) of their slug, name and full name.
 static BY_SKELETON: LazyLock<HashMap<String, &'static County>> = LazyLock::new(|| {
     let mut by_skeleton = HashMap::new();
     for county in county::all() {

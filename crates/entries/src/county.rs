@@ -339,7 +339,7 @@ pub fn find_strict(text: &str) -> Result<&'static County, CountyError> {
     }
 }
 
-/// Returns all counties whose short name has the slug `wanted`.
+/// Returns all counties whose short name, converted to a slug, equals `wanted`.
 fn by_short_name(wanted: &str) -> Vec<&'static County> {
     all()
         .iter()

@@ -177,11 +177,10 @@ impl Draft {
         self.check(context, false).problems
     }
 
-    /// Converts the draft into an entry.
+    /// Converts the draft into an entry, with `modified` set to today.
     ///
-    /// Sets `modified` to today. If nothing else changed, returns the previous version instead. The
-    /// entry does not count as changed just because the target of an unpinned reference has a newer
-    /// version.
+    /// If the content is unchanged, returns the previous version instead. The comparison ignores
+    /// which version an unpinned reference points to.
     ///
     /// # Errors
     ///
@@ -397,8 +396,8 @@ fn add_local_node(root: &mut TreeMap, node: &LocalNode) -> Option<Issue> {
     })
 }
 
-/// Returns whether `root` equals the previous version, ignoring `issued`, `modified` and the target
-/// versions of unpinned references.
+/// Returns whether `root` equals the previous version. The comparison ignores `issued`, `modified`,
+/// and which version each `unpinned` reference points to.
 fn is_unchanged(root: &TreeMap, unpinned: &[Path], previous: &Entry) -> bool {
     let mut root = root.clone();
     for key in ["issued", "modified"] {

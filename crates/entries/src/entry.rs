@@ -262,7 +262,7 @@ impl Entry {
             .filter_map(|item| EntryRef::from_map(item.as_map()?))
     }
 
-    /// Returns the entry that this entry claims to continue. It belongs to a predecessor county.
+    /// Returns the entry of a predecessor county that this entry claims to continue.
     #[must_use]
     pub fn continues(&self) -> Option<EntryRef> {
         EntryRef::from_map(self.root.map("continues")?)
@@ -323,9 +323,11 @@ impl Entry {
         references.filter(|to| to.part().is_some()).collect()
     }
 
-    /// Whether `part` can follow the `#` in a reference to this entry. There are three kinds of
-    /// part: the `id` of a list item (such as a measure), a listed path, and a path inside a listed
-    /// folder.
+    /// Whether `part` is valid after the `#` in a reference to this entry. A valid part is one of:
+    ///
+    /// - the `id` of a list item, such as a measure
+    /// - a listed path
+    /// - a path inside a listed folder
     #[must_use]
     pub fn has_part(&self, part: &str) -> bool {
         let values = self.body().into_iter().flat_map(TreeMap::iter);

@@ -21,7 +21,8 @@ pub struct EntryRef {
 }
 
 impl EntryRef {
-    /// Creates a reference. `seq` and `digest` are the `rev` and digest of the target's leaf.
+    /// Creates a reference. `seq` and `digest` come from the target's catalog leaf, where `seq` is
+    /// called `rev`.
     #[must_use]
     pub const fn new(publisher: PublisherId, slug: Slug, seq: u64, digest: Digest) -> Self {
         Self {
@@ -48,8 +49,8 @@ impl EntryRef {
 
     /// The publisher's AGS, as claimed by the author of the reference.
     ///
-    /// If a reader does not have the publisher's inception, it can use the AGS to find the county's
-    /// new identity.
+    /// A reader that does not know the publisher's id can use the AGS to find the county's current
+    /// identity.
     #[must_use]
     pub const fn ags(&self) -> Option<Ags> {
         self.ags

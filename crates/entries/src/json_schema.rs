@@ -67,7 +67,7 @@ pub fn document(kind: Kind) -> Value {
     root
 }
 
-/// The exceptions that apply to a value.
+/// Relaxed rules that apply to a value.
 #[derive(Clone, Copy)]
 struct Rules {
     /// The draft is a mirror, which may use more languages.
@@ -227,7 +227,8 @@ fn terms(shape: &Shape) -> Vec<&'static Term> {
     }
 }
 
-/// Applies `then` if `condition` is known to have the given `outcome`.
+/// Returns an `if`/`then` schema. It applies `then` to drafts in which `condition` evaluates to
+/// `outcome`.
 fn conditional(
     fields: &[Field],
     condition: Condition,
@@ -271,10 +272,10 @@ fn term_pattern(shape: &Shape) -> String {
     )
 }
 
-/// Returns a regular expression for the strings that have the same slug as one of `words`.
+/// Returns a regular expression that matches any spelling of one of `words`. Two spellings are
+/// equal if they have the same slug.
 ///
-/// The expression also matches every non-ASCII string. This avoids having to spell out the
-/// transliterations.
+/// For simplicity, the expression also matches every non-ASCII string.
 fn pattern<'a>(words: impl IntoIterator<Item = &'a str>) -> String {
     const SEPARATOR: &str = "[^A-Za-z0-9]";
     let slugs: BTreeSet<String> = words.into_iter().map(slugify).collect();

@@ -52,7 +52,7 @@ impl Kind {
             })
     }
 
-    /// Returns the mandatory slug of a kind that occurs only once per catalog.
+    /// Returns the fixed slug if a catalog can have only one entry of this kind.
     #[must_use]
     pub const fn fixed_slug(self) -> Option<&'static str> {
         if schema::of(self).singleton {

@@ -32,7 +32,8 @@ fn is_known(tag: &str) -> bool {
     LANGUAGES.contains(&tag) || MIRRORED_LANGUAGES.contains(&tag)
 }
 
-/// Whether a text has the form of a language tag or a term, and so is safe to show unescaped.
+/// Whether `text` has the syntax of a language tag or a vocabulary term. Such text is safe to
+/// display unescaped.
 pub(crate) fn is_token(text: &str) -> bool {
     text.len() <= 64
         && text.starts_with(|first: char| first.is_ascii_alphanumeric())

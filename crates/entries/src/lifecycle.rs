@@ -19,8 +19,8 @@ pub struct Lifecycle {
 }
 
 impl Lifecycle {
-    /// Returns the vocabulary that labels the states. Adoption stages have their own; all other
-    /// kinds share one.
+    /// Returns the vocabulary with the labels of the states. All kinds share one vocabulary, except
+    /// for adoptions.
     pub(crate) fn labels(&self) -> &'static Vocabulary {
         if self.key == "stage" { &STAGE } else { &STATE }
     }
@@ -36,7 +36,7 @@ impl Lifecycle {
         self.states().any(|known| known == state)
     }
 
-    /// Returns whether the transition is allowed. Staying in the same state always is.
+    /// Returns whether the transition is allowed. Staying in the same state is always allowed.
     #[must_use]
     pub fn permits(&self, from: &str, to: &str) -> bool {
         let position = |state: &str| self.forward.iter().position(|known| *known == state);

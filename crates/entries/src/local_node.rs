@@ -69,8 +69,8 @@ impl LocalNode {
 
     /// Writes this node's peer id, proof and addresses into the body of a `node` entry.
     ///
-    /// Updates the item with the same peer id. If there is none, updates the first item, which is
-    /// assumed to be this node under an earlier id.
+    /// Overwrites the listed node that has the same peer id. If none matches, assumes that the id
+    /// has changed and overwrites the first one.
     pub(crate) fn write_to(&self, body: &mut TreeMap) {
         let index = self.index_in(body);
         if body.get("nodes").is_none() {

@@ -82,8 +82,8 @@ impl<'a> Claim<'a> {
         text::slugify(&format!("{class} {name} {suffix}"))
     }
 
-    /// Whether `input` is accepted in place of the slug of this municipality or partner. Names that
-    /// resemble a county name or an AGS are never accepted.
+    /// Whether `input` may be used as a short form of this municipality's or partner's slug. Input
+    /// that resembles a county name or an AGS is rejected.
     #[must_use]
     pub fn is_short_name(&self, input: &str) -> bool {
         let slug = text::slugify(input);

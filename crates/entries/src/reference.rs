@@ -28,13 +28,14 @@ pub struct Reference {
 pub struct Pin(Version);
 
 impl Pin {
-    /// Returns the pin as a version. This interpretation takes precedence.
+    /// Returns the pin as a version name. Callers try this before `seq`.
     #[must_use]
     pub fn version(&self) -> &str {
         self.0.as_str()
     }
 
-    /// Returns the pin as a `seq` if it is a positive integer. Applies only if no version matches.
+    /// Returns the pin as a sequence number, if it is a positive integer. Callers use this only if
+    /// no version name matches.
     #[must_use]
     pub fn seq(&self) -> Option<u64> {
         let digits = self.0.as_str();

@@ -129,7 +129,8 @@ pub fn names(predicate: impl Fn(&Schema) -> bool) -> Vec<&'static str> {
     names
 }
 
-/// The definition of one kind of entry. Tables set only what differs from `Schema::DEFAULT`.
+/// The definition of one kind of entry. Each kind overrides only the fields that differ from
+/// `Schema::DEFAULT`.
 #[derive(Debug)]
 pub struct Schema {
     /// Identifier used in drafts, encoded entries and JSON.
@@ -162,17 +163,18 @@ pub struct Schema {
     pub body: &'static [Field],
     /// Checks the cross-field rules.
     pub(crate) rules: fn(&mut check::Check<'_>),
-    /// Checks a new body (first argument) against the body of the published version.
+    /// Checks a new body (first argument) against the published body (second argument).
     pub(crate) change_rules: fn(&TreeMap, &TreeMap) -> Vec<Issue>,
 
     /// Whether other publishers can adopt such an entry.
     pub adoptable: bool,
-    /// Whether the entry is shown and compared by its adopters, costs and findings.
+    /// Whether the entry is a reusable solution. Solutions are shown with their adopters, costs and
+    /// findings.
     pub solution: bool,
     /// Whether the entry describes something that belongs to a third party. The publisher lists it
     /// but does not offer it.
     pub third_party: bool,
-    /// Whether the publisher is reminded of an entry that has not been confirmed for a year.
+    /// Whether the publisher gets a reminder after a year without confirming the entry.
     pub can_go_stale: bool,
     pub expiry: Option<Expiry>,
     pub listing: Listing,
@@ -183,8 +185,8 @@ pub struct Schema {
     /// Body fields that are omitted from the generic field list, because they have their own
     /// presentation.
     pub shown_elsewhere: &'static [&'static str],
-    /// The body field that refers to files of an asset. Those files are exported along with the
-    /// entry.
+    /// Name of the body field that refers to the entry's documents, which are files of an asset.
+    /// Exports of the entry include these files.
     pub documents: Option<&'static str>,
 }
 
@@ -319,8 +321,8 @@ impl<'a> ValidationContext<'a> {
         }
     }
 
-    /// Sets the five-digit AGS of every former county that is declared as a predecessor in a county
-    /// entry.
+    /// Sets the five-digit AGS of each former county that a current county names as its
+    /// predecessor.
     #[must_use]
     pub const fn with_predecessors(self, predecessors: &'a BTreeSet<Ags>) -> Self {
         Self {

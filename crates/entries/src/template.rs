@@ -46,8 +46,8 @@ impl Template {
         self.with(key, &toml)
     }
 
-    /// Uncomments a body field, using its placeholder unless a value is set. Other keys are
-    /// ignored.
+    /// Uncomments the body field `key`. The field gets a placeholder if it has no value yet. Does
+    /// nothing if `key` is not a body field.
     #[must_use]
     pub fn uncomment(mut self, key: &str) -> Self {
         if let Some(field) = schema::of(self.kind)

@@ -102,8 +102,8 @@ fn clean(text: &str) -> Cleaned {
     }
 }
 
-/// Truncates `text` to `n` grapheme clusters and 4·`n` bytes, including a trailing `…`. Cuts at a
-/// space if there is one in the last fifth.
+/// Truncates `text` to at most `n` grapheme clusters and `4 * n` bytes, including a trailing `…`.
+/// Prefers to cut at a space within the last fifth of the result.
 #[must_use]
 pub fn shorten(text: &str, n: usize) -> String {
     if fits(text, n) {

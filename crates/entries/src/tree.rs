@@ -327,7 +327,8 @@ impl<'de> Visitor<'de> for TreeVisitor {
     }
 }
 
-/// A tree, or `None` for an empty value, a tagged value or an integer below `i64::MIN`.
+/// A leniently decoded tree. Contains `None` if the value is empty, tagged, or an integer below
+/// `i64::MIN`.
 struct Lossy(Option<Tree>);
 
 impl<'de> Deserialize<'de> for Lossy {

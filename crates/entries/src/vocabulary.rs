@@ -57,11 +57,14 @@ impl Vocabulary {
         self.terms.iter().map(|term| term.value)
     }
 
-    /// Looks up a term from user input.
+    /// Looks up a term from user input. Ignores case and treats `ae` as `ä`.
     ///
-    /// Accepts the value, the German or English label, or a synonym. If a label has comma-separated
-    /// parts, one part is enough, provided that no other label contains it. Ignores case and treats
-    /// `ae` as `ä`.
+    /// The input can be:
+    ///
+    /// - the term's value
+    /// - its German or English label
+    /// - a synonym
+    /// - one comma-separated part of a label, if that part is unique
     #[must_use]
     pub fn by_label(&self, label: &str) -> Option<&'static Term> {
         let wanted = slugify(label);

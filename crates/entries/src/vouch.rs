@@ -5,8 +5,7 @@ use kreisnetz_identity::{Ags, Class, PublisherId};
 use crate::entry::Entry;
 use crate::kind::Kind;
 
-/// A statement that a publisher has the given class and AGS. The statement is made by the owner of
-/// the catalog that contains it.
+/// A statement by a catalog's owner that another publisher has the given class and AGS.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Vouch {
     publisher: PublisherId,
@@ -52,7 +51,7 @@ impl Vouch {
         self.publisher
     }
 
-    /// Returns the confirmed class. An independent city is a county.
+    /// Returns the confirmed class. Independent cities count as counties.
     #[must_use]
     pub const fn class(&self) -> Class {
         self.class

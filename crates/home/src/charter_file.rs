@@ -62,7 +62,7 @@ pub fn load(home: &Home) -> Result<Arc<Chain>, Failure> {
     Ok(Arc::new(chain))
 }
 
-/// Whether the charter has any trustees. `init` without `--network` writes one that has none.
+/// Whether the charter has any trustees. A new network has none until it is founded.
 #[must_use]
 pub fn is_founded(chain: &Chain) -> bool {
     !chain.trustees.is_empty()

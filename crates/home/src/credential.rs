@@ -15,8 +15,8 @@ use super::{Home, SECRET_MODE, io_failure, write_new};
 
 /// Name of the credential.
 const NAME: &str = "signing.key";
-/// Permission bits that a credential must not have. Group read is allowed, because systemd grants
-/// access through an ACL, which appears in the group bits.
+/// Permission bits that a credential must not have. The group read bit is allowed, because it also
+/// reflects the ACL through which systemd grants access.
 const FORBIDDEN_MODE: u32 = 0o037;
 
 impl Home {

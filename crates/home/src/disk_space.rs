@@ -16,12 +16,11 @@ use crate::{Home, SECRET_MODE};
 
 /// Percentage of the disk that must be free to accept other counties' catalogs.
 const OTHERS_FREE_PERCENT: u64 = 5;
-/// Upper bound on the free space that `OTHERS_FREE_PERCENT` requires. Asset files may fill the disk
-/// up to their own limit. Without this bound, they could prevent the much smaller catalogs from
-/// being stored.
+/// Cap on the free space required by `OTHERS_FREE_PERCENT`. Without it, a disk full of asset files
+/// could block the much smaller catalogs.
 const OTHERS_FREE_MAX: u64 = 256 << 20;
-/// Free space required for a publication. The reserve also shrinks in steps of this size. A
-/// transaction and its index update each write a few hundred kilobytes.
+/// Free space required for a publication, and the step by which the reserve shrinks. A publication
+/// writes only a few hundred kilobytes each to the store and the index.
 const RESERVE_STEP: u64 = 8 << 20;
 /// Minimum free space for starting a write. If the disk fills up during a transaction, the store
 /// must be reopened.

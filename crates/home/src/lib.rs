@@ -143,7 +143,7 @@ impl Home {
         self.root.join("drafts")
     }
 
-    /// Directory for entries that lost a merge.
+    /// Directory for entries that were overridden in a merge.
     pub fn conflicts(&self) -> PathBuf {
         self.root.join("conflicts")
     }
@@ -184,7 +184,7 @@ impl Home {
         self.root.join("run")
     }
 
-    /// Path of the empty file that marks a reader's home.
+    /// Path of the empty file that marks a home without an identity.
     #[must_use]
     pub fn reader_marker(&self) -> PathBuf {
         self.root.join("reader")
@@ -206,7 +206,7 @@ impl Home {
     ///
     /// # Errors
     ///
-    /// Same as [`Self::require_initialised`], which a reader passes.
+    /// Fails if the home belongs to a reader. Otherwise the same as [`Self::require_initialised`].
     pub fn require_publisher(&self) -> Result<(), Failure> {
         if self.is_reader() {
             return Err(store::needs_identity());
@@ -214,13 +214,14 @@ impl Home {
         self.require_initialised()
     }
 
-    /// Whether the home is a reader's or has an identity. After `backup restore` it has no keys yet.
+    /// Whether the home has been set up, for a reader or for a publisher. Keys may still be
+    /// missing, as after `backup restore`.
     #[must_use]
     pub fn is_initialised(&self) -> bool {
         (self.signing_key().exists() || self.store().exists()) && !self.init_journal().exists()
     }
 
-    /// Checks that the home is a reader's or has an identity.
+    /// Checks that the home has been set up, for a reader or for a publisher.
     ///
     /// # Errors
     ///

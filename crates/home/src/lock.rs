@@ -49,8 +49,8 @@ impl HomeLock {
         Ok(Self { _file: file })
     }
 
-    /// Takes the lock that serialises the commands which start a node of their own. Returns `None`
-    /// if another command has it.
+    /// Takes a lock that allows only one command at a time to start a temporary node. Returns
+    /// `None` if another command holds it.
     ///
     /// # Errors
     ///
@@ -82,8 +82,8 @@ impl HomeLock {
     }
 }
 
-/// Marks the holder of the [`HomeLock`] as a node that runs only for the duration of a command. A
-/// permanent node waits for such a holder instead of failing to start.
+/// Signals that the [`HomeLock`] is held by a temporary node, which exits when its command ends. A
+/// permanent node then waits for the lock instead of failing to start.
 #[derive(Debug)]
 pub struct EmbeddedMark {
     /// Closing the file removes the mark.
@@ -91,6 +91,8 @@ pub struct EmbeddedMark {
 }
 
 impl EmbeddedMark {
+    /// Sets the mark until the returned value is dropped.
+    ///
     /// # Errors
     ///
     /// `permission_denied` if the file cannot be opened.

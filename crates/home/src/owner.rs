@@ -63,7 +63,8 @@ impl Home {
         }
     }
 
-    /// Checks that a home named as an instance was set up, so that a typing error creates nothing.
+    /// If the home refers to a named instance, checks that the instance exists. This keeps a
+    /// mistyped name from creating a new home.
     ///
     /// # Errors
     ///
@@ -78,10 +79,11 @@ impl Home {
         }
     }
 
-    /// Assigns the system-wide home to the service user if it is missing or a freshly mounted disk.
+    /// Makes the service user the owner of the system-wide home, if that home is still unused.
+    /// Creates the home if needed.
     ///
-    /// Root would otherwise fill the home with files that the service cannot read. Does nothing for
-    /// other homes or non-root callers.
+    /// Otherwise root would create files there that the service cannot read. Does nothing for other
+    /// homes or non-root callers.
     ///
     /// # Errors
     ///
@@ -100,8 +102,9 @@ impl Home {
         }
     }
 
-    /// When running as root, creates a directory for the home's owner in a root-only location such
-    /// as `/run`. Existing directories keep their owner.
+    /// Creates a directory in a place that only root can write to, such as `/run`, and gives it to
+    /// the home's owner. Does nothing if the directory exists or the process is not running as
+    /// root.
     ///
     /// # Errors
     ///

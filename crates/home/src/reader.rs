@@ -18,15 +18,16 @@ use crate::{
 /// Maximum size of the file with the time of the last sync.
 const SYNC_RECORD_BYTES_MAX: u64 = 32;
 
-/// Creates a reader home for a charter that the caller has verified.
+/// Creates a home without an identity. The caller must have verified `charter`.
 ///
-/// The store is created last and makes the home initialised, so an interrupted call can be
-/// repeated.
+/// An interrupted call can be repeated, because the home counts as initialised only after the last
+/// step.
 ///
 /// # Errors
 ///
-/// `exists` if the home has a store, a key, another charter or other files that would be
-/// overwritten, `home_in_use`, or an I/O error.
+/// - `exists` if the home has a store, a key or another charter, or if a file would be overwritten
+/// - `home_in_use`
+/// - an I/O error
 pub fn create(home: &Home, charter: &Chain) -> Result<(), Failure> {
     require_absent_or_equal(&home.charter(), &charter.encode())?;
     require_absent_or_equal(&home.reader_marker(), b"")?;
@@ -55,8 +56,8 @@ pub fn create(home: &Home, charter: &Chain) -> Result<(), Failure> {
     sync_parent(&path)
 }
 
-/// Returns the paths that [`create`] and a sync would add to the file system, in the order in which
-/// to delete them.
+/// Returns the paths that do not exist yet and that [`create`] or a sync would add. They are sorted
+/// in deletion order.
 #[must_use]
 pub fn absent_paths(home: &Home) -> Vec<PathBuf> {
     let mut paths = vec![
@@ -75,8 +76,8 @@ pub fn absent_paths(home: &Home) -> Vec<PathBuf> {
     paths
 }
 
-/// Deletes `created`, which [`absent_paths`] returned before [`create`]. Does nothing unless the
-/// home is a reader's.
+/// Undoes [`create`] by deleting the paths in `created`. Obtain them from [`absent_paths`]
+/// beforehand. Does nothing if the home does not belong to a reader.
 ///
 /// # Errors
 ///
@@ -103,8 +104,8 @@ pub fn remove(home: &Home, created: &[PathBuf]) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Makes the home a publisher's. The caller must hold the home lock, and must have written the
-/// identity and the keys.
+/// Converts a reader's home into a publisher's home. The caller must hold the home lock, and must
+/// have written the identity and the keys.
 ///
 /// # Errors
 ///

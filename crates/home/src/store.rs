@@ -82,7 +82,7 @@ pub fn own_identity(home: &Home) -> Result<Identity, Failure> {
     query_store(home, || read_own_identity(&open_reader(home)?))
 }
 
-/// Returns the error for a request that a reader cannot make.
+/// Returns the error for a request that needs an identity, in a home that has none.
 #[must_use]
 pub fn needs_identity() -> Failure {
     Failure::new(ErrorCode::NotInitialised)

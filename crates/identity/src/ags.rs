@@ -8,8 +8,8 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 /// An official municipality code: five digits for a county or independent city (`03360`), eight for
 /// a municipality.
 ///
-/// Only the syntax is validated, including the Land prefix (01 to 16). The code may not be
-/// assigned.
+/// Only the syntax is validated, including the Land prefix (01 to 16). A valid code need not belong
+/// to a real place.
 #[derive(Clone, Copy, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct Ags {
     digits: [u8; 8],

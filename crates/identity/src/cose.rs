@@ -60,8 +60,7 @@ pub enum CoseError {
     Payload(kreisnetz_canonical::DecodeError),
 }
 
-/// Maximum size of a statement from a later format version. Larger input is never treated as a
-/// later version.
+/// Maximum size of a signed statement in any format version, including future ones.
 pub const STATEMENT_BYTES_MAX: usize = 64 * 1024;
 
 /// Reason why a statement from a later format version cannot be parsed. This is not the sender's
@@ -71,7 +70,7 @@ pub enum Unsupported {
     /// The value of `v`.
     #[error("version {0}")]
     Version(u64),
-    /// No signature uses this version's algorithm and protected header.
+    /// None of the signatures uses the supported algorithm and protected header.
     #[error("an unknown signature algorithm")]
     Algorithm,
     /// The publisher's class is unknown.
@@ -82,9 +81,10 @@ pub enum Unsupported {
     Size(usize),
 }
 
-/// Checks a statement's `v` field and signature algorithm before the statement is parsed. Input
-/// that is malformed or larger than `limit` bytes passes this check, and the parser rejects it
-/// later.
+/// Checks that a statement's version (`v`) and signature algorithm are supported.
+///
+/// Malformed input passes this check, and so does input larger than `limit` bytes. The parser
+/// rejects both later.
 ///
 /// # Errors
 ///
@@ -138,7 +138,7 @@ pub fn check_supported<T: Payload>(bytes: &[u8], version: u64) -> Result<(), Uns
     Ok(())
 }
 
-/// Whether the protected header of a signer is `{1: -19, 4: …}`. Other signatures are skipped.
+/// Whether a signer's protected header specifies Ed25519, i.e. has the form `{1: -19, 4: …}`.
 #[must_use]
 pub fn is_ed25519(protected: &[u8]) -> bool {
     protected.starts_with(&[0xa2, 0x01, 0x32, 0x04])
@@ -263,8 +263,8 @@ pub fn sign_payload(bytes: &[u8], limit: usize) -> Result<Vec<u8>, CoseError> {
     }
 }
 
-/// Verifies all Ed25519 signatures of a `COSE_Sign`. First calls `is_authorised` with the sorted
-/// keys, so that no time is spent on superfluous signatures.
+/// Verifies all Ed25519 signatures of a `COSE_Sign`. Fails early if `is_authorised` rejects the
+/// sorted list of signing keys.
 pub(crate) fn verify_sign<T: Payload>(
     signed: &Signed<T>,
     is_authorised: impl FnOnce(&[PublicKey]) -> bool,

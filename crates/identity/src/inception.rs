@@ -15,8 +15,8 @@ pub const ROOT_KEYS_MAX: usize = 5;
 const NAME_BYTES_MAX: usize = 200;
 const VERSION: u64 = 1;
 
-/// The kind of a publisher. The publisher claims its class in the inception, and its vouchers
-/// confirm the claim.
+/// The kind of a publisher. It is self-declared, and confirmed by the members that vouch for the
+/// publisher.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Class {

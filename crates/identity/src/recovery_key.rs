@@ -133,8 +133,8 @@ fn parse_group(number: usize, typed: &[Option<u8>]) -> Option<[u8; DATA_PER_GROU
     (check_symbol(number, data) == check?).then_some(data)
 }
 
-/// Evaluates the group as a polynomial over GF(32) at a primitive element. This detects every
-/// wrong character, every swap of two characters, and a group in the wrong position.
+/// Computes a group's check character, by evaluating the group as a polynomial over GF(32). The
+/// check detects one wrong character, two swapped characters, or a misplaced group.
 fn check_symbol(number: usize, data: [u8; DATA_PER_GROUP]) -> u8 {
     /// x⁵ + x² + 1
     const MODULUS: u8 = 0b10_0101;

@@ -9,11 +9,12 @@ use std::time::Duration;
 use super::ip_block::IpBlock;
 use super::translate::Carrier;
 
-/// Rate for unknown blocks. Allows a burst of 40, so that twenty nodes can start and restart.
+/// Steady-state interval between connections from an unknown IP block. The burst size is 40, so
+/// that twenty nodes can start and restart.
 const ARRIVAL_EVERY: Duration = Duration::from_secs(3);
 
-/// Rate for blocks in which a member was seen. Allows a burst of 240, because counties share data
-/// centres.
+/// Steady-state interval between connections from an IP block in which a member was seen. The burst
+/// size is 240, because counties share data centres.
 const ARRIVAL_EVERY_NEAR_MEMBER: Duration = Duration::from_millis(500);
 
 /// Burst tolerance: how far a block may run ahead of the steady rate.

@@ -26,7 +26,7 @@ pub enum AddressSource {
     Entry,
     /// The charter.
     Charter,
-    /// We dialled the address to reach a different peer, but this peer responded.
+    /// The peer responded at this address when we were dialling a different peer.
     Answered,
 }
 
@@ -37,8 +37,8 @@ pub(super) struct PeerAddresses {
     /// Addresses at which a different peer responded. They are skipped because a dial ends at the
     /// first response.
     wrong_peer: Vec<Multiaddr>,
-    /// Number of failed dials since the last connection. If the addresses do not all fit in one
-    /// dial, this count is used to rotate through them.
+    /// Number of failed dials since the last connection. Used to rotate through the addresses when
+    /// there are too many for one dial.
     failed_dials: usize,
 }
 

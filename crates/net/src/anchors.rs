@@ -21,7 +21,7 @@ pub(super) const PER_BLOCK_MAX: usize = 2;
 /// A peer that may become an anchor.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Candidate {
-    /// Should belong to a member.
+    /// The peer's ID. Only nodes of members should be candidates.
     pub peer: PeerId,
     /// The address at which the peer was reached.
     pub ip: IpAddr,

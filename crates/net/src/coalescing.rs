@@ -50,8 +50,10 @@ impl<S, U: OutboundConnectionUpgrade<Coalescing<S>>> OutboundConnectionUpgrade<S
     }
 }
 
-/// A buffered stream. A flush that follows a write yields to the executor once before it sends, in
-/// case more data follows. Unlike a `BufWriter`, the stream holds no memory while idle.
+/// A stream that buffers writes and frees its buffer while idle.
+///
+/// Before it flushes new data, the stream yields to the executor once, so that further writes can
+/// be sent along.
 #[derive(Debug)]
 pub(crate) struct Coalescing<S> {
     inner: S,

@@ -87,7 +87,7 @@ pub struct ConnectionLimits {
 }
 
 impl ConnectionLimits {
-    /// `clock` must be monotonic. `standing` uses wall time instead.
+    /// `clock` must be monotonic. It is not used for `standing`, which runs on wall time.
     pub(super) fn new(
         inbound_max: usize,
         outbound_max: usize,
@@ -166,8 +166,8 @@ impl ConnectionLimits {
         self.standing.is_banned(self.wall.now(), peer)
     }
 
-    /// Private ranges are exempt from per-block limits, because a testnet runs 401 nodes on one
-    /// address.
+    /// Whether `remote` is in a configured private range. Per-block limits do not apply there,
+    /// because a testnet runs 401 nodes on one address.
     fn is_exempt(&self, remote: &Multiaddr) -> bool {
         ip_of(remote).is_some_and(|ip| self.rules.is_private_range(ip))
     }
@@ -254,8 +254,9 @@ impl ConnectionLimits {
         }
     }
 
-    /// Tries to evict a member to free a slot for `peer`, and returns whether it did. No later
-    /// check can refuse `peer`, so the eviction is not wasted.
+    /// Tries to evict a member to free a slot for `peer`. Returns whether a member was evicted.
+    ///
+    /// Call this only after `peer` has passed all other checks.
     fn replace_member(&mut self, peer: PeerId) -> bool {
         let members = self.connections.iter().filter(|(_, other)| {
             other.is_inbound

@@ -47,9 +47,10 @@ pub enum Refusal {
 pub(super) enum Destination {
     /// `/ip4/…/tcp/…` or `/ip4/…/udp/…/quic-v1`: a direct connection.
     Socket(SocketAddr),
-    /// `/ip4/…/tcp/…/http`. As a dial address, this is a socket that is reached through the proxy.
-    /// As a listen address, it is the socket that the web server forwards to. It is never
-    /// advertised.
+    /// `/ip4/…/tcp/…/http`. Never advertised. Its meaning depends on the use:
+    ///
+    /// - When dialling, it is a socket to reach through the proxy.
+    /// - When listening, it is the local socket behind the county's web server.
     Http(SocketAddr),
     /// `/dns/…/tcp/443/https`: a node behind a web server.
     Web(WebAddress),
@@ -107,8 +108,8 @@ impl DialRules {
         Self { proxy, ..self }
     }
 
-    /// Returns a copy of the rules that refuses all private addresses except `ip`. If these rules
-    /// refuse `ip`, so does the copy.
+    /// Returns a copy of the rules in which `ip` is the only private address that may be dialled.
+    /// The copy never allows more than the original.
     #[must_use]
     pub(super) fn narrowed_to(&self, ip: Option<IpAddr>) -> Self {
         let allowed = ip.filter(|ip| self.is_private_range(*ip));
@@ -137,8 +138,8 @@ impl DialRules {
         }
     }
 
-    /// Returns the routes to an address. These are the address itself and, for a public TCP
-    /// address, the route through the proxy.
+    /// Returns the ways to reach `address`. The first is the address itself. A public TCP address
+    /// may also be reached through the proxy.
     pub(super) fn routes(&self, address: &Multiaddr) -> impl Iterator<Item = Multiaddr> + use<> {
         let through_proxy = match Destination::of(address) {
             Ok(Destination::Socket(socket))
@@ -163,8 +164,7 @@ impl DialRules {
         }
     }
 
-    /// Private addresses always bypass the proxy, even if they are not in the proxy's exception
-    /// list.
+    /// Whether `socket` is reached through the proxy. Private addresses never are.
     fn is_behind_proxy(&self, socket: SocketAddr) -> bool {
         is_public(socket.ip()) && self.proxy.is_for(&socket.ip().to_string(), socket.port())
     }

@@ -108,7 +108,7 @@ struct Known {
     avoid_until: Duration,
     /// Per-address failures of the last dial.
     failures: Vec<(Multiaddr, DialFailure)>,
-    /// Maps addresses of this peer to the different peer that responded there.
+    /// Addresses at which a different peer responded, each with the ID of that peer.
     occupants: BTreeMap<Multiaddr, PeerId>,
 }
 
@@ -119,7 +119,8 @@ pub struct Dialler {
     rules: DialRules,
     contacts: BTreeMap<PeerId, Known>,
     links: BTreeMap<PeerId, Link>,
-    /// Nodes of silent publishers. Their addresses are probably dead, so they are dialled last.
+    /// Nodes of publishers that have signed nothing for a long time. Their addresses are probably
+    /// dead, so they are dialled last.
     silent: BTreeSet<PeerId>,
     backoff: Backoff<PeerId>,
     tokens: u32,
@@ -217,7 +218,7 @@ impl Dialler {
         Some(Dial { peer, addresses })
     }
 
-    /// Makes every peer due again if there is no connection.
+    /// If the node has no connections, allows every peer to be dialled again.
     pub fn retry_if_alone(&mut self) {
         if self.is_alone() {
             self.backoff.end_waits();
@@ -229,8 +230,10 @@ impl Dialler {
         }
     }
 
-    /// Returns whether a peer that has not failed yet is being dialled, or is untried while
-    /// connections are lacking.
+    /// Returns whether the dialler is still looking for peers. This is true in two cases:
+    ///
+    /// - A dial is in progress to a peer that has not failed before.
+    /// - The node has too few connections, and some peer has not been tried yet.
     pub fn is_busy(&self, is_banned: impl Fn(&PeerId) -> bool) -> bool {
         let is_untried = |(peer, known): (&PeerId, &Known)| {
             known.tried.is_none() && self.is_open(peer, known) && !is_banned(peer)
@@ -536,9 +539,10 @@ impl Dialler {
             && (known.occupants.is_empty() || !self.unoccupied(known).is_empty())
     }
 
-    /// Returns the addresses to dial. An address is skipped if we reached a peer there and that
-    /// peer is still connected. A second handshake would make the peer treat its first connection
-    /// as dead.
+    /// Returns the addresses to dial for a peer.
+    ///
+    /// Skips addresses that lead to another, already connected peer. That peer would take a second
+    /// handshake as a sign that its first connection is dead.
     fn unoccupied(&self, known: &Known) -> Vec<Multiaddr> {
         let mut addresses = known.addresses.for_dial(&self.rules);
         addresses.retain(|it| {
@@ -618,8 +622,8 @@ impl Dialler {
             .any(|ip| full.contains(&anchors::block(ip)))
     }
 
-    /// A disconnected anchor keeps its status, and thus its dial priority, until there are eight
-    /// connected anchors.
+    /// Selects the anchors among the connected peers. If that yields fewer than eight, disconnected
+    /// anchors fill the remaining places and so keep their dial priority.
     fn choose_anchors(&mut self, now: Duration) {
         let candidates: Vec<Candidate> = self
             .links

@@ -160,8 +160,8 @@ pub struct Driver {
     /// Inbound streams awaiting the engine's response.
     waiting: BTreeMap<StreamToken, (PeerId, SyncStream)>,
     large_responses: Arc<Slots>,
-    /// Limits the file streams of guests per address, so that one address cannot use up the
-    /// capacity for all guests. There is no overall limit here.
+    /// Per-address limit on the file streams of guests, so that one address cannot crowd out other
+    /// guests. Does not limit the total.
     guest_file_streams: Arc<Slots>,
     verdicts: Verdicts,
     witnesses: Witnesses,

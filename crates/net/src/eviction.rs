@@ -14,8 +14,7 @@ use libp2p::PeerId;
 /// one dial over two transports arrives twice.
 const RETRY_WINDOW: std::ops::Range<Duration> = Duration::from_secs(1)..Duration::from_secs(300);
 
-/// How long a member is protected after it has evicted another member. During this time it cannot
-/// be evicted, and it cannot evict again.
+/// After a member has evicted another, it can neither evict nor be evicted for this long.
 const PROTECTED_FOR: Duration = Duration::from_secs(600);
 
 /// An inbound connection from a member.

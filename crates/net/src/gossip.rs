@@ -46,15 +46,17 @@ const MESSAGES_PER_RPC_MAX: usize = 32;
 /// lifetime would let untrusted peers fill the cache.
 const DUPLICATES_REMEMBERED: Duration = Duration::from_secs(120);
 
-/// Number of heartbeats for which a message awaits validation. The default of 5 is too short for
-/// the head of an unknown county. Such a head is forwarded only after the county's identity and
-/// catalog have been fetched. Validated messages are released immediately, so only deferred
-/// verdicts use memory.
+/// Number of heartbeats for which a message may await validation.
+///
+/// The default of 5 is too short: to validate the head of an unknown county, the node must first
+/// fetch that county's identity and catalog. A higher value costs little memory, because validated
+/// messages are released immediately.
 pub const VERDICT_HEARTBEATS: usize = 60;
 
-/// How long a disconnected peer's score is kept. The score only needs to last until the penalty for
-/// invalid messages (P4) has decayed, because our own reputation table covers the long term. The
-/// default of one hour would let an attacker fill memory with new keys.
+/// How long a disconnected peer's score is kept. Long enough for the invalid-message penalty (P4)
+/// to decay.
+///
+/// The default of one hour would let an attacker fill memory with new keys.
 const SCORES_KEPT: Duration = Duration::from_secs(60);
 
 /// Gossipsub restricted to a whitelist of topics, for both local and remote subscriptions.
@@ -130,8 +132,8 @@ fn config(topic: &Topic) -> Result<Config, libp2p::gossipsub::ConfigBuilderError
     builder.build()
 }
 
-/// Two invalid messages are enough to graylist a peer, even if it has the maximum score: 25 − 30·2²
-/// < −80.
+/// Returns the score parameters of the topic. Two invalid messages graylist even a peer with the
+/// maximum score: 25 − 30·2² < −80.
 fn topic_score() -> TopicScoreParams {
     TopicScoreParams {
         topic_weight: 1.0,

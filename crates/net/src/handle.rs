@@ -171,14 +171,13 @@ pub struct NetworkStatus {
 pub struct Connectivity {
     connected: usize,
     running: Duration,
-    /// For each number `n`, the time that has passed since the number of connected nodes last
-    /// dropped to `n`.
+    /// Maps a count of connected nodes to the time elapsed since the count last fell to that value.
     dropped_to: BTreeMap<usize, Duration>,
 }
 
 impl Connectivity {
-    /// `running` is the time since start-up. For each number `n`, `dropped_to` gives the time that
-    /// has passed since the number of connected nodes last dropped to `n`.
+    /// `running` is the time since start-up. `dropped_to` maps a count of connected nodes to the
+    /// time elapsed since the count last fell to that value.
     pub const fn new(
         connected: usize,
         running: Duration,
@@ -305,8 +304,7 @@ impl NetworkHandle {
         self.feed([Input::Published { head, change }]).await
     }
 
-    /// Replaces the list of losing heads. Each of these heads is offered to the nodes of its
-    /// publisher.
+    /// Sets the heads that lost a fork. Each head is offered to the nodes of its publisher.
     pub async fn set_losers(&self, heads: Vec<Signed<Head>>) -> Result<(), NetworkStopped> {
         self.feed([Input::Losers { heads }]).await
     }
@@ -324,8 +322,8 @@ impl NetworkHandle {
         waited.map(drop).map_err(|_| NetworkStopped)
     }
 
-    /// Asks all connected peers for witnesses. A witness is one of the peer's own heads that
-    /// attests to a head of `publisher`. The results are unverified.
+    /// Asks all connected peers for witnesses, and returns them unverified. A witness is a head in
+    /// which a peer attests that it has seen a head of `publisher`.
     pub async fn witnesses(&self, publisher: PublisherId) -> Result<Vec<Vec<u8>>, NetworkStopped> {
         self.call(|reply| Command::Witnesses { publisher, reply })
             .await
@@ -367,8 +365,8 @@ impl NetworkHandle {
         .await
     }
 
-    /// Sets the publishers whose identities should be requested from peers. These publishers have
-    /// received a vouch, but their identities are missing. Replaces the previous list.
+    /// Sets the publishers whose identities are requested from peers. A member has vouched for each
+    /// of them, but this node lacks the identity.
     pub async fn want_identities(
         &self,
         publishers: Vec<PublisherId>,
@@ -425,7 +423,8 @@ impl NetworkHandle {
         self.call(|reply| Command::ReconcileNow { reply }).await
     }
 
-    /// Runs a step of a sync, if any, starts the dials that are due, and returns the sync's state.
+    /// Executes `command`, if given, and starts any dials that are due. Returns the state of the
+    /// sync.
     pub async fn sync(&self, command: Option<SyncCommand>) -> Result<SyncReport, NetworkStopped> {
         self.call(|reply| Command::Sync { command, reply }).await
     }

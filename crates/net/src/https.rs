@@ -53,7 +53,8 @@ const BODY_MAX: usize = 256 * 1024;
 /// that an unauthenticated client can occupy.
 const PIPE_BYTES: usize = 16 * 1024;
 
-/// Maximum size of a multipart body. [`gather`] overshoots [`BODY_MAX`] by less than one read.
+/// Maximum size of a multipart body. Leaves room for the framing, and for [`gather`] to exceed
+/// [`BODY_MAX`] by one read.
 const FORM_MAX: usize = BODY_MAX + PIPE_BYTES + 1024;
 
 /// Size of the read buffer of an HTTP connection, and thus the maximum size of a header section.

@@ -194,7 +194,8 @@ impl fmt::Display for Invitation {
     }
 }
 
-/// Returns a range of one IP for each of `addresses` that `rules` refuse for being private.
+/// Finds the `addresses` that `rules` refuse because they are private. Returns each as a single-IP
+/// range.
 pub fn refused_ranges<'a>(
     rules: &DialRules,
     addresses: impl IntoIterator<Item = &'a Multiaddr>,

@@ -40,8 +40,8 @@ pub const LARGE_RESPONSES_TO_GUESTS_MAX: usize = 32;
 /// Size above which a response that is built in memory counts as large.
 pub const SMALL_RESPONSE_BYTES_MAX: usize = 32 * 1024;
 
-/// Maximum number of excess inbound streams per connection that can be answered with BUSY at the
-/// same time. Further streams are reset.
+/// Maximum number of concurrent BUSY responses per connection. BUSY is sent on inbound streams that
+/// exceed the stream limit. Further streams are reset.
 pub const BUSY_STREAMS_MAX: usize = 3;
 
 /// Maximum number of outbound sync streams per connection.
@@ -51,8 +51,7 @@ pub const OPENED_STREAMS_MAX: usize = 8;
 /// replacement if that stream breaks.
 pub const SERVED_FILE_STREAMS_MAX: usize = 2;
 
-/// Maximum number of excess file streams per connection that can be answered with BUSY at the same
-/// time.
+/// Maximum number of concurrent BUSY responses on file streams, per connection.
 pub const BUSY_FILE_STREAMS_MAX: usize = 1;
 
 /// Maximum number of outbound file streams per connection.
@@ -114,11 +113,13 @@ const _: () = assert!(
 /// because the source address of a QUIC handshake can be spoofed.
 pub const PENDING_IN_MAX: usize = 256;
 
-/// Once this many handshakes are pending, an address is limited to one handshake at a time, or to
-/// [`PENDING_PER_MEMBER_BLOCK_CROWDED`] if a member is known there.
+/// Number of pending handshakes at which stricter per-address limits apply. An address with a known
+/// member may then have [`PENDING_PER_MEMBER_BLOCK_CROWDED`] handshakes. Any other address may have
+/// one.
 pub const PENDING_CROWDED: usize = 64;
 
-/// Low, so that a few members' addresses cannot occupy the capacity reserved for all of them.
+/// Maximum number of concurrent handshakes from a member's IP block while many handshakes are
+/// pending. Kept low, so that a few blocks cannot crowd out the other members.
 pub const PENDING_PER_MEMBER_BLOCK_CROWDED: usize = 8;
 
 /// With this many handshakes pending, only addresses of members are accepted.
@@ -133,9 +134,10 @@ pub const CONNECTIONS_IN_MAX: u32 = 128;
 /// Maximum number of outbound connections. The configuration can lower it.
 pub const CONNECTIONS_OUT_MAX: u32 = 48;
 
-/// Maximum number of connections per peer. A simultaneous dial creates two, and a restarted peer
-/// needs two more while the old ones linger. With a limit of two, a restarted peer would be locked
-/// out for a minute, until QUIC drops the dead connections.
+/// Maximum number of connections per peer.
+///
+/// If both sides dial at once, there are two connections. After the peer restarts, it needs two
+/// more, because QUIC takes a minute to drop the dead ones.
 pub const CONNECTIONS_PER_PEER_MAX: usize = 4;
 
 /// New connections are refused while the process uses more memory than this. Half of the systemd
@@ -146,8 +148,8 @@ pub const MEMORY_BYTES_MAX: usize = 256 * 1024 * 1024;
 /// dial at once when their machine boots.
 pub const PENDING_PER_BLOCK_MAX: usize = GUESTS_PER_BLOCK_MAX;
 
-/// Maximum number of inbound guest connections per IP block: a data centre with twenty counties
-/// that are not admitted yet, and a few readers.
+/// Maximum number of inbound guest connections per IP block. Enough for a data centre that hosts
+/// twenty counties awaiting admission, plus a few read-only nodes.
 pub const GUESTS_PER_BLOCK_MAX: usize = 24;
 
 /// Maximum number of inbound connections from guests, i.e. peers not listed by any admitted
@@ -200,17 +202,18 @@ impl GossipRate {
         burst: 1_000,
         per_second: 50,
     };
-    /// Shared by all guests. gossipsub keeps about 500 bytes per message for two minutes, or 7 MiB
-    /// at this rate.
+    /// Shared by all guests. Limits gossipsub's cache to 7 MiB, since it keeps about 500 bytes per
+    /// message for two minutes.
     pub const GUESTS: Rate = Rate {
         burst: 2_000,
         per_second: 100,
     };
 }
 
-/// The guests of an IP block are banned once this many of their messages have been dropped. The
-/// count resets when the block's bucket is full again. No honest node sends that many, whatever its
-/// view of the membership.
+/// The guests of an IP block are banned once the rate limit has dropped this many of their
+/// messages. No honest node sends that many.
+///
+/// The count resets when the block's token bucket has refilled.
 pub const FLOOD_BAN_AFTER: u32 = 1_000;
 
 /// How long the guests of an IP block stay banned for flooding gossip.

@@ -114,7 +114,8 @@ impl NetworkMemory {
     }
 }
 
-/// A peer's addresses, if they cannot be recovered from configuration files or catalogs.
+/// Saved addresses of a peer. Only used for addresses that appear in no configuration file or
+/// catalog.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct AddressRecord {
     /// Peer ID in base58.

@@ -27,14 +27,17 @@ use super::gossip::Gossip;
 use super::ip_block::IpBlock;
 use super::limits::{FLOOD_BAN_AFTER, FLOOD_BAN_DURATION, GossipRate};
 
-/// Number of initial packets that do not count against the budget. They carry the protocol
-/// negotiation, subscription and graft, which gossipsub never resends. If they were dropped, a peer
-/// would get no gossip just because others in its block used up the budget. Any messages in these
+/// Number of initial packets per peer that are exempt from the rate limit. Messages inside these
 /// packets still count.
+///
+/// These packets carry the protocol negotiation, subscription and graft. gossipsub never resends
+/// them, so dropping one would cut the peer off from gossip.
 const FREE_PACKETS: u32 = 4;
 
-/// Maximum size of the control messages in a guest's packet: about 16 message ids. gossipsub copies
-/// the ids of an IHAVE into its send queue. If the guest never reads, the ids stay in that queue.
+/// Maximum size of the control messages in a guest's packet: about 16 message ids.
+///
+/// Limits memory use: gossipsub copies the ids of an IHAVE into its send queue, where they pile up
+/// if the guest never reads.
 const GUEST_CONTROL_BYTES_MAX: usize = 512;
 
 /// gossipsub does not export this type by name.
@@ -80,8 +83,7 @@ pub struct MeteredGossip {
     of_members: BTreeMap<PeerId, Bucket>,
     /// Bounded by the number of connected guests.
     of_private_guests: BTreeMap<PeerId, Bucket>,
-    /// Blocks that have used part of their budget or are banned. Each of these blocks was active in
-    /// the last few minutes.
+    /// Rate limiter state of the IP blocks that were active in the last few minutes.
     of_blocks: BTreeMap<IpBlock, Guests>,
     of_all_guests: Bucket,
     closing: VecDeque<PeerId>,

@@ -68,8 +68,8 @@ impl NetworkBehaviour for Pings {
 
     fn on_swarm_event(&mut self, _event: FromSwarm) {}
 
-    /// Forwards to `dialled`, which queues the ping results of both inbound and outbound
-    /// connections.
+    /// Forwards every event to the `dialled` behaviour, even for inbound connections. That
+    /// behaviour queues all ping results.
     fn on_connection_handler_event(
         &mut self,
         peer: PeerId,

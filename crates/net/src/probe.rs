@@ -113,9 +113,9 @@ impl Probe {
     }
 }
 
-/// Whether `address` is an IPv6 socket to which this machine has no route. QUIC would report a
-/// timeout in that case, and a timeout looks like a firewall. This function connects a UDP socket
-/// instead, which looks up the route without sending anything.
+/// Whether `address` is an IPv6 socket to which this machine has no route. Sends no packets.
+///
+/// A QUIC dial cannot detect this: it just times out, as it would behind a firewall.
 fn lacks_ipv6_route(address: &Multiaddr) -> bool {
     let connect = |to| UdpSocket::bind((Ipv6Addr::UNSPECIFIED, 0))?.connect(to);
     matches!(Destination::of(address), Ok(Destination::Socket(to)) if to.is_ipv6() && connect(to).is_err())

@@ -13,8 +13,10 @@ const GUARANTEED: usize = 2;
 /// The holders of slots, oldest first.
 type Holders = Vec<(IpBlock, Arc<Notify>)>;
 
-/// A small pool of slots. When the pool is full, the block with the most slots loses its oldest
-/// one. If no block has more than [`GUARANTEED`] slots, the oldest slot overall is evicted.
+/// A small pool of slots, shared fairly between IP blocks.
+///
+/// When the pool is full, a new request evicts the oldest slot of the block that holds the most. If
+/// every block holds [`GUARANTEED`] slots or fewer, the oldest slot in the pool is evicted.
 #[derive(Debug)]
 pub(super) struct Slots {
     total_max: usize,
@@ -38,8 +40,8 @@ impl Slots {
         })
     }
 
-    /// Returns `None` if the block is at its limit, or if the pool is full and the block already
-    /// has its share.
+    /// Acquires a slot for `block`. Returns `None` if the block has reached the per-block limit, or
+    /// already has its fair share of a full pool.
     pub(super) fn acquire(self: &Arc<Self>, block: IpBlock) -> Option<Slot> {
         let mut holders = self.lock();
         let held_by = |block: IpBlock| holders.iter().filter(|(of, _)| *of == block).count();

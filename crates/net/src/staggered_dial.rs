@@ -32,7 +32,8 @@ const ATTEMPT_DELAY: Duration = Duration::from_millis(250);
 /// If the last successful dial used a tunnel or HTTPS, all other routes get this extra delay.
 const BEHIND_PROXY: Duration = Duration::from_secs(1);
 
-/// Capacity of the arrivals channel. A dial that lags further behind runs to completion.
+/// Capacity of the channel that reports inbound connections to pending dials. If a dial misses a
+/// report, it simply runs to completion.
 const ARRIVALS_MAX: usize = 64;
 
 /// Staggers dials. Listening is unaffected.
@@ -54,11 +55,11 @@ impl<T> StaggeredDial<T> {
     }
 }
 
-/// Tracks recent TCP handshakes by peer. Shared between clones.
+/// Tracks recent TCP handshakes by peer, so that QUIC dials can wait for them. Shared between
+/// clones.
 ///
-/// A peer that has started a TCP handshake is reachable, though possibly busy. A second handshake
-/// over QUIC would add to its load, and the peer might send its subscriptions over the connection
-/// that we then drop.
+/// A parallel QUIC handshake would add load to a peer that may be busy. The peer might also send
+/// its gossip subscriptions over the redundant connection, which we drop.
 #[derive(Clone, Debug)]
 pub(super) struct Handshakes {
     begun: watch::Sender<BTreeMap<PeerId, Instant>>,

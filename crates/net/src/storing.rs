@@ -53,8 +53,7 @@ pub enum StoreJob {
 pub struct Examined {
     /// The conflict between the head and a stored one.
     pub conflict: Option<Box<Conflict>>,
-    /// Whether the head belongs to the local publisher, although this node did not sign it and has
-    /// not merged it.
+    /// Whether the head is in our name but unknown here: this node neither signed nor merged it.
     pub is_unmerged: bool,
 }
 

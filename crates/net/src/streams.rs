@@ -55,9 +55,10 @@ pub struct ProtocolEvent {
 /// receives the response instead of a reset.
 const REFUSED_BYTES_MAX: usize = 8 * 1024;
 
-/// Maximum size of a write, and thus of a yamux frame. The receiver allocates zeroed memory for
-/// each frame. Above 14 KiB, jemalloc requests that memory from the kernel, which costs an eighth
-/// of a transfer's CPU time.
+/// Maximum size of a write, and thus of a yamux frame.
+///
+/// Larger frames cost an eighth of a transfer's CPU time: the receiver allocates zeroed memory per
+/// frame, and above 14 KiB jemalloc gets that memory from the kernel.
 const WRITE_BYTES_MAX: usize = 14 * 1024;
 
 /// A bidirectional byte stream.

@@ -39,8 +39,7 @@ const READ_BYTES: usize = 32 * 1024;
 #[error("cannot generate a certificate from the transport key: {0}")]
 pub struct TransportError(#[from] tls::certificate::GenError);
 
-/// Wraps an error so that it survives libp2p's upgrades. The upgrades expose only the source of an
-/// error.
+/// Wraps an error as a source, because libp2p's upgrade errors expose only the source.
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
 struct NotOpened(#[source] io::Error);

@@ -150,8 +150,8 @@ impl QueryView {
         }
     }
 
-    /// Warns if the local publisher is not a member or is disputed, or if it vouches for a disputed
-    /// publisher.
+    /// Warns in three cases: our publisher is not a member, it is disputed, or it vouches for a
+    /// disputed publisher.
     pub(super) fn check_membership(
         &self,
         checks: &mut Checks,

@@ -130,8 +130,10 @@ impl QueryView {
         })
     }
 
-    /// Whether an update is available. A successor's copy always has a different digest, so in that
-    /// case only the versions are compared.
+    /// Whether `upstream` is an update to the adopted entry.
+    ///
+    /// Compares digests and version names. If a successor has taken over the entry, compares only
+    /// the version names, because a copy always has a different digest.
     pub(super) fn is_newer(
         &self,
         upstream: &ResolvedEntry<'_>,
@@ -157,7 +159,7 @@ impl QueryView {
             .and_then(|bytes| Entry::parse(&bytes).ok()))
     }
 
-    /// Returns the adopted entries that have unconfirmed files in the adopted version. Skips ended
+    /// Returns the entries for which we adopted a version with unconfirmed files. Skips ended
     /// adoptions.
     pub(super) fn unconfirmed_in_use(&self) -> Result<Vec<Subject>, Failure> {
         let sightings = kreisnetz_replica::files::unconfirmed(&self.reader, &self.derived)?;

@@ -14,8 +14,9 @@ const CANDIDATES: u64 = 10;
 const SEARCHES_MAX: usize = 4;
 
 impl QueryView {
-    /// Suggests a widely adopted entry of the same kind and topic. Assets and services must also
-    /// have the same type and share a keyword. Best effort: returns `None` on any error.
+    /// Suggests a widely adopted entry with the same kind and topic as `found`. For an asset or a
+    /// service, the suggestion must also have the same type and share a keyword. Returns `None` on
+    /// any error.
     pub(super) fn alternative(&self, found: &ResolvedEntry<'_>) -> Option<String> {
         match found.entry.kind()? {
             kind if schema::of(kind).solution => found

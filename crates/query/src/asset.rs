@@ -13,9 +13,10 @@ use kreisnetz_replica::files::{NamedAsset, unconfirmed};
 use kreisnetz_replica::storage::referenced_versions;
 
 impl QueryView {
-    /// Returns the current version of an asset. If `digest` is given, returns that version,
-    /// provided that this county adopted or reviewed it. All file access from the web pages, the
-    /// control API and `adopt` goes through this function.
+    /// Returns the current version of an asset, or the version with `digest` if one is given. A
+    /// version requested by digest must be one that this county has adopted or reviewed.
+    ///
+    /// The web pages, the control API and `adopt` access files only through this function.
     ///
     /// # Errors
     ///

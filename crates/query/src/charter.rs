@@ -22,7 +22,8 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::address_book::{AddressBook, NODE_SLUG};
 use report::NameResolver;
 
-/// Recommended number of trustees. Five trustees still have a majority after two are lost.
+/// Recommended number of trustees. If two of five lose their keys, the other three are still a
+/// majority.
 const TRUSTEES_ADVISED: usize = 5;
 const LAENDER_ADVISED: usize = 3;
 
@@ -108,8 +109,8 @@ impl QueryView {
         Ok(chain)
     }
 
-    /// Checks that the entries to be blocked exist, because blocking a mistyped slug cannot be
-    /// undone. References that name the publisher by id are not checked.
+    /// Checks that the entries to be blocked exist. A block cannot be undone, so a typo must be
+    /// caught here. Skips references that name the publisher by id.
     fn require_entries(&self, request: &CharterProposal) -> Result<(), Failure> {
         for reference in &request.block {
             let Some((name, slug)) = reference.split_once('/') else {
@@ -269,9 +270,10 @@ fn relation(current: &Chain, file: &Chain) -> CharterRelation {
     }
 }
 
-/// Finds a predecessor charter whose trustees have not approved the new version by a majority. A
-/// merge needs approval from both sides. Otherwise one side would get trustees that it never agreed
-/// to.
+/// Returns the first approval in `chain` that has too few signatures.
+///
+/// A new charter needs a majority of the previous charter's trustees. A merge of two charters needs
+/// a majority in each, so that neither side can impose trustees on the other.
 fn missing_approval(chain: &Chain) -> Option<Approval<'_>> {
     let mut approvals = chain.approvals().into_iter();
     approvals.find(|approval| approval.signers.len() < approval.needed)

@@ -29,8 +29,8 @@ const ENTRY_COUNT: std::ops::RangeInclusive<usize> = 2..=6;
 /// The `like_mine` row considers this many of the counties most similar to ours.
 const SIMILAR_COUNTIES_MAX: usize = 10;
 
-/// One entry's column: row keys and values, in display order. Clients restore the type of a value
-/// from its key (see `decode` in the API's `compare` module).
+/// One entry's column in a comparison: `(row key, value)` pairs in display order. The row key tells
+/// clients the value's type (see `decode` in the API's `compare` module).
 type Cells = Vec<(&'static str, Option<FactValue>)>;
 
 impl QueryView {
@@ -293,8 +293,8 @@ impl Query for CompareRequest {
     }
 }
 
-/// Rejects a single entry or mixed kinds. The error lists the entries outside the largest
-/// comparable group.
+/// Fails if there is only one entry, or if the entries' kinds are not comparable. In the second
+/// case, the error lists the entries that do not fit with the largest group.
 fn check_comparable(found: &[ResolvedEntry<'_>]) -> Result<(), Failure> {
     let usage = |detail| Failure::new(ErrorCode::Usage).detail(detail);
     if let [only] = found {

@@ -14,8 +14,8 @@ pub trait Query: Endpoint {
     /// Depends on the query. Any query can fail with `not_initialised` or `store_damaged`.
     fn run(&self, context: &Context<'_>) -> Result<Self::Response, Failure>;
 
-    /// Returns a publisher that a running node should first look up from its peers, if it is
-    /// unknown locally.
+    /// Returns the name of the publisher that this query is about. If a running node does not know
+    /// that publisher, it asks its peers before it runs the query.
     fn publisher_to_look_up(&self) -> Option<&str> {
         None
     }

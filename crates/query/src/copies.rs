@@ -70,8 +70,8 @@ impl QueryView {
         }
     }
 
-    /// Whether the number of copies has stayed below the minimum. The minimum is capped at the
-    /// number of active publishers, so that tiny networks get no warning.
+    /// Whether the files have had too few copies for longer than the grace period. Never requires
+    /// more copies than there are active publishers.
     fn is_low(&self, audit: &Audit) -> bool {
         let live = self
             .searched()

@@ -30,8 +30,7 @@ struct Duplicates {
     declared_by: BTreeSet<Subject>,
     /// Other publishers' entries with the same repository.
     source: BTreeSet<Subject>,
-    /// URLs that this entry declares as equivalent. Only includes URLs that are not the repository
-    /// of any entry.
+    /// URLs that this entry declares as equivalent, but for which no entry was found.
     urls: Vec<String>,
 }
 

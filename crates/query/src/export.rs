@@ -59,8 +59,8 @@ impl QueryView {
         })
     }
 
-    /// Returns the digest of the publisher's head from just before an erasure. Uses the first
-    /// erasure received on or after `day`.
+    /// Finds the publisher's first erasure received on or after `day`. Returns the digest of the
+    /// head that preceded this erasure.
     fn snapshot(&self, request: &ExportRequest, day: &str) -> Result<Digest, Failure> {
         let start = day
             .parse::<Date>()

@@ -121,8 +121,10 @@ impl QueryView {
         }
     }
 
-    /// Returns the slug under which a publisher is indexed. Disputed members share one slug. That
-    /// shared slug is accepted here, because the links for facets use it.
+    /// Returns the slug under which the publisher `name` is indexed.
+    ///
+    /// Members that claim the same AGS are indexed under one shared slug. `name` may be such a
+    /// slug, because facet links contain it.
     fn indexed_slug(&self, name: &str) -> Result<String, Failure> {
         if (self.searched()).any(|(_, known)| known.is_disputed && known.stable_slug() == name) {
             return Ok(name.to_owned());

@@ -16,8 +16,8 @@ use kreisnetz_home::{Home, SpaceLevel};
 use kreisnetz_replica::derived::{KnownPublisher, Subject, recalled};
 use kreisnetz_replica::index::IndexState;
 
-/// Names of the `DialFailure` variants that point to a problem in the county's own network. They
-/// are listed in the order in which the problems must be fixed.
+/// Names of the `DialFailure` variants that indicate a problem in the county's own network. The
+/// problem to fix first comes first.
 const LOCAL_CAUSES: [&str; 4] = [
     "proxy_unreachable",
     "proxy_password",
@@ -153,7 +153,8 @@ impl QueryView {
         }
     }
 
-    /// Warns if the last backup is too old. Skipped without a backup folder or a catalog.
+    /// Warns if the last backup is too old. Does nothing if no backup folder is configured or
+    /// nothing has been published yet.
     fn check_backup(
         &self,
         checks: &mut Checks,

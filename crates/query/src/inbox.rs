@@ -72,8 +72,8 @@ impl QueryView {
             .count() as u64)
     }
 
-    /// Returns the list of read ids as it would be after marking `id` (or `all`) as read. To keep
-    /// the list short, an id is dropped if its message no longer exists.
+    /// Computes the new list of read message ids, with `id` added. The id `all` adds every message.
+    /// Ids of messages that no longer exist are dropped.
     ///
     /// # Errors
     ///
@@ -96,7 +96,8 @@ impl QueryView {
             .collect())
     }
 
-    /// Returns all messages, sorted by urgency and then newest first, and the number already read.
+    /// Returns all messages and the number of read ones. Messages are sorted by urgency, then
+    /// newest first.
     pub(super) fn messages(&self, lang: &str) -> Result<(Vec<InboxItem>, u64), Failure> {
         let mut items = Vec::new();
         for (subject, adoption) in self.derived.adoptions.by_adopter(self.membership.own) {
@@ -258,8 +259,8 @@ impl QueryView {
         Ok(())
     }
 
-    /// Returns a recall message if the adopted entry has moved to a successor, and the original
-    /// publisher has recalled the original entry.
+    /// Checks the original of an adopted entry that a successor has taken over. Returns a message
+    /// if the original was recalled.
     fn predecessor_recall_message(
         &self,
         subject: &Subject,
@@ -364,8 +365,8 @@ impl QueryView {
         Ok(())
     }
 
-    /// Adds messages about judgements of our own entries, and about evaluations and pilots of
-    /// adopted ones.
+    /// Adds a message for each judgement of one of our entries, and for each evaluation or pilot of
+    /// an entry that we adopted.
     fn add_judgement_messages(
         &self,
         lang: &str,

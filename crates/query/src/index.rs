@@ -25,9 +25,10 @@ impl QueryView {
         index.search(&query).map_err(|error| search_failure(&error))
     }
 
-    /// Returns the blocked and erased entries that may still be in the index. It is not enough to
-    /// remove them from the hits after the search, because their words would still appear in
-    /// corrections, suggestions and facets.
+    /// Returns the blocked and erased entries that may still be in the index.
+    ///
+    /// The search itself must exclude them. If only the hits were filtered, words from these
+    /// entries would still appear in corrections, suggestions and facets.
     fn excluded_entries(&self) -> Result<Vec<(PublisherKey, String)>, Failure> {
         let mut excluded = Vec::from_iter(self.membership.blocked_entries(&self.derived));
         if let Some(visible) = self.index.visible() {

@@ -11,8 +11,8 @@ use kreisnetz_replica::address_book::{AddressBook, NODE_SLUG};
 
 use super::{Context, Query, QueryView};
 
-/// Maximum number of members whose addresses are read. Each costs a signature check, and the public
-/// page runs this query for anybody.
+/// Maximum number of members considered for an invitation. Limits the signature checks that an
+/// anonymous visitor of the public page can trigger.
 const CANDIDATES_MAX: usize = 64;
 
 impl Query for InvitationRequest {
@@ -22,8 +22,10 @@ impl Query for InvitationRequest {
 }
 
 impl QueryView {
-    /// Returns an invitation with addresses from `node` entries and the charter. Prefers the own
-    /// node, then members that are not silent, and among those the trustees.
+    /// Returns an invitation with member addresses from `node` entries and the charter.
+    ///
+    /// Our own node comes first. Active members come before silent ones, and within each group
+    /// trustees come first.
     ///
     /// # Errors
     ///
@@ -56,8 +58,8 @@ impl QueryView {
         })
     }
 
-    /// Returns the nodes in a member's `node` entry, followed by those in the charter. An
-    /// unreadable entry is skipped, since other members can take its place.
+    /// Returns a member's contacts: first those in its `node` entry, then those in the charter.
+    /// Ignores an unreadable `node` entry.
     fn member_contacts(&self, id: &PublisherId) -> Vec<Contact> {
         let charter = &self.membership.charter;
         let slug = NODE_SLUG.parse().ok();

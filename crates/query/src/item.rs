@@ -158,8 +158,8 @@ impl QueryView {
         }
     }
 
-    /// If the response reports a publisher as silent, adds a warning when this node may itself have
-    /// been offline.
+    /// Adds a warning if `reports_silence` is set and this node's data is stale. A publisher may
+    /// only look silent because this node was offline.
     pub(super) fn warn_if_out_of_touch<T: Document>(
         &self,
         response: ApiResponse<T>,
@@ -188,8 +188,8 @@ impl QueryView {
         counts
     }
 
-    /// Returns the version stated in the adoption. If it states none, returns the version of the
-    /// adopted entry, provided that entry is still stored.
+    /// Returns the version name stated in the adoption. Falls back to the version name in the
+    /// stored copy of the adopted entry.
     pub(super) fn version_in_use(
         &self,
         adoption: &Adoption,

@@ -17,7 +17,8 @@ use kreisnetz_net::peer_address::Contact;
 
 use super::{HomeView, QueryView};
 
-/// Maximum number of vouch requests in the inbox. Identities are free, so requests can be flooded.
+/// Maximum number of vouch requests in the inbox. Anyone can create identities, so an attacker
+/// could otherwise flood the inbox.
 const REQUESTS_MAX: usize = 5;
 
 /// A member to ask for a vouch.
@@ -32,12 +33,12 @@ pub struct Voucher {
 struct Candidate {
     id: PublisherId,
     county: &'static County,
-    /// Whether it is silent, disputed or has used up its vouches.
+    /// Whether the county is silent, is disputed or has reached its limit of vouches.
     is_last_resort: bool,
 }
 
 impl QueryView {
-    /// Returns the members that this publisher should ask, or `None` if it is a member.
+    /// Returns the members that we should ask for a vouch, or `None` if we are already a member.
     pub(super) fn vouchers_to_ask(&self) -> Result<Option<Vec<Voucher>>, Failure> {
         let (own, admission) = (&self.own()?.identity, &self.membership.admission);
         if admission.membership(&own.publisher()).is_member() {
@@ -88,7 +89,7 @@ impl QueryView {
         members.filter_map(candidate).collect()
     }
 
-    /// Returns the unread requests that the inbox shows, and the number of further ones.
+    /// Returns the unread vouch requests to show in the inbox, and the number of requests left out.
     pub(super) fn unread_requests(
         &self,
         home: &HomeView,
@@ -106,8 +107,10 @@ impl QueryView {
         Ok((items, omitted))
     }
 
-    /// Returns a message for each newcomer that asks this county. Those with the most vouches come
-    /// first, which a stranger cannot influence, and then those whose AGS nobody else claims.
+    /// Returns a message for each newcomer that asks this county for a vouch.
+    ///
+    /// Newcomers with more vouches come first, because an attacker cannot fake vouches. On a tie, a
+    /// newcomer with an uncontested AGS comes first.
     pub(super) fn requests(&self, mut pending: Vec<PendingItem>) -> Vec<InboxItem> {
         pending.retain(|item| item.standing == PendingStatus::Pending);
         if pending.is_empty() {
@@ -135,8 +138,10 @@ impl QueryView {
     }
 }
 
-/// Selects the nearest counties, such that the first [`QUORUM`] span enough Länder. A partner has
-/// no location, so its id determines the order.
+/// Selects the counties that `newcomer` should ask for a vouch, nearest first. The first [`QUORUM`]
+/// counties must span enough Länder.
+///
+/// A partner organisation has no location, so its order is derived from its id.
 fn select(newcomer: &Identity, candidates: &[Candidate]) -> Vec<Candidate> {
     let (id, ags) = (newcomer.publisher(), newcomer.ags());
     let mut rest = candidates.to_vec();

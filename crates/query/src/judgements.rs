@@ -19,8 +19,8 @@ use kreisnetz_replica::derived::{AdoptionClass, Effort, Judgement, KnownPublishe
 const SERVICES_MAX: usize = 200;
 
 impl QueryView {
-    /// Counts evaluations by members. If several members share an AGS, only the one with the most
-    /// evaluations is counted.
+    /// Counts members' evaluations of `subject`. If several members share an AGS, counts only the
+    /// member that wrote the most evaluations.
     pub(super) fn evaluation_count(&self, subject: &Subject) -> u64 {
         let mut counts: BTreeMap<_, BTreeMap<_, u64>> = BTreeMap::new();
         for (known, judgement) in self.derived.counted_judgements(subject, &self.membership) {
@@ -53,8 +53,8 @@ impl QueryView {
         Ok(infos)
     }
 
-    /// Returns the judgements of services that use `asset`. Only considers services run by the
-    /// asset's publisher or adopters, and skips judgements that are already in `direct`.
+    /// Returns the judgements of services that use `asset`. A service counts only if its publisher
+    /// also published or adopted `asset`. Judgements already in `direct` are skipped.
     pub(super) fn service_judgements(
         &self,
         asset: &Subject,

@@ -141,7 +141,7 @@ impl QueryView {
         publishers
     }
 
-    /// Whether there is no own publisher.
+    /// Whether this node only reads catalogs and has no publisher of its own.
     #[must_use]
     pub fn is_reader(&self) -> bool {
         self.membership.is_reader()
@@ -163,7 +163,7 @@ impl QueryView {
     }
 }
 
-/// Returns the evidence for an entry, beyond its publisher's own claims.
+/// Returns the kinds of evidence that back an entry, such as confirmed adoptions.
 fn evidence_of(catalogs: &QueryView, subject: &Subject) -> Vec<&'static str> {
     let confirmed = catalogs.adoption_counts(subject).confirmed;
     evidence(&catalogs.derived, &catalogs.membership, subject, confirmed)

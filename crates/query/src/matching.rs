@@ -30,8 +30,8 @@ pub(super) struct Overlap {
 }
 
 impl QueryView {
-    /// Returns the open offers matching a request or vice versa, best match first. Empty for other
-    /// kinds.
+    /// Returns the open offers that match a request, or the open requests that match an offer. The
+    /// best match comes first. Empty for other kinds of entry.
     pub(super) fn matches(
         &self,
         found: &ResolvedEntry<'_>,
@@ -144,9 +144,12 @@ pub(super) fn is_matched_to(request: &ResolvedEntry<'_>, offer: &Subject) -> boo
     matched.is_some_and(|to| to.publisher() == offer.0 && *to.slug() == offer.1)
 }
 
-/// Returns the overlap between an offer and a request, or `None` if they do not match. A match
-/// needs a shared form of support, plus a shared entry or topic. The offer must also cover `land`,
-/// the requester's Land.
+/// Returns the overlap between an offer and a request, or `None` if they do not match. They match
+/// if all of these hold:
+///
+/// - They share a form of support.
+/// - They share an entry or a topic.
+/// - The offer covers `land`, the requester's Land.
 pub(super) fn overlap(offer: &Entry, request: &Entry, land: Option<&str>) -> Option<Overlap> {
     let laender: Vec<&str> = offer.body()?.texts("laender").collect();
     if !laender.is_empty() && !land.is_some_and(|land| laender.contains(&land)) {

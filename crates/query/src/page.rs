@@ -178,7 +178,7 @@ pub fn reject_parameters(query: Option<&str>) -> Result<(), Failure> {
         .map_or(Ok(()), |(name, _)| Err(unknown_parameter(&name, "–")))
 }
 
-/// Builds the error for an unknown parameter. Ignoring it would silently answer a different query.
+/// Builds the error for an unknown query parameter.
 pub fn unknown_parameter(name: &str, known: &str) -> Failure {
     Failure::new(ErrorCode::UnknownField)
         .with("field", name)

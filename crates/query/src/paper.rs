@@ -18,9 +18,12 @@ const ENTRY_COUNT: std::ops::RangeInclusive<usize> = 1..=4;
 const MAINTAINED_MONTHS: i32 = 24;
 
 impl QueryView {
-    /// Collects the facts on 1 to 4 solutions. A reference to an adoption, pilot, evaluation or
-    /// feedback resolves to the solution it is about. A service without adopters resolves to the
-    /// software it runs on.
+    /// Collects the facts on 1 to 4 solutions.
+    ///
+    /// Some references are redirected:
+    ///
+    /// - An adoption, pilot, evaluation or feedback stands for the solution that it is about.
+    /// - A service without adopters stands for the software that it runs on.
     ///
     /// # Errors
     ///

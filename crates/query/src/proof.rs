@@ -26,8 +26,8 @@ impl QueryView {
         Ok(self.subject(text)?.0)
     }
 
-    /// Builds the proof file for a reference. Also works for absent and withdrawn entries, unless
-    /// the reference pins a version.
+    /// Builds the proof file for a reference. If the reference pins no version, the entry may also
+    /// be absent or withdrawn.
     ///
     /// # Errors
     ///

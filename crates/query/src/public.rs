@@ -24,7 +24,7 @@ use kreisnetz_web::{PublicSource, Source};
 
 use super::QueryView;
 
-/// Warnings about published data. All others may describe the node.
+/// The warnings that the public page may show. Other warnings could reveal details about this node.
 const WARNINGS: [&str; 9] = [
     "continued",
     "entry_broken",
@@ -39,14 +39,14 @@ const WARNINGS: [&str; 9] = [
 
 type State = (Arc<Derived>, Arc<MembershipView>);
 
-/// Creates public views. Repeats admission only after the node's state has changed.
+/// Creates public views. Caches the public membership state until the node's state changes.
 #[derive(Debug, Default)]
 pub struct PublicViews {
-    /// The node's state, the public state computed from it, and the number of listed entries.
+    /// Cache of `(node state, public state derived from it, number of listed entries)`.
     latest: Mutex<Option<(State, State, u64)>>,
 }
 
-/// A snapshot without local data.
+/// A snapshot of the catalogs that is safe to show to the public.
 #[derive(Debug)]
 pub struct PublicView {
     view: QueryView,
@@ -57,7 +57,8 @@ pub struct PublicView {
 }
 
 impl PublicViews {
-    /// Removes everything local from `local`. May block.
+    /// Creates a public view from `local` by removing the data that is private to this node. May
+    /// block.
     ///
     /// # Errors
     ///
@@ -103,7 +104,8 @@ fn listed_leaves(view: &QueryView, publisher: PublisherId) -> Result<Vec<Leaf>, 
     Ok(leaves)
 }
 
-/// Local blocks and a raised quorum still apply: a county does not show what it has rejected.
+/// Recomputes membership for the public page. Ignores the local allowlist, but keeps the locally
+/// configured blocks and quorum.
 fn public_state(derived: &Derived, local: &MembershipView) -> State {
     let blocked = local.register.referenced_publishers().into_iter();
     let policy = Policy::default()
@@ -128,8 +130,8 @@ impl PublicView {
         Some(self.view.derived.publisher(&self.operator)?.full_name())
     }
 
-    /// Resolves an asset of the operator. Files of other publishers are not offered, because their
-    /// presence would reveal what the staff have downloaded.
+    /// Resolves an asset that the page's operator has published. Other publishers' files are not
+    /// served, because that would reveal what the operator's staff have downloaded.
     ///
     /// # Errors
     ///
@@ -255,7 +257,7 @@ impl PublicSource for PublicView {
     }
 }
 
-/// Rejects the kinds that describe nodes and admission.
+/// Fails with `not_found` if entries of this kind are hidden from lists.
 fn require_listed(kind: &str) -> Result<(), Failure> {
     match schema::by_name(kind) {
         Some(schema) if schema.listing == Listing::Hidden => Err(ErrorCode::NotFound.into()),
@@ -269,8 +271,8 @@ fn redact<T: Document>(result: ApiResult<T>) -> Result<ApiResponse<T>, Failure> 
     Ok(response)
 }
 
-/// There is no own catalog, so the alias `self` names nothing. Suggestions may name unlisted
-/// entries.
+/// Prepares an error for the public page. Turns `not_initialised` into `not_found`, and removes
+/// suggestions because they may name hidden entries.
 fn redact_failure(failure: Failure) -> Failure {
     match failure.code() {
         ErrorCode::NotInitialised => ErrorCode::NotFound.into(),

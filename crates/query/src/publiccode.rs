@@ -129,7 +129,8 @@ impl QueryView {
             .map(|found| found.entry))
     }
 
-    /// Returns the entry of the asset's maintainer, if it references one that is stored locally.
+    /// Returns the entry that the asset references as its maintainer, if that entry is stored
+    /// locally.
     fn contractor(&self, entry: &Entry) -> Result<Option<Entry>, Failure> {
         let Some(by) = entry.asset().and_then(|asset| asset.maintainer()) else {
             return Ok(None);

@@ -153,8 +153,7 @@ impl QueryView {
 
     /// Resolves a reference to a publisher and slug. The entry need not be live.
     ///
-    /// Fails for a bare slug that exists only in other catalogs, since the user probably forgot the
-    /// county.
+    /// Fails if `text` has no county part and the slug exists only in other counties' catalogs.
     pub(super) fn subject(&self, text: &str) -> Result<Subject, Failure> {
         let (known, reference) = self.parse_reference(text)?;
         let subject = (known.identity.publisher(), reference.slug().clone());
@@ -284,8 +283,8 @@ impl QueryView {
     }
 }
 
-/// Whether `pin` matches the entry's version, or the sequence number of a head that contains its
-/// current revision.
+/// Whether `pin` selects the current revision of `found`. A pin can be a version name, or the
+/// sequence number of any head that contains the revision.
 fn matches_pin(found: &ResolvedEntry<'_>, pin: &Pin) -> bool {
     let is_seq = |seq| (found.leaf.rev()..=found.head.seq).contains(&seq);
     found.entry.content_version() == Some(pin.version()) || pin.seq().is_some_and(is_seq)

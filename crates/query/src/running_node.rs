@@ -33,7 +33,8 @@ pub trait RunningNode: fmt::Debug + Sync {
 pub struct RuntimeStatus {
     pub uptime_seconds: u64,
     pub network: NetworkStatus,
-    /// Number of connected member nodes that have our latest head, if they were asked.
+    /// Number of connected member nodes that have our latest head. `None` if the peers were not
+    /// asked.
     pub held_by: Option<u64>,
     /// Components that are currently failing, excluding the index.
     pub failed: Vec<Component>,

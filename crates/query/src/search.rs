@@ -119,9 +119,8 @@ impl QueryView {
             .collect()
     }
 
-    /// Scores each adopted entry by its confirmed adopters, weighted by their similarity to this
-    /// county. Scores are in millionths. They depend on the querying county, so they are not
-    /// indexed.
+    /// Scores each adopted entry by summing over its confirmed adopters. An adopter counts more the
+    /// more it resembles this county. Scores are in millionths.
     fn similarity_scores(&self) -> Result<Vec<(PublisherKey, String, u32)>, Failure> {
         let weights = self.similarity_weights()?;
         let adopted = self.derived.adoptions.subjects().map(|subject| {

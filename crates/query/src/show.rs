@@ -180,7 +180,8 @@ fn links(found: &ResolvedEntry<'_>, lang: &str) -> Vec<Link> {
     found.entry.links().filter_map(link).collect()
 }
 
-/// Returns only the current version. Earlier ones are kept only by nodes that pinned them.
+/// Returns the entry's version list, which contains only the current version. Nodes do not
+/// generally keep earlier versions.
 fn versions(found: &ResolvedEntry<'_>) -> Vec<VersionInfo> {
     let seq = found.leaf.rev();
     let version = found.entry.content_version().map(UntrustedText::from);

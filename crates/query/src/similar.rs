@@ -108,8 +108,8 @@ impl QueryView {
         }
     }
 
-    /// Returns a similarity weight for each comparable publisher. The more it resembles our county,
-    /// the closer the weight is to 1. For a reader, all publishers weigh the same.
+    /// Returns a weight for each comparable publisher. The weight approaches 1 the more the
+    /// publisher resembles our county. If this node has no county, all weights are 1.
     pub(super) fn similarity_weights(&self) -> Result<Vec<(PublisherId, f64)>, Failure> {
         if self.is_reader() {
             return Ok(self.searched().map(|(id, _)| (*id, 1.0)).collect());

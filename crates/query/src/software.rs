@@ -110,8 +110,8 @@ impl QueryView {
         })
     }
 
-    /// Returns the asset's `same_as` URLs and the repositories of its `same_as` entries. Skips
-    /// entries that cannot be read.
+    /// Returns other URLs of the same software. These are the URLs in its `same_as` field, and the
+    /// repositories of the entries in that field. Skips unreadable entries.
     fn aliases(&self, one: &Software<'_>) -> Vec<String> {
         let Some(asset) = one.entry.asset() else {
             return Vec::new();

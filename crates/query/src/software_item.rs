@@ -17,7 +17,7 @@ const NAMESPACE: Uuid = Uuid::from_u128(0x6b72_6569_736e_5e74_a000_0000_0000_000
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct SoftwareItem {
-    /// Derived from publisher and slug, so identical on every node.
+    /// UUID derived from the publisher and slug. It is the same on every node.
     pub id: String,
     /// Repository URL.
     pub url: String,
@@ -37,9 +37,9 @@ pub struct SoftwareItem {
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct PublisherItem {
-    /// Identical on every node.
+    /// UUID of the publisher. It is the same on every node.
     pub id: String,
-    /// The repositories of its software.
+    /// The repositories of the publisher's software.
     pub code_hosting: Vec<CodeHosting>,
     /// Name of the publisher.
     pub description: String,
@@ -47,9 +47,9 @@ pub struct PublisherItem {
     pub active: bool,
     /// The AGS, or the publisher id if there is none.
     pub alternative_id: String,
-    /// When its oldest listed software was first published.
+    /// When the publisher's oldest listed software was first published.
     pub created_at: Moment,
-    /// When its catalog last changed.
+    /// When the publisher's catalog last changed.
     pub updated_at: Moment,
 }
 
@@ -61,9 +61,9 @@ pub struct CodeHosting {
     pub url: String,
     /// Whether the URL points to a group of repositories.
     pub group: bool,
-    /// When its entry was first published.
+    /// When the software's entry was first published.
     pub created_at: Moment,
-    /// When its entry last changed.
+    /// When the software's entry last changed.
     pub updated_at: Moment,
 }
 

@@ -3,7 +3,8 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ApiResult, ProofContents, ProofPublisher, PublisherData, PublisherRequest};
 
-/// Marks a signature as superseded if `look_up` shows that its signer has moved to a later epoch.
+/// Marks the signatures in `contents` whose key has since been replaced. `look_up` provides each
+/// signer's current key epoch.
 ///
 /// # Errors
 ///

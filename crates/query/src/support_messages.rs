@@ -10,10 +10,12 @@ use super::resolve::ResolvedEntry;
 use kreisnetz_home::system::clock::moment_of;
 
 impl QueryView {
-    /// Returns a message for each open offer or request that matches one of ours, and for each
-    /// request that accepted one of our offers. Later edits do not produce new messages.
+    /// Returns a message for each of these:
     ///
-    /// Takes all of our entries at once, so that other publishers' entries are loaded only once.
+    /// - An open offer or request that matches one of ours.
+    /// - A request that has accepted one of our offers.
+    ///
+    /// Editing such an entry later does not produce a new message.
     pub(super) fn support_messages(
         &self,
         own: &[ResolvedEntry<'_>],

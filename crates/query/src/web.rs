@@ -11,9 +11,8 @@ use kreisnetz_api::{
 use super::{Context, Query, QueryView};
 
 impl Context<'_> {
-    /// Rejects references to non-members. The CLI shows a non-member's entries when given the
-    /// publisher's id. If the web pages did the same, anyone could craft a link that shows a
-    /// non-member's text on our county's site.
+    /// Rejects references to entries of non-members. Otherwise anyone could craft a link that shows
+    /// their own text on our county's site.
     fn reject_non_members(&self, references: &[impl AsRef<str>]) -> Result<(), Failure> {
         let view = self.catalogs;
         for reference in references {
@@ -78,8 +77,8 @@ impl kreisnetz_web::Source for Context<'_> {
 }
 
 impl QueryView {
-    /// Requires an exact reference, since the surrounding text may contain other words with a
-    /// slash.
+    /// Returns the title of the entry named by `county/slug`. Both parts must match exactly, so
+    /// that ordinary words with a slash are not mistaken for references.
     pub(super) fn title_by_reference(
         &self,
         reference: &str,

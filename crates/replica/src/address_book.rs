@@ -64,8 +64,8 @@ impl AddressBook {
 
     /// Returns the trustees' nodes as listed in the charter.
     ///
-    /// A trustee is skipped if it has run `recover`. The charter may then list a stolen transport
-    /// key, whereas the trustee's `node` entry has the new key.
+    /// Skips trustees that have run `recover`, because the charter may still list their stolen
+    /// transport key.
     pub fn trustee_nodes(&self, membership: &MembershipView) -> Vec<(PublisherId, Contact)> {
         let derived = self.store_view.derived();
         let has_recovered = |id| derived.head(&id).is_some_and(|it| it.epoch != FIRST_EPOCH);
@@ -90,10 +90,10 @@ impl AddressBook {
         )
     }
 
-    /// Returns all addresses in the charter.
+    /// Returns all addresses in the charter, including those of trustees that have run `recover`.
     ///
-    /// This includes recovered trustees, whose addresses may still be valid. A peer using the
-    /// stolen key is only treated as a guest.
+    /// Those addresses may still be valid. Dialling them is safe, because a peer with a stolen key
+    /// is treated as a guest.
     pub fn charter_contacts(charter: &Chain) -> Vec<Contact> {
         charter.trustees.iter().flat_map(contacts_of).collect()
     }
@@ -274,8 +274,8 @@ fn contacts_of(trustee: &Trustee) -> Vec<Contact> {
     Contact::merged(addresses.filter_map(|address| Contact::parse(address).ok()))
 }
 
-/// A reader's charter may come from any page or bundle, so its addresses get the same filter as
-/// those that members publish.
+/// On a read-only node, drops addresses that could lead to the intranet. Such a node may have got
+/// its charter from an untrusted page or bundle.
 fn dialable(contacts: Vec<Contact>, is_reader: bool) -> Vec<Contact> {
     if !is_reader {
         return contacts;

@@ -15,7 +15,7 @@ pub(crate) struct Row {
     pub(crate) adopters: u32,
     pub(crate) is_evaluated: bool,
     pub(crate) was_in_use: bool,
-    /// Sort ordinal of the document's reference within its segment.
+    /// Position of the document within its segment when sorted by reference.
     pub(crate) reference: u32,
 }
 

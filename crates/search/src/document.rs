@@ -35,8 +35,8 @@ pub struct Document {
     /// Whether an independent evaluation exists. Boosts the score slightly, regardless of its
     /// verdict.
     pub is_evaluated: bool,
-    /// Whether a county has deployed the solution without confirming its use in the past year.
-    /// Counties that have ended their use do not count.
+    /// Whether some county has the solution in operation but has not confirmed this in the past
+    /// year.
     pub has_unconfirmed_use: bool,
 }
 
@@ -48,11 +48,11 @@ pub struct Document {
 pub struct Family {
     /// IDs by which other documents link to this one.
     pub anchors: Vec<u64>,
-    /// Anchors of possible parent documents. The first parent that exists replaces this document in
-    /// the results.
+    /// Anchors of possible parent documents. In search results, this document is replaced by the
+    /// first parent that is in the index.
     pub part_of: Vec<u64>,
-    /// Anchors of the documents that this document reports on. The first of these documents that
-    /// exists is returned alongside this one.
+    /// Anchors of the documents that this document reports on. Search results show this document
+    /// together with the first of them that is in the index.
     pub report_on: Vec<u64>,
 }
 

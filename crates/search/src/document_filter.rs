@@ -17,8 +17,8 @@ pub(crate) enum Visibility {
     Hidden,
 }
 
-/// Flags each document that is live and has an allowed publisher, unless the query excludes the
-/// document.
+/// Returns one flag per document: whether it may be searched. The document must be live, have an
+/// allowed publisher, and not be in `query.excluded`.
 pub(crate) fn admitted(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<bool>> {
     let mut admitted = Vec::with_capacity(snapshot.len());
     for (_, segment) in snapshot.segments() {

@@ -65,9 +65,8 @@ impl FacetTable {
     /// For each facet value, counts the hits that the query would return if it were filtered by
     /// that value.
     ///
-    /// A `folded` document is normally represented by its solution. The document itself is counted
-    /// only for the values that the solution lacks. Filtering by such a value would hide the
-    /// solution and show the document instead.
+    /// `folded` lists the documents that are hidden behind a parent hit. Such a document counts
+    /// only for the values that its parent lacks, because a filter on those values would reveal it.
     pub(crate) fn count(&self, visible: &[usize], folded: &[Member]) -> FacetCounts {
         let mut counts = self.count_values(visible);
         for member in folded {
@@ -95,9 +94,10 @@ impl FacetTable {
         facets
     }
 
-    /// Counts the facet values of `documents`, which must be sorted. If `documents` covers more
-    /// than half of the snapshot, counts the remaining documents instead and subtracts the result
-    /// from the totals.
+    /// Counts the facet values of `documents`, which must be sorted.
+    ///
+    /// If `documents` covers more than half of the snapshot, it is faster to count the other
+    /// documents and subtract from the totals.
     fn count_values(&self, documents: &[usize]) -> Vec<u64> {
         let all = self.starts.len() - 1;
         if documents.len() <= all / 2 {

@@ -10,7 +10,7 @@ use crate::schema::column;
 /// Maximum length of a link chain, such as pilot → service → software.
 const DEPTH_MAX: usize = 3;
 
-/// A document that belongs to a solution.
+/// A document that is grouped under a root document, its *solution*.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Member {
     pub(crate) document: usize,
@@ -19,8 +19,8 @@ pub(crate) struct Member {
     pub(crate) is_folded: bool,
 }
 
-/// Resolves live documents to their solutions. Each segment is paired with its first document
-/// number.
+/// Finds the root document (*solution*) of each live document. `segments` pairs each segment with
+/// its first document number.
 pub(crate) fn members(segments: &[(usize, &SegmentReader)]) -> tantivy::Result<Vec<Member>> {
     let anchors: HashMap<u64, usize> = values(segments, column::ANCHOR)?.into_iter().collect();
     let mut links = BTreeMap::new();

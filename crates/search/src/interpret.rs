@@ -275,8 +275,8 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Adds thesaurus words. Their compounds are expensive to find, so they are only tried if
-    /// nothing else matches.
+    /// Adds readings for the thesaurus words in `similar`. Compounds of these words are expensive
+    /// to find, so they are searched only if nothing else matches.
     fn add_similar(&self, word: &mut QueryWord, similar: &[&str]) -> tantivy::Result<()> {
         let similar = similar
             .iter()
@@ -309,8 +309,8 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Adds spelling corrections. A dictionary word is only corrected if it is long and sounds like
-    /// the correction, so *Flug* does not become *Flur*.
+    /// Adds spelling corrections. A valid dictionary word is corrected only if it is long and the
+    /// correction sounds the same. This keeps *Flug* from becoming *Flur*.
     fn correct(&self, word: &mut QueryWord, form: &QueryForm) -> tantivy::Result<()> {
         let is_listed = !thesaurus::official_words(&form.german).is_empty()
             || !thesaurus::similar_words(&form.german).is_empty();
@@ -346,7 +346,8 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Splits a compound into indexed words, or into dictionary words if that gives fewer parts.
+    /// Splits a compound into its parts. Tries both the indexed words and the dictionary, and
+    /// prefers the split with fewer parts.
     fn split(&self, word: &Word) -> Vec<Word> {
         let indexed = compound::parts(&word.surface, self.snapshot);
         if let Some(parts) = indexed.as_ref().filter(|parts| parts.len() == 2) {
@@ -393,13 +394,15 @@ impl Interpreter<'_> {
     }
 
     /// Adds readings for the parts of a compound. *Seniorenbus* matches entries that contain both
-    /// *Senioren* and *Bus*. With lower certainty, it also matches entries that contain only one of
-    /// the two.
+    /// *Senioren* and *Bus*.
     ///
-    /// Some compounds do not mean the sum of their parts (*Winterreifen*). We assume this if one of
-    /// the parts is not the subject of any entry. A part on its own then matches only titles and
-    /// keywords. If the compound is also in the thesaurus (`is_listed`), a part on its own matches
-    /// nothing.
+    /// A single part also matches, with lower certainty. This can mislead (*Winterreifen* is not
+    /// about *Winter*), so it is restricted:
+    ///
+    /// - If every part occurs in some title, keyword or summary, a single part matches those
+    ///   fields.
+    /// - Otherwise it matches only titles and keywords, or nothing if the compound is in the
+    ///   thesaurus (`is_listed`).
     fn add_parts(
         &self,
         word: &mut QueryWord,
@@ -456,7 +459,8 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Returns indexed words that share a prefix with `word` and are the subject of some entry.
+    /// Returns indexed words that share a prefix with `word` and occur in some title, keyword or
+    /// summary.
     pub(crate) fn similar_prefix_words(&self, word: &Word) -> tantivy::Result<Vec<String>> {
         let mut found = Vec::new();
         for other in self.snapshot.words_sharing_prefix(word)? {

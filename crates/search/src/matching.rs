@@ -23,7 +23,7 @@ const GENERIC_FACTOR: f32 = 0.4;
 /// Score multiplier for verbs and adjectives in a natural-language query.
 const NON_NOUN_FACTOR: f32 = 0.7;
 
-/// A solution inherits the score of a member document, multiplied by this factor.
+/// Score multiplier for a match that a root document inherits from a document grouped under it.
 const INHERITED_FACTOR: f32 = 0.9;
 
 /// Quality of a match. Ordered by tier first.
@@ -33,7 +33,7 @@ pub(crate) struct Match {
     /// Whether a significant query word is missing or matches only vaguely.
     pub(crate) is_partial: bool,
     pub(crate) score: f32,
-    /// The document that contains the words: this one or one of its members.
+    /// The document that contains the words. This is the hit itself or a document grouped under it.
     pub(crate) source: u32,
 }
 
@@ -79,7 +79,8 @@ impl Matches {
         Ok(matches)
     }
 
-    /// Propagates each member's match to its admitted solution, with a slightly reduced score.
+    /// Passes each member's match on to its root document, with a slightly reduced score. Skips
+    /// roots that are not `admitted`.
     pub(crate) fn inherit(&mut self, members: &[Member], admitted: &[bool]) {
         for member in members.iter().filter(|member| admitted[member.solution]) {
             let Some(found) = self.by_document[member.document] else {
@@ -162,10 +163,12 @@ impl Matches {
         confident
     }
 
-    /// Matches documents containing at least half of the significant words.
+    /// Matches the documents that contain at least half of the significant words.
     ///
-    /// In a sentence, the nouns carry the topic, so containing half of the nouns is also enough. If
-    /// none of the nouns occurs in the index, a document must contain more than half of the words.
+    /// Two more rules apply if the query is a sentence:
+    ///
+    /// - Half of the nouns are also enough, because they carry the topic.
+    /// - If no noun occurs in the index, more than half of the words are required.
     fn find_partial(&mut self, is_sentence: bool) {
         let is_noun = |word: &QueryWord| {
             is_sentence && !word.is_generic && word.token.text.starts_with(char::is_uppercase)

@@ -69,7 +69,7 @@ pub struct SearchResults {
     pub terms: Vec<String>,
     /// The query words that were searched, as typed, plus their synonyms.
     pub words: Vec<String>,
-    /// Folded words that were searched in place of query words that had no matches. See
+    /// Words that were searched instead of query words without matches. They are folded; see
     /// [`crate::original_spelling`].
     pub substituted_words: Vec<String>,
     /// Query words that match no entry in any form, regardless of filters.
@@ -104,8 +104,8 @@ pub struct Hit {
     pub substitutes: Vec<Substitute>,
     /// Query words that did not match.
     pub missing: Vec<String>,
-    /// If the hit inherited its match from a member document, the publisher and slug of that
-    /// document.
+    /// Publisher and slug of the related document that actually matched. `None` if the hit itself
+    /// matched.
     pub found_in: Option<(PublisherKey, String)>,
     /// Number of other matching documents collapsed into this hit.
     pub collapsed: u64,

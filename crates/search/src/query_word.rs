@@ -10,8 +10,8 @@ pub(crate) struct Reading {
     pub(crate) expr: TermExpr,
     /// `None` for the literal reading.
     pub(crate) relation: Option<Relation>,
-    /// The words that were searched for. They are folded, unless the query or a word list provides
-    /// the original spelling.
+    /// The words that were searched for. They have their original spelling if it is known, and are
+    /// folded otherwise.
     pub(crate) words: Vec<String>,
     pub(crate) certainty: Certainty,
     pub(crate) scope: Scope,
@@ -22,7 +22,7 @@ pub(crate) struct Reading {
 pub(crate) enum Certainty {
     /// A thesaurus word or a single part of a compound. Counts as half a matched word.
     Vague,
-    /// For example, the administrative term for an everyday word.
+    /// A probable equivalent, such as the administrative term for an everyday word.
     Likely,
     /// A synonym, a correction, or all parts of a compound.
     Close,

@@ -28,8 +28,8 @@ const EVALUATION_BOOST: f64 = 0.1;
 const RECENCY_BOOST: f64 = 0.1;
 const RECENCY_WINDOW_SECONDS: f64 = 365.0 * 86_400.0;
 
-/// Score multiplier for an entry whose publisher is silent and whose use nobody has confirmed. Such
-/// entries rank below comparable hits, but above entries that merely mention the words.
+/// Score multiplier for an abandoned entry: its publisher is inactive and nobody has confirmed
+/// using it. The entry still outranks entries that merely mention the query words.
 const ABANDONED_FACTOR: f64 = 0.8;
 
 /// Scores are rounded to multiples of `1 / SCORE_STEPS`, so floating-point noise cannot affect the

@@ -97,16 +97,16 @@ pub(crate) struct Fields {
     pub(crate) reference: Field,
     /// `name U+001F value`, one term each.
     pub(crate) facet: Field,
-    /// The document's links. They are not stored as a facet, because there are about as many links
-    /// as entries and every search iterates over all facet values.
+    /// The document's links. A facet would be too slow for them: nearly every link is unique, and
+    /// each search iterates over all facet values.
     pub(crate) link: Field,
     pub(crate) updated: Field,
     pub(crate) expires: Field,
     pub(crate) adopters: Field,
     pub(crate) evaluated: Field,
     pub(crate) was_in_use: Field,
-    /// Stems of the document's labels. Excluded from the vocabulary, so that *Wald* does not match
-    /// everything published by the county of Waldeck.
+    /// Stems of the document's labels. Labels are not searched for compounds, so *Wald* does not
+    /// match every entry of the county of Waldeck.
     pub(crate) labels: Field,
     /// Publisher plus slug or title, as a single term.
     pub(crate) name: Field,
@@ -215,8 +215,8 @@ pub(crate) fn schema() -> (Schema, Fields) {
     (builder.build(), fields)
 }
 
-/// Indexes term frequencies but not field norms. The frequencies encode masks, so they say nothing
-/// about the length of the text.
+/// Options for a field with term frequencies but no field norms. Such a field stores bit masks as
+/// its frequencies, so its length is meaningless.
 fn freqs_only() -> TextOptions {
     let indexing = TextFieldIndexing::default()
         .set_tokenizer(TOKENIZER)

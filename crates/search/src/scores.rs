@@ -13,8 +13,7 @@ use crate::schema::{CLASSES, ClassMask, TextClass};
 use crate::snapshot::{Snapshot, for_each_posting};
 use crate::term_expr::{Expansion, TermExpr};
 
-/// Score multiplier for a match inside a compound. For comparison, BM25 multiplies a direct match
-/// in a short text by up to 1.7.
+/// Score multiplier for a match inside a compound.
 const COMPOUND_FACTOR: f32 = 0.9;
 
 /// Weight of additional matches of the same word, relative to the best match.

@@ -157,7 +157,7 @@ impl Search<'_> {
         Ok(facets)
     }
 
-    /// Returns an `Answer` with only the fields that describe the searched words filled in.
+    /// Returns results that describe the searched words. All other fields are empty.
     fn describe_words(&self) -> SearchResults {
         let mut results = SearchResults::default();
         for word in &self.matches.words {

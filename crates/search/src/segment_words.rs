@@ -24,12 +24,11 @@ const _: () = assert!(
 pub(crate) struct SegmentWords {
     german: String,
     english: String,
-    /// Hashes of the German words that can be compound parts, and hashes of the prefixes of these
-    /// words. Most lookups are for unknown words. The hashes rule these out without reading the
-    /// index.
+    /// Hashes of the German words that can be compound parts, and of their prefixes. Used to rule
+    /// out unknown words without reading the index.
     pub(crate) parts: WordHashes,
     pub(crate) prefixes: WordHashes,
-    /// Endings of the same words.
+    /// Endings of the German words that can be compound parts.
     pub(crate) endings: EndingFilter,
 }
 
@@ -96,8 +95,7 @@ impl SegmentWords {
 
 /// Calls `on_line` with the byte range of each line that contains one of `bases`.
 ///
-/// One scan for the shortest base usually suffices. It also finds the lines of every longer base
-/// that contains the shortest base.
+/// A base that contains the first (shortest) base needs no scan of its own.
 pub(crate) fn for_each_line_with(
     lines: &str,
     bases: &[String],

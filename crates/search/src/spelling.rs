@@ -2,8 +2,9 @@
 
 use crate::analysis::{Language, fold, groups, stem};
 
-/// Returns the spelling that a folded word has in `text`, in any inflection. The word comes from
-/// [`crate::SearchResults::substituted_words`]. For example, *burgerbus* finds *Bürgerbusse*.
+/// Finds the folded `word` in `text`, in any inflection, and returns it as written there. For
+/// example, *burgerbus* finds *Bürgerbusse*. Intended for
+/// [`crate::SearchResults::substituted_words`].
 #[must_use]
 pub fn original_spelling<'a>(word: &str, text: &'a str) -> Option<&'a str> {
     let is_same = |written: &str| {

@@ -54,7 +54,7 @@ pub struct Writer {
     added: HashSet<u64>,
     fields: Fields,
     searcher: Searcher,
-    /// Persisted with each commit to survive restarts.
+    /// Whether removed documents must still be erased from disk. Persisted with each commit.
     needs_purge: bool,
 }
 
@@ -119,7 +119,7 @@ impl Writer {
             .delete_term(Term::from_field_bytes(self.fields.publisher, publisher));
     }
 
-    /// Removes every document, and requests a purge if there was any.
+    /// Removes every document. Also requests a purge if the index was not empty.
     ///
     /// # Errors
     ///

@@ -19,10 +19,10 @@ use crate::{ReadError, Reader, StorageError, entries, record};
 
 /// Maximum number of foreign heads to list. Additional ones are only counted.
 const LISTED_MAX: usize = 32;
-/// Maximum number of changed slugs, and of lost slugs, that are listed for one foreign head.
+/// Maximum length of each of the two slug lists of a foreign head.
 const SLUGS_MAX: usize = 100;
-/// Entries that lose a merge are saved as drafts, up to this number per alarm. The limit prevents
-/// an attacker with a stolen key from filling the disk.
+/// Maximum number of entries per alarm that are saved as drafts after losing a merge. The limit
+/// prevents an attacker with a stolen key from filling the disk.
 const LOST_MAX: usize = 1_000;
 const ALARM_BYTES_MAX: usize = LISTED_MAX * (2 * SLUGS_MAX * 66 + 256) + 64;
 
@@ -39,8 +39,8 @@ pub struct ForeignHeads {
 /// A head that uses this node's delegation but was not signed by this machine.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct ForeignHead {
-    /// The first 100 slugs whose entry or withdrawal lost the merge. Losing entries are saved as
-    /// drafts.
+    /// Slugs for which the merge discarded one side's change, up to 100. Discarded entries are
+    /// saved as drafts.
     pub lost: Vec<Slug>,
     pub rank: Rank,
     /// When this node first saw the head.
@@ -61,7 +61,7 @@ pub struct ForeignHead {
 
 #[derive(Default, Deserialize, Serialize)]
 struct Alarm {
-    /// Number of losing entries so far.
+    /// Number of changes that merges have discarded during this alarm.
     lost: usize,
     heads: ForeignHeads,
     /// Whether [`TRUSTED`] is valid. False if no catalog was stored when the alarm was raised.
@@ -158,8 +158,8 @@ pub(crate) fn apply_published(
     Ok(())
 }
 
-/// Clears the alarm and returns `true`. If `count` is given and differs from the number of foreign
-/// heads, returns `false` instead.
+/// Clears the alarm and returns `true`. If `count` is given, it must equal the number of foreign
+/// heads. Otherwise nothing changes and the result is `false`.
 pub(crate) fn clear(
     transaction: &WriteTransaction,
     count: Option<u64>,
@@ -209,7 +209,8 @@ fn retain_lost(
     entries::retain(transaction, &added, merged.entries)
 }
 
-/// Adds leaves to the trusted catalog. Their entries must be either stored or blocked.
+/// Adds leaves to the trusted catalog, the copy that excludes foreign changes. Their entries must
+/// be either stored or blocked.
 fn add_trusted(
     transaction: &WriteTransaction,
     own: &PublisherId,
@@ -249,7 +250,7 @@ pub(crate) fn omit_trusted(
     Ok(leaves)
 }
 
-/// Releases the lost entries with these slugs, so that they never become drafts.
+/// Deletes the entries with these slugs that lost a merge, so that they are never saved as drafts.
 pub(crate) fn drop_lost(
     transaction: &WriteTransaction,
     slugs: &BTreeSet<Slug>,
@@ -292,7 +293,8 @@ fn lost_leaves(table: &impl ReadableTable<Id, &'static [u8]>) -> Result<Vec<Leaf
         .collect()
 }
 
-/// Returns the trusted and the lost leaves.
+/// Returns the leaves whose entries the alarm keeps stored: those of the trusted catalog and those
+/// that lost a merge.
 pub(crate) fn retained(transaction: &ReadTransaction) -> Result<Vec<Leaf>, StorageError> {
     let trusted = retained_leaves(trusted_rows(&transaction.open_table(TRUSTED)?)?);
     Ok([trusted, lost_leaves(&transaction.open_table(LOST)?)?].concat())

@@ -30,7 +30,7 @@ pub enum ApplyOutcome {
         sequence: u64,
         /// Number of changed or removed leaves.
         changed: usize,
-        /// Whether the previous catalog lost a fork and is kept.
+        /// Whether the previous catalog was kept because it lost a fork.
         has_loser: bool,
     },
     /// This head was already stored. Nothing was written.
@@ -142,8 +142,7 @@ pub(crate) fn apply(
     }))
 }
 
-/// Keeps the stored catalog as a loser if the update does not descend from it. Returns whether it
-/// did.
+/// Keeps a copy of the stored catalog if the update forks from it. Returns whether a copy was kept.
 fn keep_if_forked(
     transaction: &WriteTransaction,
     stored: Signed<Head>,

@@ -3,11 +3,11 @@
 use kreisnetz_catalog::{Leaf, LeafTree};
 use kreisnetz_identity::Digest;
 
-/// Identifies a stored version of a publisher's catalog by its head.
+/// Identifies the stored version of a catalog that an update was verified against. Take it from the
+/// [`StoredCatalog`] that was used for the verification.
 ///
-/// If the store is still at this version, it uses the update's list of changes. Otherwise it
-/// compares the catalogs in full, which is slower but gives the same result. The base must come
-/// from the [`StoredCatalog`] whose leaves were used to verify the update.
+/// If this version is still current, the store writes only the update's list of changes. Otherwise
+/// it falls back to a slower, full comparison.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Base(State);
 

@@ -58,8 +58,8 @@ impl<'store> WriteBatch<'store> {
         self.apply(update, base, OnFork::KeepLoser)
     }
 
-    /// Stores a version of this node's catalog. The new version already includes the previous
-    /// version, so no loser is kept.
+    /// Stores a merged version of this node's catalog. Keeps no copy of the previous version, even
+    /// after a fork.
     pub(crate) fn put_merged(
         &mut self,
         update: &VerifiedUpdate,

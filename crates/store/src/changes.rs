@@ -13,8 +13,8 @@ use crate::difference::Difference;
 use crate::tables::{CHANGES, LoggedChange, META, META_SEQUENCE};
 use crate::{StorageError, record};
 
-/// Minimum number of changes to retain. The log is trimmed a row at a time, and an index that falls
-/// behind the oldest row must be rebuilt.
+/// Minimum number of changes that the log retains. A search index that falls behind the log must be
+/// rebuilt.
 pub const CHANGES_MAX: u64 = 65_536;
 /// Maximum number of changes per row. At about 100 bytes each, a row stays well below 1 MB.
 const CHANGES_PER_ROW: usize = 1_000;

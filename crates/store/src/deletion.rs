@@ -53,14 +53,16 @@ impl Store {
         Ok(added)
     }
 
-    /// Deletes all versions of the given entries of a former member.
+    /// Deletes all versions of some entries of a former member. The entries count as blocked until
+    /// the member's catalog is deleted.
     ///
-    /// Used when the same slugs were erased or blocked under the county's current identity. The
-    /// entries count as blocked until the catalog is deleted.
+    /// Use this when a county has a new identity, and the same slugs were erased or blocked under
+    /// that identity.
     ///
-    /// For an erasure, pass its time as `erased`. The bytes are then removed from the file when the
-    /// quarantine ends. For a block, pass `None`. The store then [needs a
-    /// rewrite](Reader::needs_rewrite) immediately.
+    /// `erased` decides when the bytes leave the file:
+    ///
+    /// - For an erasure, pass its time. The bytes are removed when the quarantine ends.
+    /// - For a block, pass `None`. The store [needs a rewrite](Reader::needs_rewrite) immediately.
     ///
     /// # Errors
     ///
@@ -168,8 +170,8 @@ impl Reader {
         Ok(table.get((publisher.as_bytes(), slug.as_str()))?.is_some())
     }
 
-    /// Returns the publishers that have inherited blocks. Each is paired with the head that it had
-    /// when the block was applied.
+    /// Returns the publishers with entries that were deleted by `Store::inherit_blocks`. Each is
+    /// paired with its head at the time of the deletion.
     ///
     /// # Errors
     ///

@@ -25,9 +25,8 @@ use crate::{
 const DAY: u64 = 24 * 60 * 60;
 /// Delay between receiving an erasure and destroying the data (30 days).
 pub const QUARANTINE_SECONDS: u64 = 30 * DAY;
-/// When one quarantine expires, any other quarantine that would expire within this interval ends
-/// too. A member can therefore cause at most four rewrites of the store per day, and no data is
-/// kept past its deadline.
+/// A quarantine may end this much earlier, so that several can end together. This limits erasures
+/// to four rewrites of the store per day.
 pub const QUARANTINE_SLACK_SECONDS: u64 = DAY / 4;
 /// Maximum number of snapshots per publisher. At most one is taken per day. The oldest are kept, so
 /// that an attacker with a stolen key cannot evict them.
@@ -35,8 +34,8 @@ pub const SNAPSHOTS_MAX: usize = 8;
 /// 2020-01-01. An earlier timestamp indicates an unset clock.
 const TIME_MIN: u64 = 1_577_836_800;
 
-/// Processes the erasures in an update. Must run before the update replaces the catalog of
-/// `previous`.
+/// Processes the erasures in an update. Call this before the update replaces the stored catalog,
+/// whose head is `previous`.
 pub(crate) fn erase(
     transaction: &WriteTransaction,
     previous: &Signed<Head>,
@@ -62,9 +61,10 @@ pub(crate) fn erase(
     entries::release(transaction, &recoverable)
 }
 
-/// Drops all references to these slugs, except for those in the current catalog. Returns the
-/// affected leaves of the snapshots and of the trusted catalog. The caller must release these
-/// leaves.
+/// Removes the entries with these slugs from everything but the current catalog.
+///
+/// Returns the leaves that were removed from the snapshots and the trusted catalog. The caller must
+/// release their references.
 pub(crate) fn detach(
     transaction: &WriteTransaction,
     publisher: &PublisherId,

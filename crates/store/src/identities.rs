@@ -40,7 +40,8 @@ pub(crate) fn insert(
         .is_none())
 }
 
-/// Removes an identity unless a catalog of it is stored. Returns whether it did.
+/// Removes an identity unless the publisher has a stored catalog. Returns whether the identity was
+/// removed.
 pub(crate) fn remove(
     transaction: &WriteTransaction,
     publisher: &PublisherId,

@@ -13,8 +13,8 @@ pub const LOSER_RETENTION_SECONDS: u64 = 30 * 24 * 60 * 60;
 /// Maximum number of losing catalogs of one publisher. The oldest is dropped first.
 pub const LOSERS_MAX: usize = 4;
 
-/// Starts the retention period of new losers and removes expired losers. Returns the number of new
-/// losers and the number of removed losers.
+/// Removes expired losing catalogs and starts the retention period of new ones. Returns the number
+/// of new catalogs and the number of removed ones.
 pub(crate) fn expire(
     transaction: &WriteTransaction,
     now: Timestamp,

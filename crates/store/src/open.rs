@@ -26,8 +26,8 @@ pub enum OpenError {
         /// Newest supported layout version.
         known: u64,
     },
-    /// The store has an older layout, and was either opened without migration or cannot be
-    /// migrated.
+    /// The store has an older layout. Either migration was disabled, or no migration exists for
+    /// this layout.
     #[error("the file has layout {found} and must be migrated to {known} first")]
     MigrationNeeded {
         /// Layout version of the file.

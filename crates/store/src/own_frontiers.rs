@@ -20,8 +20,8 @@ const ITEM_BYTES_MAX: usize = 128;
 /// Lowest and highest possible publisher IDs.
 const BOUNDS: [[u8; 32]; 2] = [[0; 32], [0xff; 32]];
 
-/// The item that one publisher has in each of our frontiers, keyed by the `(epoch, seq)` of our
-/// head.
+/// The heads of one other publisher that we have seen over time. Each is paired with the `(epoch,
+/// seq)` of our own head at that time.
 type ItemHistory = Vec<((u64, u64), FrontierItem)>;
 
 /// Encoded items by publisher.
@@ -97,7 +97,8 @@ fn write_changes(
     Ok(())
 }
 
-/// Folds the diff of a head into the base frontier. Called when that head becomes the oldest one.
+/// Applies a head's frontier diff to the base frontier. Call this when the head becomes the oldest
+/// retained one.
 fn merge_into_base(
     transaction: &WriteTransaction,
     (epoch, seq): (u64, u64),

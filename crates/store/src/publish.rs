@@ -105,12 +105,13 @@ pub fn publish(
     Ok(own.update)
 }
 
-/// Publishes exactly these leaves as the first head of the signer's epoch, and ends the alarm.
-/// `entries` are the bytes that are not stored yet.
+/// Starts the signer's epoch with a catalog of exactly these leaves, and clears the alarm about
+/// foreign heads. `entries` are the encoded entries that are not stored yet.
 ///
 /// # Errors
 ///
-/// [`PublishError`]; [`Rejection::Superseded`] unless the epoch is higher than the stored one.
+/// [`PublishError`]. The error is [`Rejection::Superseded`] if the epoch is not higher than the
+/// stored one.
 pub fn recover(
     store: &mut Store,
     signer: &Signer,
@@ -193,11 +194,9 @@ fn mark_own(batch: &mut WriteBatch<'_>, signer: &Signer) -> Result<(), StorageEr
     record::write(&mut meta, META_OWN, signer.publisher().as_bytes())
 }
 
-/// Returns the new purge floor. This is the `rev` of the newest tombstone that is old enough to be
-/// purged.
+/// Returns the new purge floor: the `rev` of the newest tombstone that is old enough to be purged.
 ///
-/// The floor is raised no further than necessary, because it affects merges. A merge drops an entry
-/// if one catalog lacks the entry and the entry's `rev` is at or below that catalog's floor.
+/// The floor is kept as low as possible, because a merge may drop live entries at or below it.
 fn purge_floor(
     reader: &Reader,
     prev: &Head,

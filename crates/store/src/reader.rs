@@ -40,8 +40,7 @@ pub struct Reader {
 #[derive(Default)]
 struct Hidden {
     entries: BTreeSet<(PublisherId, Slug)>,
-    /// Digests of the pinned versions that are hidden. They are needed because entries are looked
-    /// up by digest alone.
+    /// Digests of the hidden pinned versions, for filtering lookups by digest.
     versions: BTreeSet<Digest>,
 }
 
@@ -69,8 +68,8 @@ impl Reader {
         })
     }
 
-    /// Hides blocked entries, and also the pinned versions of blocked publishers. This is used to
-    /// read the store of a stopped node, which may not have deleted this data yet.
+    /// Hides the blocked `entries`, and the pinned versions of blocked publishers. Use this to read
+    /// the store of a stopped node, which may still contain such data.
     ///
     /// # Errors
     ///
@@ -216,9 +215,10 @@ impl Reader {
             .collect()
     }
 
-    /// Scans the heads in the epoch of `newest`, starting at sequence number `from`, and stops at
-    /// the first head that is less than `age` seconds old. Returns the sequence number of the last
-    /// head that was old enough.
+    /// Returns the sequence number of the last head that is at least `age` seconds old.
+    ///
+    /// Scans the epoch of `newest` from sequence number `from`, and stops at the first younger
+    /// head.
     pub(crate) fn last_issued_before(
         &self,
         newest: &Head,

@@ -19,8 +19,8 @@ use crate::{ApplyOutcome, Base, PublishError, Rejection, Store};
 pub enum RepairOutcome {
     /// The stored catalog is unchanged.
     Unchanged,
-    /// The foreign head became the current head. Either the merge added nothing, or the head has a
-    /// newer delegation.
+    /// The received head became the current head without a merge. Either a merge would add nothing,
+    /// or the head has a newer delegation.
     Adopted(VerifiedUpdate),
     /// The merged catalog was signed and should be announced.
     Signed(VerifiedUpdate),
@@ -33,12 +33,13 @@ pub enum RepairOutcome {
 pub struct HeadInspection {
     /// A conflict with a head in the history, if any. It has not been stored.
     pub conflict: Option<Conflict>,
-    /// Whether this is a foreign head whose catalog has not been merged.
+    /// Whether the head is an unmerged foreign head. A head is foreign if another machine signed it
+    /// with this node's key.
     pub is_unmerged: bool,
 }
 
-/// Compares a head of any publisher with the history. A foreign head raises the alarm, even if its
-/// catalog never arrives.
+/// Compares a head with its publisher's stored history. Raises the alarm if another machine signed
+/// the head with this node's key.
 ///
 /// # Errors
 ///
@@ -69,12 +70,13 @@ pub fn inspect_head(
     })
 }
 
-/// Verifies a received catalog that belongs to this node's own publisher. Merges the catalog if its
-/// head was signed under the same delegation as the signer's.
+/// Verifies a version of this node's own catalog that came from a peer. Merges it with the stored
+/// catalog if it has the same delegation as the signer.
 ///
-/// Heads from lower epochs are ignored, as are heads that this machine has already signed or
-/// merged. If the merged catalog is too large or the sequence numbers are exhausted, the higher
-/// head is kept without merging.
+/// Ignores heads from lower epochs, and heads that this machine has already signed or merged.
+///
+/// The merge is skipped if the result would be too large or no sequence number is left. In that
+/// case the higher head wins.
 ///
 /// # Errors
 ///
@@ -172,8 +174,8 @@ fn delegation_changed(stored: Option<&Verified<Head>>, signer: &Signer) -> bool 
     })
 }
 
-/// Stores a catalog from another delegation without merging. Clears the alarm, since that
-/// delegation was signed with the root key.
+/// Stores a catalog that has a new delegation, without merging. Also clears the alarm, because only
+/// the root keys can sign a new delegation.
 fn adopt_new_delegation(
     store: &mut Store,
     update: VerifiedUpdate,

@@ -15,7 +15,8 @@ use redb::{
 use crate::tables::{self, META, META_REWRITE};
 use crate::{OpenError, ReadError, Reader, StorageError, Store, database};
 
-/// A durable copy of the store without deleted bytes. The store cannot change while it exists.
+/// A durable copy of the store that contains no deleted data. The store cannot be modified while
+/// this value exists.
 #[derive(Debug)]
 pub struct PendingRewrite<'store> {
     store: &'store mut Store,

@@ -56,8 +56,8 @@ impl Reader {
     }
 }
 
-/// Counts the entries in current catalogs. Entries that are only retained are excluded. Adoptions
-/// by different counties can have identical bytes, so this counts references and not digests.
+/// Counts the live entries in the current catalogs. Identical entries in different catalogs are
+/// counted separately.
 fn count_entries(transaction: &ReadTransaction) -> Result<u64, ReadError> {
     let retained = [
         superseded::retained(transaction, LOSERS)?,

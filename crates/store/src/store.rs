@@ -113,9 +113,8 @@ impl Store {
         })
     }
 
-    /// Sets the time that is recorded as the receipt time of subsequent erasures. If the time is
-    /// never set, their quarantine starts at the next call to
-    /// [`expire_erasures`](Self::expire_erasures).
+    /// Sets the current time, at which the quarantine of newly erased entries starts. If no time is
+    /// set, a quarantine starts at the next call to [`expire_erasures`](Self::expire_erasures).
     pub const fn set_time(&mut self, now: Timestamp) {
         self.now = now;
     }
@@ -276,9 +275,10 @@ impl Store {
         Ok(is_stored)
     }
 
-    /// Deletes expired losing catalogs and returns whether there were any.
+    /// Deletes the expired catalogs that lost a fork. Returns whether any were deleted.
     ///
-    /// A loser expires [`LOSER_RETENTION_SECONDS`](crate::LOSER_RETENTION_SECONDS) after the first call that sees it.
+    /// The first call that sees such a catalog starts its retention period of
+    /// [`LOSER_RETENTION_SECONDS`](crate::LOSER_RETENTION_SECONDS).
     ///
     /// # Errors
     ///
@@ -292,10 +292,11 @@ impl Store {
         Ok(removed > 0)
     }
 
-    /// Clears the alarm and releases the trusted catalog.
+    /// Clears the alarm about foreign heads, and deletes the copy of the catalog that was kept for
+    /// recovery.
     ///
-    /// Returns `false` and changes nothing unless there are exactly `count` foreign heads. This
-    /// prevents acknowledging a head the operator has not seen.
+    /// `count` is the number of foreign heads that the operator has seen. If the actual number
+    /// differs, returns `false` and changes nothing.
     ///
     /// # Errors
     ///
@@ -320,8 +321,8 @@ impl Store {
         Ok(transaction.commit()?)
     }
 
-    /// Sets this node's publisher ID, whose head history is never trimmed. Called once, when the
-    /// home gets its identity.
+    /// Sets this node's publisher ID. Call this once, when the node's identity is created. The
+    /// store never trims this publisher's head history.
     ///
     /// # Errors
     ///

@@ -29,11 +29,10 @@ pub struct DeltaStream {
     _database: DatabaseHandle,
 }
 
-/// A sequential scan over the entries table.
+/// A sequential scan over the entries table, which avoids one lookup per entry.
 ///
-/// Entries that arrived together are stored in leaf order, so a scan avoids one lookup per entry.
-/// Scanned entries are matched to leaves by digest, which must be computed anyway. Entries that
-/// arrived later are stored elsewhere in the table.
+/// This works because entries that arrived together are stored in leaf order. Entries that the scan
+/// misses are looked up by digest.
 #[derive(Default)]
 struct Scan {
     rest: Option<Range<'static, u64, &'static [u8]>>,

@@ -20,9 +20,11 @@ pub(crate) const HEAD_HISTORY: TableDefinition<'_, (Id, u64, u64), &[u8]> =
 /// (publisher, slug) → encoded leaf. A publisher's leaves hash to the root in its newest head.
 pub(crate) const LEAVES: TableDefinition<'_, (Id, &str), &[u8]> = TableDefinition::new("leaves_1");
 
-/// digest → (key in `ENTRIES`, reference count). Each row in [`KEPT`] counts as one reference. So
-/// does each live leaf in [`LEAVES`], [`LOSERS`], [`SNAPSHOTS`], [`TRUSTED`] and [`LOST`], unless
-/// its entry is blocked or erased.
+/// digest → (key in `ENTRIES`, reference count). These count as references:
+///
+/// - Each row in [`KEPT`].
+/// - Each live leaf in [`LEAVES`], [`LOSERS`], [`SNAPSHOTS`], [`TRUSTED`] and [`LOST`]. Leaves of
+///   blocked or erased entries do not count.
 pub(crate) const ENTRY_PLACES: TableDefinition<'_, Id, (u64, u64)> =
     TableDefinition::new("entry_places_1");
 
@@ -44,16 +46,17 @@ pub(crate) const KEPT: TableDefinition<'_, Version, ()> = TableDefinition::new("
 pub(crate) const BLOCKED: TableDefinition<'_, (Id, &str), ()> =
     TableDefinition::new("blocked_entries_1");
 
-/// (publisher, slug) → digest of the publisher's head at the time of the block. Marks the rows of
-/// [`BLOCKED`] that are inherited. A row is inherited if the slug was erased or blocked under
-/// another identity of the same county. Deleted along with the catalog.
+/// (publisher, slug) → digest of the publisher's head at the time of the block.
+///
+/// Lists the rows of [`BLOCKED`] that were copied from another identity of the same county. These
+/// rows are deleted with the publisher's catalog.
 pub(crate) const INHERITED: TableDefinition<'_, (Id, &str), Id> =
     TableDefinition::new("inherited_blocks_1");
 
-/// version → Unix time at which its erasure was received.
+/// entry version → Unix time at which its erasure was received.
 ///
-/// An update that erases entries also adds a row with an empty slug and the digest of the replaced
-/// head. That row covers earlier versions, which may remain in freed pages.
+/// Each erasing update also adds a row with an empty slug and the digest of the replaced head. That
+/// row schedules the cleanup of older versions that may remain in freed pages.
 pub(crate) const ERASURES: TableDefinition<'_, Version, u64> = TableDefinition::new("erasures_1");
 
 /// version → bytes of an erased entry. Only contains entries that are listed in [`SNAPSHOTS`] or
@@ -93,7 +96,8 @@ pub(crate) const LOSERS: TableDefinition<'_, (Id, Id), SupersededRow<'_>> =
 /// - The blocked or erased slugs.
 pub(crate) type SupersededRow<'a> = (Option<u64>, &'a [u8], Vec<&'a [u8]>, Vec<&'a str>);
 
-/// digest of a head under this node's delegation → whether this machine has signed or merged it.
+/// head digest → whether this machine has signed or merged the head. Only covers heads that use
+/// this node's delegation.
 pub(crate) const OWN_HEADS: TableDefinition<'_, Id, bool> = TableDefinition::new("own_heads_1");
 
 /// slug → (encoded leaf, whether it holds a reference in [`ENTRY_PLACES`]). During an alarm,
@@ -108,8 +112,8 @@ pub(crate) const LOST: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("lo
 /// name → bytes: see the constants `META_…`.
 pub(crate) const META: TableDefinition<'_, &str, &[u8]> = TableDefinition::new("meta_1");
 
-/// sequence of the row's last change → (publisher, issue time of the head, changes). Holds at least
-/// the last [`CHANGES_MAX`](crate::CHANGES_MAX) changes, so that an index that lags can catch up.
+/// Change log: sequence number of the row's last change → (publisher, issue time of the head,
+/// changes). Holds at least the last [`CHANGES_MAX`](crate::CHANGES_MAX) changes.
 pub(crate) const CHANGES: TableDefinition<'_, u64, (Id, u64, Vec<LoggedChange<'_>>)> =
     TableDefinition::new("changes_1");
 
@@ -131,8 +135,9 @@ pub(crate) const OWN_FRONTIERS: TableDefinition<'_, (u64, u64), &[u8]> =
 pub(crate) const OWN_FRONTIER_BASE: TableDefinition<'_, Id, &[u8]> =
     TableDefinition::new("own_frontier_base_1");
 
-/// (epoch, seq, publisher) → encoded frontier item that changed with this head, or empty if it was
-/// removed. The oldest head's changes are folded into [`OWN_FRONTIER_BASE`].
+/// (epoch, seq, publisher) → encoded frontier item. Stores how each of this node's heads changed
+/// the frontier. An empty value marks a removed item. The changes apply on top of
+/// [`OWN_FRONTIER_BASE`].
 pub(crate) const OWN_FRONTIER_CHANGES: TableDefinition<'_, (u64, u64, Id), &[u8]> =
     TableDefinition::new("own_frontier_changes_1");
 

@@ -20,8 +20,8 @@ pub enum WitnessOutcome {
     /// The store already has a preferred witness from this county. That witness is for a newer
     /// head, or it is for the same head and was signed earlier.
     NotPreferred,
-    /// The publisher already has the maximum number of witnesses, and none of them is for an older
-    /// head.
+    /// The publisher has the maximum number of witnesses. None can be evicted, because none is for
+    /// an older head than the new witness.
     Full,
     /// The witnessing county's identity is not stored.
     IdentityMissing,
@@ -62,8 +62,11 @@ pub(crate) fn insert(
     Ok(WitnessOutcome::Stored)
 }
 
-/// Prefers the witness signed in a newer epoch, since older keys may have been stolen. Ties go to
-/// the higher witnessed head, then to the earlier statement.
+/// Whether `new` should replace `existing`. The criteria are, in order:
+///
+/// 1. The newer signing epoch, since older keys may have been stolen.
+/// 2. The higher witnessed head.
+/// 3. The earlier signing time.
 fn is_better(new: &VerifiedWitness, existing: &Witness) -> bool {
     (new.head().epoch, new.item().rank, Reverse(new.issued()))
         > (
@@ -73,8 +76,8 @@ fn is_better(new: &VerifiedWitness, existing: &Witness) -> bool {
         )
 }
 
-/// Frees a slot if the publisher has the maximum number of witnesses. Evicts the witness for the
-/// oldest head, but only if the new witness is for a newer head. Returns whether a slot is free.
+/// Makes room for `witness` and returns whether there is room. A witness is evicted only if it is
+/// for an older head than `witness`.
 fn evict_if_full(
     table: &mut Table<'_, (Id, Id), &'static [u8]>,
     witness: &VerifiedWitness,

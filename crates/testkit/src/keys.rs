@@ -25,8 +25,8 @@ pub fn numbered_key(number: usize, epoch: u64) -> SecretKey {
     prefixed_key(prefix.as_flattened(), 0)
 }
 
-/// Creates an identity with one root key. The length of `ags` decides whether it is a county or a
-/// municipality. If `ags` is empty, it is a partner.
+/// Creates an identity with one root key. `ags` is the official key of a county or municipality, or
+/// empty for a partner.
 #[must_use]
 pub fn identity(network: NetworkId, ags: &str, name: &str, root: &SecretKey) -> Arc<Identity> {
     let ags: Option<Ags> = (!ags.is_empty()).then(|| ags.parse().expect("valid AGS"));

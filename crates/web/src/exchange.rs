@@ -33,7 +33,7 @@ pub trait Source {
     fn title(&self, reference: &str, language: Language) -> Option<UntrustedText>;
 }
 
-/// Data source for the public page. It has no own county and returns nothing local.
+/// Data source for the public page. It returns no data that is private to this node or its county.
 pub trait PublicSource: Source {
     /// Returns the references of a member's listed entries.
     fn references(&self, publisher: &str) -> Result<Vec<String>, Failure>;
@@ -44,7 +44,8 @@ pub trait PublicSource: Source {
 /// Settings of the public page.
 #[derive(Clone, Debug, Default)]
 pub struct PublicSettings {
-    /// Scheme, host and port, for absolute URLs. The `Host` header is never used for them.
+    /// Scheme, host and port used to build absolute URLs. The `Host` header is never trusted for
+    /// this.
     pub origin: String,
     /// Name of the member that operates the page.
     pub operator: String,
@@ -61,7 +62,7 @@ pub struct Settings {
     pub language: Option<Language>,
     /// Email address for feedback. If empty, the one in the county's profile is used.
     pub feedback: String,
-    /// Licence texts for third-party data in the rest of the program.
+    /// Licence notices for third-party data that other crates bundle.
     pub notices: &'static str,
     /// Prefix of all links, without a trailing slash. Request paths do not include it.
     pub base_path: String,
@@ -89,7 +90,7 @@ pub struct Response {
     pub content_type: &'static str,
     /// File name for a download. ASCII without quotes.
     pub file_name: Option<String>,
-    /// Uncompressed.
+    /// The uncompressed response body.
     pub body: Vec<u8>,
 }
 

@@ -119,7 +119,7 @@ fn spans(text: &str) -> Vec<Span> {
     spans
 }
 
-/// Whether whitespace or the end of the text comes before the next letter or digit.
+/// Whether `chars` reaches whitespace or its end before any letter or digit.
 fn is_outside_word(mut chars: impl Iterator<Item = char>) -> bool {
     chars
         .find(|c| c.is_whitespace() || c.is_alphanumeric())

@@ -55,7 +55,7 @@ fn error_response(ui: &Ui<'_>, failure: &Failure) -> Result<Response, Failure> {
     })
 }
 
-/// The allow-list of the public page. A staff page is public only if it is listed here.
+/// Routes a request for the public page. Only the paths listed here are public.
 fn public_route(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, Failure> {
     let (segments, format) = split_path(&ui.path);
     match (segments.as_slice(), format) {

@@ -79,7 +79,7 @@ impl<'a> Ui<'a> {
         self.text(key, &Args::default())
     }
 
-    /// Returns a message that speaks of "us", or `neutral` if there is no own county.
+    /// Returns the message `key`, or the message `neutral` if this node has no county of its own.
     pub(crate) fn say_ours(&self, key: &str, neutral: &str) -> String {
         self.say(if self.has_county() { key } else { neutral })
     }
@@ -127,7 +127,7 @@ impl<'a> Ui<'a> {
         self.href(path, [])
     }
 
-    /// Prefixes the sub-path. Unlike [`Self::to`], it adds no language.
+    /// Prepends the base path to `path`. Unlike [`Self::to`], adds no `lang` parameter.
     pub(crate) fn path_below_base(&self, path: &str) -> String {
         format!("{}{path}", self.settings.base_path)
     }
@@ -180,8 +180,8 @@ impl<'a> Ui<'a> {
         self.to(&format!("/entries/{}", encode_segments(reference)))
     }
 
-    /// Returns one member per AGS. If an AGS is disputed, the local publisher is preferred, and
-    /// otherwise the first member.
+    /// Returns one member per AGS. If several members claim an AGS, picks our own publisher if it
+    /// is among them, and otherwise the first one.
     pub(crate) fn distinct_members(&self) -> Vec<&Publisher> {
         let members = &self.overview.members;
         let is_chosen = |member: &&Publisher| {
@@ -286,7 +286,7 @@ impl Ui<'_> {
         own.map(full_name).or(operator).unwrap_or_default()
     }
 
-    /// Returns the own publisher's id, which is empty for a reader.
+    /// Returns our publisher's id. Empty if this node has no publisher.
     pub(crate) fn own_id(&self) -> &str {
         self.overview.own.as_ref().map_or("", |own| &own.id)
     }

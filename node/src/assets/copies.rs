@@ -346,10 +346,9 @@ impl Assets {
 #[derive(Clone, Debug)]
 pub(super) struct Sample {
     digest: Digest,
-    /// Number of files. `None` if the manifest is unavailable, in which case verification is
-    /// impossible.
+    /// Number of files. `None` if the manifest is unavailable; nothing can be verified then.
     files: Option<u64>,
-    /// `None` if all files are empty.
+    /// The file and chunk group to request. `None` if there is no data to sample.
     piece: Option<(Blob, Groups)>,
 }
 

@@ -76,8 +76,8 @@ impl Assets {
         }
     }
 
-    /// Returns whether the manifest's entry was erased. Persists the result, since the slug may be
-    /// reused.
+    /// Returns whether the manifest's entry was erased. The result is persisted, because a new
+    /// entry may later reuse the slug.
     fn record_erasure(&self, digest: &Digest, record: &RetainedAsset) -> bool {
         if record.is_erased {
             return true;
@@ -91,11 +91,11 @@ impl Assets {
         is_erased
     }
 
-    /// Retires, reinstates and discards manifests. Blocking.
+    /// Retires, reinstates or discards each manifest in `kept`. Returns whether garbage collection
+    /// is needed. Blocking.
     ///
-    /// `referenced` lists the live and adopted assets. `needed` lists all manifests that are still
-    /// needed, including those retained during an alarm. Returns whether garbage collection is
-    /// needed.
+    /// - `referenced`: the live and adopted assets.
+    /// - `needed`: all manifests that must be kept, including those kept only because of an alarm.
     pub(super) fn reconcile<'a>(
         &self,
         kept: &BTreeMap<Digest, RetainedAsset>,
@@ -142,8 +142,8 @@ impl Assets {
         self.store.reinstate(digest)
     }
 
-    /// Discards a blocked manifest. Also discards any retired manifest of the same publisher if the
-    /// two have a file in common, such as the same asset under an earlier slug.
+    /// Discards a blocked manifest, along with the publisher's retired manifests that share a file
+    /// with it. These may be the same asset under an earlier slug.
     fn discard_blocked(&self, digest: &Digest, kept: &RetainedAsset) -> Result<bool, WriteError> {
         let files_of = |digest: &Digest| -> Result<BTreeSet<Blob>, WriteError> {
             let manifest = self.store.manifest(digest)?;
@@ -162,7 +162,8 @@ impl Assets {
         Ok(true)
     }
 
-    /// Starts or ends the grace period. Returns whether it ended.
+    /// Starts the manifest's grace period, or discards the manifest once that period is over.
+    /// Returns whether it was discarded.
     fn retire(&self, digest: &Digest, record: &RetainedAsset) -> Result<bool, WriteError> {
         let now = self.clock.now().as_seconds();
         let is_expired = |record: &RetainedAsset| {

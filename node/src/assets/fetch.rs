@@ -192,10 +192,10 @@ impl Assets {
     }
 }
 
-/// Returns the size and the missing groups of every file in the manifest.
+/// Returns the size and the missing chunk groups of every file in the manifest.
 ///
-/// No groups are reported as missing for a file that is not selected or that duplicates an earlier
-/// file. If `mark_complete` is set, files that have all their groups are marked complete.
+/// Unselected files and duplicates count as having nothing missing. If `mark_complete` is set,
+/// fully stored files are marked complete.
 fn missing(
     store: &BlobStore,
     manifest: &Manifest,

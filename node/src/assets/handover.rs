@@ -21,14 +21,15 @@ use tokio::time::timeout;
 use super::copies::{Sample, challenge};
 use super::{Assets, session};
 
-/// Maximum number of assets probed per round. Two `Have` requests each fit a peer's rate limit.
+/// Maximum number of assets probed per round. Each takes two `Have` requests, and the total must
+/// stay within a peer's rate limit.
 const ROUND_ASSETS_MAX: usize = 16;
 /// Timeout for all probes of one node in a round.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
 /// A confirmation older than this is renewed.
 const CONFIRMED_SECONDS_MAX: u64 = 7 * 24 * 60 * 60;
 
-/// The own assets that are being handed over.
+/// Our assets that are being handed over to their stewards.
 #[derive(Debug)]
 pub(crate) struct Uploads {
     assets: Vec<Upload>,
@@ -54,7 +55,7 @@ struct Probe {
 }
 
 impl Assets {
-    /// Lists the own assets that are stored here and have no recently confirmed copy elsewhere.
+    /// Lists our locally stored assets for which no other member has recently confirmed a copy.
     pub(crate) async fn uploads(&self) -> Result<Uploads, Failure> {
         let this = self.clone();
         let list = move || {
@@ -143,7 +144,8 @@ impl Assets {
         Ok(uploads.assets.iter().map(report).collect())
     }
 
-    /// Asks a node how much it has of each asset, and challenges it for the complete ones.
+    /// Asks a node how much of each asset it stores. If it claims a complete copy, verifies that
+    /// with a challenge.
     async fn probe(
         &self,
         member: PublisherId,

@@ -18,8 +18,8 @@ use kreisnetz_replica::files::AssetFiles;
 /// Default storage pledge in GiB, for members whose `node` entry has none.
 const DEFAULT_PLEDGE_GIB: u64 = 1;
 
-/// For this long after startup, a member counts as a reachable steward candidate even if its
-/// catalog is not yet known.
+/// For this long after startup, members whose catalog has not arrived yet are assumed to be
+/// reachable steward candidates.
 const WARM_UP: Duration = Duration::from_secs(600);
 
 /// A node that may hold files.
@@ -45,9 +45,11 @@ impl Assets {
         self.reachable_nodes(likely, false).await
     }
 
-    /// Returns the nodes to try if the likely holders fail. These belong to connected members, to
-    /// substitute stewards, and to the counties that would be on the shortlist if no member were
-    /// silent.
+    /// Returns the nodes to try if the likely holders fail. They belong to:
+    ///
+    /// - connected members,
+    /// - substitute stewards,
+    /// - counties that would be on the asset's shortlist if inactive members still counted.
     pub(super) async fn fallbacks(&self, asset: &AssetFiles) -> Vec<Holder> {
         let ((publisher, digest), candidates) = (asset.key(), self.candidates());
         let as_live = candidates.iter().map(|candidate| Candidate {

@@ -41,8 +41,8 @@ use kreisnetz_replica::storage::throttle;
 const ROUND_INTERVAL_MIN: Duration = Duration::from_secs(3);
 /// Maximum interval between rounds, so that failed fetches are retried.
 const ROUND_INTERVAL_MAX: Duration = Duration::from_secs(120);
-/// Maximum number of missing assets to retry in an idle round, that is, a round not triggered by an
-/// event.
+/// Maximum number of missing assets to retry in a round that was started by the timer rather than
+/// by an event.
 const IDLE_RETRIES_MAX: usize = 12;
 /// Maximum number of idle rounds between two retries.
 const IDLE_BACKOFF_MAX: u64 = 8;
@@ -53,12 +53,11 @@ const GC_EVERY_ROUNDS: u64 = 30;
 /// others.
 const PUBLISHER_TIMEOUT: Duration = Duration::from_secs(120);
 
-/// For each member, its valid assets that have files. Includes the rank of the head at which they
-/// were read.
+/// Each member's valid assets that have files, along with the rank of the head they were read from.
 pub(super) type AssetCache = BTreeMap<PublisherId, (Rank, Vec<AssetFiles>)>;
 
-/// The members that have dialled this node, with the rank of their heads. They may be impossible to
-/// dial and about to leave, so their files are fetched first.
+/// Members with an inbound connection to this node, and the rank of each member's head. Their files
+/// are fetched first, because we may be unable to dial them once they leave.
 type Callers = BTreeMap<PublisherId, Option<Rank>>;
 
 /// State kept across housekeeping rounds.
@@ -174,8 +173,8 @@ fn has_new_epoch(before: &Derived, now: &Derived) -> bool {
     })
 }
 
-/// Waits for an inbound connection. A holder that cannot be dialled connects to the stewards on its
-/// own, and stays connected only briefly.
+/// Waits for an inbound connection. This may be the only chance to fetch from a holder that cannot
+/// be dialled.
 async fn inbound_connection(events: &mut broadcast::Receiver<NetworkEvent>) {
     loop {
         match events.recv().await {
@@ -329,7 +328,8 @@ impl Assets {
         missing
     }
 
-    /// Returns the manifests in the trusted version of our catalog, or `None` if there is no alarm.
+    /// Returns the manifests in the last trusted version of our catalog. Returns `None` unless an
+    /// alarm about a foreign head is active.
     fn trusted_manifests(&self) -> Result<Option<BTreeSet<Digest>>, Failure> {
         let reader = &self.store_view.reader;
         let Some(leaves) = reader.trusted_leaves().map_err(read_failure)? else {
@@ -516,8 +516,10 @@ impl Assets {
         members.into_iter().map(with_rank).collect()
     }
 
-    /// Fetches the missing assets, one publisher at a time. Returns `false` if any publisher timed
-    /// out, or if the round ended early for a new caller or a caller's new head.
+    /// Fetches the missing assets, one publisher at a time.
+    ///
+    /// Returns `false` if work remains: either a publisher timed out, or the round was cut short
+    /// because `callers` became outdated.
     async fn fetch_all(
         &self,
         missing: &[(AssetFiles, RetentionReason)],

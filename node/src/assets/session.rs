@@ -60,8 +60,8 @@ pub(super) enum SessionEvent {
     WriteFailed(WriteError),
 }
 
-/// An event with its peer and session number. The number is used to ignore events from dropped
-/// sessions.
+/// An event with its peer and session number. The number identifies stale events from sessions that
+/// were dropped.
 pub(super) type SessionReport = (PeerId, u64, SessionEvent);
 
 /// A stream to a peer, open or being opened. Dropping it closes the stream.

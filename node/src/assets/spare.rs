@@ -13,14 +13,15 @@ use kreisnetz_identity::{Digest, PublisherId};
 pub(super) struct SpareCopies(Arc<Mutex<Vec<Digest>>>);
 
 impl SpareCopies {
-    /// Replaces the list with `(publisher_is_silent, manifest)` pairs. Copies of silent publishers
-    /// are evicted last.
+    /// Replaces the list. Each item is a manifest digest with a flag that is `true` if the
+    /// publisher is inactive. Flagged copies are evicted last.
     pub(super) fn set(&self, mut copies: Vec<(bool, Digest)>) {
         copies.sort_unstable();
         *self.lock() = copies.into_iter().map(|(_, digest)| digest).collect();
     }
 
-    /// Like [`BlobStore::retain`], but evicts spare copies if that satisfies the quotas.
+    /// Like [`BlobStore::retain`], but evicts spare copies if that makes the manifest fit the
+    /// quotas.
     pub(super) fn keep(
         &self,
         store: &BlobStore,

@@ -130,8 +130,10 @@ struct Schedule {
 }
 
 impl Schedule {
-    /// Checks are rare during an alarm, because the entry may belong to a running clone of this
-    /// node. Otherwise the two would overwrite each other's entry forever.
+    /// Whether the entry should be checked now.
+    ///
+    /// Checks are rare during an alarm, because a clone of this node may be running. The two nodes
+    /// would otherwise keep overwriting each other's entry.
     fn is_due(&self, now: Instant, has_alarm: bool) -> bool {
         let has_passed = |at: Option<Instant>, span| at.is_none_or(|at| now - at >= span);
         has_passed(self.signed, SIGN_INTERVAL_MIN)

@@ -112,7 +112,7 @@ impl Drop for Embedded {
     }
 }
 
-/// The stack size of a main thread, on which a permanent node starts.
+/// Stack size of the node's thread. Matches the main thread, where a standalone node runs.
 const STACK_BYTES: usize = 8 * 1024 * 1024;
 
 fn run(loaded: LoadedConfig, link: Link) -> Result<(), Failure> {
@@ -129,7 +129,7 @@ fn run(loaded: LoadedConfig, link: Link) -> Result<(), Failure> {
     block_on(serve(loaded, home, proxy, role, notifier, starting))
 }
 
-/// Turns off all listeners, except that of the staff pages if `has_web`.
+/// Turns off all listeners. If `has_web` is set, the listener for the staff pages stays on.
 pub(super) fn close_listeners(config: &mut Config, has_web: bool) {
     config.network.inbound = false;
     config.metrics.enabled = false;

@@ -14,9 +14,9 @@ const CHECK_INTERVAL: Duration = Duration::from_secs(60);
 
 /// Tracks the age of our head.
 ///
-/// For the head that exists at startup, the age is measured from its `issued` field. For later
-/// heads, it is measured from when this node first saw them. Otherwise, two copies of a node with
-/// different clocks would keep renewing each other's heads.
+/// The head found at startup is dated by its `issued` field. Later heads are dated by the local
+/// clock when first seen. This keeps two copies of a node with different clocks from endlessly
+/// renewing each other's heads.
 #[derive(Debug, Default)]
 struct HeadAge(Option<(Rank, Timestamp)>);
 

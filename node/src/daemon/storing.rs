@@ -240,8 +240,8 @@ impl CatalogServer {
         }
     }
 
-    /// Returns our earliest witness for the publisher's latest head. Later witnesses prove the same
-    /// thing, but have later timestamps.
+    /// Returns the earliest of our heads that attests to the publisher's latest head. The earliest
+    /// one gives the strongest proof of age.
     fn earliest_witness(
         &self,
         publisher: &PublisherId,
@@ -262,8 +262,8 @@ impl CatalogServer {
         }
     }
 
-    /// Reads a delta for a batch response. Returns `None` if it has a blocked entry or is
-    /// unreadable; the peer then requests it separately.
+    /// Reads a delta for a batch response. Returns `None` if the delta is unreadable, is too large
+    /// or contains a blocked entry. The peer then requests it separately.
     fn read_small(&self, publisher: &PublisherId, since: Since) -> Option<SmallDelta> {
         let identity = self.identity(publisher)?;
         let mut delta = self

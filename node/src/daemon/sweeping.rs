@@ -8,9 +8,10 @@ use tokio::time::{Instant, timeout};
 use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
 const SWEEP_INTERVAL: Duration = Duration::from_secs(5);
-/// Membership counts as settled once it has been stable for this long. The time only counts after
-/// the first reconciliation with a peer. Until membership has settled, vouches for a former member
-/// may still be in transit.
+/// Membership counts as settled after this long without a change. Until then, vouches for an
+/// apparent former member may still arrive.
+///
+/// The timer starts after the first reconciliation with a peer.
 const SETTLE_TIME: Duration = Duration::from_secs(20);
 /// Upper bound on the settling time, so that a member cannot delay deletions by constantly changing
 /// vouches.

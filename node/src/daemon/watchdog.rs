@@ -23,8 +23,8 @@ use kreisnetz_replica::storage::StorageHandle;
 
 /// Number of probe rounds per watchdog timeout.
 const ROUNDS: u32 = 6;
-/// If a part stays busy and does not respond for this many watchdog timeouts, it is assumed to be
-/// in an infinite loop.
+/// A part that uses CPU time but does not respond is assumed to be in an infinite loop after this
+/// many watchdog timeouts.
 const BUSY_TIMEOUTS_MAX: u32 = 30;
 
 /// Liveness probe for one part.
@@ -38,8 +38,8 @@ pub(super) struct Probe {
     pending: Option<(AbortOnDropHandle<()>, Instant)>,
 }
 
-/// Returns the probes for all parts. An error counts as a response, since parts that exit are
-/// detected elsewhere.
+/// Returns a liveness probe for each part of the node. A probe also passes if the part returns an
+/// error; exits are detected elsewhere.
 pub(super) fn probes(
     net: NetworkHandle,
     storage: StorageHandle,

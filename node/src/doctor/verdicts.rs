@@ -267,8 +267,8 @@ impl CheckBuilder {
         }
     }
 
-    /// Reports an invalid certificate on this node's own web server. Other failures are left to the
-    /// dial-back test, because the server is often unreachable from inside the county's network.
+    /// Reports an invalid certificate on this node's own web server. Other failures are ignored,
+    /// because the server is often unreachable from inside the county's network.
     fn own_certificate(&mut self, own: &WebResult) {
         let error = own.greeting.as_ref().err().and_then(https_error);
         if let Some(HttpsError::Certificate { untrusted, .. }) = error {

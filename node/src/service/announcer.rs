@@ -23,8 +23,8 @@ const HEADS_MAX: usize = 64;
 /// Delay before checking which peers have a new head. The result is used in the status report. Most
 /// peers have the head after this delay.
 const CHECK_DELAY_MIN: Duration = Duration::from_secs(5);
-/// Maximum delay between checks. The delay doubles as long as some peers lack the head. Beyond this
-/// limit, regular reconciliation is sufficient.
+/// Maximum delay between checks of which peers have our head. The delay doubles after each check.
+/// Beyond this limit, regular reconciliation takes over.
 const CHECK_DELAY_MAX: Duration = Duration::from_secs(80);
 /// Interval for reconciling with all peers while a caller waits for confirmations.
 const RECONCILE_INTERVAL: Duration = Duration::from_secs(1);

@@ -68,8 +68,10 @@ impl Handler for HandoverRequest {
 }
 
 impl Node {
-    /// Signs what a permanent node signs in the background: the `node` entry, without which
-    /// stewards cannot tell whose node this is, and the weekly head.
+    /// Updates the `node` entry and renews the weekly head, if due. A long-running node does both
+    /// in the background.
+    ///
+    /// Stewards need the `node` entry to tell which county runs this node.
     async fn sign_automatic_heads(&self) -> Result<(), Failure> {
         self.update_node_entry().await?;
         if let Some(head) = self.own_head()
@@ -80,7 +82,8 @@ impl Node {
         Ok(())
     }
 
-    /// Finds out which peers have the head. If none has, greets them, which makes them pull it.
+    /// Checks which peers have our head. If no peer has it, sends a greeting to prompt the peers to
+    /// pull it.
     async fn offer_head(&self, handover: &mut Handover) -> Result<(), NetworkStopped> {
         // Until the engine has the new head, a confirmation would refer to the previous one.
         let own = self.store_view.membership().own;

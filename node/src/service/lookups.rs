@@ -7,8 +7,7 @@ use tokio::sync::watch;
 
 const LOOKUPS_MAX: usize = 16;
 
-/// Publishers that local users looked up by id. Only includes publishers that have no vouch from a
-/// member.
+/// Publishers that local users looked up by id and that no member has vouched for.
 #[derive(Clone, Debug)]
 pub(crate) struct Lookups(pub(crate) watch::Sender<VecDeque<PublisherId>>);
 

@@ -65,8 +65,10 @@ impl Handler for EventsRequest {
 }
 
 impl Handler for ProofRequest {
-    /// First asks peers for witnesses. A witness is a peer's own head that attests to a head of the
-    /// publisher. On timeout, the proof contains only the witnesses that were already stored.
+    /// Asks peers for witnesses, then builds the proof. A witness is a head in which a peer attests
+    /// that it has seen a head of the publisher.
+    ///
+    /// If the peers time out, the proof uses only the stored witnesses.
     async fn handle(self, node: &Node) -> Result<Cbor, Failure> {
         let reference = self.reference.clone();
         let publisher = node

@@ -91,7 +91,8 @@ impl Node {
         self.assets.open_stored(&asset.await?, path).await
     }
 
-    /// Like `read`, but takes none of its permits. The public page has its own limit.
+    /// Like `read`, but bypasses the limit on concurrent queries. The public page has its own
+    /// limit.
     async fn read_in_public<T: Send + 'static>(
         &self,
         views: &Arc<PublicViews>,

@@ -18,8 +18,8 @@ use kreisnetz_home::{FOLDER_MODE, create_folder};
 use kreisnetz_replica::files::AssetFiles;
 use kreisnetz_replica::storage::StoreView;
 
-/// How long to retry a fetch. Holders serve a former member's files only after receiving the new
-/// head, which references those files again.
+/// How long to retry a fetch. Holders refuse to serve a former member's files until our new head,
+/// which references them, has reached the holders.
 const RETRY_TIMEOUT: Duration = Duration::from_secs(20);
 const RETRY_INTERVAL: Duration = Duration::from_secs(1);
 

@@ -36,9 +36,10 @@ const PATIENCE_MAX: Duration = Duration::from_secs(1);
 const STALL_TIMEOUT: Duration = Duration::from_secs(30);
 /// Maximum duration, so that peers cannot prolong a sync forever.
 const TOTAL_TIMEOUT: Duration = Duration::from_mins(30);
-/// Number of peers that must agree to outweigh one that does not deliver.
+/// Minimum number of fully synced peers needed to complete a sync after another peer has failed to
+/// deliver.
 const QUORUM: usize = 2;
-/// Interval between the syncs of a reader whose node keeps running.
+/// Interval between syncs on a long-running read-only node.
 const READER_INTERVAL: Duration = Duration::from_mins(15);
 
 #[derive(Debug, Default)]
@@ -59,7 +60,8 @@ struct Progress {
     missing: usize,
 }
 
-/// Ends the engine's recording when dropped, and only then admits the next sync.
+/// Guard for the running sync. On drop, it tells the engine to end the sync, and then lets the next
+/// sync start.
 struct Turn {
     net: NetworkHandle,
     guard: Option<OwnedMutexGuard<()>>,
@@ -76,21 +78,22 @@ impl Drop for Turn {
     }
 }
 
-/// The peers' offers, measured against the store.
+/// Counts what the peers offer that is not stored yet.
 #[derive(Debug, Default, Eq, PartialEq)]
 struct Tally {
     /// Number of peers that offer nothing new.
     exhausted: usize,
     /// Number of peers whose offers are still expected.
     delivering: usize,
-    /// Number of peers that offer something and have failed.
+    /// Number of peers that failed to deliver what they offered.
     failed: usize,
     /// Number of distinct catalogs on offer.
     missing: usize,
 }
 
 impl Tally {
-    /// `is_awaited` selects the non-members that may become members once their identity arrives.
+    /// Counts `offers`. A non-member's catalog counts only if `is_awaited` returns `true` for it,
+    /// meaning that the publisher may turn out to be a member.
     fn new(offers: &[PeerOffer], is_awaited: impl Fn(&PublisherId) -> bool) -> Self {
         let (mut tally, mut missing) = (Self::default(), BTreeSet::<&PublisherId>::new());
         for offer in offers {
@@ -109,7 +112,8 @@ impl Tally {
         tally
     }
 
-    /// Offers are unverified, so a minority that does not deliver cannot make a sync fail.
+    /// Whether the sync is complete. Offers are unverified, so undelivered offers are ignored if
+    /// most peers have nothing new.
     fn is_complete(&self) -> bool {
         let needed = match self.failed {
             0 => 1,
@@ -135,8 +139,10 @@ impl Handler for SyncProgressRequest {
 }
 
 impl Node {
-    /// Makes the first sync count the catalogs that arrive before it is requested, and each sync
-    /// do the housekeeping for files.
+    /// Marks the node as embedded in a command. This has two effects:
+    ///
+    /// - The first sync also counts the catalogs that arrived before it was requested.
+    /// - Every sync also runs the housekeeping for files.
     pub(crate) fn mark_embedded(&self) {
         *self.progress() = Progress {
             baseline: ranks(&self.store_view.derived()),
@@ -146,7 +152,7 @@ impl Node {
         };
     }
 
-    /// Syncs periodically, so that the time of a reader's last sync stays current. Never returns.
+    /// Syncs a read-only node periodically, so that its last-sync time stays recent. Never returns.
     pub(crate) async fn keep_synced(self) {
         loop {
             if let Err(failure) = self.sync().await {
@@ -314,7 +320,7 @@ impl Node {
         })
     }
 
-    /// Returns whether the node is embedded.
+    /// Resets the progress for a new sync. Returns whether the node is embedded.
     fn reset_progress(&self) -> bool {
         let mut progress = self.progress();
         if !std::mem::take(&mut progress.has_preset_baseline) {

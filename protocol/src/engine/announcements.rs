@@ -133,8 +133,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.advance(head);
     }
 
-    /// Announces a head that was stored without a pull. It is possible that no peer has this head
-    /// yet.
+    /// Announces the head of an imported catalog, which peers may not have yet.
     pub(super) fn imported(&mut self, head: Verified<Head>) {
         let (publisher, rank, seq) = (head.publisher, head.rank(), head.seq);
         if !self.advance(head.clone()) {
@@ -154,8 +153,8 @@ impl<P: Clone + Ord> Engine<P> {
         });
     }
 
-    /// Adds a stored head to the frontier, and serves the requests that were parked for its
-    /// catalog. Returns whether the head was newer.
+    /// Adds a stored head to the frontier and serves the requests that were waiting for its
+    /// catalog. Returns whether the head is newer than the previous one.
     pub(super) fn advance(&mut self, head: Verified<Head>) -> bool {
         let (publisher, rank): (PublisherId, _) = (head.publisher, head.rank());
         if self

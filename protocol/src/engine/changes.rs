@@ -73,8 +73,9 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Announces a local head, with the change inline if peers can apply it. Must be called before
-    /// the head enters the frontier.
+    /// Announces this node's new head. Includes the change if peers can apply it.
+    ///
+    /// Call this before adding the head to the frontier.
     pub(super) fn announce_own(&mut self, head: &Verified<Head>, change: Option<SmallDelta>) {
         let message = change
             .filter(|change| self.is_member(&head.publisher) && self.follows_held(head, change))
@@ -95,7 +96,8 @@ impl<P: Clone + Ord> Engine<P> {
         })
     }
 
-    /// Schedules the relay of a pending change if it was stored, and drops the change otherwise.
+    /// Handles the store's result for a gossiped change. A stored change is scheduled for relaying.
+    /// Any other change is dropped.
     pub(super) fn schedule_relay(&mut self, publisher: &PublisherId, outcome: &StoreOutcome) {
         let Some(relay) = self.relays.storing(publisher) else {
             return;

@@ -53,12 +53,12 @@ impl<P: Ord> Charters<P> {
         self.chain.as_deref()
     }
 
-    /// Returns the value for the greeting: the first 8 bytes of the current version's digest.
+    /// Returns the first 8 bytes of the current charter's digest, as sent in a greeting.
     pub(super) fn prefix(&self) -> Option<u64> {
         prefix_of(self.chain.as_ref()?.digest())
     }
 
-    /// Whether the prefix from a greeting belongs to a version of the local chain.
+    /// Whether we have a charter version whose digest starts with `prefix`.
     pub(super) fn has_version(&self, prefix: u64) -> bool {
         let mut digests = self.chain.iter().flat_map(|chain| chain.digests());
         digests.any(|digest| prefix_of(digest) == Some(prefix))
@@ -85,7 +85,7 @@ impl<P: Ord> Charters<P> {
         }
     }
 
-    /// Pauses a queue after a useless response.
+    /// Pauses a request queue after a peer has sent charter versions that we could not use.
     pub(super) fn pause(&mut self, queue: usize, now: u64) {
         let pause = [CHARTER_MEMBER_PAUSE_MS, CHARTER_GUEST_PAUSE_MS][queue];
         self.queues[queue].paused_until = now + pause;
@@ -110,7 +110,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Queues a request if the peer's charter differs. The greeting does not reveal which is newer.
+    /// Queues a charter request if the peer's charter differs from ours. The peer's charter may be
+    /// older or newer.
     pub(super) fn compare_charter(&mut self, peer: &P, hello: &Hello) {
         self.record_greeting(peer, hello.charter);
         let charters = hello.charter.zip(self.charters.prefix());
@@ -131,8 +132,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Returns when a queue may send its next request, or `None` if it is empty or has a request in
-    /// flight.
+    /// Returns when a queue may send its next request. Returns `None` if the queue is empty or
+    /// already has a request in flight.
     fn next_charter_request(&self, index: usize) -> Option<u64> {
         let queue = &self.charters.queues[index];
         let can_send = !queue.waiting.is_empty() && self.requests.is_idle(Pool::Charter(index));
@@ -177,11 +178,11 @@ impl<P: Clone + Ord> Engine<P> {
         Ok(Flow::Close)
     }
 
-    /// Extends the charter with received versions. Returns `false` if verifying them was wasted
-    /// work.
+    /// Extends the charter with versions from a peer. The result takes effect once it is stored.
+    /// Returns `false` if the peer sent unknown versions and none of them was usable.
     ///
-    /// The engine keeps the old chain until the new one is durable. Missing signatures are not an
-    /// offence, because the peer's administrator may have installed that version manually.
+    /// Missing signatures are not penalised, because the peer's administrator may have installed
+    /// the version manually.
     fn extend_charter(&mut self, peer: &P, mut versions: Vec<Vec<u8>>) -> bool {
         let Some(mut chain) = self.charters.chain().cloned() else {
             return false;

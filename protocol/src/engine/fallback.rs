@@ -22,15 +22,18 @@ pub(super) struct Fallback {
 }
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Whether this peer is a guest while some member's node is also connected. Always `false`
-    /// during catch-up, when most members' nodes are still unknown.
+    /// Whether to prefer other peers over `peer`. This is the case if all of these hold:
+    ///
+    /// - `peer` is not a member's node.
+    /// - Some member's node is connected.
+    /// - This node is not in catch-up mode.
     pub(super) fn is_deprioritised(&self, peer: &P) -> bool {
         !self.catch_up.is_active()
             && !self.is_members_node(peer)
             && self.sessions.peers().any(|peer| self.is_members_node(peer))
     }
 
-    /// Moves a guest's pull to a member that has announced the same catalog.
+    /// Switches an active pull from a guest to `peer`, if `peer` is a member's node.
     pub(super) fn prefer_member(&mut self, publisher: PublisherId, peer: &P) {
         let active_source = self.fetches.active_source(&publisher);
         if active_source.is_some_and(|other| self.is_deprioritised(other))
@@ -40,10 +43,12 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Starts the fallback timer for a gossiped head if one of its sources is a guest.
+    /// Starts a timer after which a gossiped catalog is requested from members. The timer is
+    /// started in two cases:
     ///
-    /// Recoveries always get a timer: the relaying member may be the key thief and withhold the
-    /// catalog.
+    /// - One of the catalog's sources is a guest.
+    /// - The catalog starts a new epoch. An attacker with the old key could pose as a member and
+    ///   withhold the catalog.
     pub(super) fn plan_fallback(&mut self, publisher: PublisherId, peer: &P, not_before: u64) {
         let has_guest = self
             .fetches
@@ -103,8 +108,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Reconciles with all guests. A recovered node has a new peer ID, so the only source of its
-    /// catalog may appear as a guest.
+    /// Reconciles with all guests. A member's node has a new peer ID after a key recovery, so it
+    /// may look like a guest.
     fn compare_with_guests(&mut self) {
         let guests = self
             .sessions
@@ -115,9 +120,9 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Reconciles with a member to confirm a head. We cannot verify the head ourselves, because its
-    /// inception is missing. Anyone can forge such a head, so this runs at most once per
-    /// [`LATE_MS`] across all publishers.
+    /// Reconciles with a member to confirm a head that we cannot verify yet.
+    ///
+    /// Runs at most once per [`LATE_MS`], because anyone can trigger it with a forged head.
     fn compare_with_member(&mut self, publisher: PublisherId) {
         if self.now.millis >= self.next_fallback_comparison {
             self.next_fallback_comparison = self.now.millis + LATE_MS;
@@ -134,8 +139,7 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Requests a catalog from its publisher's node and from random members.
     ///
-    /// Requires a verified head. Otherwise a guest could use forged claims to exhaust this node's
-    /// quota at every member.
+    /// Requires a verified head, so that forged heads cannot make us exhaust our request quotas.
     pub(super) fn fetch_from_members(&mut self, publisher: PublisherId, except: Option<&P>) {
         if !self.announced.contains_key(&publisher) || self.catch_up.is_active() {
             return;

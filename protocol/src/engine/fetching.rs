@@ -120,7 +120,8 @@ impl<P: Clone + Ord> Engine<P> {
         Ok(Flow::Ended)
     }
 
-    /// Schedules a retry without a penalty if an honest peer could have sent the head.
+    /// Handles a rejected head in a pull response. The peer is not penalised if an honest peer
+    /// could have sent the same head.
     fn pulled_head_rejected(&mut self, publisher: PublisherId, reason: Reason) -> Handled {
         use Reason::{Known, NeedIdentity, Old, Rate, Unadmitted};
         if !matches!(reason, NeedIdentity | Old | Known | Unadmitted | Rate) {

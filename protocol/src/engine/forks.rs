@@ -94,7 +94,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Offers due losing catalogs to their publishers' nodes, dialling them if necessary.
+    /// Sends the offers that are due. Each offers a catalog that lost a fork to its publisher's
+    /// nodes, dialling them if necessary.
     pub(super) fn offer_losers(&mut self) {
         for (publisher, head) in self.offers.take_due(self.now.millis) {
             if self.own() == Some(publisher) {
@@ -110,7 +111,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Handles the offer of a losing catalog.
+    /// Handles a peer's offer of a catalog that lost a fork.
     pub(super) fn offered(&mut self, peer: &P, bytes: &[u8]) {
         let head = match self.validator().validate(bytes) {
             Ok(head) => head,
@@ -146,7 +147,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Handles a frame of the losing catalog with the head `loser`.
+    /// Handles a response frame of a catalog that lost a fork. `loser` is the catalog's head.
     pub(super) fn loser_response(
         &mut self,
         sent: &Sent<P>,

@@ -23,7 +23,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Asks connected peers for heads that witness this publisher's head.
+    /// Asks connected peers for witnesses, i.e. signed evidence that they have seen this
+    /// publisher's head.
     pub(super) fn seek_witnesses(&mut self, publisher: PublisherId) {
         let peers = Vec::from_iter(self.sessions.peers().take(WITNESS_PEERS_MAX).cloned());
         if peers.is_empty() {

@@ -18,8 +18,8 @@ use crate::reconcile::ReconcileStep;
 pub(super) struct Unreadable {
     heads: Recent<Digest>,
     inceptions: Recent<PublisherId>,
-    /// Members whose newest head is unreadable. The value is the rank of the head that was stored
-    /// when we found this out.
+    /// Members whose newest head has an unsupported format. Each maps to the rank of the head that
+    /// we had stored at the time.
     catalogs: BTreeMap<PublisherId, Option<Rank>>,
     has_charter: bool,
 }
@@ -78,7 +78,8 @@ impl<P: Clone + Ord> Engine<P> {
             || self.unreadable.heads.items.contains(&head.digest)
     }
 
-    /// Like [`Self::is_unreadable`], and counts a head that `peer` offered as left out.
+    /// Like [`Self::is_unreadable`], but also records an unreadable head in the count of skipped
+    /// catalogs.
     pub(super) fn skips_unreadable(
         &mut self,
         publisher: PublisherId,
@@ -95,8 +96,10 @@ impl<P: Clone + Ord> Engine<P> {
         is_unreadable
     }
 
-    /// Handles an unreadable head in a pull response. The pull is abandoned only if this was the
-    /// target head, so that a guest cannot cancel the pull of a readable one.
+    /// Handles a pulled head that has an unsupported format.
+    ///
+    /// Cancels the pull only if this is the head that we wanted. Otherwise any peer could cancel a
+    /// pull by sending such a head.
     pub(super) fn unreadable_received(&mut self, publisher: PublisherId, peer: &P, head: &[u8]) {
         let digest = Digest::of(head);
         self.unreadable.heads.insert(digest);

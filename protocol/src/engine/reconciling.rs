@@ -119,8 +119,8 @@ impl<P: Clone + Ord> Engine<P> {
             .is_some_and(|own| self.knowledge.frontier.position(&own).is_some())
     }
 
-    /// Whether a peer's frontier list shows that the peer has our latest head. If the list is
-    /// partial, `of` is the set of buckets that it covers.
+    /// Whether the peer's frontier `theirs` contains our latest head. For a partial frontier, `of`
+    /// gives the buckets that it covers.
     fn holds_own(&self, theirs: &[FrontierItem], of: Option<Buckets>) -> bool {
         let Some(own) = self.own().filter(|_| self.is_own_listed()) else {
             return false;

@@ -110,8 +110,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Responds to a greeting. If the frontiers differ, appends our list or fingerprints and
-    /// requests the peer's.
+    /// Responds to a greeting. If the frontiers differ, the response includes our frontier or its
+    /// bucket fingerprints. We then also request the peer's frontier.
     fn handle_hello(&mut self, peer: &P, stream: StreamToken, hello: &Hello) {
         let ours = self.hello();
         if hello.network != ours.network {
@@ -143,8 +143,10 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Serves a delta, or parks the request if we are still fetching that update. A request from
-    /// the peer that we are fetching from is never parked, because that would deadlock.
+    /// Serves a delta. If we are still fetching the catalog, the request waits until we have it.
+    ///
+    /// To avoid a deadlock, a request never waits if it comes from the peer that we are fetching
+    /// from.
     fn handle_delta_request(
         &mut self,
         peer: &P,
@@ -185,7 +187,8 @@ impl<P: Clone + Ord> Engine<P> {
         });
     }
 
-    /// Returns the delta base for a peer at rank `theirs`, or `None` if we have nothing newer.
+    /// Returns the base of the delta to send to a peer whose head has the rank `theirs`. Returns
+    /// `None` if we have nothing newer.
     pub(super) fn served_since(
         &self,
         publisher: &PublisherId,

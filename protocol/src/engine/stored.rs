@@ -63,8 +63,10 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Handles a catalog that failed verification. A root mismatch is blamed on the sender only if
-    /// it sent a full catalog. If it sent a delta, our own base may have caused the mismatch.
+    /// Handles a catalog that failed verification.
+    ///
+    /// The sender is penalised for a root mismatch only if it sent a full catalog. With a delta,
+    /// our stored catalog may be the cause.
     fn verification_failed(&mut self, publisher: PublisherId, is_certain: bool) {
         if let Some((peer, was_full)) = self.fetches.not_stored(&publisher, self.now.millis)
             && (was_full || is_certain)

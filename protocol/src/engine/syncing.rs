@@ -18,28 +18,28 @@ use crate::requests::{Pool, Purpose};
 /// A snapshot of the current sync.
 #[derive(Clone, Debug)]
 pub struct SyncStatus {
-    /// The peers with a completed comparison.
+    /// One offer for each peer whose frontier has been compared with ours.
     pub peers: Vec<PeerOffer>,
-    /// Number of connected peers without one.
+    /// Number of connected peers whose frontiers have not been compared with ours yet.
     pub awaited: usize,
-    /// Whether a catalog is arriving from a peer that has not failed.
+    /// Whether a catalog is being received. Peers that have failed during this sync are ignored.
     pub is_receiving: bool,
-    /// The membership that `peers` refers to.
+    /// The network's membership at the time of this snapshot.
     pub admission: Arc<Admission>,
-    /// Digest of the charter that `peers` refers to.
+    /// Digest of the local charter at the time of this snapshot.
     pub charter: Option<Digest>,
 }
 
-/// What a peer claims to have beyond the stored data. The claims are unverified.
+/// Data that a peer claims to have and that this node lacks. The claims are unverified.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct PeerOffer {
-    /// Members with a newer catalog.
+    /// Members for which the peer has a newer catalog.
     pub members: Vec<PublisherId>,
-    /// Publishers with a catalog that are not members here.
+    /// Non-members for which the peer has a newer catalog.
     pub strangers: Vec<PublisherId>,
-    /// Whether its charter may be newer.
+    /// Whether the peer's charter may be newer than ours.
     pub has_other_charter: bool,
-    /// Whether it has disconnected or failed to deliver.
+    /// Whether the peer has disconnected, or has failed to deliver the data that it offered.
     pub has_failed: bool,
 }
 
@@ -47,16 +47,17 @@ pub struct PeerOffer {
 pub(super) struct Syncing<P> {
     /// Connected peers that this node dialled.
     pub(super) dialled: BTreeSet<P>,
-    /// `None` outside a sync.
+    /// The state of each participating peer. `None` if no sync is running.
     peers: Option<BTreeMap<P, Peer>>,
 }
 
 #[derive(Debug, Default)]
 struct Peer {
     is_greeted: bool,
-    /// Prefix of its charter's digest, unless it has no version that this node takes.
+    /// Prefix of the digest of the peer's charter. Cleared if the peer sends only versions that we
+    /// cannot use.
     charter: Option<u64>,
-    /// Heads that were newer at the last comparison.
+    /// The peer's heads that were newer than ours at the last comparison.
     heads: Option<Vec<(PublisherId, Rank)>>,
     has_failed: bool,
 }
@@ -76,14 +77,15 @@ impl<P: Ord> Syncing<P> {
         }
     }
 
-    /// Records that a peer lacks an inception. This is a failure if it listed the publisher.
+    /// Records that a peer lacks a publisher's inception. Marks the peer as failed if it has
+    /// offered that publisher's catalog.
     pub(super) fn lacks(&mut self, peer: &P, publisher: PublisherId) {
         if let Some(state) = self.get_mut(peer) {
             state.has_failed |= state.heads.iter().flatten().any(|(id, _)| *id == publisher);
         }
     }
 
-    /// Records that a peer has no charter version that this node takes.
+    /// Records that a peer has no charter version that we can use.
     pub(super) fn charter_exhausted(&mut self, peer: &P) {
         if let Some(state) = self.get_mut(peer) {
             state.charter = None;
@@ -163,7 +165,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Records a completed comparison. `items` may omit heads that equal ours.
+    /// Records which heads in a peer's frontier are newer than ours.
     pub(super) fn record_offer(&mut self, peer: &P, items: &[FrontierItem]) {
         if self.sync_peer(peer).is_none() {
             return;
@@ -175,7 +177,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Schedules pulls for the offered catalogs of the members that `is_wanted` selects.
+    /// Schedules pulls for the catalogs that peers have offered. Only covers members for which
+    /// `is_wanted` returns `true`.
     pub(super) fn want_offered(&mut self, is_wanted: impl Fn(&Self, &PublisherId) -> bool) {
         let mut wanted = Vec::new();
         for (peer, state) in self.syncing.iter() {
@@ -201,7 +204,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Anybody can connect as a guest, so only members' nodes and dialled peers take part.
+    /// Whether a peer may take part in the sync. It must be a member's node or a peer that we
+    /// dialled, because anybody can connect to us.
     fn may_sync_with(&self, peer: &P) -> bool {
         self.syncing.has_capacity(peer)
             && (self.syncing.dialled.contains(peer) || self.is_members_node(peer))

@@ -13,8 +13,7 @@ use crate::requests::Purpose;
 use crate::{Output, Reason, Request, Response};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Replaces the set of publishers that have received a vouch or were requested. Fetches any of
-    /// their inceptions that are missing.
+    /// Replaces the set of publishers whose inceptions we want, and fetches the missing inceptions.
     pub(super) fn want_identities(&mut self, publishers: Vec<PublisherId>) {
         let unknown: Vec<_> = publishers
             .iter()
@@ -29,7 +28,8 @@ impl<P: Clone + Ord> Engine<P> {
         self.unknown_identities.want(unknown);
     }
 
-    /// Treats each non-member that is known at startup as a newcomer.
+    /// Registers all stored non-members as newcomers at startup. A newcomer's identity can be
+    /// evicted.
     pub(super) fn restore_newcomers(&mut self) {
         let strangers: Vec<_> = self.knowledge.identities.keys().copied().collect();
         for publisher in strangers {
@@ -37,8 +37,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Registers a non-member as a newcomer, possibly evicting another. Publishers with a stored
-    /// head are exempt.
+    /// Registers a non-member as a newcomer, which may evict another newcomer. Does nothing if the
+    /// publisher has a stored head.
     pub(super) fn newcomer_arrived(&mut self, publisher: PublisherId, block: u64) {
         let has_catalog = self.knowledge.strangers.head(&publisher).is_some();
         if has_catalog || self.is_member(&publisher) || self.own() == Some(publisher) {
@@ -92,7 +92,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Handles a submitted inception, under the same limits as a non-member's announcement.
+    /// Handles an inception that a peer has sent unasked. The limits for announcements of
+    /// non-members apply.
     pub(super) fn introduced(&mut self, peer: &P, inception: &[u8]) -> Response {
         if !self.sessions.allow_self_announcement(peer, self.now.millis) {
             return Response::Busy(SELF_ANNOUNCE_MS_MIN);

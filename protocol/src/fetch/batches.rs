@@ -8,8 +8,8 @@ use crate::requests::Sent;
 use crate::sources::Reservation;
 
 impl<P: Ord + Clone> Fetches<P> {
-    /// Returns the catalogs to request as a batch instead of `start`, or `None` if batching would
-    /// not save a request.
+    /// Combines the request `start` with other catalogs that are queued for the same peer. Returns
+    /// `None` if a batch would not save a request.
     pub(crate) fn gather(&self, start: &Start<P>, now: u64) -> Option<Vec<PublisherId>> {
         let fits = |publisher: &PublisherId, not_before: u64| {
             !self.urgent.contains(publisher)
@@ -87,9 +87,10 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Prefers other sources for the catalogs that did not fit in a response. If the response was
-    /// late, these catalogs are also excluded from further batches. Otherwise the peer could stall
-    /// them all indefinitely.
+    /// Prefers other sources for the `omitted` catalogs, which did not fit in a batch response.
+    ///
+    /// If the response was late, they are no longer batched, so that a slow peer cannot stall them
+    /// all.
     pub(crate) fn batch_truncated(&mut self, sent: &Sent<P>, omitted: &[PublisherId], now: u64) {
         for publisher in omitted {
             self.sources.defer(publisher, now + 1, Some(&sent.peer));

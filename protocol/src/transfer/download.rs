@@ -43,7 +43,7 @@ pub enum DownloadInput<P> {
     },
     /// A peer is unreachable, or its stream broke.
     Lost { peer: P },
-    /// Queries idle holders again, since partial holders may have more data by now.
+    /// Asks idle holders again which files they have, since they may have received more data.
     Refresh,
     /// [`Download::deadline`] has passed.
     DeadlineReached,
@@ -184,8 +184,8 @@ impl<P: Copy + Ord> Download<P> {
         self.missing
     }
 
-    /// Whether the download is incomplete and cannot continue. It can continue as long as some
-    /// holder is sending, is being queried or is waiting for a retry.
+    /// Whether the download is incomplete and stuck: no holder is sending, being queried or waiting
+    /// for a retry.
     #[must_use]
     pub fn is_starved(&self) -> bool {
         let is_pending = |holder: &Holder| {
@@ -368,8 +368,11 @@ impl<P: Copy + Ord> Download<P> {
         });
     }
 
-    /// Whether to steal a peer's requests. Three conditions must hold: all groups are assigned, the
-    /// peer's oldest request has been pending too long, and an idle holder has the data.
+    /// Whether to move a peer's requests to another holder. All of these must hold:
+    ///
+    /// - No groups are left to assign.
+    /// - The peer's oldest request has been pending for too long.
+    /// - An idle holder has the data.
     fn should_steal(&self, peer: P) -> bool {
         let oldest = self.holders.get(&peer).and_then(Holder::oldest);
         self.rarest.is_empty()
@@ -377,8 +380,8 @@ impl<P: Copy + Ord> Download<P> {
             && self.is_available_elsewhere(peer, true)
     }
 
-    /// Whether another holder has any of the groups that are outstanding at `peer`. Stalled holders
-    /// do not count.
+    /// Whether another holder has any of the groups that we are waiting for from `peer`. Stalled
+    /// holders do not count.
     fn is_available_elsewhere(&self, peer: P, only_idle: bool) -> bool {
         let Some(holder) = self.holders.get(&peer) else {
             return false;

@@ -33,7 +33,7 @@ pub(super) struct Holder {
     pub(super) state: HolderState,
     pub(super) have: Have,
     pub(super) pending: BTreeMap<TransferId, PendingRequest>,
-    /// Time of the last progress. If the holder was idle, the time of the first request since then.
+    /// When the holder last made progress. Reset when an idle holder gets a new request.
     pub(super) last_progress: u64,
     /// Number of failures since the last delivered group.
     pub(super) failures: u32,
@@ -67,8 +67,8 @@ impl Holder {
         self.measured.1 += bytes;
     }
 
-    /// Whether the holder fell below the minimum rate. Evaluated once per measurement period, which
-    /// then restarts.
+    /// Whether the holder's transfer rate is below the minimum. The rate is checked once per
+    /// measurement period.
     pub(super) fn is_too_slow(&mut self, now: u64) -> bool {
         if self.pending.is_empty() || now < self.measured.0 + TRANSFER_RATE_MS {
             return false;

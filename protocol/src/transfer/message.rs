@@ -36,7 +36,8 @@ pub enum TransferRequest {
 /// The header frame of a response.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum TransferResponse {
-    /// This many unframed bytes follow: the manifest, or the slice with the requested groups.
+    /// The number of raw bytes that follow this frame. They contain the requested manifest or
+    /// groups.
     Follows(u64),
     /// Lists which of the manifest's files the peer has.
     Have(Have),
@@ -189,7 +190,8 @@ impl Have {
         self.partial.insert(file, left);
     }
 
-    /// Drops partial files, most fragmented first, until the message fits in a frame.
+    /// Shrinks the message until it fits in a frame, by omitting partial files. The most fragmented
+    /// files are omitted first.
     #[must_use]
     pub fn fitting(mut self) -> Self {
         let mut parts: Vec<(usize, u64)> = self

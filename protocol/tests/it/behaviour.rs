@@ -576,8 +576,7 @@ fn imported_head_is_announced_once_and_its_fetch_is_cancelled() {
     );
 }
 
-/// Returns Uelzen's engine while it is pulling Coesfeld's first catalog. A request from Lörrach for
-/// that catalog is parked.
+/// Returns an engine that has parked a request for a catalog that it is still pulling.
 fn asked_too_early() -> (Engine<usize>, Verified<Head>) {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     connect(&mut engine, COESFELD);

@@ -24,8 +24,8 @@ fn amended(chain: &Chain, name: &str, signers: usize) -> Chain {
     next
 }
 
-/// Connects two engines and exchanges messages until both are idle, starting with a greeting from
-/// the first. Returns their final chains and the number of offences.
+/// Connects two engines and exchanges messages until both are idle. Returns their final chains and
+/// the number of offences.
 fn meet(chains: [Chain; 2]) -> ([Chain; 2], usize) {
     let mut chains = chains.map(Arc::new);
     let mut engines = [0, 1].map(|number| engine_of(&County::new(number)));

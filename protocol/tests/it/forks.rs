@@ -15,8 +15,8 @@ use crate::behaviour::{
 
 pub(crate) type Outputs = Vec<Output<usize>>;
 
-/// Returns two clones of Coesfeld that have each signed a different first head. The loser comes
-/// first.
+/// Returns two copies of a county that have signed different first heads. The copy with the
+/// lower-ranked head comes first.
 fn clones() -> [County; 2] {
     let mut clones = ["one", "other"].map(|text| {
         let mut county = County::new(COESFELD);
@@ -226,7 +226,7 @@ fn dialling_stops_after_offers_are_acknowledged() {
     assert!(outputs_at(&mut uelzen, OFFER_MS_MIN, Input::DeadlineReached).is_empty());
 }
 
-/// Offers the losing head to Coesfeld's node and feeds back the store's `Examined` result.
+/// Offers the head of `loser` to the engine, then simulates the store's `Examined` reply.
 fn offered(coesfeld: &mut Engine<usize>, loser: &County, is_unmerged: bool) -> Outputs {
     connect(coesfeld, UELZEN);
     let offer = Request::Offer(head(loser).bytes().to_vec());

@@ -528,7 +528,8 @@ fn reassigns_rest_of_truncated_batch() {
     assert!(requests(&came).contains(&(LOERRACH, batch_of(&all[1..]))));
 }
 
-/// Returns Uelzen's engine, its batch request to Coesfeld, and the two requested changes.
+/// Returns an engine with a pending batch request, the engine's outputs, and the two requested
+/// changes.
 fn awaiting_two_changes() -> (Engine<usize>, Outputs, Vec<Published>) {
     let first = first_catalogs(2, "first");
     let mut uelzen = uelzen(2, &first);

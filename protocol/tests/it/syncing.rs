@@ -10,7 +10,7 @@ use crate::behaviour::{
     COESFELD, LOERRACH, UELZEN, admission, connect, engine_of, outputs, requests,
 };
 
-/// Starts a sync in which a dialled peer lists Lörrach, which is not a member yet.
+/// Starts a sync in which a peer offers the catalog of a non-member.
 fn offered_stranger() -> (Engine<usize>, County) {
     let mut engine = engine_of(&County::new(UELZEN));
     let admission = Arc::new(admission([UELZEN, COESFELD]));

@@ -11,8 +11,8 @@ use crate::behaviour::{admission, moment};
 /// Number of publishing counties, each announced by a separate peer.
 const COUNTIES: usize = 60;
 
-/// Returns Uelzen's engine after it has received every county's first head. Also returns the delta
-/// requests that the engine sent.
+/// Returns an engine that has received every county's first head, and the delta requests that it
+/// sent.
 fn behind() -> (Engine<usize>, Vec<RequestId>) {
     let identities: Vec<_> = (0..=COUNTIES)
         .map(|number| County::new(number).identity().clone())

@@ -67,9 +67,8 @@ pub(crate) struct Sync {
 
 /// Number of single-entry changes measured after the initial sync. The median is reported.
 pub(crate) const CHANGES: u64 = 9;
-/// Maximum number of measured changes. A node accepts a limited burst of heads from one publisher.
-/// Part of that burst is used by the first head and by the heads that are signed while the index is
-/// being built.
+/// Maximum number of measured changes. All heads of a run, including those signed before the
+/// measurement, must fit within the receiving node's burst limit.
 const CHANGES_MAX: u64 = HEADS_BURST as u64 - 1 - CHANGES_BEFORE;
 /// Number of single-entry changes made while the index is still being built.
 pub(crate) const CHANGES_BEFORE: u64 = 2;

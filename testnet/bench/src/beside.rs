@@ -32,8 +32,8 @@ impl Own {
 
     /// Returns a command that runs this executable as the `kreisnetz` CLI.
     ///
-    /// Removes the benchmark's namespace variable from the environment, because a node does not
-    /// recognize that variable.
+    /// The command does not inherit `KREISNETZ_COMPARE_ALONE`, because the CLI rejects unknown
+    /// `KREISNETZ_` variables.
     pub(crate) fn command(&self) -> Command {
         let mut command = Command::new("/proc/self/exe");
         command
@@ -56,7 +56,7 @@ impl Own {
 pub(crate) enum LocalFile {
     /// Measures the redb and SHA-256 baselines.
     Line(Material),
-    /// Stores every catalog except the first in the given homes.
+    /// Fills the given homes with the other publishers' catalogs.
     Fill(Rebuilding),
     /// Serves files with iroh-blobs.
     Give(iroh_blobs::Give),
@@ -124,10 +124,9 @@ pub(crate) fn line(folder: &Path, sizes: &Sizes) -> anyhow::Result<Line> {
     Ok(serde_json::from_str(&call("line", folder, sizes, &[])?)?)
 }
 
-/// Stores every catalog except the first in `homes`.
+/// Fills `homes` with the other publishers' catalogs.
 ///
-/// Returns the publishers of those catalogs and the cost of storing a single-entry change in the
-/// last home.
+/// Returns those publishers, and the cost of storing a single-entry change in the last home.
 pub(crate) fn filled(
     folder: &Path,
     sizes: &Sizes,

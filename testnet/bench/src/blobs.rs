@@ -98,9 +98,8 @@ pub(crate) struct Workspace {
 impl Workspace {
     /// Warms up memory by writing and deleting a file as large as the transfer.
     ///
-    /// A virtual machine returns memory to the host after a few seconds of disuse, and the next
-    /// write to that memory costs ten times as much. Without a warm-up, the implementation with the
-    /// slower setup would be penalized.
+    /// In a virtual machine, writing to memory that has been idle for a few seconds is ten times
+    /// slower. That would penalize the implementation that takes longer to set up.
     fn warm(&self) -> anyhow::Result<()> {
         let path = self.folder.join("warm");
         let mut file = File::create(&path)?;

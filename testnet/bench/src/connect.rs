@@ -48,7 +48,7 @@ struct Row {
     connect_mib: f64,
     empty_sync_seconds: f64,
     clone_seconds: f64,
-    /// Loading the files, and one search.
+    /// Time to load the files into SQLite FTS5 and run one search.
     fts5_seconds: f64,
 }
 
@@ -112,7 +112,7 @@ pub(crate) fn run(given: &Connect) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Starts a node with all catalogs, and returns it with an invitation to it.
+/// Starts a node that stores all catalogs. Returns the node and an invitation for connecting to it.
 fn serve(folder: &Path, sizes: &Sizes, entries: usize) -> anyhow::Result<(Node, String)> {
     let home = home::make(folder, COUNTY)?;
     let (publishers, _) = beside::filled(folder, sizes, &[COUNTY], 0)?;

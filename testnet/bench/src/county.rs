@@ -36,8 +36,8 @@ use crate::args::Transport;
 /// Timeout for events and search results.
 const PATIENCE: Duration = Duration::from_secs(600);
 
-/// Handle of the network task. Shutdown must await the task, so that its connections are closed.
-/// Open connections would count against the peer's limit until they time out.
+/// Handle of the network task. Await it on shutdown to close the connections, which would otherwise
+/// count against the peer's connection limit.
 type JoinDriver = tokio::task::JoinHandle<Result<NetworkMemory, driver::DriverError>>;
 
 /// Whether the search index is updated while the node runs.

@@ -51,7 +51,7 @@ pub(crate) fn network_id() -> NetworkId {
     NetworkId::derive(NETWORK, &[7; 16])
 }
 
-/// Returns a charter in which admission starts from `founders`.
+/// Returns a charter with `founders` as the initial members.
 pub(crate) fn charter(founders: impl IntoIterator<Item = PublisherId>) -> anyhow::Result<Chain> {
     let terms = Terms {
         name: NETWORK.to_owned(),
@@ -69,7 +69,7 @@ pub(crate) fn publishers(sizes: &Sizes) -> Vec<Publisher> {
         .collect()
 }
 
-/// Stores every catalog except the first in each home, as if pulled from a peer. All homes get the
+/// Stores the other publishers' catalogs in each home, as if pulled from a peer. All homes get the
 /// same heads.
 pub(crate) fn fill(
     homes: &[Home],

@@ -159,15 +159,14 @@ pub(crate) struct Row {
     /// Sync rate as a fraction of redb's insert rate with keys in random order.
     pub(crate) share_of_redb_bulk: f64,
     pub(crate) one_change_kreisnetz_ms: f64,
-    /// Delay from when the second node stores the change until a search on that node finds the
-    /// entry.
+    /// Delay between storing a change on the second node and finding it in a search there.
     pub(crate) one_change_kreisnetz_found_ms: f64,
     pub(crate) one_change_kreisnetz_wire_bytes: u64,
     /// Bytes of requests and responses on kreisnetz streams.
     pub(crate) one_change_kreisnetz_payload_bytes: u64,
     pub(crate) one_change_kreisnetz_gossip_bytes: u64,
     pub(crate) one_change_kreisnetz_pulls: u64,
-    /// Half a round trip for the announcement, plus one for each pull.
+    /// Round trips per change: 0.5 for the announcement, plus 1 for each pull.
     pub(crate) one_change_kreisnetz_round_trips: f64,
     #[serde(flatten)]
     pub(crate) unindexed: Option<Unindexed>,
@@ -214,8 +213,7 @@ pub(crate) struct GrowthRow {
     pub(crate) gossip_bytes: f64,
     pub(crate) wire_bytes: f64,
     pub(crate) pulls: f64,
-    /// CPU time that the storage thread spends verifying the delta. The transaction fields below
-    /// also cover only that thread.
+    /// CPU time that the storage thread spends verifying the delta.
     pub(crate) verify_cpu_ms: f64,
     pub(crate) transaction_cpu_ms: f64,
     pub(crate) transaction_ms: f64,

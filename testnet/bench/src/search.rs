@@ -14,7 +14,7 @@ use kreisnetz_search::{Document, Index, LocalText, Query, Searcher};
 use rusqlite::Connection;
 use serde::Serialize;
 
-/// The evaluation set consists of these titles and of queries with their expected hits.
+/// Titles of the evaluation set.
 const TITLES: &str = include_str!("../../../crates/search/tests/data/titles.tsv");
 const QUERIES: &str = include_str!("../../../crates/search/tests/data/queries.tsv");
 /// Number of top hits that a user is assumed to read.
@@ -218,9 +218,9 @@ fn document(slug: &str, title: &str, summary: &str, description: &str, publisher
 
 /// Computes recall over all hits, and precision over the top ten.
 ///
-/// A query without hits has precision 1 if no hits were expected, and 0 otherwise.
-/// `precision_of_answers` ignores queries without hits. That measure therefore favors engines that
-/// often return nothing.
+/// If a query returns no hits:
+/// - Its precision is 1 if none were expected, and 0 otherwise.
+/// - It is left out of `precision_of_answers`, which thus favors engines that often return nothing.
 fn measured(
     name: &'static str,
     queries: &[Judged],

@@ -19,8 +19,7 @@ use crate::metering::{Cost, Mark};
 use crate::report::{Document, Row};
 use crate::{beside, entries, home, iroh_docs, quiet, table};
 
-/// The pause between runs. It lets the first node's rate limit (`DELTAS_PER_TEN_SECONDS`) reset.
-/// The second node has the same peer ID in every run and would otherwise be throttled.
+/// Pause between runs, so that the first node's rate limit (`DELTAS_PER_TEN_SECONDS`) resets.
 const QUOTAS_FULL: Duration = Duration::from_secs(10);
 
 /// Results of one run between two kreisnetz nodes.

@@ -32,7 +32,7 @@ pub(super) struct Downloads<'a> {
     /// Id of the hostile member, in hex.
     pub(super) member: String,
     page: SocketAddr,
-    /// Each request comes from a new guest, because connections are limited per address.
+    /// Counter for creating a new guest per request, which avoids the per-address connection limit.
     guest: Cell<u16>,
     _attacker: JoinSet<()>,
 }
@@ -77,9 +77,9 @@ impl<'a> Downloads<'a> {
         format!("{}/{}", self.member, asset.slug)
     }
 
-    /// Makes five requests for the asset and returns how many succeed. The file is requested
-    /// through the web page, the control API and the peer protocol. The manifest is requested
-    /// through the control API and the peer protocol.
+    /// Requests the asset in five ways and returns how many succeed:
+    /// - the file, through the web page, the control API and the peer protocol
+    /// - the manifest, through the control API and the peer protocol
     pub(super) fn count(&self, asset: &Asset) -> Result<u64, Failure> {
         let entry = format!("/entries/{}", self.reference(asset));
         let socket = self.victims.network.testnet.nodes[0]

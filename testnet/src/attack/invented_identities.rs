@@ -12,10 +12,10 @@ use crate::failure::Failure;
 use crate::measurement::Measurement;
 
 const CONNECTIONS: u16 = 8;
-/// Number of identities that each visitor introduces. A node looks up four per minute for each
-/// peer.
+/// Number of identities that each visitor introduces. Matches a node's limit of four lookups per
+/// peer and minute.
 const EACH: u16 = 4;
-/// Enough visitors for the longest attack. The first 64 fill the node's 256 identity slots.
+/// Total number of visitors, enough for the longest attack.
 const VISITORS: u16 = 16_000;
 /// Time limit for a newcomer to be listed as pending.
 const SEEN_MAX: Duration = Duration::from_secs(5);

@@ -94,8 +94,8 @@ pub(crate) fn observe(stage: &Stage, victims: &Victims) -> Result<Vec<Measuremen
     Ok(figures)
 }
 
-/// Splits the samples into ten parts and returns how much the median grew between the sixth part
-/// and the last.
+/// Returns the growth during the second half of the samples: the median of the last tenth minus the
+/// median of the sixth tenth.
 fn growth(samples: &[u64]) -> u64 {
     let median_of_tenth = |tenth: usize| {
         let mut part =
@@ -149,8 +149,7 @@ fn publish_in_turn(
     Ok((Some(publishing), Some(spreading)))
 }
 
-/// Prints `failure` and returns `figures`. The failure then counts as a failed measurement instead
-/// of aborting the run.
+/// Prints `failure` and returns `figures`, so that the run continues with a failed measurement.
 fn report_failure<T>(stage: &Stage, failure: Failure, figures: T) -> Result<T, Failure> {
     if interrupt::is_pending() {
         return Err(Failure::Interrupted);

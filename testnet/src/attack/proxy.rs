@@ -30,8 +30,8 @@ pub(super) struct Proxy {
 }
 
 impl Proxy {
-    /// Starts the proxy and configures one node to use it. `serve` is called with the host of each
-    /// `CONNECT`, and returns the web server for that tunnel.
+    /// Starts the proxy and configures one node to use it. For each `CONNECT` request, `serve`
+    /// receives the host name and returns the web server to emulate.
     pub(super) fn start<S, F>(
         stage: &Stage,
         victims: &Victims,

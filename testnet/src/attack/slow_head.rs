@@ -15,7 +15,7 @@ use super::victims::{Victims, network_id};
 use crate::failure::Failure;
 use crate::measurement::Measurement;
 
-/// Number of rounds. Stays below the burst limit for relaying one publisher's heads.
+/// Number of rounds. Low enough that the nodes do not rate-limit the publisher's heads.
 const ROUNDS: u16 = 8;
 const TIMEOUT: Duration = Duration::from_secs(30);
 

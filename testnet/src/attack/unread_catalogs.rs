@@ -21,7 +21,7 @@ const GUESTS: u16 = 30;
 const STREAMS: usize = 10;
 /// Number of entries in the catalog. They total 1.5 MiB, far more than a stream's receive window.
 const ENTRIES: u64 = 48;
-/// yamux's initial window, minus space for the request.
+/// Number of bytes that fill yamux's initial receive window, leaving room for the request.
 const FILLER_BYTES: usize = 250 * 1024;
 /// The node's timeout for stalled readers.
 const HOLD: Duration = Duration::from_secs(15);

@@ -14,7 +14,7 @@ use crate::wait::STALL_MAX;
 
 /// Directory of the drafts, relative to the content directory. Has a subdirectory per county.
 const FOLDER: &str = "programme";
-/// Counties in publication order. The last county refers to an entry of an earlier county.
+/// Counties in publication order. The order matters because their entries refer to each other.
 const AUTHORS: [&str; 5] = [
     "uelzen",
     "coesfeld",

@@ -78,8 +78,8 @@ impl Access {
 
     /// Returns the nft(8) ruleset.
     ///
-    /// Blocked packets are dropped silently, as by an external firewall. Filtering in the `output`
-    /// chain would return an error to the node instead.
+    /// Like an external firewall, the rules drop packets silently. They avoid the `output` chain,
+    /// where a drop would return an error to the node.
     pub(super) fn rules(self) -> String {
         let out = match self {
             Self::WebServer | Self::Open => return String::new(),

@@ -148,8 +148,8 @@ pub(crate) fn publish(
     })
 }
 
-/// Like [`publish`], but also returns the time until the change was durable. The command itself
-/// takes longer because it waits for the first replica.
+/// Like [`publish`], but also returns the time until the change was stored durably. This excludes
+/// the wait for the first replica.
 ///
 /// # Errors
 ///

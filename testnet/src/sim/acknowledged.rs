@@ -19,9 +19,9 @@ pub(crate) struct Acknowledged {
 struct Change {
     county: NodeId,
     leaf: Leaf,
-    /// Whether the author of this change knowingly replaced a recall.
+    /// Whether this change replaced a recall that its author had seen.
     ends_recall: bool,
-    /// False if the node crashed right after the commit. Such a change can still replace another.
+    /// False if the node crashed between committing the change and acknowledging it.
     is_acknowledged: bool,
 }
 
@@ -55,9 +55,11 @@ impl Acknowledged {
         self.reported.len()
     }
 
-    /// Returns the first acknowledged change that was silently lost. A change is silently lost if
-    /// it is missing from the county's final catalog, unless it was reported or superseded. Only an
-    /// author who has seen a recall can supersede that recall.
+    /// Returns the first acknowledged change that was silently lost, which means:
+    /// - The change is missing from the county's final catalog.
+    /// - The loss was not reported to the county.
+    /// - No later change superseded it. To supersede a recall, the author must have seen the
+    ///   recall.
     pub(crate) fn first_lost(&self, county: NodeId, last: &[Leaf]) -> Option<(Invariant, &Leaf)> {
         let changes: Vec<&Change> = self
             .changes

@@ -18,7 +18,7 @@ use crate::counties;
 
 /// Number of low bits of a [`NodeId`] that contain the node index.
 const NODE_BITS: u32 = 20;
-/// Pseudo-epoch used to derive the root key. Real epochs are never 0.
+/// Epoch number used to derive the root key. Real epochs are never 0.
 const ROOT: u64 = 0;
 
 /// Index of a node, and of its publisher, in the cast.
@@ -74,7 +74,8 @@ pub(crate) struct Cast {
     pub(crate) network: NetworkId,
     /// The first charter, if the nodes run admission.
     pub(crate) charter: Option<Arc<Chain>>,
-    /// The founders, or all real publishers if the nodes do not run admission.
+    /// The initial members. These are the founders, or all real publishers if admission is
+    /// disabled.
     pub(crate) admission: Arc<Admission>,
     /// Maps nodes to their publishers. Every node knows this mapping. A cloned node shares the peer
     /// ID of its original.
@@ -83,7 +84,7 @@ pub(crate) struct Cast {
     real: usize,
     /// Number of publishers active from the start. The others are started by a script.
     initial: usize,
-    /// Number of guests, at the end of `parts`. Their identities are unused.
+    /// Number of guests. They are the last elements of `parts`.
     guests: usize,
     parts: Vec<Part>,
     /// The original of each cloned node.
@@ -143,7 +144,7 @@ impl Cast {
         Self::founding("simulated", size)
     }
 
-    /// Builds the cast of a network with another name. The name gives the publishers different IDs.
+    /// Builds the cast of the network called `name`. Publisher IDs depend on this name.
     pub(crate) fn founding(name: &str, size: usize) -> Arc<Self> {
         Arc::new(Self::make(name, claims(size), size, Vec::new(), 0))
     }

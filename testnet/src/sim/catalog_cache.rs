@@ -25,8 +25,8 @@ pub(crate) type Frames = Arc<[Arc<[u8]>]>;
 pub(crate) struct CatalogCache {
     by_head: BTreeMap<Digest, Arc<SignedCatalog>>,
     applied: BTreeMap<(Digest, Option<Digest>), Applied>,
-    /// Cached responses, keyed by head, base and number of stored entries. The number is part of
-    /// the key because some nodes lack blocked entries.
+    /// Cached responses, keyed by head, base and entry count. The count can differ for the same
+    /// head, because nodes delete blocked entries.
     responses: BTreeMap<(Digest, u64, usize), DeltaResponse>,
 }
 

@@ -39,8 +39,7 @@ pub(crate) fn difference(hostile: &World, honest: &World) -> Option<Difference> 
         .map(|(node, publisher)| Difference { node, publisher })
 }
 
-/// Returns whether a publisher equivocates in the hostile run. For such a publisher, only the
-/// leaves from before the equivocation are compared.
+/// Returns whether a publisher signs conflicting heads in the hostile run.
 fn contradicts(world: &World, publisher: NodeId) -> bool {
     let name = world.cast.name(publisher);
     world
@@ -50,7 +49,8 @@ fn contradicts(world: &World, publisher: NodeId) -> bool {
         .any(|hostile| hostile.node == name && hostile.mode.equivocates())
 }
 
-/// Returns whether all leaves from before the equivocation match the honest run.
+/// Returns whether the leaves signed before the publisher's conflicting heads are the same as in
+/// the honest run.
 fn undisputed_leaves_match(ours: &SignedCatalog, honest: &SignedCatalog) -> bool {
     ours.leaves
         .iter()

@@ -14,10 +14,9 @@ pub(crate) struct Convergence {
     nodes: usize,
     behind: usize,
     since: Option<Micros>,
-    /// Time of the last event that nodes have to catch up with.
+    /// Time of the last disturbance, such as a publication or a node restart.
     disturbed: Micros,
-    /// The catalog that was last to reach all nodes. The pair contains its publisher and the node
-    /// that received it last.
+    /// Publisher and receiving node of the catalog delivery that completed convergence.
     last: Option<(NodeId, NodeId)>,
 }
 
@@ -106,8 +105,8 @@ impl Convergence {
         Some((NodeId::of(behind), self.newest[behind]?))
     }
 
-    /// Identifies the catalog that was last to reach all nodes. Returns its publisher and the node
-    /// that received it last.
+    /// Returns the publisher and the receiving node of the catalog delivery that completed
+    /// convergence.
     pub(crate) const fn last(&self) -> Option<(NodeId, NodeId)> {
         self.last
     }

@@ -11,7 +11,7 @@ use kreisnetz_protocol::limits::GOSSIP_MESSAGE_BYTES_MAX;
 use super::rng::SimRng;
 
 pub(crate) const KIND: &str = "asset";
-/// One in eight changes to a live entry is a withdrawal.
+/// Chance, in eighths, that a change to a live entry is a withdrawal.
 const WITHDRAWAL_ODDS: u64 = 1;
 
 /// A live entry with one file, whose digest is derived from the title.
@@ -85,8 +85,8 @@ pub(crate) fn recall(held: &[Leaf]) -> Option<Change> {
     })
 }
 
-/// Returns a random change that adds, updates or withdraws an entry. Out of a thousand changes to
-/// live entries, `recalls` are recalls.
+/// Returns a random change that adds, updates or withdraws an entry. `recalls` is the number of
+/// recalls per thousand changes to live entries.
 pub(crate) fn change(held: &[Leaf], rng: &mut SimRng, title: &str, recalls: u32) -> Option<Change> {
     let number = rng.below(held.len() as u64 + 2);
     let withdraws = rng.below(8) < WITHDRAWAL_ODDS;

@@ -50,7 +50,7 @@ pub(crate) enum Event {
         run: u32,
         delta: Box<Delta>,
     },
-    /// A store finishes merging a losing catalog of its own publisher.
+    /// A store finishes merging a fork of the node's own catalog.
     Merge {
         node: NodeId,
         run: u32,
@@ -88,12 +88,12 @@ pub(crate) enum Event {
     },
     /// A node stops, and will restart from an older snapshot.
     StopForRestore { node: NodeId, away: u64 },
-    /// A node publishes to a single peer. That peer then goes offline, and the node is restored
+    /// A node's changes reach only one peer. That peer then goes offline, and the node is restored
     /// from a snapshot.
     Strand { node: NodeId, away: u64 },
     /// A county runs `recover`.
     Recover { node: NodeId },
-    /// A newcomer's grace period ends. It has had time to catch up with its first honest peer.
+    /// A new node's grace period for catching up with its first honest peer ends.
     Informed { node: NodeId },
     /// A county recalls one of its entries.
     Recall { node: NodeId },

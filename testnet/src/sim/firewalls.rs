@@ -110,7 +110,7 @@ pub(crate) struct Connectivity {
     short: BTreeMap<NodeId, Micros>,
     /// The longest period during which a county had too few connections, and that county.
     pub(crate) longest: Option<(Micros, NodeId)>,
-    /// Number of evicted connections. `last_eviction` is the time of the last eviction.
+    /// Number of evicted connections.
     pub(crate) gave_way: u64,
     pub(crate) last_eviction: Micros,
 }

@@ -17,13 +17,13 @@ use super::signed_catalog::{self, SignedCatalog};
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Invariant {
-    /// I1: an acknowledged publication survives any crash and reaches every node once the network
-    /// heals. After a fork it may end up as a draft instead.
+    /// I1: an acknowledged publication survives any crash and eventually reaches every node. If it
+    /// loses a merge after a fork, it becomes a draft instead.
     Acknowledged,
     /// A recall survives every merge.
     RecallKept,
-    /// Once a node has met an honest peer, it never shows a catalog signed with a former key. No
-    /// county ever merges such a catalog.
+    /// A catalog signed with a replaced key is never merged. A node that has met an honest peer
+    /// never shows such a catalog.
     FormerKey,
     /// I3: no node moves to a lower head of a publisher.
     Monotonic,
@@ -35,8 +35,8 @@ pub(crate) enum Invariant {
     Bounded,
     /// I9: only hostile peers are banned.
     NoHonestBans,
-    /// A false county or partner is a member only while it has vouches from three keys, and these
-    /// keys come from two Länder.
+    /// A false county or partner is a member only while it has three vouches that span two Länder
+    /// (federal states).
     FalseMembers,
     /// An honest county's membership lapses only through key theft, and is restored once the theft
     /// is resolved.
@@ -159,8 +159,8 @@ impl Checker {
         }
     }
 
-    /// Checks I3 when a node starts and at the end of the run. For every catalog that changed in
-    /// this run, the engine must not be behind the store.
+    /// Checks I3: the engine must not be behind the store for any catalog that changed in this run.
+    /// Called when a node starts and at the end of the run.
     pub(crate) fn check_engine_matches_store(&mut self, at_node: Checkpoint<'_>, node: &Node) {
         let Some(engine) = &node.engine else { return };
         let is_member = |publisher: &_| {

@@ -40,8 +40,8 @@ pub(crate) struct Node {
     pub(crate) connector: Option<Connector>,
     pub(crate) mesh: BTreeSet<NodeId>,
     pub(crate) seen: Seen,
-    /// Recent changes for which this node sent IDONTWANT to its mesh peers. Each is paired with the
-    /// time at which the IDONTWANT was sent.
+    /// Recent messages for which this node sent gossipsub's IDONTWANT, each with the time of
+    /// sending.
     pub(crate) declined: VecDeque<(MessageId, Micros)>,
     /// Outbound requests in flight.
     pub(crate) open: BTreeMap<RequestId, Open>,
@@ -54,7 +54,8 @@ pub(crate) struct Node {
     pub(crate) snapshots: Vec<Store>,
     /// Whether the next start restores a snapshot.
     pub(crate) restores_snapshot: bool,
-    /// False while a newcomer is still in its grace period for catching up with an honest peer.
+    /// Whether the node is expected to have caught up. False for a new node until its grace period
+    /// ends.
     pub(crate) is_informed: bool,
     /// Number of steps until the node crashes.
     pub(crate) crash_in: Option<u32>,
@@ -63,7 +64,7 @@ pub(crate) struct Node {
     pub(crate) trust: Option<Trust>,
     /// The changes of a publication that is about to be signed.
     pub(crate) drafts: Option<Vec<Change>>,
-    /// Whether the node is down long enough for its peers to choose other anchors.
+    /// Whether the node is down for so long that its peers replace it as an outbound peer.
     pub(crate) is_absent: bool,
     /// Whether the scenario lists the node as hostile. Also set in the honest control run.
     pub(crate) is_suspect: bool,

@@ -35,8 +35,8 @@ impl Propagation {
         }
     }
 
-    /// Records that a node advanced from `before` to `seq`, which also delivers all publications in
-    /// between.
+    /// Records that a node advanced from sequence number `before` to `seq`. All publications in
+    /// between count as delivered.
     pub(crate) fn stored(&mut self, publisher: NodeId, before: u64, seq: u64, now: Micros) {
         if seq <= before {
             return;

@@ -59,11 +59,11 @@ impl Recall {
         self.had.len()
     }
 
-    /// Returns the first adopter that did not receive the recall within `at_most` after it was
-    /// signed.
+    /// Returns the first adopter that did not receive the recall within `at_most`.
     ///
-    /// If `since_query` is set, the time is instead measured from when the adopter first queried an
-    /// honest node that had the recall. Adopters that made no such query are ignored.
+    /// By default, the time runs from the signing of the recall. With `since_query`, it runs from
+    /// the adopter's first query to an honest node that had the recall. Adopters without such a
+    /// query are then ignored.
     pub(crate) fn late(&self, at_most: Micros, since_query: bool) -> Option<Late> {
         let (signed, _) = self.signed?;
         let begun = |adopter: &NodeId| {

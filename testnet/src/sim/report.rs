@@ -48,14 +48,14 @@ pub(crate) struct Report {
     pub(crate) restored: u64,
     /// Number of heads that counties signed to merge a fork.
     pub(crate) merges: u64,
-    /// Number of losing catalogs that counties pulled after an offer.
+    /// Number of times a county pulled the losing side of a fork that a peer had offered.
     pub(crate) losers_pulled: u64,
     /// Changes that lost a merge and were reported to their county.
     pub(crate) drafts: usize,
     /// Number of forged catalogs that honest nodes stored. A forged catalog is signed with a stolen
     /// or former key.
     pub(crate) forgeries_stored: u64,
-    /// Number of times a publisher exhausted its daily intake at an honest node.
+    /// Number of times an honest node hit its daily download limit for a publisher.
     pub(crate) intakes_used_up: u64,
     pub(crate) unpublished: u64,
     pub(crate) steps: u64,

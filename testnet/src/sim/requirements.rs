@@ -190,9 +190,7 @@ fn sizes(world: &World, report: &Report) -> Option<Unmet> {
     })
 }
 
-/// Checks that the recall reached its adopters in time. The time is measured from signing. If the
-/// publisher went offline, it is instead measured from when the adopter first queried an honest
-/// node that had the recall.
+/// Checks that the recall reached its adopters within the scenario's `recalled_s` limit.
 fn recalled(world: &World) -> Option<Unmet> {
     let (hold, recall) = (&world.scenario.hold, world.recall.as_ref()?);
     if recall.reached() < hold.recalled {

@@ -74,8 +74,8 @@ pub(crate) struct Scenario {
     /// Whether all nodes start with all catalogs.
     #[serde(default)]
     pub(crate) synced: bool,
-    /// Number of nodes that start without other publishers' catalogs, even if `synced` is set.
-    /// These are the first nodes of the cast.
+    /// Number of nodes that start without other publishers' catalogs, even if `synced` is set. The
+    /// lowest-numbered nodes are chosen.
     #[serde(default)]
     pub(crate) newcomers: usize,
     /// Number of earlier epochs per publisher.
@@ -183,7 +183,7 @@ pub(crate) struct RecallPlan {
     pub(crate) at_s: u64,
     /// Adopters, which query the publisher in every round.
     pub(crate) adopters: Vec<String>,
-    /// Adopters that are down during the recall and start only after the publisher's node has gone
+    /// Adopters that are offline during the recall. They return only after the publisher has gone
     /// offline.
     #[serde(default)]
     pub(crate) late: Vec<String>,
@@ -245,7 +245,7 @@ pub(crate) struct Links {
     pub(crate) slow_kbit: u64,
     /// Range of commit latency.
     pub(crate) store_ms: (u64, u64),
-    /// Number of outbound connections per node. On average, a node has as many inbound ones.
+    /// Number of outbound connections per node.
     pub(crate) anchors: usize,
 }
 
@@ -311,15 +311,15 @@ pub(crate) struct Outages {
     /// Whether only dialable nodes are affected, in a network with firewalls.
     #[serde(default)]
     pub(crate) open: bool,
-    /// Whether the node stops between two outputs of its engine. If `false`, it stops between two
+    /// Whether the node crashes while it handles an event. If `false`, it stops cleanly between two
     /// events.
     #[serde(default)]
     pub(crate) crash: bool,
     /// Whether the node restarts from a snapshot. Only applies to the first [`RESTORED`] nodes.
     #[serde(default)]
     pub(crate) restored: bool,
-    /// Whether the heads that the node signs just before the restore reach only one peer. That peer
-    /// then goes offline.
+    /// Whether the node's last heads before the restore reach only one peer, which then goes
+    /// offline.
     #[serde(default)]
     pub(crate) stranded: bool,
 }
@@ -340,7 +340,8 @@ pub(crate) struct Hostile {
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Crowd {
-    /// Each mode gets one hostile node per this many nodes.
+    /// Number of nodes per hostile node of each mode. For example, 100 means one in every 100 nodes
+    /// per mode.
     pub(crate) one_each_among: usize,
     pub(crate) from_s: u64,
 }
@@ -370,8 +371,9 @@ pub(crate) struct Requirements {
     pub(crate) gossip_kbit: Option<f64>,
     /// Maximum size of a node's frontier.
     pub(crate) frontier_mib: Option<u64>,
-    /// Maximum time from signing the recall until each adopter has it. If the publisher's node is
-    /// offline, the time is instead measured from when the adopter first queries an honest node
+    /// Maximum time for the recall to reach each adopter, measured from signing.
+    ///
+    /// If the publisher is offline, the time runs from the adopter's first query to an honest node
     /// that has the recall.
     pub(crate) recalled_s: Option<u64>,
     /// Minimum number of adopters that must receive the recall.
@@ -387,8 +389,8 @@ pub(crate) struct Requirements {
     pub(crate) conflict_shown: bool,
     /// Length of the final quiet period, during which no honest node may sign or pull a catalog.
     pub(crate) at_rest_s: Option<u64>,
-    /// Grace period after a newcomer's first connection to an honest peer. After this period, the
-    /// newcomer must not show anything signed with a former key.
+    /// Seconds that a new node gets to catch up after it first meets an honest peer. Afterwards, it
+    /// must not show anything signed with a replaced key.
     pub(crate) informed_s: u64,
 }
 

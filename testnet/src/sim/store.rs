@@ -41,14 +41,14 @@ pub(crate) struct Store {
     /// Catalogs that lost a fork, oldest first. Expiry is not modelled, because no run lasts long
     /// enough.
     losers: BTreeMap<NodeId, VecDeque<Arc<SignedCatalog>>>,
-    /// Digests of the node's own heads that were signed or merged on this machine.
+    /// Digests of the publisher's own heads that this machine has signed or merged.
     merged: BTreeSet<Digest>,
     /// Publishers whose initial catalog was deleted.
     deleted: BTreeSet<NodeId>,
     /// `None` if the nodes do not run admission.
     pub(crate) charter: Option<Arc<Chain>>,
-    /// Former members whose catalog is still stored. The value is the time at which the node
-    /// noticed that the membership had lapsed.
+    /// Former members whose catalogs are still stored, each with the time when the node noticed the
+    /// lapse.
     pub(crate) former: BTreeMap<NodeId, Timestamp>,
     pub(crate) files: BTreeMap<Digest, Holding>,
 }
@@ -58,7 +58,7 @@ pub(crate) struct Store {
 pub(crate) enum Holding {
     Own,
     Stewarded,
-    /// A copy left over from a former stewardship. Deleted if space is short.
+    /// A copy of a file that this node is no longer a steward of. Deleted if space is short.
     Spare,
 }
 
@@ -149,7 +149,7 @@ impl Store {
         }
     }
 
-    /// Keeps the held catalog as a loser if `winner` does not descend from it.
+    /// Saves the current catalog as the losing side of a fork if `winner` does not descend from it.
     pub(crate) fn keep_if_forked(&mut self, publisher: NodeId, winner: &SignedCatalog) {
         if let Some(held) = self.catalog(publisher).cloned()
             && is_fork((&held.head, &held.leaves), (&winner.head, &winner.leaves))
@@ -258,8 +258,7 @@ impl Store {
             || publisher.index() < self.initial_state.catalogs.len()
     }
 
-    /// Returns each publisher's newest catalog. Only catalogs that were stored during the run are
-    /// considered.
+    /// Returns the newest catalog of each publisher whose catalog changed during the run.
     pub(crate) fn stored_during_run(&self) -> impl Iterator<Item = (NodeId, &Arc<SignedCatalog>)> {
         self.catalogs
             .iter()

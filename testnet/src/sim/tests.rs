@@ -90,7 +90,7 @@ fn recovery_overrides_a_thief_within_a_minute() {
     );
 }
 
-/// Regression test with seeds in which the thief prevented a node from getting the owner's catalog
+/// Regression test for seeds in which a key thief kept a node from pulling the recovered catalog
 /// (see `docs/decisions.md`).
 #[test]
 fn thief_cannot_prevent_pull_of_recovered_catalog() {
@@ -257,9 +257,8 @@ fn entries_propagate_within_a_second() {
     holds("country", Some(120), 0..1);
 }
 
-/// The limits were measured by running this scenario and seed without inline changes, so that every
-/// change was pulled. A node sends 290 heads. The byte limit allows an extra 300 bytes per head for
-/// the delegation.
+/// The limits come from a run of the same scenario and seed in which every change was pulled. The
+/// byte limit adds 300 bytes of delegation for each of the 290 heads that a node sends.
 #[test]
 fn inline_change_performs_better_than_pull() {
     let Ok(report) = setup("country", None).run(42, || ()) else {
@@ -276,7 +275,7 @@ fn inline_change_performs_better_than_pull() {
     );
 }
 
-/// 100 counties, of which 10 are dialable. A node that wants ten connections gets six or seven.
+/// Returns a setup with 100 counties, of which only 10 accept inbound connections.
 fn small_firewalls() -> Setup {
     let mut scenario = Scenario::load("firewalls").unwrap();
     scenario.publishers = 100;

@@ -26,12 +26,11 @@ pub(crate) struct Trust {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Outcome {
     pub(crate) admission: Arc<Admission>,
-    /// Publishers whose inceptions admission needs.
+    /// Publishers whose inceptions are needed to decide on admission.
     pub(crate) needed_identities: Arc<[PublisherId]>,
 }
 
-/// Cache of outcomes, keyed by input. It is shared between nodes, so that the result for the same
-/// data is computed only once.
+/// Cache of admission outcomes, keyed by input and shared between all nodes.
 #[derive(Debug, Default)]
 pub(crate) struct Outcomes(BTreeMap<(Digest, [u8; 32]), Outcome>);
 

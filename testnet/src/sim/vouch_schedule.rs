@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::cast::{Cast, NodeId};
 use super::rng::SimRng;
 
-/// Number of vouchers that a county needs. They must come from `LAENDER` different Länder (see
-/// "Members" in `docs/protocol.md`). The values are duplicated here so that the simulator detects a
-/// weakened rule.
+/// Number of vouchers that a county needs (see "Members" in `docs/protocol.md`).
+///
+/// The simulator has its own copy of this value, so that it notices if the real rule is weakened.
 pub(crate) const VOUCHERS: usize = 3;
 pub(crate) const LAENDER: usize = 2;
 /// Maximum number of vouchers of a county in a [`grown`] network.

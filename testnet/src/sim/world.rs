@@ -80,7 +80,7 @@ pub(crate) struct World {
     /// Connectivity of firewalled counties.
     pub(crate) connectivity: Connectivity,
     pub(crate) counts: Counts,
-    /// Only tracked if the scenario forks.
+    /// Acknowledged changes. Only tracked in scenarios that restore or clone nodes.
     pub(crate) acknowledged: Acknowledged,
     /// The last time that an honest node signed or pulled a catalog.
     pub(crate) last_activity: Option<(Micros, NodeId, &'static str)>,

@@ -27,8 +27,8 @@ pub(super) fn conflicting_paths(home: &Home, replace: bool) -> Result<Vec<PathBu
         .hint("replace"))
 }
 
-/// Locks the home and moves `paths` aside. Returns the lock and, unless `paths` is empty, the
-/// directory they were moved to.
+/// Locks the home and moves `paths` into a new directory. Returns the lock and that directory. If
+/// `paths` is empty, no directory is created.
 ///
 /// # Errors
 ///

@@ -112,8 +112,8 @@ impl VerifiedBackup {
         Ok(config)
     }
 
-    /// Rejects a backup that lacks an entry. An entry may be missing only if the backup is signed
-    /// and the backup's charter blocks that entry.
+    /// Rejects a backup that lacks an entry. As an exception, a signed backup may omit entries that
+    /// its charter blocks.
     pub(super) fn require_complete(self) -> Result<Self, Failure> {
         let (update, charter) = self.read()?;
         let publisher = self.identity.publisher();

@@ -68,7 +68,7 @@ impl Journal {
         sync_parent(&home.init_journal())
     }
 
-    /// Commits the files of a former reader.
+    /// Converts a reader's home into a publisher's home, and removes the journal.
     pub(super) fn promote(home: &Home) -> Result<(), Failure> {
         let journal = path(home);
         kreisnetz_home::reader::promote(home)?;

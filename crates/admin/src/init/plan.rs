@@ -23,7 +23,8 @@ pub(super) struct Plan {
     pub(super) charter: Chain,
     /// Whether the home already has a charter, which `init` never replaces.
     pub(super) has_charter: bool,
-    /// Whether the `--network` file has a version that the home's charter lacks.
+    /// Whether the `--network` file contains a charter version that is missing from the home's
+    /// charter.
     pub(super) is_file_unused: bool,
 }
 
@@ -74,7 +75,8 @@ impl Plan {
     }
 }
 
-/// The error for a home that has no charter, if neither a file nor founding was requested.
+/// Returns the error for when no network was chosen: the home has no charter, and the user neither
+/// gave a charter file nor asked to found a network.
 #[must_use]
 pub fn no_network() -> Failure {
     Failure::new(ErrorCode::MissingInput)
@@ -111,7 +113,7 @@ fn check_contact(contact: &str) -> Result<(), Failure> {
     }
 }
 
-/// Describes the new publisher as its own node would.
+/// Returns the API representation of the new publisher.
 pub(super) fn publisher(plan: &Plan, id: &PublisherId) -> Publisher {
     let holder = &plan.holder;
     let claim = Claim {

@@ -26,9 +26,9 @@ pub struct InitRequest {
     pub sheet: Option<PathBuf>,
     /// Language of the sheet.
     pub language: Language,
-    /// Charter file. Not needed if the home has a charter, as a reader's does.
+    /// Charter file. Not needed if the home already has a charter.
     pub network: Option<PathBuf>,
-    /// Creates a founder's identity for the production network, which has no trustees yet.
+    /// If set, the identity is created for a founder of the production network.
     pub found: Option<Founder>,
     /// The proxy: `env`, `none` or an address.
     pub proxy: String,

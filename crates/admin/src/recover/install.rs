@@ -169,8 +169,8 @@ impl Installation<'_> {
         replace(&path, PLAIN_MODE, text.as_bytes())
     }
 
-    /// Imports the files of published assets from the drafts folder if they are unchanged. The node
-    /// fetches the rest from peers.
+    /// Imports asset files from the drafts folder if they still match the published version. The
+    /// node fetches the remaining files from peers.
     fn import_files(&self, home: &Home, config: &Config, drafts: &Path) -> Result<(), Failure> {
         let (own, files) = (
             self.signer.publisher(),

@@ -27,7 +27,8 @@ use kreisnetz_replica::derived::{Derived, derive};
 pub(super) struct LocalState {
     pub(super) identity: Option<Identity>,
     pub(super) catalog: Option<Catalog>,
-    /// The catalog without the foreign changes. Only set during an alarm.
+    /// The catalog without the changes that another machine signed. Only set while the alarm about
+    /// such changes is active.
     pub(super) trusted: Option<Catalog>,
     /// Epoch of the signing key, if there is one.
     pub(super) epoch: Option<u64>,
@@ -74,7 +75,7 @@ impl LocalState {
         Ok(state)
     }
 
-    /// On error, keeps the fields that were already read.
+    /// Fills in the fields from the store. On error, the fields that were already read are kept.
     fn read_store(&mut self, home: &Home) -> Result<(), Failure> {
         let path = home.store();
         let failed = |error| open_failure(&path, &error);
@@ -111,8 +112,8 @@ fn load_catalog(
     })
 }
 
-/// Loads the trusted catalog. Entries that an attacker erased are included as long as they are
-/// still in quarantine.
+/// Builds a catalog from the trusted `leaves`. If an attacker erased an entry, it is restored from
+/// quarantine where possible.
 fn load_trusted(
     reader: &Reader,
     head: Verified<Head>,
@@ -258,9 +259,11 @@ pub(super) fn settings(
 
 /// Determines the charter to use.
 ///
-/// Starts from the `--network` file if given. Otherwise uses the first founded charter from the
-/// home, the backup, the machine or the sheets. Newer versions from these sources or from a bundle
-/// are then applied if a majority of trustees signed them.
+/// The starting point is the `--network` file, if given. Otherwise it is the first charter with
+/// trustees found in the home, the backup, the system-wide settings or the sheets.
+///
+/// Newer versions from these sources or from a bundle are then applied. Each must be signed by a
+/// majority of trustees.
 pub(super) fn charter(
     loaded: &LoadedConfig,
     request: &RecoverRequest,

@@ -46,15 +46,15 @@ pub(super) struct Fetched {
     pub(super) responded: usize,
     /// The highest-ranked valid catalog.
     pub(super) catalog: Option<Catalog>,
-    /// Highest epoch of any valid head that a peer sent without its leaves.
+    /// Highest epoch among the valid heads that arrived without a catalog.
     pub(super) epoch: Option<u64>,
-    /// An address that was not dialled because it is outside `network.private_ranges`.
+    /// A private address that was skipped because `network.private_ranges` does not allow it.
     pub(super) private_address: Option<IpAddr>,
 }
 
 impl Fetched {
-    /// Keeps the higher-ranked of two catalogs. Any entries that it lacks are copied from the
-    /// lower-ranked catalog.
+    /// Keeps either `catalog` or the current catalog, whichever ranks higher. Missing entries are
+    /// filled in from the other one.
     pub(super) fn add(&mut self, mut catalog: Catalog) {
         self.responded += 1;
         if let Some(mut other) = self.catalog.take() {
@@ -260,8 +260,8 @@ async fn receive(
     }
 }
 
-/// Builds the error for unreachable peers. Suggests `--offline` only if the home has a catalog,
-/// since an offline recovery would otherwise publish an empty one.
+/// Builds the error for unreachable peers. It suggests `--offline` only if the home has a catalog.
+/// Without one, an offline recovery would publish an empty catalog.
 pub(super) fn unreachable(
     queried: usize,
     private_address: Option<IpAddr>,

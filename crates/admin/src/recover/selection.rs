@@ -22,7 +22,8 @@ const REPORTED_SLUGS_MAX: usize = 20;
 
 type Leaves<'a> = BTreeMap<&'a Slug, &'a Leaf>;
 
-/// The leaves to publish. Dropped slugs need no tombstone, because peers pull a new epoch in full.
+/// The leaves to publish. Dropped slugs get no tombstone, because peers fetch the whole catalog
+/// again after a recovery.
 #[derive(Debug)]
 pub(super) struct Selection<'a> {
     chosen: Leaves<'a>,
@@ -34,9 +35,12 @@ pub(super) struct Selection<'a> {
 impl<'a> Selection<'a> {
     /// Applies the `drop` and `keep` patterns to `base`.
     ///
-    /// `keep` takes entries from the highest-ranked catalog in `known`. If several patterns match a
-    /// slug, the most specific one wins. Blocked entries are dropped. Any other entry missing from
-    /// all catalogs is an error, because a peer can withhold entries without having a key.
+    /// - `keep` takes entries from the highest-ranked catalog in `known`.
+    /// - If several patterns match a slug, the most specific one wins.
+    /// - Blocked entries are dropped.
+    ///
+    /// Fails if the content of a selected entry is missing from all catalogs. Dropping it silently
+    /// would let any peer remove an entry by withholding it.
     pub(super) fn new(
         base: Option<&'a Catalog>,
         known: &[&'a Catalog],
@@ -108,8 +112,8 @@ impl<'a> Selection<'a> {
             ))
     }
 
-    /// Returns the slugs matching `pattern`. Fails if there are none, so that a typo cannot let an
-    /// attacker's entry through.
+    /// Returns the slugs that match `pattern`. Fails if there are none, because a mistyped pattern
+    /// could leave an attacker's entry in the catalog.
     fn matching(&self, pattern: &str) -> Result<BTreeSet<&'a Slug>, Failure> {
         let slugs = self
             .catalogs

@@ -11,10 +11,11 @@ use kreisnetz_identity::PublisherId;
 use super::selection::Selection;
 use kreisnetz_replica::derived::{Derived, MembershipView};
 
-/// Returns the subjects of the ended vouches (as AGS or ID) and the members that lapse.
+/// Returns two lists: the publishers that lose a vouch (as AGS or ID), and the members that lose
+/// their membership as a result.
 ///
-/// The second value is `None` if `derived` lacks the catalog of any subject, for example on a new
-/// machine.
+/// The second list is `None` if `derived` lacks the catalog of one of those publishers, for example
+/// on a new machine.
 pub(super) fn ended(
     selection: &Selection<'_>,
     own: PublisherId,

@@ -77,7 +77,7 @@ error_codes! {
     AddressInUse "address_in_use" 5 412;
     /// A file or entry of this name exists.
     Exists "exists" 5 412;
-    /// This year's vouches are used up.
+    /// The county has reached its maximum number of vouches.
     VouchLimit "vouch_limit" 5 412;
     /// The publisher recalled the entry.
     Recalled "recalled" 5 412;
@@ -125,7 +125,8 @@ error_codes! {
     Conflict "conflict" 22 409;
     /// The county has moved to another machine, so this one no longer signs.
     Moved "moved" 23 409;
-    /// The local head has the maximum sequence number; publishing requires a new epoch.
+    /// The local head's sequence number has reached its maximum. Publishing again requires a new
+    /// epoch.
     SeqExhausted "seq_exhausted" 23 409;
     /// A key file is missing.
     KeyMissing "key_missing" 24 409;

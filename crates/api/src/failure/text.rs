@@ -48,8 +48,8 @@ fn example(failure: &Failure, language: Language) -> Option<String> {
     Some(language.text("failure-example", &args!["line" => line]))
 }
 
-/// Returns the variants to try, in order: the explicitly selected one, the detail, then each
-/// context key.
+/// Returns the names of the message variants to try: first the one stored under the context key
+/// `selected`, then the failure's detail, then each context key.
 fn variants<'a>(failure: &'a Failure, selected: &str) -> impl Iterator<Item = &'a str> {
     let selected = failure.context.get(selected).map(String::as_str);
     let detail = failure.context.get(DETAIL).map(String::as_str);

@@ -77,9 +77,11 @@ fn bundle(language: Language) -> Bundle {
     bundle
 }
 
-/// Implements the Fluent function `TERM`. `TERM($stage, of: "stage")` returns the labels of
-/// comma-separated vocabulary values or entry kinds. `TERM($values, $vocabulary)` takes the
-/// vocabulary name from a variable.
+/// Implements the Fluent function `TERM`, which turns comma-separated vocabulary values or entry
+/// kinds into their labels.
+///
+/// The vocabulary is named by a literal, as in `TERM($stage, of: "stage")`, or by a variable, as in
+/// `TERM($values, $vocabulary)`.
 fn terms<'a>(
     language: Language,
     positional: &[FluentValue<'a>],

@@ -34,8 +34,7 @@ pub struct IssuedVouch {
     pub reference: String,
     /// How the digits were compared: `meeting`, `phone`, `letter`.
     pub methods: Vec<String>,
-    /// If the new vouch revokes a vouch for another identity with the same AGS, the id of that
-    /// identity.
+    /// Id of another identity with the same AGS, if the new vouch revokes the vouch for it.
     pub replaces: Option<String>,
     /// Members that lose their membership as a result.
     pub lapsing: Vec<Publisher>,
@@ -67,17 +66,18 @@ pub struct VouchItem {
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum VouchValidity {
-    /// Counts, provided that its author is a member.
+    /// The vouch counts as long as its author is a member.
     Yes,
-    /// Another vouch covers the same AGS or partner, and its slug sorts earlier.
+    /// The author has several vouches for this AGS or partner. Only the first in slug order counts.
     Duplicate,
-    /// The author's vouch limit is already used up by vouches whose slugs sort earlier.
+    /// The author has too many vouches. They count in slug order, and this one is beyond the limit.
     OverLimit,
     /// The identity is unknown to this node.
     Unknown,
     /// The identity does not match the vouch.
     Mismatch,
-    /// The author is not a county, or vouches for itself or for another county's municipality.
+    /// The author may not issue this vouch. Only counties can vouch, and a county cannot vouch for
+    /// itself or for another county's municipality.
     NotEligible,
 }
 
@@ -100,7 +100,7 @@ pub struct PendingItem {
     /// Check digits to compare by telephone.
     pub check_digits: String,
     pub standing: PendingStatus,
-    /// Id of the member that already has the AGS claimed by this publisher.
+    /// If a member already has the claimed AGS, the id of that member.
     pub held_by: Option<String>,
     /// Members that vouch for it.
     pub vouchers: Vec<Publisher>,

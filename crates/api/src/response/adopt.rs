@@ -18,17 +18,18 @@ pub struct AdoptData {
     pub offered: Option<UntrustedText>,
     /// SHA-256 of the adopted entry.
     pub digest: String,
-    /// SHA-256 of the adoption entry, for use as the request's `shown`.
+    /// SHA-256 of the adoption entry. Pass it as `shown` to ensure that exactly this adoption is
+    /// signed.
     pub entry: String,
     /// Stage of the adoption, such as `operation`.
     pub stage: String,
     /// `county/slug` of the adoption.
     pub adoption_ref: String,
-    /// Epoch of the head that signs it.
+    /// Epoch of the head that signs the adoption.
     pub epoch: u64,
-    /// Sequence number of that head (predicted in a dry run).
+    /// Sequence number of the head that signs the adoption. In a dry run, this is a prediction.
     pub seq: u64,
-    /// Digest of that head; `null` in a dry run.
+    /// Digest of the head that signs the adoption; `null` in a dry run.
     pub head: Option<String>,
     /// Files that were fetched and verified.
     pub files: Vec<File>,

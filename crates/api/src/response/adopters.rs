@@ -20,7 +20,7 @@ pub struct AdoptersData {
     pub reference: String,
     /// One item per county.
     pub items: Vec<AdopterItem>,
-    /// Number of distinct counties per class, including classes omitted from `items`.
+    /// Number of counties by state of adoption. Also counts counties that are omitted from `items`.
     pub counts: AdopterCounts,
     /// Cost and effort reported by adopters, if any.
     #[serde(default)]

@@ -40,7 +40,8 @@ pub struct AdoptionItem {
     pub held_bytes: u64,
     /// Total size of the entry's files.
     pub total_bytes: u64,
-    /// Whether the publisher has recovered its key and has not reconfirmed the adopted files since.
+    /// Whether the adopted files may be forged: their publisher replaced its key and has not
+    /// reconfirmed them since.
     pub files_unconfirmed: bool,
     /// State of the adopted entry. Besides the entry's own states, this can be `withdrawn`,
     /// `not_admitted` (the publisher is no longer a member) or `blocked` (by the charter or the

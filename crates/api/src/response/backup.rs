@@ -13,9 +13,9 @@ pub struct BackupData {
     pub bytes: u64,
     /// Id of the backup's publisher, 64 hex digits.
     pub publisher: String,
-    /// Check digits of that id.
+    /// Check digits of the publisher's id.
     pub check_digits: String,
-    /// Slug of that publisher.
+    /// Slug of the backup's publisher.
     pub slug: String,
     /// Whether the entire backup is signed with the publisher's delegated key. If not, settings,
     /// policy and drafts may be forged.

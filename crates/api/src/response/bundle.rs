@@ -126,8 +126,7 @@ pub enum BundleIntegrity {
 }
 
 impl ImportData {
-    /// Whether the import failed entirely: it had a problem (a damaged bundle or a refused catalog)
-    /// and yielded no usable catalog.
+    /// Whether the import failed entirely: there was an error, and no catalog was usable.
     #[must_use]
     pub const fn is_failed(&self) -> bool {
         let usable = self.catalogs.stored + self.catalogs.held;

@@ -38,7 +38,7 @@ pub struct CharterProposal {
     pub identities: Vec<String>,
     /// Trustees to demote to former trustees.
     pub remove_trustee: Vec<String>,
-    /// Publishers to remove as starting points for admission.
+    /// Publishers that should no longer be members without vouches.
     pub drop: Vec<String>,
     /// `TRUSTEE=MULTIADDR`. Replaces all addresses of the trustee; `TRUSTEE=` clears them.
     pub address: Vec<String>,
@@ -56,7 +56,8 @@ pub struct CharterProposal {
 pub struct ApplyCharter {
     /// The file, in hexadecimal.
     pub contents: String,
-    /// Confirms a manual override. Must equal the [`CharterEffect::held`] shown to the operator.
+    /// Confirms a manual replacement of the node's charter. Must be that charter's digest, as
+    /// reported in [`CharterEffect::held`].
     pub replaces: Option<String>,
     /// Whether to accept the file without a majority of signatures.
     pub without_majority: bool,
@@ -88,7 +89,7 @@ pub struct CharterData {
     pub rival: Option<CharterVersion>,
     /// Effect of the file on this node. `null` for the current charter, or if there is no node.
     pub effect: Option<CharterEffect>,
-    /// The charter file in hexadecimal, for a proposal or on request.
+    /// The charter file in hexadecimal. Only included in a proposal or if requested.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub contents: Option<String>,
 }
@@ -129,7 +130,7 @@ pub struct CharterVersion {
     pub trustees: u64,
 }
 
-/// A predecessor, with the signatures of its trustees.
+/// A preceding version of the charter, and which of its trustees have approved the new version.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CharterPredecessor {
     #[serde(flatten)]
@@ -166,12 +167,12 @@ pub struct CharterEffect {
     pub relation: CharterRelation,
     /// Whether applying the file requires the operator's confirmation.
     pub by_hand: bool,
-    /// Changes relative to the node's current charter. Empty if that charter is a predecessor of
-    /// the file, or if the network is not founded yet.
+    /// Changes relative to the node's current charter. Left empty if the file directly succeeds
+    /// that charter, or if the network is not founded yet.
     pub changes: Vec<CharterChange>,
     /// Members that would no longer be members.
     pub lapsing: Vec<Publisher>,
-    /// Whether another identity with this node's AGS is a trustee.
+    /// Whether a trustee has this node's AGS but a different identity.
     pub other_identity: bool,
 }
 

@@ -49,7 +49,7 @@ impl Document for CompareData {
 }
 
 impl CompareData {
-    /// Returns the schema field that the row `key` contains, or `None` for a computed row.
+    /// Returns the schema field that is shown in the row `key`, or `None` if the row is computed.
     #[must_use]
     pub fn field(&self, key: &str) -> Option<(Kind, &'static Field)> {
         use Kind::{Asset, County, Programme, Service, Strategy};
@@ -101,8 +101,8 @@ impl<'de> Deserialize<'de> for CompareData {
     }
 }
 
-/// Restores the type of a cell in the computed row `key`. Rows of plain text or numbers need no
-/// arm here.
+/// Converts a JSON cell of the computed row `key` back into a typed value. Plain text and numbers
+/// need no conversion.
 fn decode(key: &str, json: &Value) -> Option<FactValue> {
     fn parse<'a, T: Deserialize<'a>>(json: &'a Value) -> Option<T> {
         T::deserialize(json).ok()

@@ -83,8 +83,8 @@ pub struct Costs {
     pub once: Option<Amount>,
     /// Yearly cost, including any price per inhabitant multiplied by this county's population.
     pub year: Option<Amount>,
-    /// One-off cost plus five times the yearly cost. Amounts of 100 euros or more are rounded to
-    /// 100 euros.
+    /// One-off cost plus five times the yearly cost. From 100 euros upwards, the total is rounded
+    /// to a multiple of 100 euros.
     pub five_years: Option<Amount>,
     /// Unit prices as stated. Prices per user or site are excluded from all sums.
     pub unit_prices: Vec<UnitPrice>,
@@ -132,7 +132,7 @@ pub struct CostSummary {
     pub once: Option<CostRange>,
     /// Yearly cost.
     pub year: Option<CostRange>,
-    /// Five-year cost. Sources without a yearly cost are used only if no source has one.
+    /// Five-year cost. If any source states a yearly cost, only such sources are used.
     pub five_years: Option<CostRange>,
     /// The publisher's unit prices, or else those of the first adopter that states any.
     pub unit_prices: Vec<UnitPrice>,

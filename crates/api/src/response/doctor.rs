@@ -10,8 +10,8 @@ use crate::Check;
 pub struct DoctorData {
     /// Version of the program.
     pub version: String,
-    /// One check per probed route, followed by the failing checks of `status`. A route that is
-    /// blocked but not needed is `ok` with a hint.
+    /// One check for each route that was probed, followed by the failing checks of `status`. If an
+    /// unneeded route is blocked, its check is `ok` and has a hint.
     pub checks: Vec<Check>,
 }
 

@@ -11,8 +11,8 @@ use crate::{InboxItem, Moment, Publisher, UntrustedText};
 pub struct EventsData {
     /// Oldest first.
     pub items: Vec<EventItem>,
-    /// Unread notices about adopted entries. They can be triggered by the passage of time, so they
-    /// are not in the change log and are repeated in every response.
+    /// Unread notices about adopted entries. Notices are not part of the change log, so every
+    /// response repeats them.
     #[serde(default)]
     pub notices: Vec<EventItem>,
     /// Number of the last change scanned. Use it as the cursor for the next request.
@@ -25,14 +25,15 @@ pub struct EventItem {
     pub event: EventKind,
     /// Number of the change in this node's log.
     pub number: u64,
-    /// When its publisher signed it.
+    /// Time at which the publisher signed the change.
     pub signed_at: Moment,
     /// Reference of the entry, `county/slug`.
     #[serde(rename = "ref")]
     pub reference: String,
     pub kind: String,
     pub publisher: Publisher,
-    /// Like `version` and `state`, `null` once the entry has been replaced or withdrawn.
+    /// Title of the entry; `null` if the entry has since been replaced or withdrawn. In that case
+    /// `version` and `state` are `null` too.
     pub title: Option<UntrustedText>,
     /// The publisher's version string.
     pub version: Option<UntrustedText>,

@@ -38,7 +38,8 @@ pub enum FactValue {
     /// A range of person-days.
     Effort(ReportedRange),
     Adoptions(AdoptionCounts),
-    /// The number of `goals`, or of measures in a state. In JSON, `running:2`.
+    /// A name and a count, written as `running:2` in JSON. The name is either `goals` or the state
+    /// of a strategy's measures.
     Tally(String, u64),
     /// An equivalent entry and the [reason](crate::Equivalence::why). In JSON, `why:county/slug`.
     Equivalent {
@@ -46,7 +47,8 @@ pub enum FactValue {
         reference: String,
     },
     List(Vec<Self>),
-    /// A field whose type is given by the entry's schema, or a value that only programs read.
+    /// Raw JSON. Used for fields whose type comes from the entry's schema, and for values that are
+    /// never displayed.
     Json(Value),
 }
 

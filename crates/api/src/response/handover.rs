@@ -6,18 +6,19 @@ use serde::{Deserialize, Serialize};
 use super::Document;
 use crate::Publisher;
 
-/// Progress of handing the own catalog and its files over to other members.
+/// Progress of copying the local catalog and its files to other members.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct HandoverData {
-    /// Sequence number of the own head; 0 before the first publication.
+    /// Sequence number of the local head; 0 before the first publication.
     pub seq: u64,
-    /// Other nodes store only the catalogs of members.
+    /// Whether the local publisher is a member. If it is not, other nodes will not store its
+    /// catalog.
     pub is_member: bool,
     /// Number of connected peers.
     pub connected: u64,
     /// Members whose nodes have confirmed the head.
     pub held_by: Vec<Publisher>,
-    /// The own assets of which no other copy was known.
+    /// Local assets that had no known copy on another node.
     pub assets: Vec<HandoverAsset>,
 }
 
@@ -26,11 +27,11 @@ pub struct HandoverData {
 pub struct HandoverAsset {
     pub slug: String,
     pub total_bytes: u64,
-    /// The most bytes that any one member has reported to store.
+    /// Bytes stored so far by the member that reports the most.
     pub sent_bytes: u64,
-    /// Members that list all files and have returned a verified piece.
+    /// Members that claim to have all files and have proved it with a sample.
     pub held_by: Vec<Publisher>,
-    /// Number of connected stewards that lack the files.
+    /// Number of connected nodes that store files for others but lack these files.
     pub waiting: u64,
 }
 

@@ -20,7 +20,7 @@ pub struct InboxData {
 /// A message, with the entry that it is about.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct InboxItem {
-    /// Argument for `inbox read`. Stable until a new event occurs.
+    /// Id of the message, as accepted by `inbox read`. It changes when a new event occurs.
     pub id: String,
     pub what: InboxKind,
     /// `county/slug` of the entry that triggered the message.
@@ -41,10 +41,15 @@ pub struct InboxItem {
     pub version_after: Option<UntrustedText>,
     /// Stage of an adoption.
     pub stage: Option<String>,
-    /// Depends on `what`: the reason for a withdrawal, the rule that a local entry violates, the
-    /// last day of maintenance, the day of a silent publisher's last head, the reference of the
-    /// continued entry, the source of a block (`charter` or `policy`), or the check digits of a
-    /// publisher that asks for a vouch.
+    /// A detail whose meaning depends on `what`. It is one of:
+    ///
+    /// - the reason for a withdrawal
+    /// - the rule that a local entry violates
+    /// - the last day of maintenance
+    /// - the day on which a silent publisher last signed
+    /// - the reference of the continued entry
+    /// - the source of a block, `charter` or `policy`
+    /// - the check digits of a publisher that asks for a vouch
     pub reason: Option<String>,
     /// Email addresses of the other adopters of an entry that is losing support.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -67,8 +72,8 @@ pub enum InboxKind {
     Recall,
     /// The charter or the local policy blocks an adopted entry or its publisher.
     Blocked,
-    /// A publisher has recovered its key and has not yet reconfirmed files that this county fetched
-    /// or adopted.
+    /// Files that this county fetched or adopted may be forged: their publisher replaced its key
+    /// and has not reconfirmed them since.
     FilesUnconfirmed,
     /// A local entry is invalid, so no node indexes it.
     Refused,
@@ -94,7 +99,7 @@ pub enum InboxKind {
     NewVersion,
     /// An adopted entry changed without a new version number.
     Revised,
-    /// A non-member asks for this county's vouch. Its name is only a claim.
+    /// A non-member asks for this county's vouch. The name that it gives is unverified.
     VouchRequest,
     /// Another publisher has a matching offer or need, or has accepted this county's offer.
     Support,

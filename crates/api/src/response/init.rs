@@ -32,7 +32,8 @@ pub struct InitData {
 /// A request for vouches.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Application {
-    /// The members to ask. The first three satisfy the admission rule, if any three do.
+    /// The members to ask for a vouch. Where possible, the first three are together sufficient for
+    /// admission.
     pub members: Vec<AskedMember>,
     /// The e-mail to send them, in German.
     pub mail: String,
@@ -45,9 +46,9 @@ pub struct Application {
 pub struct AskedMember {
     pub name: String,
     pub land: String,
-    /// Its role mailbox, if it has published one.
+    /// The email address of the member's office, if published.
     pub email: Option<UntrustedText>,
-    /// Whether its node took the request.
+    /// Whether the member's node accepted the request.
     pub notified: bool,
 }
 

@@ -22,10 +22,11 @@ pub struct OverviewData {
     pub is_starting: bool,
     /// Number of stored entries, excluding `node` and `vouch` entries.
     pub entries: u64,
-    /// Time of the last reconciliation with a peer. If no reconciliation has happened since
-    /// startup, this is the time of the newest remote catalog.
+    /// Time of the last sync with a peer. Until the first sync after startup, the time of the
+    /// newest remote catalog is used.
     pub compared_at: Option<Moment>,
-    /// Pending decisions and other messages of the last 90 days, read or unread, most urgent first.
+    /// Pending decisions and recent messages (last 90 days), most urgent first. Includes messages
+    /// that were already read.
     pub news: Vec<InboxItem>,
 }
 

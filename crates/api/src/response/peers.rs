@@ -37,7 +37,7 @@ pub struct PeerItem {
     pub heads_behind: Option<u64>,
     /// Number of heads that this node is missing.
     pub heads_ahead: Option<u64>,
-    /// Last time frontiers were compared.
+    /// Last time the stored catalog versions were compared with this peer's.
     pub reconciled_at: Option<Moment>,
     /// Penalty points for protocol violations.
     pub offence_points: u64,

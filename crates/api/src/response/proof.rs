@@ -24,7 +24,8 @@ pub struct VerifyData {
     pub valid: u64,
     /// Number of invalid files.
     pub invalid: u64,
-    /// Number of files in which a witness saw a different head with the same sequence number.
+    /// Number of proof files that a witness contradicts, because it saw a different head with the
+    /// same sequence number.
     pub contradicted: u64,
 }
 
@@ -117,8 +118,8 @@ pub enum Claim {
     Absent,
 }
 
-/// The publisher of a proof, as declared by that publisher. To authenticate it, compare the check
-/// digits.
+/// The publisher named in a proof. These details are self-declared; compare the check digits to
+/// authenticate them.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct ProofPublisher {
     /// The `PublisherId`, 64 hex digits.
@@ -145,8 +146,8 @@ pub struct ProofHead {
     pub root: String,
     /// Signing time.
     pub issued: Moment,
-    /// Whether the verifying node has a head from a later epoch. A later epoch revokes the key that
-    /// signed this head. False when verifying without a node.
+    /// Whether the signing key has since been revoked, meaning that this node has a head from a
+    /// later epoch. Always false when verifying without a node.
     pub superseded: bool,
 }
 
@@ -159,7 +160,8 @@ pub struct ProofWitness {
     pub issued: Moment,
     /// Epoch of the key that signed the statement.
     pub key_epoch: u64,
-    /// Whether the verifying node has a head that this witness signed in a later epoch.
+    /// Whether the witness's key has since been revoked, meaning that this node has a head of the
+    /// witness from a later epoch.
     pub superseded: bool,
     /// Epoch of the observed head.
     pub epoch: u64,

@@ -30,7 +30,7 @@ pub struct PublisherData {
 pub struct AdmissionPath {
     /// The rule that admits it.
     pub rule: AdmissionRule,
-    /// The members that have an effective vouch for this publisher, one member per AGS.
+    /// Members whose vouch for this publisher counts. At most one member is listed per AGS.
     pub vouchers: Vec<Publisher>,
     /// Status of a non-member.
     pub standing: Option<PendingStatus>,
@@ -87,8 +87,8 @@ pub enum HeadLink {
     Oldest,
 }
 
-/// Two heads with the same sequence number: the publisher's machine was restored or cloned, or its
-/// key was stolen. The conflict does not affect the catalog.
+/// Two different heads with the same sequence number. This happens if the publisher's machine was
+/// restored or cloned, or if its key was stolen. The catalog is not affected.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ConflictInfo {
     pub epoch: u64,

@@ -22,18 +22,18 @@ pub struct RecoverData {
     pub epoch: u64,
     /// Origin of the catalog that the recovery starts from.
     pub source: CatalogSource,
-    /// Self-declared signing time of that catalog.
+    /// Signing time of the source catalog, by the signer's clock.
     pub source_issued: Option<Moment>,
     /// Number of nodes that were asked for the catalog.
     pub peers_asked: u64,
-    /// Number of those nodes that sent a valid catalog or reported having none.
+    /// Number of nodes that sent a valid catalog or reported having none.
     pub peers_answered: u64,
     /// The entries and tombstones that are published.
     pub entries: Vec<RecoveredEntry>,
     /// Slugs omitted from the source catalog.
     pub dropped: Vec<String>,
-    /// Vouches in the newest catalog that are not republished. Each is identified by the AGS or id
-    /// of its subject.
+    /// Vouches that the recovery ends. Each item is the AGS or id of the publisher that was vouched
+    /// for.
     pub ended_vouches: Vec<String>,
     /// Members that lose their membership as a result; `null` if the catalogs needed to compute
     /// this are missing.
@@ -56,8 +56,8 @@ impl Document for RecoverData {
 pub enum CatalogSource {
     /// The local store.
     Home,
-    /// The local store, without the changes made by foreign heads. Used during a foreign-head
-    /// alarm.
+    /// The local store, without any changes that another machine signed. Used after such changes
+    /// were detected.
     Trusted,
     /// A backup or bundle.
     File,
@@ -79,7 +79,7 @@ pub struct RecoveredEntry {
     pub withdrawn: Option<String>,
 }
 
-/// A change that recovery reverts unless it is listed in `--keep`.
+/// A change that the recovery reverts. Listing its slug in `--keep` preserves it.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct IgnoredChange {
     /// The changed entry.

@@ -83,8 +83,8 @@ pub struct HitReason {
     pub substitutes: Vec<Substitute>,
     /// Query words that did not match.
     pub missing: Vec<String>,
-    /// The related entry that matched the query, if the hit itself did not match. It is an
-    /// adoption, service, material or report.
+    /// Set if the hit was found indirectly, through a related entry that matches the query. That
+    /// entry is an adoption, service, material or report.
     pub found_in: Option<RefInfo>,
     /// Number of related matching entries that were collapsed into this hit.
     pub folded: u64,

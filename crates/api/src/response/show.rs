@@ -41,8 +41,8 @@ pub struct ShowData {
     pub evaluations_list: Vec<EvaluationInfo>,
     /// Evaluations, pilots and feedback about the entry, newest first.
     pub judgements_list: Vec<JudgementInfo>,
-    /// For an asset, judgements of the services built on it. Only services of the asset's publisher
-    /// or adopters are considered.
+    /// For an asset, judgements of the services that use it. Only covers services run by the
+    /// asset's publisher or by an adopter.
     #[serde(default)]
     pub service_judgements_list: Vec<JudgementInfo>,
     /// Supporting evidence: `own-operation`, `piloted`, `adopted`, `evaluated`.
@@ -51,14 +51,14 @@ pub struct ShowData {
     pub stated: Option<ReportedCosts>,
     /// For a county, the most similar counties and their adoptions.
     pub similar_list: Vec<SimilarCounty>,
-    /// For another county: its size, compared with this node's county.
+    /// When another county is shown, its size relative to this node's county.
     pub size: Option<CountySize>,
     /// For a strategy, its measures and the entries that implement them.
     pub measures_list: Vec<MeasureInfo>,
     /// Matching requests for a support offer, or matching offers for a request.
     pub matches_list: Vec<MatchInfo>,
-    /// For an asset, equivalent entries and URLs. Lists up to 20 entries for each reason of
-    /// equivalence (see `Equivalence::why`), and one entry per publisher.
+    /// For an asset, the equivalent entries and URLs. Limited to one entry per publisher, and to 20
+    /// entries per reason (see `Equivalence::why`).
     pub same_list: Vec<Equivalence>,
     /// Changes since the version that this county adopted; `null` unless requested.
     pub diff: Option<Vec<Difference>>,
@@ -85,8 +85,12 @@ impl ShowData {
             .min_by(|a, b| distance(a).total_cmp(&distance(b)))
     }
 
-    /// Returns all judgements, most significant first: failed pilots, independent evaluations,
-    /// other results of evaluations and pilots, then the rest.
+    /// Returns all judgements in this order:
+    ///
+    /// 1. failed pilots
+    /// 2. independent evaluations
+    /// 3. other results of evaluations and pilots
+    /// 4. everything else
     #[must_use]
     pub fn findings(&self) -> Vec<&JudgementInfo> {
         let mut notes: Vec<_> = self
@@ -206,7 +210,11 @@ pub struct Equivalence {
 }
 
 impl Equivalence {
-    /// Returns the strongest reason: `both`, `source`, `this` or `other`.
+    /// Returns the strongest evidence for the equivalence:
+    ///
+    /// - `both`: both entries declare it.
+    /// - `source`: the entries have the same repository.
+    /// - `this` or `other`: only that entry declares it.
     #[must_use]
     pub const fn why(&self) -> &'static str {
         match (self.said_by, self.same_source) {
@@ -315,8 +323,8 @@ pub struct JudgementInfo {
     pub state: Option<String>,
     /// Time of the last signed change.
     pub at: Moment,
-    /// For an evaluation, whether it is independent. It is not independent if its author or its
-    /// client published the evaluated entry.
+    /// For an evaluation, whether it is independent. False if the publisher of the evaluated entry
+    /// wrote or commissioned it.
     pub independent: Option<bool>,
     /// For a pilot, its recommendation.
     pub recommendation: Option<String>,

@@ -74,8 +74,8 @@ pub struct CharterStatus {
     pub check_digits: String,
     /// Number of trustees; 0 until the network is founded.
     pub trustees: u64,
-    /// Whether more trustees are needed. True if the network has at least five counties in three
-    /// Länder, but there are not yet five trustees in three Länder.
+    /// Whether the network needs more trustees. The target is five trustees from three Länder. It
+    /// applies once the network has five counties from three Länder.
     pub needs_trustees: bool,
 }
 
@@ -127,7 +127,7 @@ pub struct Replica {
     pub entries: u64,
     /// Size of these entries in bytes.
     pub bytes: u64,
-    /// Last time the frontier was compared with a peer.
+    /// Last time the stored catalog versions were compared with a peer's.
     pub reconciled_at: Option<Moment>,
     /// Seconds since `reconciled_at`.
     pub lag_s: Option<u64>,
@@ -142,14 +142,13 @@ pub struct Members {
     pub pending: u64,
     /// Number of AGS claimed by more than one member.
     pub disputed: u64,
-    /// Former members that no longer have enough vouches. A former member is omitted if another
-    /// member has taken its AGS. These publishers may be inactive and unable to request vouches
-    /// themselves.
+    /// Former members that no longer have enough vouches. They may be inactive and unable to ask
+    /// for vouches themselves. Omits those whose AGS now belongs to another member.
     pub lapsed: Vec<Publisher>,
     /// Number of members that vouch for the local publisher.
     pub vouches: u64,
-    /// Recommended number of vouches. Only set if the local publisher's membership depends on a
-    /// quorum, otherwise `null`.
+    /// Recommended number of vouches; `null` if the local publisher's membership does not depend on
+    /// a quorum of vouches.
     pub vouches_advised: Option<u64>,
     /// Members that the local publisher depends on: losing any one of them would end its
     /// membership.
@@ -169,8 +168,7 @@ pub struct KeysStatus {
     pub check_digits: String,
     /// Epoch of this machine's signing key; `null` if it has none.
     pub epoch: Option<u64>,
-    /// Whether the catalog is now signed under another delegation, in which case this machine no
-    /// longer signs.
+    /// Whether another signing key has taken over the catalog. If so, this machine no longer signs.
     pub moved: bool,
     /// Unacknowledged heads that this machine did not sign.
     pub foreign_heads: ForeignHeads,
@@ -183,7 +181,8 @@ pub struct ForeignHeads {
     pub count: u64,
     /// The first 16 and the last 16 of these heads, oldest first.
     pub listed: Vec<ForeignHead>,
-    /// Number of entries that lost a merge and are not saved under `conflicts/` yet.
+    /// Number of entries that were overridden in a merge and still have to be saved under
+    /// `conflicts/`.
     pub unsaved: u64,
 }
 
@@ -198,21 +197,22 @@ pub struct ForeignHead {
     pub issued: Moment,
     /// When this node first saw it.
     pub seen: Moment,
-    /// Whether its catalog arrived and was merged. Until then its changes are unknown.
+    /// Whether this head's catalog has been received and merged. Until then, its changes are
+    /// unknown.
     pub merged: bool,
-    /// Number of heads before this one that this machine never saw. Their changes are unknown.
+    /// Number of preceding heads that this machine never received. Their changes are unknown.
     pub skipped: u64,
-    /// Slugs of the first 100 entries that it changed.
+    /// Slugs of the first 100 entries that this head changed.
     pub changed: Vec<String>,
-    /// Number of entries that it changed.
+    /// Number of entries that this head changed.
     pub changed_count: u64,
     /// Subset of `changed` that is now withdrawn, excluding recalls.
     pub withdrawn: Vec<String>,
     /// Subset of `changed` that is now recalled.
     pub recalled: Vec<String>,
-    /// Slugs of the first 100 entries and withdrawals that lost the merge.
+    /// Slugs of the first 100 entries and withdrawals that were overridden in the merge.
     pub lost: Vec<String>,
-    /// Number of entries and withdrawals that lost the merge.
+    /// Number of entries and withdrawals that were overridden in the merge.
     pub lost_count: u64,
 }
 

@@ -12,8 +12,8 @@ use toml_edit::{DocumentMut, value};
 ///
 /// # Errors
 ///
-/// `usage` if the draft is missing or has unpublished edits. Confirming would publish those edits
-/// too.
+/// `usage` if the draft is missing. Also `usage` if the draft has unpublished edits, because
+/// confirming would publish them too.
 pub fn confirm(drafts: &mut [DraftText], today: Date) -> Result<&DraftText, Failure> {
     let usage_error = || {
         let failure = Failure::new(ErrorCode::Usage);

@@ -29,7 +29,7 @@ const PUBLICCODE: &str = "publiccode.yml";
 const SIBLINGS_MAX: usize = 2_000;
 /// Maximum depth when scanning the folder that contains a publiccode.yml.
 const SCAN_DEPTH_MAX: usize = 4;
-/// Contact name that accompanies the role mailbox in the anonymised copy.
+/// Contact name that replaces personal names in the anonymised publiccode.yml.
 const ROLE: &str = "Digitalisierung";
 
 /// Creates a draft from a publiccode.yml, or updates the draft from an earlier import. Manual edits
@@ -232,8 +232,8 @@ impl ImportFiles {
             .chain(self.files.iter().map(|(path, _)| path.as_path()))
     }
 
-    /// Returns the publiccode.yml from which the existing draft was imported, or `None` if the
-    /// draft is missing or handwritten.
+    /// Returns the publiccode.yml that the existing draft was imported from. Returns `None` if
+    /// there is no draft or it was written by hand.
     fn previous_original(&self) -> Result<Option<Vec<u8>>, Failure> {
         let beside = self.draft.0.with_extension(PUBLICCODE);
         let copy = self.draft.0.with_extension("").join(PUBLICCODE);

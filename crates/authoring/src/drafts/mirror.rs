@@ -37,8 +37,8 @@ use super::{DraftsFolder, update};
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::Repository;
 
-/// Age in days at which an unchanged draft is re-dated, so that its entry does not look stale.
-/// Re-dating on every import would resend the entire mirror to every node.
+/// Number of days after which an import refreshes the date of an unchanged draft. Refreshing more
+/// often would make every node download the mirrored entries again.
 const REDATE_AFTER_DAYS: i32 = 90;
 
 /// Parameters of a mirror import.
@@ -152,10 +152,10 @@ pub fn import(
     ))
 }
 
-/// Deletes the drafts of a source after its entries have been withdrawn.
+/// Deletes the drafts mirrored from `source`. Call this after withdrawing their entries.
 ///
-/// `before` is the state of our catalog before that withdrawal. Drafts of entries that were already
-/// withdrawn in `before` are kept. This prevents a later import from reviving those entries.
+/// `before` is the state of our catalog before that withdrawal. If an entry had been withdrawn even
+/// earlier, its draft is kept, so that a later import does not bring the entry back.
 ///
 /// # Errors
 ///
@@ -191,9 +191,10 @@ fn candidates(
     (candidates, refused)
 }
 
-/// Keeps one file per repository. Forks copy the original's `url` and can claim any release date,
-/// so the choice is based only on [`Evidence`]. If files with different content have equally strong
-/// evidence, all are rejected.
+/// Keeps one file per repository: the one with the strongest [`Evidence`] of being the original. If
+/// files with different content tie, all of them are rejected.
+///
+/// Release dates are ignored, because a fork can claim any date.
 fn without_duplicates(
     candidates: Vec<Candidate>,
     drafts: &MirrorDrafts,
@@ -266,9 +267,10 @@ impl Evidence {
     }
 }
 
-/// Returns the repositories that rejected files belong to. They still count as listed, so that an
-/// upstream typo does not delist an entry. A file is matched to its repository by its `url` line or
-/// its path.
+/// Returns the repositories of the rejected files, identified by each file's `url` line or path.
+///
+/// These repositories count as still present in the source. A typo upstream therefore does not
+/// remove an entry.
 fn still_listed(
     members: &[Member],
     refused: &[Problem],

@@ -91,8 +91,7 @@ pub fn create(
     })
 }
 
-/// Fills in the template from `request`. The draft of a support request needs only a title and a
-/// topic to be complete.
+/// Fills in the template for `kind` from `request`.
 fn fill_template(kind: Kind, request: &DraftNewRequest, today: Date) -> Result<Template, Failure> {
     let mut template = Template::new(kind);
     let mut topics = Vec::new();

@@ -78,8 +78,7 @@ impl Context for OfflineContext {
     }
 }
 
-/// Wraps a context so that files are looked up next to a specific draft. That draft may be outside
-/// the home.
+/// A context wrapper that looks up files in the folder of one draft, which may be outside the home.
 pub(super) struct LocalFilesContext<'a> {
     pub(super) inner: &'a dyn Context,
     pub(super) files: FileLister,

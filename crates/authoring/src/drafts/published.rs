@@ -120,11 +120,11 @@ impl PublishedDrafts {
         })
     }
 
-    /// Records a publication of the drafts in `named`, or of all drafts if `named` is empty.
+    /// Records that the drafts in `named` were published. An empty `named` means all drafts.
     ///
-    /// `published` is `None` if no response arrived, in which case the affected entry digests
-    /// become unknown. Records of deleted drafts are removed, and those of skipped drafts are left
-    /// unchanged.
+    /// `published` is the node's response. If it is `None`, the affected entry digests become
+    /// unknown. A draft that was skipped keeps its old record. Records of deleted drafts are
+    /// removed.
     ///
     /// # Errors
     ///
@@ -174,11 +174,11 @@ impl PublishedDrafts {
         }
     }
 
-    /// Marks the entry digests of the drafts in `named` as unknown. If `named` is empty, does so
-    /// for all edited drafts.
+    /// Marks the entry digests of the drafts in `named` as unknown. An empty `named` means all
+    /// edited drafts.
     ///
-    /// Unedited drafts keep their digest. After a snapshot is restored, the digest reveals that
-    /// such a draft is stale.
+    /// Unedited drafts keep their digest, which is needed to detect that they are stale after a
+    /// restore from a snapshot.
     ///
     /// # Errors
     ///

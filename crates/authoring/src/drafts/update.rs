@@ -11,8 +11,8 @@ pub(super) struct MergeResult {
     pub(super) text: String,
     /// Changes applied to the draft.
     pub(super) changes: Vec<Difference>,
-    /// Conflicts in which the manual edit was kept. Each compares the draft's value (old) with the
-    /// imported value (new).
+    /// Fields in which a manual edit was kept instead of the imported value. In each difference,
+    /// the draft's value is the old one and the imported value is the new one.
     pub(super) kept: Vec<Difference>,
 }
 

@@ -23,12 +23,13 @@ use kreisnetz_replica::derived::erasure::GRACE_SECONDS;
 
 const GIT_IGNORE: &str = ".gitignore";
 
-/// Serialises `withdraw` and the periodic check. A race between them could split a draft across two
-/// folders.
+/// Prevents `withdraw` and the periodic check from moving drafts at the same time. A race could
+/// split a draft and its files across two folders.
 static MOVE_LOCK: Mutex<()> = Mutex::new(());
 
-/// Moves aside everything in `folder` that belongs to `slugs`: `SLUG` and `SLUG.toml`, plus
-/// `SLUG.DIGEST` and `SLUG.DIGEST.toml` for versions that lost a merge.
+/// Moves the drafts of `slugs` and their files from `folder` into its `.withdrawn` subfolder.
+///
+/// This covers the names `SLUG`, `SLUG.toml`, `SLUG.DIGEST` and `SLUG.DIGEST.toml`.
 pub fn set_aside(folder: &Path, slugs: &BTreeSet<Slug>, now: Timestamp) -> Result<(), Failure> {
     if slugs.is_empty() {
         return Ok(());

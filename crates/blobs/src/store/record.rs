@@ -40,8 +40,8 @@ pub struct RetainedAsset {
     pub publisher: PublisherId,
     /// Never empty.
     pub reasons: BTreeSet<RetentionReason>,
-    /// Bytes charged against the quotas: the total file size, or 4 KiB times the number of files if
-    /// that is more.
+    /// Bytes charged against the quotas. This is the total file size, but at least 4 KiB times the
+    /// number of files.
     pub bytes: u64,
     /// Whether the SHA-256 sums in the manifest are correct. `None` until checked.
     pub valid: Option<bool>,
@@ -49,7 +49,8 @@ pub struct RetainedAsset {
     pub slug: Option<Slug>,
     /// Unix time at which [`RetentionReason::Retired`] was added.
     pub retired: Option<u64>,
-    /// Whether the asset's entry was withdrawn for erasure, even if its slug is in use again.
+    /// Whether the asset's entry was withdrawn with a request to erase it. Stays set if a different
+    /// entry reuses the slug.
     pub is_erased: bool,
 }
 

@@ -151,9 +151,10 @@ impl BlobStore {
         Ok(())
     }
 
-    /// Records whether the SHA-256 sums of a kept manifest are correct. If they are not, the next
-    /// garbage collection deletes the asset's files. The record remains and counts against the
-    /// quota, so that the files are not fetched again.
+    /// Records whether the SHA-256 sums in a manifest are correct.
+    ///
+    /// The next garbage collection deletes the files of an invalid manifest. Its record remains, so
+    /// that the files are not fetched again. The record still counts against the quota.
     ///
     /// # Errors
     ///

@@ -40,11 +40,12 @@ impl BlobStore {
         self.update(manifest, |asset, _| asset.is_erased = true)
     }
 
-    /// Starts the grace period at Unix time `now`, unless it has already started.
+    /// Keeps the files of a removed entry for a grace period that starts at Unix time `now`. A
+    /// running grace period is not restarted.
     ///
     /// Returns `false` if this would exceed the publisher's quota for retired assets or the total
-    /// limit. Assets that were retired earlier are never evicted. Otherwise an attacker with a
-    /// stolen key could force the deletion of the owner's files.
+    /// limit. Older retired assets are never evicted to make room, so that an attacker with a
+    /// stolen key cannot force their deletion.
     ///
     /// # Errors
     ///
@@ -61,8 +62,8 @@ impl BlobStore {
         Ok(is_retired)
     }
 
-    /// Cancels the grace period of a manifest that is in use again. Adds [`RetentionReason::Wanted`] if no
-    /// other reason remains.
+    /// Cancels the grace period of a manifest that is in use again. If that leaves no reason to
+    /// keep the manifest, adds [`RetentionReason::Wanted`].
     ///
     /// # Errors
     ///
@@ -77,8 +78,8 @@ impl BlobStore {
         })
     }
 
-    /// Removes a manifest if its record satisfies `condition`, even if there are still reasons to
-    /// keep it. The next garbage collection deletes the files that no other manifest lists.
+    /// Removes a manifest if its record satisfies `condition`, ignoring its retention reasons. The
+    /// next garbage collection deletes the unreferenced files.
     ///
     /// # Errors
     ///
@@ -113,7 +114,7 @@ impl BlobStore {
                 && counted.map(|other| other.bytes).sum::<u64>() <= self.limits.total)
     }
 
-    /// Durably updates a record. Skips the write if it is unchanged or does not exist.
+    /// Durably updates a record. Writes nothing if the record is missing or unchanged.
     fn update(
         &self,
         manifest: &Digest,

@@ -41,7 +41,7 @@ fn line(path: &str, size: u64) -> Line {
     )
 }
 
-/// Builds a case whose signed totals match, as if the publisher were the attacker.
+/// Builds a test case whose signed totals match the manifest.
 fn case(name: impl Into<String>, v: u64, files: Vec<Line>, code: &'static str) -> Case {
     let (bytes, count) = (
         files

@@ -83,9 +83,10 @@ impl Graph {
         Admission::from_rows(rows.collect())
     }
 
-    /// If the publisher's membership depends on a single member, that member appears in every chain
-    /// of vouches that admits the publisher. It is therefore enough to test the members of one such
-    /// chain.
+    /// Returns the members without which `publisher` would lose its membership.
+    ///
+    /// Such a member appears in every chain of vouches that admits the publisher, so only one chain
+    /// is tested.
     pub(super) fn critical_vouchers(&self, publisher: &PublisherId) -> Vec<PublisherId> {
         let Ok(target) = self.nodes.binary_search_by_key(publisher, |node| node.id) else {
             return Vec::new();
@@ -106,11 +107,11 @@ impl Graph {
             .collect()
     }
 
-    /// Returns the members in order of admission, and the support of every node. Vouches by
-    /// `ignored` do not count.
+    /// Returns the members in order of admission, and each node's `Support`. Vouches by `ignored`
+    /// do not count.
     ///
-    /// If `target` is set, the search stops once the target is admitted. It then also skips every
-    /// publisher that cannot vouch, except for the target.
+    /// If `target` is set, the result is only complete enough to tell whether the target is
+    /// admitted.
     fn search(&self, ignored: Option<usize>, target: Option<usize>) -> (Vec<usize>, Vec<Support>) {
         let mut supports = vec![Support::default(); self.nodes.len()];
         let mut members: Vec<usize> = (0..self.nodes.len())

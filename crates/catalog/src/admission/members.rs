@@ -9,9 +9,9 @@ use super::rule::UnmetRequirement;
 /// The status of a publisher.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Membership {
-    /// A starting point of the charter: a trustee or a former one.
+    /// A current or former trustee of the charter. Needs no vouches.
     Founding,
-    /// A starting point of the local policy.
+    /// On the local allowlist. Needs no vouches.
     Allowed,
     /// Vouched for by members.
     Admitted,
@@ -32,9 +32,9 @@ impl Membership {
 /// A [`Membership`] with its details.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum MembershipReason {
-    /// A starting point of the charter.
+    /// A current or former trustee of the charter.
     Founding,
-    /// A starting point of the local policy.
+    /// On the local allowlist.
     Allowed,
     /// Enough members vouch for it.
     Vouched,
@@ -43,7 +43,7 @@ pub enum MembershipReason {
         /// The unmet requirements; never empty.
         unmet: Vec<UnmetRequirement>,
     },
-    /// Never a member, even if it is a starting point.
+    /// Not a member. A block overrides vouches, trusteeship and the allowlist.
     Blocked {
         /// Whether the charter blocks the publisher. If `false`, only the local policy does.
         by_charter: bool,

@@ -13,17 +13,18 @@ use super::profile::Profile;
 use super::rule::{MUNICIPALITY_VOUCHES_MAX, VOUCHES_MAX};
 use crate::charter::Terms;
 
-/// Whether a vouch counts, assuming that its author is a member. If the vouch does not count, the
-/// variant names the first rule that the vouch violates.
+/// Whether a vouch counts towards membership, or else the first rule that it violates. Assumes that
+/// the vouch's author is a member.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum VouchStatus {
     Effective,
-    /// The author has another vouch for the same AGS or partner, and that vouch has an earlier
-    /// slug.
+    /// The author has already vouched for the same AGS or partner. Only the first vouch in slug
+    /// order counts.
     Duplicate,
-    /// The author has already reached the per-author limit with vouches whose slugs sort earlier.
+    /// The author has too many vouches. Only the first ones in slug order count.
     OverLimit,
-    /// The author is not a county, or vouches for itself or for a municipality of another county.
+    /// The author may not give this vouch. Only counties can vouch. A county cannot vouch for
+    /// itself or for another county's municipality.
     NotEligible,
     /// The vouch names a publisher whose inception is unknown.
     Unknown,
@@ -115,9 +116,11 @@ impl Register {
         self.evaluate_vouches(author).collect()
     }
 
-    /// Returns the publishers whose inceptions are needed. These are the starting points, the
-    /// publishers in the local policy, and the publishers that have received an eligible vouch.
-    /// Vouches beyond the per-author limit are ignored.
+    /// Returns the publishers whose inceptions are needed to compute the membership:
+    ///
+    /// - The starting points.
+    /// - The publishers in the local policy.
+    /// - The publishers that have received an eligible vouch within its author's limit.
     #[must_use]
     pub fn referenced_publishers(&self) -> BTreeSet<PublisherId> {
         let vouched = (self.vouches.keys())
@@ -146,9 +149,10 @@ impl Register {
         self.graph().critical_vouchers(publisher)
     }
 
-    /// Decides which of an author's vouches count. The per-author limits are applied before
-    /// inceptions are checked, so that an inception that arrives late never displaces another
-    /// vouch.
+    /// Decides which of an author's vouches count.
+    ///
+    /// A vouch uses up the author's limit even if its subject's inception is unknown. An inception
+    /// that arrives later therefore cannot displace another vouch.
     fn evaluate_vouches(&self, author: &PublisherId) -> impl Iterator<Item = (Vouch, VouchStatus)> {
         let county = self.identity(author).and_then(Profile::county);
         let mut subjects: BTreeSet<Result<Ags, PublisherId>> = BTreeSet::new();

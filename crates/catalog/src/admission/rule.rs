@@ -10,7 +10,8 @@ pub const QUORUM: usize = 3;
 pub const LAENDER_MIN: usize = 2;
 /// Recommended number of vouches. A member with this many rarely depends on a single voucher.
 pub const VOUCHES_RECOMMENDED: usize = 5;
-/// Maximum number of effective vouches per author, excluding those for its own municipalities.
+/// Maximum number of vouches that count per county. Vouches for the county's own municipalities
+/// have a separate limit.
 pub const VOUCHES_MAX: usize = 24;
 /// Maximum number of effective vouches by a county for its own municipalities.
 pub const MUNICIPALITY_VOUCHES_MAX: usize = 300;
@@ -58,8 +59,8 @@ impl Tally {
         self.counties.insert(county)
     }
 
-    /// Returns the unmet requirements. For a municipality, the caller must have added only its own
-    /// county.
+    /// Returns the unmet requirements for membership. If the publisher is a municipality, the tally
+    /// must contain no county other than its own.
     pub(super) fn unmet(
         &self,
         class: Class,

@@ -13,12 +13,12 @@ use super::version::{Charter, CharterError};
 
 /// Maximum size of an encoded chain. Beyond it, the oldest ancestors are dropped.
 pub const CHAIN_BYTES_MAX: usize = 16 * 1024 * 1024;
-/// Maximum amount by which a rival's version number may exceed the current version number. The next
-/// version must have a higher number than the rival. Without this limit, retired trustees could
-/// therefore exhaust the version numbers.
+/// Maximum amount by which a forked (rival) version's number may exceed the current version's
+/// number. Prevents former trustees from exhausting the version numbers.
 const RIVAL_LEAD_MAX: u64 = 1 << 20;
 
-/// The current charter version, its known ancestors, and an optional rival.
+/// The current charter version and its known ancestors. May also hold a rival, i.e. a competing
+/// version from a fork.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Chain {
     current: Charter,
@@ -27,12 +27,12 @@ pub struct Chain {
     rival: Option<Charter>,
 }
 
-/// The signatures on a version, counted against the trustees of one predecessor.
+/// The approval of a charter version by the trustees of one of its predecessors.
 #[derive(Clone, Debug)]
 pub struct Approval<'a> {
     /// The version whose trustees are counted.
     pub predecessor: &'a Charter,
-    /// Its trustees that have signed.
+    /// The predecessor's trustees that have signed the new version.
     pub signers: Vec<PublisherId>,
     /// Number of signers needed for a majority.
     pub needed: usize,
@@ -100,9 +100,11 @@ impl Chain {
         Ok(Self::from_versions(parse(&file.current)?, ancestors, rival))
     }
 
-    /// Builds a chain from untrusted `versions`, trusting only the one with the digest `anchor`.
-    /// Its ancestors are authenticated by their digests, and its successors by [`Self::extend`].
-    /// Returns `None` if the anchor is missing.
+    /// Builds a chain from untrusted `versions`, starting from the trusted version whose digest is
+    /// `anchor`. Returns `None` if that version is missing.
+    ///
+    /// Earlier versions are authenticated by their digests. Later versions are checked by
+    /// [`Self::extend`].
     #[must_use]
     pub fn anchored(anchor: &Digest, versions: &[Charter]) -> Option<Self> {
         let trusted = versions.iter().find(|it| it.digest() == *anchor)?;
@@ -133,8 +135,8 @@ impl Chain {
         self.ancestors.iter().chain([&self.current])
     }
 
-    /// Returns an approved version that forks from an ancestor of this chain. It remains the rival
-    /// until a later version descends from it.
+    /// Returns the rival: a competing, approved version that forks from an earlier version of this
+    /// chain. The rival is cleared once the chain includes a descendant of it.
     #[must_use]
     pub const fn rival(&self) -> Option<&Charter> {
         self.rival.as_ref()
@@ -151,10 +153,12 @@ impl Chain {
         self.versions().rev().map(Charter::digest)
     }
 
-    /// Returns the versions that a peer lacks, given that it has the versions in `peer_versions` and their
-    /// ancestors. Descendants of `peer_versions` come first, in ascending order, followed by versions from
-    /// merged branches. Empty if `peer_versions` has no descendants. A peer without any version
-    /// lacks them all.
+    /// Returns the versions to send to a peer that has `peer_versions` and their ancestors.
+    ///
+    /// Descendants of `peer_versions` come first, in ascending order. Versions from merged branches
+    /// follow. If there are no descendants, the result is empty.
+    ///
+    /// If `peer_versions` is empty, returns all versions.
     pub fn missing(&self, peer_versions: &[Digest]) -> impl Iterator<Item = &Charter> + use<'_> {
         let mut known: BTreeSet<Digest> = peer_versions.iter().copied().collect();
         for version in self.versions().rev() {
@@ -223,7 +227,7 @@ impl Chain {
     ///
     /// # Errors
     ///
-    /// [`CharterError::NotATrustee`] unless every key is a root key of a predecessor's trustee.
+    /// [`CharterError::NotATrustee`] if a key does not belong to a trustee of a preceding version.
     pub fn sign(&mut self, root_keys: &[&SecretKey]) -> Result<(), CharterError> {
         let trustees: Vec<&Trustee> = (self.known_predecessors(&self.current))
             .flat_map(|predecessor| &predecessor.trustees)
@@ -250,11 +254,12 @@ impl Chain {
             .collect()
     }
 
-    /// Advances the chain as far as `versions` allow, and returns whether the chain changed.
+    /// Adds the acceptable `versions` to the chain. Returns whether the chain changed.
     ///
-    /// A version is accepted if the current trustees have approved it. If an approved version forks
-    /// from an earlier version of the chain, it becomes the [rival](Self::rival) instead. Any rule
-    /// for choosing between the two branches would let retired trustees rewrite history.
+    /// A version is accepted if the current trustees have approved it.
+    ///
+    /// An approved version that forks from an earlier version only becomes the
+    /// [rival](Self::rival). Switching to it would let former trustees rewrite history.
     pub fn extend(&mut self, versions: impl IntoIterator<Item = Charter>) -> bool {
         let mut offered: Vec<Charter> = versions.into_iter().collect();
         offered.sort_by_key(|version| (version.number(), version.digest()));

@@ -38,9 +38,9 @@ impl Trustee {
 pub struct Terms {
     /// Name of the network, for display: 1 to 100 bytes without control characters.
     pub name: String,
-    /// In a [`Charter`](super::Charter), sorted by id and unique.
+    /// The trustees. A [`Charter`](super::Charter) keeps them sorted by id and free of duplicates.
     pub trustees: Vec<Trustee>,
-    /// Former trustees that are still starting points.
+    /// Former trustees. They remain members without needing vouches.
     pub former_trustees: BTreeSet<PublisherId>,
     /// Publishers that are never members.
     pub blocked: BTreeSet<PublisherId>,
@@ -76,7 +76,7 @@ impl Terms {
         self.trustees.sort_by_key(Trustee::publisher);
     }
 
-    /// Demotes a trustee to a former trustee, which remains a starting point.
+    /// Demotes a trustee to a former trustee. It remains a member without needing vouches.
     pub fn remove_trustee(&mut self, publisher: &PublisherId) {
         if self.trustee(publisher).is_some() {
             self.trustees.retain(|it| it.publisher() != *publisher);
@@ -84,8 +84,7 @@ impl Terms {
         }
     }
 
-    /// Blocks a publisher. If the publisher is a trustee, it is demoted to a former trustee. It
-    /// thus becomes a starting point again when the block is lifted.
+    /// Blocks a publisher. A trustee is also demoted to a former trustee.
     pub fn block(&mut self, publisher: PublisherId) {
         self.remove_trustee(&publisher);
         self.blocked.insert(publisher);

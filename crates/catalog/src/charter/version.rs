@@ -46,11 +46,11 @@ pub enum CharterError {
     /// The version or the chain exceeds its size limit.
     #[error("the charter is too large")]
     TooLarge,
-    /// Unblocking is impossible: nodes have deleted the entry and could no longer verify its
-    /// catalog.
+    /// The version would unblock an entry. Blocks are permanent, because nodes have already deleted
+    /// the entry.
     #[error("a blocked entry cannot be unblocked")]
     UnblocksEntry,
-    /// The keys are not root keys of a predecessor's trustee, or there are too few.
+    /// A key does not belong to a trustee of a preceding version, or too few keys were given.
     #[error("the keys do not belong to an eligible trustee")]
     NotATrustee,
 }
@@ -258,7 +258,8 @@ impl Charter {
         self.0.network
     }
 
-    /// Returns the version number: 1 for the first, otherwise the highest predecessor's plus one.
+    /// Returns the version number. The first version is 1. Each later version is one higher than
+    /// its highest predecessor.
     #[must_use]
     pub fn number(&self) -> u64 {
         self.0.number
@@ -276,7 +277,8 @@ impl Charter {
         &self.0.terms
     }
 
-    /// Returns the trustees of a predecessor that have signed this version with enough root keys.
+    /// Returns the trustees of `predecessor` that have signed this version. A trustee counts only
+    /// if enough of its root keys have signed.
     #[must_use]
     pub fn signers(&self, predecessor: &Self) -> Vec<PublisherId> {
         let valid = cose::valid_signers(self.bytes(), Payload::DOMAIN, &predecessor.root_keys());
@@ -289,8 +291,8 @@ impl Charter {
             .collect()
     }
 
-    /// Whether this version follows `predecessor` and a majority of that version's trustees have
-    /// signed it.
+    /// Whether this version follows `predecessor` and is signed by a majority of the predecessor's
+    /// trustees.
     #[must_use]
     pub fn is_approved_by(&self, predecessor: &Self) -> bool {
         self.predecessors().contains(&predecessor.digest())

@@ -70,8 +70,7 @@ fn valid() -> Vec<(&'static str, Vec<u8>)> {
     heads
 }
 
-/// Returns a head that embeds a delegation to key 7. The keys derived from `seeds` sign the
-/// delegation.
+/// Returns a head whose delegation is signed by the keys derived from `seeds`.
 fn with_delegation_signed_by(seeds: &[u8]) -> Vec<u8> {
     let county = published();
     let keys: Vec<SecretKey> = seeds.iter().copied().map(key).collect();

@@ -49,7 +49,7 @@ fn large_value() -> Value {
     Value::Bytes(vec![9; SIGNATURE_BYTES])
 }
 
-/// `{1: -49}`.
+/// Returns the COSE header `{1: -49}`, which names an unsupported algorithm.
 fn other_algorithm() -> Value {
     Value::Bytes(vec![0xa1, 0x01, 0x38, 0x30])
 }

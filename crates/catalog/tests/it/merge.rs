@@ -6,7 +6,7 @@ use proptest::prelude::*;
 
 const SLUGS: [&str; 4] = ["a", "b", "c", "d"];
 
-/// One publication. If the step withdraws an entry that is not live, it publishes a head without
+/// A change that is published as one head. Withdrawing a missing entry publishes a head without
 /// changes.
 #[derive(Clone, Copy, Debug)]
 enum Step {

@@ -70,8 +70,7 @@ fn frontier(counties: &[&County]) -> Vec<FrontierItem> {
     items
 }
 
-/// Publishes a head of `by` whose frontier is `seen`. Returns the witness that this head gives for
-/// `seen[0]`.
+/// Returns a witness in which the county `by` confirms the head of `seen[0]`.
 fn witness_by(by: &mut County, seen: &[&County], day: u64) -> (VerifiedWitness, Identity) {
     let head = by.publish_seeing(Vec::new(), seen, day);
     (

@@ -140,8 +140,8 @@ async fn show(session: &Session<'_>, output: Option<PathBuf>) -> ApiResult<Chart
     Ok(response)
 }
 
-/// Examines `chain`. If there is no local node in the same network, the description is based on the
-/// file alone.
+/// Asks the local node to describe `chain`. Without a node in the same network, describes the chain
+/// from its own contents.
 async fn examine(session: &Session<'_>, chain: &Chain) -> ApiResult<CharterData> {
     match send(
         session,
@@ -332,7 +332,8 @@ async fn take(
     send(session, &CharterOperation::Take(request)).await
 }
 
-/// Never overwrites an existing file, since it may contain collected signatures.
+/// Writes the charter to a new file. An existing file is never overwritten, since it may contain
+/// collected signatures.
 fn write(session: &Session<'_>, path: &Path, data: &mut CharterData) -> Result<(), Failure> {
     let contents = hex::decode(data.contents.take().unwrap_or_default());
     data.file = Some(path.display().to_string());

@@ -177,8 +177,7 @@ fn unquoted(value: &serde_json::Value) -> String {
     }
 }
 
-/// Fails if the settings file is unreadable. Other commands can query a running node without that
-/// file, but `config` has to show the file's contents.
+/// Fails if the settings file is unreadable, since `config` has to show its contents.
 fn require_readable(home: &Home) -> Result<(), Failure> {
     match open_file(&home.config()) {
         Err(error) if error.kind() == ErrorKind::PermissionDenied => {

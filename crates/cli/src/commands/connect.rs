@@ -115,7 +115,7 @@ async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
     Ok(flawed.map_or(0, |_| ErrorCode::Partial.exit()))
 }
 
-/// Fetches or imports the catalogs. Returns the totals, and the report of an import.
+/// Fetches or imports the catalogs. Returns the totals and, after an import, its report.
 async fn fill(
     session: &mut Session<'_>,
     network: &Network,
@@ -137,7 +137,7 @@ async fn fill(
     Ok(filled)
 }
 
-/// Returns a node that knows the network's contacts.
+/// Returns a running node that has been given the network's contact addresses.
 async fn start(session: &Session<'_>, network: &Network) -> Result<Node, Failure> {
     if !session.client().is_running().await {
         let settings = network.settings(session.loaded);

@@ -264,7 +264,7 @@ fn draft_state(planned: &PublishData, slug: &str, path: &str) -> DraftState {
 }
 
 /// Asks whether to import the images referenced by a `publiccode.yml`, since the next `publish`
-/// makes them public. In non-interactive use they are imported and listed in the response.
+/// makes them public. In non-interactive use, they are imported without asking.
 fn confirm_images(
     session: &mut Session<'_>,
     request: &DraftImportRequest,

@@ -63,8 +63,8 @@ pub(crate) fn print(process: &mut Process<'_>, topic: Option<&str>) -> Result<u8
     output.text(&text).map(|()| 0)
 }
 
-/// Formats a help page for the terminal. If the page is longer than `height`, the list of global
-/// flags is replaced by a pointer to the page that describes them.
+/// Formats a help page for the terminal. A page taller than `height` refers to the global flags
+/// instead of listing them.
 fn page(
     topic: Option<&str>,
     language: Language,

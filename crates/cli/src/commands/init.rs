@@ -132,15 +132,16 @@ fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u
     Ok(0)
 }
 
-/// Returns the charter file to use. The system-wide one does not apply to readers and founders.
+/// Returns the charter file from `--network`, or else the system-wide file. Readers and founders
+/// never use the system-wide file.
 fn network_file(session: &Session<'_>, args: &InitArgs) -> Option<PathBuf> {
     let is_chosen = args.found || Home::new(session.home()).is_reader();
     let system = session.loaded.system_charter_file();
     args.network.clone().or(system.filter(|_| !is_chosen))
 }
 
-/// Builds the request from the flags, prompting for missing values. Also returns the host that a
-/// founder typed. Does not write any files.
+/// Builds the request from the flags, prompting for missing values. When founding a network, also
+/// returns the host name that the user entered. Does not write any files.
 fn request(
     session: &mut Session<'_>,
     args: &InitArgs,
@@ -264,7 +265,7 @@ fn render(response: &ApiResponse<InitData>, screen: &Screen) -> String {
     out
 }
 
-/// Lists the members to ask, and introduces the e-mail that follows.
+/// Renders the members to ask for a vouch, and the introduction to the application e-mail.
 fn render_application(application: &Application, screen: &Screen) -> String {
     let (members, language) = (&application.members, screen.language);
     let mut text = "\n".to_owned();

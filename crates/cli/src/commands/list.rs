@@ -46,7 +46,7 @@ pub(crate) enum View {
     Mine,
 }
 
-/// The names of each view: English, German, then others that people try.
+/// The names of each view: English, German, then synonyms.
 #[rustfmt::skip]
 pub(super) const VIEWS: &[(View, &[&str])] = &[
     (View::Topics, &["topics", "themen", "handlungsfelder", "categories", "kategorien", "tags"]),
@@ -96,7 +96,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: ListArgs) -> Result<u8,
     browse(session, args.query).await
 }
 
-/// Prints the list that `query.words` names.
+/// Prints the list selected by `query.words`.
 pub(super) async fn browse(session: &mut Session<'_>, mut query: Query) -> Result<u8, Failure> {
     let words = std::mem::take(&mut query.words);
     let name = words.join(" ");
@@ -167,8 +167,8 @@ fn add_filter(query: &mut Query, name: &str) -> bool {
     true
 }
 
-/// Unless `query` names kinds, restricts it to what publishers offer. That omits county profiles
-/// and adoptions, which appear with the county and the adopted entry.
+/// Adds a default kind filter that hides county profiles and adoptions. Leaves `query` unchanged if
+/// it already filters by kind.
 fn offers(mut query: Query) -> Query {
     let names_kind = |filter: &String| {
         let facet = filter.split('=').next().and_then(Facet::by_label);
@@ -184,7 +184,7 @@ fn offers(mut query: Query) -> Query {
     query
 }
 
-/// Wraps `data` in the envelope of the response that it was derived from.
+/// Wraps `data` in a response that has the metadata of `from`.
 fn derived<T: Document, U>(data: T, from: ApiResponse<U>) -> ApiResponse<T> {
     let mut response = ApiResponse::new(data, from.as_of, from.source);
     response.warnings = from.warnings;
@@ -367,7 +367,7 @@ async fn count(
     backend.call(&request).await
 }
 
-/// Applies `--offset`, `--limit` and `--fail-empty` to rows that are not entries.
+/// Applies `--offset`, `--limit` and `--fail-empty` to `rows`.
 fn select_rows<T>(rows: Vec<T>, query: &Query) -> Result<Vec<T>, Failure> {
     let size = |number: u64| usize::try_from(number).unwrap_or(usize::MAX);
     let rest = rows.into_iter().skip(query.offset.map_or(0, size));

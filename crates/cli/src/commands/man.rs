@@ -125,8 +125,8 @@ fn section(heading: &str, text: &str) -> String {
     format!(".SH {heading}\n.RS -5\n{}.RE\n", paragraphs.join(".PP\n"))
 }
 
-/// Escapes a line for roff. This prevents roff from treating the line as a request, and from
-/// substituting characters that users may copy and paste.
+/// Escapes a line so that roff prints it literally, without interpreting requests or substituting
+/// characters.
 fn escape_roff(line: &str) -> String {
     let guard = if line.starts_with('.') { "\\&" } else { "" };
     let line = line

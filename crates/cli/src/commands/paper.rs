@@ -55,8 +55,8 @@ pub(super) async fn run(session: &mut Session<'_>, args: PaperArgs) -> Result<u8
     )
 }
 
-/// Returns whether the extension selects HTML. Word and LibreOffice open an HTML file if its
-/// extension is `.doc`, but not if it is `.docx` or `.odt`.
+/// Returns whether the file extension selects HTML. `.doc` does too, because Word and LibreOffice
+/// open HTML files with that extension.
 fn is_html(file: &Path) -> Result<bool, Failure> {
     let extension = file.extension().unwrap_or_default().to_ascii_lowercase();
     match extension.to_str() {

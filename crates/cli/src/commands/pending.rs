@@ -170,7 +170,7 @@ pub(super) fn describe_requirement(note: &UnmetCondition, screen: &Screen) -> St
     )
 }
 
-/// Returns the message key and the JSON name of a standing.
+/// Returns the message key and the JSON name of a non-member's status.
 pub(super) const fn standing(standing: PendingStatus) -> (&'static str, &'static str) {
     match standing {
         PendingStatus::Pending => ("standing-pending", "pending"),

@@ -164,7 +164,8 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<
     Ok(exit_code(&args, handover.as_ref()))
 }
 
-/// Hands the change over if no permanent node does, and adds the result to `response`.
+/// Copies the change to peers and records the outcome in `response`. Returns `None` if no handover
+/// is needed, e.g. because a permanent node is running.
 pub(super) async fn hand_over(
     session: &mut Session<'_>,
     node: Node,
@@ -178,7 +179,8 @@ pub(super) async fn hand_over(
     Some(handover)
 }
 
-/// With `--wait`, a script relies on success meaning that this machine is no longer needed.
+/// Returns a nonzero code if `--wait` was given and the change is not fully copied to peers.
+/// Scripts rely on 0 to mean that this machine can shut down.
 fn exit_code(args: &PublishArgs, handover: Option<&Handover>) -> u8 {
     let is_incomplete = handover.is_some_and(|handover| !handover.is_complete());
     if is_incomplete && args.wait.is_some_and(|wait| wait > 0) {
@@ -209,8 +211,8 @@ async fn confirm(
     Ok(planned.shown)
 }
 
-/// Builds the request from the drafts. With `--confirm`, updates the `county` draft in the request
-/// to today's date.
+/// Builds the request from the drafts. With `--confirm`, the request's `county` draft gets today's
+/// date.
 fn request(loaded: &LoadedConfig, args: &PublishArgs) -> Result<PublishRequest, Failure> {
     let mut request = PublishRequest {
         slugs: args.slugs.clone(),
@@ -228,7 +230,7 @@ fn request(loaded: &LoadedConfig, args: &PublishArgs) -> Result<PublishRequest, 
     Ok(request)
 }
 
-/// Like [`render`], but takes the holders from `handover` if there was one.
+/// Like [`render`], but reports which peers have a copy according to `handover`, if given.
 pub(super) fn render_handover(
     response: &ApiResponse<PublishData>,
     handover: Option<&Handover>,
@@ -241,8 +243,8 @@ pub(super) fn render_handover(
     render_plan(data, screen) + &handover.render(screen) + &undo(screen, data.undo.as_deref())
 }
 
-/// Renders the changes and draft problems, followed by the undo command or, for a dry run, the
-/// command that applies them.
+/// Renders the changes, the draft problems and the undo command. A dry run shows the command that
+/// applies the changes instead of the undo command.
 pub(super) fn render(response: &ApiResponse<PublishData>, screen: &Screen) -> String {
     let data = &response.data;
     let mut out = render_plan(data, screen);

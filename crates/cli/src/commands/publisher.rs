@@ -124,7 +124,7 @@ fn all_facts(data: &PublisherData, screen: &Screen) -> Vec<Fact> {
     facts
 }
 
-/// Describes why the publisher is a member, or its standing if it is not.
+/// Describes why the publisher is a member. For a non-member, describes its status.
 fn membership_reason(data: &PublisherData, screen: &Screen) -> String {
     let path = &data.path;
     let key = match (path.rule, path.standing) {

@@ -14,7 +14,8 @@ pub(super) struct RunArgs {
     verbose: u8,
 }
 
-/// Does not drop root, because the node refuses to run as root. The node handles signals itself.
+/// Runs the node. Unlike other commands, it does not drop root: the node refuses to start as root.
+/// The node installs its own signal handlers.
 pub(super) fn main(invocation: Invocation<'_, '_>, args: RunArgs) -> Result<u8, Failure> {
     invocation.global.reject_dry_run("run")?;
     invocation.global.reject_fields("run")?;

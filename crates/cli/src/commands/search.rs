@@ -396,7 +396,7 @@ fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
     ]
 }
 
-/// Summarises the adopters' costs. Their effort in days is only shown with the full entry.
+/// Summarises the costs that adopters reported, excluding their effort in days.
 fn costs(hit: &SearchHit, screen: &Screen) -> String {
     kreisnetz_present::wording::costs::brief(screen.language, &hit.usage.costs)
 }
@@ -432,7 +432,8 @@ fn not_found_note(data: &SearchData, screen: &Screen) -> String {
     message_line(screen, "search-not-found", &args!["words" => words])
 }
 
-/// Names the first other publisher and counts the rest. Empty if there are none.
+/// Formats the other publishers of equivalent entries: the first by name, the rest as a count.
+/// Empty if there are none.
 fn other_publishers(notes: &[Equivalence], screen: &Screen) -> String {
     let names: Vec<String> = notes
         .iter()

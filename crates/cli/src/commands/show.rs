@@ -34,7 +34,7 @@ const COLUMNS_MIN: usize = 80;
 /// Maximum number of findings, measures and matches in an overview.
 const ITEMS_MAX: usize = 6;
 
-/// Range of maximum lengths for a fact, in characters. The largest limit is tried first.
+/// Range of lengths, in characters, to which a fact may be truncated to fit the screen.
 const FACT_CHARS: std::ops::RangeInclusive<usize> = 50..=600;
 
 #[derive(clap::Parser, Debug)]
@@ -127,13 +127,14 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
     Ok(exit)
 }
 
-/// Returns the publisher in `uelzen/` or in the URL of a publisher's page.
+/// Extracts the publisher name from `NAME/` or from the URL of a publisher's page.
 fn explicit_county(text: &str) -> Option<&str> {
     let before_slash = text.strip_suffix('/').filter(|name| !name.contains('/'));
     before_slash.or_else(|| page_url::publisher(text))
 }
 
-/// Shows the publisher or the list called `name`, after looking for an own entry ended in `failure`.
+/// Shows the publisher or list called `name`. This is the fallback if the local catalog has no such
+/// entry. `failure` is the error from that lookup.
 async fn show_other(
     session: &mut Session<'_>,
     backend: Backend,

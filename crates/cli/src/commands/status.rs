@@ -83,8 +83,7 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: StatusArgs) -> Resu
     }
 }
 
-/// Returns minimal settings, so that a running node can be queried even if the settings files are
-/// invalid. The node keeps using the settings it has loaded, and reports the errors in its status.
+/// Returns minimal settings for querying a running node when the settings files are invalid.
 fn fallback_settings(sources: Sources) -> Option<LoadedConfig> {
     let loaded = load_without_files(sources).ok()?;
     let is_listening = |socket: PathBuf| UnixStream::connect(socket).is_ok();
@@ -367,8 +366,8 @@ fn catalog(data: &StatusData, screen: &Screen) -> String {
     screen.language.text("status-head", &msg_args)
 }
 
-/// Advice about this county's vouches and lapsed members. These are not health checks, since the
-/// node works regardless.
+/// Returns advice about this county's vouches and about lapsed members. The advice does not affect
+/// the node's health.
 fn membership(members: &kreisnetz_api::Members, screen: &Screen) -> Vec<Fact> {
     let language = screen.language;
     let listed = |[label, key]: [&str; 2], publishers: &[kreisnetz_api::Publisher], limit| {

@@ -39,7 +39,7 @@ pub(super) async fn with_progress(session: &mut Session<'_>, node: &Node) -> Api
     response
 }
 
-/// Words the number of catalogs and entries.
+/// Formats the number of catalogs and entries as localised text.
 pub(super) fn counts(screen: &Screen, catalogs: u64, entries: u64) -> String {
     let counts = args!["catalogs" => catalogs, "entries" => entries];
     screen.language.text("connect-counts", &counts)

@@ -14,13 +14,13 @@ use Meaning::{Hint, Run, Use};
 enum Meaning {
     /// Runs this command instead, with the remaining arguments.
     Run(&'static str),
-    /// Fails and names this command.
+    /// Fails with a hint to use this command.
     Use(&'static str),
     /// Fails with the message `hint-unknown_command-NAME`.
     Hint(&'static str),
 }
 
-/// Words for the uppercase placeholders in [`SYNONYMS`].
+/// The words that each uppercase placeholder in [`SYNONYMS`] stands for.
 #[rustfmt::skip]
 const CLASSES: &[(&str, &str)] = &[
     ("LIST", "list|ls|ll|dir|browse|liste|listen|auflisten|stoebern"),
@@ -40,8 +40,11 @@ const CLASSES: &[(&str, &str)] = &[
     ("CONFIG", "config|settings|setting|configure|configuration|conf|options|preferences|einstellungen|konfiguration|konfigurieren"),
 ];
 
-/// Patterns of leading words, and their meaning. The first match applies. `|` separates
-/// alternatives. `$` means that no argument follows, and `*` that exactly one does.
+/// Patterns for the first words of a command line, each with its meaning. The first match applies.
+///
+/// - `|` separates alternatives.
+/// - `$` matches if no argument follows.
+/// - `*` matches if exactly one argument follows.
 #[rustfmt::skip]
 const SYNONYMS: &[(&str, Meaning)] = &[
     // Browsing
@@ -174,7 +177,7 @@ const SYNONYMS: &[(&str, Meaning)] = &[
     ("usage|manual|docs|doc|tutorial|examples|h|anleitung|handbuch|beispiele", Run("help")),
 ];
 
-/// Flags of other programs, and the flag to suggest if the command has it.
+/// Flags known from other programs, each with the equivalent flag to suggest.
 const FLAGS: &[(&str, &str)] = &[
     ("--format", "--json"),
     ("--force", "--yes"),
@@ -196,7 +199,7 @@ const FLAGS: &[(&str, &str)] = &[
 ///
 /// # Errors
 ///
-/// `unknown_command`, with a hint, for a synonym that is not run.
+/// `unknown_command` if the synonym only leads to a hint.
 pub(crate) fn resolve(words: &[String]) -> Result<Vec<String>, Failure> {
     let positions = positionals(words);
     let mut words = words.to_vec();
@@ -234,13 +237,14 @@ pub(crate) fn resolve(words: &[String]) -> Result<Vec<String>, Failure> {
     }
 }
 
-/// Returns the flag that corresponds to one of another program.
+/// Returns this program's equivalent of a flag known from other programs.
 pub(crate) fn flag(name: &str) -> Option<&'static str> {
     let found = FLAGS.iter().find(|(foreign, _)| *foreign == name);
     found.map(|(_, own)| *own)
 }
 
-/// Folds case and umlauts. References and paths stay as they are, so that they match no pattern.
+/// Folds case and umlauts. References and paths are left unchanged, so they are never mistaken for
+/// a synonym.
 fn normalise(word: &str) -> String {
     if word.chars().all(|c| c.is_alphabetic() || c == '-') {
         slugify(word)

@@ -84,7 +84,8 @@ pub(super) async fn run(session: &mut Session<'_>, args: VouchArgs) -> Result<u8
     Ok(0)
 }
 
-/// Shows both publishers' check digits, and vouches once the user confirms having compared them.
+/// Shows both publishers' check digits. Signs the vouch after the user confirms that they were
+/// compared.
 async fn vouch(
     session: &mut Session<'_>,
     client: &Client,
@@ -158,7 +159,8 @@ async fn withdraw(
         .await
 }
 
-/// Returns the slug of the publisher that was vouched for, if it resolves to that publisher.
+/// Returns the slug of the publisher that received the vouch. Returns `None` if the slug does not
+/// uniquely identify that publisher.
 async fn unambiguous_slug(client: &Client, data: &VouchData) -> Option<String> {
     let publisher = &data.given.as_ref()?.publisher;
     let county = publisher.slug.clone();

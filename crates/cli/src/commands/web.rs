@@ -19,7 +19,7 @@ use crate::embedded::Guard;
 use crate::handover;
 use crate::session::Session;
 
-/// Interval for checking that the node in the foreground still runs.
+/// Interval for checking that the foreground node is still running.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 #[derive(clap::Parser, Debug)]
@@ -92,7 +92,8 @@ async fn serve(session: &mut Session<'_>, args: &WebArgs) -> Result<u8, Failure>
     guard.stop().map(|()| 0)
 }
 
-/// Returns the loopback address with the configured port, or with any port if that is taken.
+/// Returns a loopback address with the configured port. Falls back to any free port if the
+/// configured port is in use.
 fn loopback_address(configured: &str) -> SocketAddr {
     let port = configured.rsplit(':').next();
     let port = port.and_then(|port| port.parse().ok());

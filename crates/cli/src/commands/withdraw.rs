@@ -94,7 +94,8 @@ async fn confirm(
     Ok(planned.data.shown)
 }
 
-/// Whether `publish` would restore the withdrawn entries: their drafts exist and were not edited.
+/// Returns whether the withdrawn entries still have unedited drafts, from which `publish` would
+/// restore them.
 fn has_published_drafts(session: &Session<'_>, withdrawn: &PublishData) -> bool {
     let folder = session.home().join(&session.config().node.drafts);
     let published = PublishedDrafts::load(&folder);

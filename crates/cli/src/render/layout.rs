@@ -91,9 +91,9 @@ fn line(screen: &Screen, fact: &Fact, label_width: usize) -> String {
     }
 }
 
-/// Wraps `text` after the prefix `prefix` with a hanging indent, and appends the command `hint`.
+/// Writes `prefix`, then `text` wrapped with a hanging indent, then the command `hint`.
 ///
-/// `indent` is the display width of `prefix`, which may contain colour codes.
+/// `indent` is the display width of `prefix`, excluding colour codes.
 pub(crate) fn hanging(
     screen: &Screen,
     prefix: &str,

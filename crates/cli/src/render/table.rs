@@ -11,8 +11,7 @@ use super::screen::{Layout, Screen};
 
 /// Number of spaces between cells.
 const GAP: usize = 2;
-/// Maximum width of a text cell, or half the terminal width if that is larger. References are never
-/// truncated.
+/// Maximum width of a text cell. On wide terminals, the maximum is half the terminal width instead.
 const TEXT_MAX: usize = 48;
 /// Minimum width to which a text column is shrunk.
 const TEXT_MIN: usize = 8;
@@ -137,8 +136,8 @@ impl<'a> Table<'a> {
         self.rows.push(cells);
     }
 
-    /// Adds a row with extra text, which a terminal shows below it, aligned with the second column.
-    /// `title` is truncated and `details` is wrapped.
+    /// Adds a row with extra text. On a terminal, the text appears below the row, starting at the
+    /// second column. `title` is truncated and `details` is wrapped.
     pub(crate) fn row_with_details(&mut self, cells: Vec<Cell>, title: &str, details: &[String]) {
         self.rows.push(cells);
         self.below.push((

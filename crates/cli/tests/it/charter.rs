@@ -66,8 +66,8 @@ fn address(node: &Node) -> String {
     format!("/ip4/127.0.0.1/tcp/{}/p2p/{peer}", node.port)
 }
 
-/// Runs the founding recipe. Returns the number of commands of each founder, and the invitations
-/// that they printed.
+/// Runs the manual's recipe for founding a network. Returns how many commands each founder ran, and
+/// the invitations that were printed.
 fn found(recipe: &Recipe, town: &mut Town) -> (Vec<usize>, Vec<String>) {
     let folder = town.folder().to_owned();
     let (mut commands, mut invitations) = (BTreeMap::new(), Vec::new());

@@ -88,8 +88,8 @@ struct Harness {
     acknowledged: BTreeMap<(usize, usize), u64>,
     /// Epoch and sequence number of the newest head seen, by node and county.
     held: BTreeMap<(usize, usize), (u64, u64)>,
-    /// Maximum delay in microseconds before a write is interrupted. It is adjusted to match how
-    /// long the writes take.
+    /// Maximum delay between the start of a write and the kill, in microseconds. Adapts to how long
+    /// the writes take.
     delays: BTreeMap<KillPoint, usize>,
     kills: BTreeMap<KillPoint, usize>,
     /// Nodes that have not been checked since their last start.
@@ -245,8 +245,8 @@ impl Harness {
         .unwrap();
     }
 
-    /// Disarms the failpoint and adjusts the maximum delay. The aim is to interrupt about four out
-    /// of five writes, and to spread the interruptions evenly over the duration of a write.
+    /// Disarms the failpoint and tunes the maximum kill delay, so that about four out of five
+    /// writes are interrupted.
     fn disarm(&mut self, node: usize, point: KillPoint, was_hit: bool) {
         fs::remove_file(failpoint(&self.town.nodes[node])).unwrap();
         self.delays.entry(point).and_modify(|longest| {

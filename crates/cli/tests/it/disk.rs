@@ -95,8 +95,8 @@ fn full_disk_allows_withdrawal_and_recovers() {
     assert_eq!(town.nodes[0].stop(), 0);
 }
 
-/// The node only monitors the disk that contains its home. This test puts the store on another
-/// disk, so the node gets no warning before a transaction runs out of space.
+/// The store is on a different disk than the home. The node only monitors the home's disk, so it
+/// runs out of space without warning.
 #[test]
 #[ignore = "needs user namespaces"]
 fn exits_when_store_is_full_and_recovers() {

@@ -25,8 +25,7 @@ const UNUSED_PEER_ID: &str = "12D3KooWDpJ7As7BWAwRMfu1VU2WCqNjvq387JEYKDBj4kx6nX
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 enum ProxyBehaviour {
     Forward,
-    /// `RejectConnect` responds to `CONNECT` with this status. `RejectRequest` responds with it to
-    /// the request inside the tunnel.
+    /// Responds to `CONNECT` with this status.
     RejectConnect(&'static str),
     RejectRequest(&'static str),
     /// Responds with 413 once the client has sent more than this many bytes.

@@ -54,8 +54,7 @@ fn start(town: &mut Town) -> Vec<u16> {
 }
 
 impl MarkedAsset {
-    /// Publishes two versions of the asset. Afterwards, nodes store the first version only if they
-    /// adopted it or retain it as a replaced version.
+    /// Publishes two versions of the asset, each containing `name`.
     fn publish(
         town: &Town,
         [publisher, adopter]: [usize; 2],

@@ -8,9 +8,11 @@ use crate::assets::write_asset;
 use crate::interop::curl;
 use crate::town::{CommandOutput, Node, Town, service, wait_for};
 
-/// A test case: a command, a flag or `KREISNETZ_*` variable, and the expected effect. `+text` means
-/// that the flag adds `text` to the output, and `-text` that it removes it. `TMP` stands for a
-/// temporary folder.
+/// A test case: a command, a flag or `KREISNETZ_*` variable, and the expected effect.
+///
+/// - `+text`: the flag adds `text` to the output.
+/// - `-text`: the flag removes `text` from the output.
+/// - `TMP` stands for a temporary folder.
 type Row = (&'static str, &'static str, &'static str);
 
 #[rustfmt::skip]

@@ -10,7 +10,8 @@ use crate::town::{CommandOutput, Node, Town, wait_for, wait_until};
 
 const MIRROR: &str = "uelzen/rufbus";
 
-/// The maker's own draft, which spells the repository URL differently.
+/// A draft by the software's original publisher. It spells the repository URL differently than the
+/// mirrored file does.
 const ORIGINAL: &str = r#"
 kind = "asset"
 title = "Rufbus"
@@ -298,8 +299,8 @@ fn unchanged_mirror_is_redated_every_quarter() {
     assert_ne!(second, third);
 }
 
-/// Together, the drafts exceed the size limit that applies to requests other than `publish`.
-/// `TEST_MIRRORED` sets the number of drafts.
+/// The drafts need the larger request size limit of `publish`. Set `TEST_MIRRORED` to change their
+/// number.
 #[test]
 fn mirrors_large_archive() {
     let count = std::env::var("TEST_MIRRORED").map_or(120, |count| count.parse().unwrap());

@@ -27,8 +27,8 @@ const PASSWORD: &str = "Basic bHVlY2hvdzpnZWhlaW0=";
 
 /// A county's TLS-intercepting proxy, as required by BSI IT-Grundschutz NET.3.2.A21.
 ///
-/// It terminates TLS with its own certificate and forwards the plaintext to the node of the
-/// reachable county. In this test it also takes the place of that county's web server.
+/// It terminates TLS with its own certificate and forwards the plaintext directly to the target
+/// node.
 struct Proxy {
     runtime: Runtime,
     address: SocketAddr,

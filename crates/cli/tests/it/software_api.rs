@@ -13,8 +13,7 @@ use crate::town::{Town, wait_for};
 /// The API's response schemas, with a note on their source.
 const API: &str = include_str!("../data/software-api.json");
 
-/// Slug, state and links of the second node's software. Some of it is listed by the API and some is
-/// not.
+/// Slug, state and links of each software entry that the second node publishes.
 const OTHER: [(&str, &str, &str); 3] = [
     (
         "mitfahrbank",

@@ -31,7 +31,7 @@ pub(crate) fn address_of(node: &crate::town::Node) -> String {
     addresses.find(|it| it.contains(&own)).unwrap().clone()
 }
 
-/// Replaces the charter of a stopped node with an edited version 1.
+/// Replaces the charter of a stopped node with a first version that has the edited terms.
 pub(crate) fn edit_charter(home: &Path, edit: impl FnOnce(&mut Terms)) {
     let charter = refounded(&charter_of(home), edit);
     std::fs::write(home.join("charter.cbor"), charter.encode()).unwrap();

@@ -757,8 +757,7 @@ pub(crate) fn wait_for(what: &str, condition: impl FnMut() -> bool) {
     wait_until(what, condition, |condition| *condition);
 }
 
-/// Polls `progress` until `is_done`. Panics if the value reaches no new maximum for
-/// [`STALL_TIMEOUT`].
+/// Polls `progress` until `is_done`. Panics if the value stops increasing for [`STALL_TIMEOUT`].
 #[track_caller]
 pub(crate) fn wait_until<T: PartialOrd + std::fmt::Debug>(
     what: &str,

@@ -23,10 +23,11 @@ pub trait Context {
     /// withdrawn.
     fn previous(&self, slug: &Slug) -> Option<Entry>;
 
-    /// Resolves a reference to a known entry or to another draft of the same run.
+    /// Resolves a reference. The target is a known entry, or another draft that is being published
+    /// at the same time.
     ///
-    /// `kinds` lists the allowed kinds; an empty list allows any. The result must include the part
-    /// after `#`.
+    /// `kinds` lists the allowed kinds; an empty list allows any. If the reference has a `#part`,
+    /// the result must keep it.
     ///
     /// # Errors
     ///
@@ -43,18 +44,18 @@ pub trait Context {
     /// Returns [`FilesError`] if the files cannot be listed.
     fn files(&self, slug: &Slug, path: &SafePath) -> Result<FileListing, FilesError>;
 
-    /// Returns the files and folders in the entry's folder that are not covered by any of the given
-    /// paths. The result is sorted and omits hidden files.
+    /// Returns the files and folders in the entry's folder that are outside all listed paths. The
+    /// result is sorted and omits hidden files.
     fn unlisted_files(&self, _slug: &Slug, _listed: &[&str]) -> Vec<String> {
         Vec::new()
     }
 
-    /// Returns the five-digit AGS of every former county that is declared as a predecessor in a
-    /// county entry.
+    /// Returns the five-digit AGS of each former county that a current county names as its
+    /// predecessor.
     fn predecessors(&self) -> &BTreeSet<Ags>;
 
-    /// Returns the local node, if the program manages its peer id and addresses. These override the
-    /// values in the draft of the `node` entry.
+    /// Returns the local node's peer id and addresses, which override those in the draft of the
+    /// `node` entry. Returns `None` if the draft's values apply.
     fn local_node(&self) -> Option<&LocalNode> {
         None
     }

@@ -7,7 +7,7 @@ use super::{Draft, Problem};
 use crate::Slug;
 use crate::schema::{Issue, Path, slug};
 
-/// A reference to another draft of the same run.
+/// A reference from one draft to another.
 struct Edge {
     path: Path,
     to: usize,
@@ -16,10 +16,10 @@ struct Edge {
     breakable: bool,
 }
 
-/// Returns the indices of `drafts`, ordered so that each draft follows those it refers to.
+/// Returns the indices of `drafts`, ordered so that each draft comes after the drafts it refers to.
 ///
-/// `is_own` tests whether the part of a reference before `/` names the author's own catalog.
-/// `is_published` tests whether any version of a slug is currently published.
+/// `is_own` receives the publisher named in a reference, and tests whether that is the author.
+/// `is_published` tests whether a slug is currently published.
 ///
 /// # Errors
 ///

@@ -219,7 +219,7 @@ impl Source {
     }
 }
 
-/// Returns the value at or before `column` if it is a string that lacks quotes.
+/// Finds an unquoted string value at or before `column`.
 fn unquoted(line: &str, column: usize) -> Option<&str> {
     let (equals, _) = line
         .char_indices()

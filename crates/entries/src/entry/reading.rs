@@ -3,7 +3,7 @@
 use super::{Entry, Writer};
 use crate::schema::{self, Issue, ValidationContext, tolerant};
 
-/// An entry reduced to what this version understands and may show.
+/// A received entry with unknown and invalid fields removed.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct SanitisedEntry {
     /// The entry with unknown and invalid fields removed. It keeps the original bytes and digest.
@@ -23,7 +23,8 @@ pub enum Status {
         /// Errors that caused optional values to be removed.
         hidden: Vec<Issue>,
     },
-    /// Ignored, because the format version is newer or `crit` names an unknown field.
+    /// The entry is ignored because it requires a newer program: its format version is newer, or it
+    /// marks an unknown field as critical (`crit`).
     NeedsUpgrade,
     /// Ignored, because a required field is missing or invalid.
     Invalid(Vec<Issue>),
@@ -54,7 +55,8 @@ impl Entry {
         self.version > schema::VERSION || !tolerant::understands_critical_fields(schema, &self.root)
     }
 
-    /// Reads an entry of `author`'s catalog. The result does not depend on the date.
+    /// Removes unknown and invalid fields from an entry that `author` published. The result does
+    /// not depend on the current date.
     #[must_use]
     pub fn read(mut self, author: &Writer) -> SanitisedEntry {
         let needs_upgrade = self.needs_upgrade();

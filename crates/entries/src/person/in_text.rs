@@ -10,8 +10,8 @@ use super::role::is_organisation_word;
 
 /// Honorifics that precede a surname.
 const HONORIFICS: &str = "Herr Herrn Frau Hr. Fr. Dr Dr. Prof Prof. Mr Mr. Mrs Mrs. Ms Ms.";
-/// If one of these words precedes an honorific, the honorific is really a noun or a weekday (`jede
-/// Frau`, `bis Fr.`).
+/// Words after which `Frau` or `Fr.` is not an honorific, as in `jede Frau` (every woman) or `bis
+/// Fr.` (until Friday).
 const NOT_BEFORE_HONORIFIC: &str =
     "eine einer jede jeder keine keiner als mo. di. mi. do. bis jeden am";
 /// Roles that are followed by a full name.
@@ -39,7 +39,8 @@ const EPONYM_SUFFIXES: &str = "straße str. allee platz schule gymnasium klinik 
 /// Maximum number of words in a name, excluding the word that introduces it.
 const WORDS_MAX: usize = 4;
 
-/// Fast pre-filter: every word of every received entry is looked up here.
+/// All words that can introduce a name. This is a set because every word of every received entry is
+/// looked up in it.
 static INTRODUCERS: LazyLock<HashSet<&str>> = LazyLock::new(|| {
     let lists = [HONORIFICS, ROLES, GIVEN_NAMES];
     lists.iter().flat_map(|list| list.split(' ')).collect()

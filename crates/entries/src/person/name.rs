@@ -13,8 +13,10 @@ pub(super) fn honorific(text: &str) -> Option<&str> {
         .find(|word| HONORIFICS.contains(&word.to_lowercase().as_str()))
 }
 
-/// Returns whether `name` looks personal. A name with an honorific does. So does a name of two to
-/// five capitalised words, unless it contains an organisation or role keyword.
+/// Returns whether `name` looks like a person's name. That is the case if either:
+///
+/// - it contains an honorific, or
+/// - it has two to five capitalised words, and none is an organisation or role keyword.
 #[must_use]
 pub fn is_person_name(name: &str) -> bool {
     let words = words(name);

@@ -288,10 +288,10 @@ pub(super) fn is_role(word: &str) -> bool {
     ROLE_WORDS.contains(&word) || ROLE_SUFFIXES.iter().any(|suffix| word.ends_with(suffix))
 }
 
-/// Returns whether a segment of an email's local part names an office. Also matches inside
-/// compounds, such as `kreisentwicklung`.
+/// Returns whether `part` of an email address names an office. Keywords also match inside compound
+/// words, such as `kreisentwicklung`.
 ///
-/// Substring matching is too loose for personal names: `Stadtler` would match `stadt`.
+/// Do not use this for personal names: the surname `Stadtler` would match `stadt`.
 pub(super) fn is_office_in_mailbox(part: &str) -> bool {
     is_role(part)
         || ROLE_WORDS

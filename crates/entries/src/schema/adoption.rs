@@ -162,8 +162,8 @@ fn check_stage_date(check: &mut Check<'_>, stage: &str) {
     }
 }
 
-/// Checks that the stage dates are in lifecycle order, and that the last confirmation does not
-/// precede the start of operation.
+/// Checks that the stage dates are in lifecycle order, and that the last confirmation is on or
+/// after the start of operation.
 fn check_date_order(check: &mut Check<'_>, stage: &str) {
     let Some(dates) = check.body().map("dates") else {
         return;
@@ -213,8 +213,8 @@ fn check_date_order(check: &mut Check<'_>, stage: &str) {
     }
 }
 
-/// An ended adoption must state its operating model if it had reached the `agreed` stage or a later
-/// one.
+/// Checks that an ended adoption states its operating model. Only applies if the adoption got as
+/// far as the `agreed` stage.
 fn check_ended_operating_model(check: &mut Check<'_>, stage: &str) {
     let agreed = check
         .body()

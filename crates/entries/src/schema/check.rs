@@ -108,8 +108,8 @@ impl<'a> Check<'a> {
 
     /// Returns whether `ags` belongs to a county in the official list or to a declared predecessor.
     ///
-    /// Like references, predecessors are checked only when an entry is written. Readers accept any
-    /// AGS. Otherwise the result would depend on which catalogs a reader has received.
+    /// Readers accept any AGS, so that the result does not depend on which catalogs they have
+    /// received.
     pub(super) fn is_known_ags(&self, ags: Ags) -> bool {
         crate::county::by_ags(ags).is_some()
             || self
@@ -130,8 +130,8 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// Checks that the date under the key `first` is not after the date under the key `last`. Both
-    /// keys belong to `table`, and `path` is the location of that table.
+    /// Checks that two dates in `table` are in order. `first` and `last` are their keys, and `path`
+    /// is the location of the table.
     pub(super) fn require_date_order(
         &mut self,
         table: &TreeMap,
@@ -150,7 +150,7 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// Whether the body has the author's own id at a dotted path.
+    /// Whether the body field at the dotted `path` contains the author's own id.
     pub(super) fn is_author(&self, path: &str) -> bool {
         self.author().is_some_and(|author| {
             let mut ids = self

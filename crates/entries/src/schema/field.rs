@@ -15,7 +15,7 @@ pub struct Field {
     pub presence: Presence,
     /// Source of the value.
     pub set_by: SetBy,
-    /// German label, optionally followed by a comma, semicolon or colon and a hint for authors.
+    /// German label. A hint for authors may follow it, separated by a comma, semicolon or colon.
     pub de: &'static str,
     /// English label, in the same format as `de`.
     pub en: &'static str,
@@ -34,8 +34,8 @@ pub enum Presence {
     ExactlyWhen(Condition),
 }
 
-/// A condition on the value of another field. That field is looked up in the same table first, then
-/// in the body and the envelope.
+/// A condition on the value of another field. The other field is looked up in the same table, then
+/// in the body, then at the top level of the entry.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Condition {
     /// Name of the field to test.
@@ -75,7 +75,7 @@ pub enum Shape {
         /// Maximum length in grapheme clusters.
         max: usize,
     },
-    /// The multilingual name of an office, never of a person (`l(max)`, subject to rule R6).
+    /// The multilingual name of an office (`l(max)`). Personal names are not allowed (rule R6).
     Role {
         /// Maximum length in grapheme clusters.
         max: usize,

@@ -53,7 +53,7 @@ pub(crate) fn is_mirrored(root: &TreeMap) -> bool {
     root.map("body").is_some_and(|body| body.map(KEY).is_some())
 }
 
-/// Adjusts the result of the regular check to the rules for mirrored assets.
+/// Adjusts `issues`, the result of the regular check, to the rules for mirrored assets.
 pub(super) fn adjust(body: &TreeMap, issues: &mut Vec<Issue>) {
     let is_optional = |path: &Path| {
         OPTIONAL

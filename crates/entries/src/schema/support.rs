@@ -130,8 +130,8 @@ fn deadline_month(body: &TreeMap) -> Vec<String> {
         .collect()
 }
 
-/// Checks that the date under `key` is no more than a year after `modified`. If the entry's state
-/// is listed in `active`, the date also must not precede `modified`.
+/// Checks that the date under `key` is at most a year after `modified`. In the states listed in
+/// `active`, the date must also be on or after `modified`.
 fn check_expiry_date(check: &mut Check<'_>, key: &'static str, active: &[&str]) {
     let Some((end, today)) = check
         .body()

@@ -24,8 +24,8 @@ pub(crate) const ANY_KIND: Schema = Schema {
     ..Schema::DEFAULT
 };
 
-/// Rules that readers do not enforce. Some depend on tables and heuristics that change between
-/// versions. Others require information that a later version may move to a different field.
+/// Rules that only authors enforce. Readers skip them, because these rules may change between
+/// versions of the program.
 const AUTHORS_ONLY: &[&str] = &[
     slug::PERSON_MAILBOX,
     slug::PERSON_DOMAIN,
@@ -48,8 +48,8 @@ fn errors(schema: &Schema, root: &TreeMap, context: ValidationContext<'_>) -> Ve
     issues
 }
 
-/// Returns whether this version understands every field listed in `crit`: the field must be known
-/// and its value must be valid in this version (compare RFC 9052 §3.1).
+/// Returns whether this version understands every field that the entry marks as critical in `crit`.
+/// Each such field must be known and have a valid value (compare RFC 9052 §3.1).
 pub(crate) fn understands_critical_fields(schema: &Schema, root: &TreeMap) -> bool {
     let Some(crit) = root.get("crit") else {
         return true;
@@ -67,8 +67,8 @@ pub(crate) fn understands_critical_fields(schema: &Schema, root: &TreeMap) -> bo
     matches!(crit, Tree::List(names) if names.iter().all(|name| name.as_text().is_some_and(is_understood)))
 }
 
-/// Removes unknown and invalid values, and returns the errors that made values invalid. The result
-/// is `Err` if a required field is missing afterwards.
+/// Removes unknown and invalid values. Returns the errors found in the invalid values, or `Err` if
+/// a required field is missing afterwards.
 pub(crate) fn prune(
     schema: &Schema,
     root: &mut TreeMap,

@@ -38,8 +38,7 @@ fn assert_text_limit(
     );
 }
 
-/// Returns a function that sets `key` in a draft, adding the line if needed. The new value consists
-/// of `start`, a quoted text and `end`.
+/// Returns a function that takes a text and sets `key` in the draft to `{start}"{text}"{end}`.
 fn set(
     toml: &'static str,
     key: &'static str,

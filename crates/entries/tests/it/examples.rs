@@ -328,7 +328,7 @@ fn examples() -> [(&'static str, &'static str, Author, &'static [&'static str]);
     ]
 }
 
-/// Like `blocks`, for strategies, trainings, actors, participations, support and programmes.
+/// Like `examples`, for the remaining kinds.
 fn programme_examples() -> [(&'static str, &'static str, Author, &'static [&'static str]); 7] {
     [
         (
@@ -474,7 +474,7 @@ fn reports_missing_required_field() {
     county("coesfeld").assert_problem("node", without_nodes, "missing", "nodes");
 }
 
-/// Nested keys that can be removed from the examples, including the dates of earlier stages.
+/// Nested keys that the examples may omit.
 const OPTIONAL_NESTED_KEYS: &[&str] = &[
     "url",
     "until",

@@ -22,7 +22,7 @@ fn set(toml: &str, key: &str, value: &str) -> String {
     }
 }
 
-/// Records a previously published version of the entry. That version has the given `state`.
+/// Records the draft as already published, with the field `key` set to `state`.
 fn published_as(author: &mut Author, slug: &str, toml: &str, key: &str, state: &str) {
     let entry = author.publish(slug, toml).entry().clone();
     let mut root: TreeMap = entry.root().clone();

@@ -89,7 +89,7 @@ pub(super) struct Format {
     /// Message id of the error, without `problem-`.
     problem: &'static str,
     accepts: fn(&str) -> bool,
-    /// Regular expression for the JSON Schema. Only quantities have one.
+    /// Regular expression for the JSON Schema. Only set for numbers with a unit.
     pub(super) pattern: Option<&'static str>,
 }
 
@@ -150,7 +150,7 @@ pub(super) const LISTEN_ADDRESS: Format = Format::new("config_wrong_address", |t
 pub(super) const PEER: Format =
     Format::new("config_wrong_peer", |text| Contact::parse(text).is_ok());
 
-/// A CIDR range without host bits. `10.1.0.0/8` is probably a typo.
+/// A CIDR range. Host bits, as in `10.1.0.0/8`, are rejected as a likely typo.
 pub(super) const RANGE: Format = Format::new("config_wrong_range", |text| {
     text.parse().is_ok_and(|net: IpNet| net == net.trunc())
 });

@@ -48,8 +48,8 @@ impl Sources {
         }
     }
 
-    /// Returns the folder with the system-wide settings that apply only to this home, if it is an
-    /// instance's.
+    /// If the home belongs to a named instance, returns that instance's folder of system-wide
+    /// settings.
     pub(super) fn instance_folder(&self) -> Option<PathBuf> {
         Instance::of_home(&self.location.home).map(|it| it.settings_folder(&self.system))
     }
@@ -271,11 +271,11 @@ impl LoadedConfig {
         }
     }
 
-    /// Returns the path of a read-only socket for the node's group, which has no access to the
-    /// home.
+    /// Returns the path of the read-only socket for users in the node's group. These users cannot
+    /// access the home.
     ///
-    /// The socket exists for system-wide nodes, or if systemd sets `RUNTIME_DIRECTORY`. An
-    /// explicitly named home has no such socket, since the variable may be inherited from another
+    /// The socket exists if the node is system-wide or systemd sets `RUNTIME_DIRECTORY`. It never
+    /// exists for an explicitly chosen home, because the variable might then belong to another
     /// service.
     #[must_use]
     pub fn group_socket(&self) -> Option<PathBuf> {

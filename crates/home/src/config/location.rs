@@ -12,16 +12,21 @@ use crate::{Home, Instance, SYSTEM_HOME};
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct HomeLocation {
     pub home: PathBuf,
-    /// Whether the home was set by `--home` or `KREISNETZ_HOME`, other than to an [`Instance`]. If
-    /// so, system-wide config files are ignored.
+    /// Whether the home was chosen with `--home` or `KREISNETZ_HOME`. If so, system-wide config
+    /// files are ignored. Always false for an [`Instance`].
     pub explicit: bool,
 }
 
-/// Locates the home folder.
+/// Locates the home folder. The first of these that applies is used:
 ///
-/// In order of precedence: the flag, `KREISNETZ_HOME`, `STATE_DIRECTORY`, `/var/lib/kreisnetz` (if
-/// it or `system` exists), and the user's data directory (XDG Base Directory Specification 0.8).
-/// For users other than root, the last comes before `/var/lib/kreisnetz` if it has a charter.
+/// 1. `flag`
+/// 2. `KREISNETZ_HOME`
+/// 3. `STATE_DIRECTORY`
+/// 4. the user's home, if it has a charter and the user is not root
+/// 5. `/var/lib/kreisnetz`, if it or `system` exists
+/// 6. the user's home
+///
+/// The user's home is in the data directory of the XDG Base Directory Specification 0.8.
 #[must_use]
 pub fn find_home(
     flag: Option<&Path>,
@@ -61,8 +66,8 @@ pub fn find_home(
 }
 
 impl HomeLocation {
-    /// Switches from the system-wide home to the user's, unless the user may write to the former.
-    /// [`find_home`] returns the user's home as soon as it has a charter.
+    /// Switches to the user's own home if the user cannot write to the system-wide one. Once the
+    /// user's home has a charter, [`find_home`] selects it automatically.
     pub fn prefer_writable(&mut self, variables: &BTreeMap<String, String>) {
         let is_system = !self.explicit && self.home == Path::new(SYSTEM_HOME);
         if is_system && !geteuid().is_root() && !Home::new(&self.home).is_own() {

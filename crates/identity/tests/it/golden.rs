@@ -46,8 +46,8 @@ fn recovery_key_derives_its_golden_root_key() {
     );
 }
 
-/// The vectors were generated in Python from the formulas in RFC 8032. libsodium agrees with them,
-/// while OpenSSL accepts the small-order points.
+/// The test vectors were generated in Python from RFC 8032. They match libsodium. OpenSSL differs,
+/// because it accepts small-order points.
 #[test]
 fn verification_matches_vectors() {
     let vectors: serde_json::Value =

@@ -34,7 +34,7 @@ impl Distribution {
 
 /// Adds the catalog and its datasets.
 ///
-/// Entries without distributions are skipped, except for assets in the `Full` profile.
+/// Entries without distributions are skipped. The `Full` profile keeps them if they are assets.
 pub(super) fn add(graph: &mut Graph, catalog: &Catalog<'_>, profile: Profile) {
     let iri = names::catalog(catalog);
     let is_exported = |item: &Item<'_>, found: &[Distribution]| {

@@ -12,8 +12,8 @@ pub const PAGE_ENTRIES: usize = 100;
 
 /// One page of a catalog, with links to the other pages.
 ///
-/// Pages use the preceding slug as a cursor. Page numbers would shift if an entry were withdrawn
-/// during a harvest. The portal would then skip another entry and treat that entry as deleted.
+/// A page is addressed by the slug that precedes it. Page numbers would shift whenever an entry is
+/// withdrawn, so a harvesting portal could miss an entry and treat it as deleted.
 #[derive(Clone, Debug)]
 pub struct Page<'a> {
     /// The catalog, restricted to this page's entries.
@@ -35,11 +35,11 @@ struct PageLinks {
 }
 
 impl<'a> Page<'a> {
-    /// Returns the page following the slug `after`, or the first page if `after` is empty. The
+    /// Returns the page that follows the slug `after`, or the first page if `after` is empty. The
     /// entries must be sorted by slug.
     ///
-    /// Page links need an export URL and a profile with a document name. If either is missing, the
-    /// first page contains all entries.
+    /// Paging requires that the catalog has an export URL and the profile has a file stem.
+    /// Otherwise the first page contains all entries.
     #[must_use]
     pub fn after(after: &str, mut catalog: Catalog<'a>, profile: Profile) -> Self {
         let omitted = count_omitted_files(std::slice::from_ref(&catalog), profile);

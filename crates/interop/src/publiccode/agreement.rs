@@ -47,8 +47,8 @@ fn texts_match(entry: &Entry, imported: &Draft) -> bool {
             .all(|(imported, feature)| text_matches(Some(feature), imported))
 }
 
-/// Compares two texts. Redacted files and drafts use different redaction markers, and this
-/// difference is ignored.
+/// Whether `text` contains every translation in `imported`. The redaction markers `[…]` and `…`
+/// count as equal.
 fn text_matches(text: Option<LangMap<'_>>, imported: &Translations) -> bool {
     let unify_markers = |text: &str| text.replace("[…]", "…");
     imported.iter().all(|(language, imported)| {

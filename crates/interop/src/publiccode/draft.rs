@@ -41,7 +41,7 @@ pub(crate) struct Maintenance {
     pub(crate) by: Option<String>,
 }
 
-/// A file referenced by the publiccode.yml. `beside` is true if it is available for copying.
+/// A file referenced by the publiccode.yml. `available` is true if the file can be copied.
 #[derive(Debug, Eq, PartialEq)]
 pub(crate) struct File {
     pub(crate) path: String,

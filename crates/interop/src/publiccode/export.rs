@@ -32,7 +32,8 @@ pub struct ExportContext<'a> {
     pub contact: Option<Contact<'a>>,
     /// Names of the organisations that confirmed using the software.
     pub used_by: &'a [String],
-    /// Name of the maintenance contractor, if the asset references it as another entry.
+    /// Name of the maintenance contractor. Set if the asset links to the contractor's entry instead
+    /// of naming it.
     pub contractor: Option<&'a str>,
 }
 

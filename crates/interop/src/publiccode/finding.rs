@@ -65,7 +65,7 @@ slugs! {
     KEY_REPEATED = "key_repeated",
     /// Warning: the key is not a string.
     KEY_NOT_TEXT = "key_not_text",
-    /// Warning: a standard or extension key has no asset field and remains only in the file.
+    /// Warning: a standard or extension key was not imported, because assets have no such field.
     KEY_KEPT = "key_kept",
     /// Warning: an unknown key was not imported and remains only in the file. Args: `nearest` (a
     /// similar key, or empty).
@@ -103,8 +103,8 @@ slugs! {
     LANGUAGE_KEPT = "language_kept",
     /// Warning: dropped an invalid language tag. Args: `value`.
     LANGUAGE_INVALID = "language_invalid",
-    /// Warning: two sections have the same language, such as `de` and `de-CH`. An exact tag wins,
-    /// otherwise the first. Args: `language`.
+    /// Warning: two sections have the same language, such as `de` and `de-CH`. The section without
+    /// a region is used, or else the first one. Args: `language`.
     LANGUAGE_REPEATED = "language_repeated",
     /// Warning: the feature lists differ in length, so only one language was imported. Args:
     /// `language`.
@@ -127,8 +127,8 @@ slugs! {
     CONTACTS_DROPPED = "contacts_dropped",
     /// Warning: dropped an owner that may be an individual.
     OWNER_UNCLEAR = "owner_unclear",
-    /// Warning: the contractor may be an individual. The value was dropped, or only the
-    /// organisation's name was kept.
+    /// Warning: the contractor's name may be personal data. It was dropped, or reduced to the name
+    /// of the organisation.
     CONTRACTOR_UNCLEAR = "contractor_unclear",
     /// Warning: a contract without contractors.
     CONTRACTORS_MISSING = "contractors_missing",
@@ -142,7 +142,8 @@ slugs! {
     LICENCE_ALIAS = "licence_alias",
     /// Warning: the licence version was guessed and needs confirmation. Args: `value`, `used`.
     LICENCE_CONFIRM = "licence_confirm",
-    /// Warning: a deprecated SPDX identifier is ambiguous about later versions. Args: `value`.
+    /// Warning: a deprecated SPDX identifier does not say whether later licence versions are
+    /// allowed. Args: `value`.
     LICENCE_DEPRECATED = "licence_deprecated",
     /// Warning: a custom licence requires a file with the role `licence`. Args: `value`.
     LICENCE_FILE_NEEDED = "licence_file_needed",
@@ -213,7 +214,7 @@ slugs! {
     KEY_NEWER = "key_newer",
     /// Warning (strict mode only): the key is an extension to the standard.
     KEY_EXTENSION = "key_extension",
-    /// Error: the key is only allowed under a condition that is not met. Args: `condition`.
+    /// Error: the key is not allowed here, because it requires `condition`. Args: `condition`.
     KEY_UNWANTED = "key_unwanted",
     /// Error: the value is newer than the declared version. Args: `value`, `since`.
     VALUE_NEWER = "value_newer",
@@ -277,8 +278,8 @@ impl Findings {
     }
 }
 
-/// Removes control and invisible characters. Whitespace is preserved, because the finding may be
-/// about it.
+/// Removes control and invisible characters. Keeps whitespace, since a finding may be about
+/// whitespace.
 fn sanitize(text: &str) -> String {
     let cleaned = clean_line(text);
     if cleaned.removed > 0 || text.contains(char::is_control) {

@@ -30,7 +30,7 @@ pub struct Imported {
     pub findings: Vec<Finding>,
     /// The original file.
     pub verbatim: Vec<u8>,
-    /// Number of `usedBy` items. These are the provider's claim and do not count as adoptions.
+    /// Number of `usedBy` items. They are unverified and do not count as adoptions.
     pub used_by_count: usize,
     /// The copy of the file that will be replicated. The caller stores it as `publiccode.yml` in
     /// the draft folder.

@@ -28,7 +28,8 @@ const PEOPLE_KEYS: &[&str] = &[
     "person",
 ];
 
-/// Under this key, a single-word name is treated as a company rather than a surname.
+/// Key of the contractor list. In that list, a single-word name is treated as a company rather than
+/// a surname.
 const CONTRACTORS: &str = "contractors";
 
 /// Maximum number of words in a name when searching texts.
@@ -180,8 +181,8 @@ impl PersonalData {
         }
     }
 
-    /// Redacts an owner that may be an individual. The name is not removed from the rest of the
-    /// file, since it might be the name of an organisation.
+    /// Redacts the owner's name if it may be that of an individual. Other occurrences of the name
+    /// in the file are kept, since it could also be an organisation.
     fn collect_owner(&mut self, node: &Node) {
         if node
             .text()

@@ -12,8 +12,7 @@ use super::web;
 /// Maximum length in characters of a value or key shown in a finding.
 const DISPLAY_CHARS_MAX: usize = 80;
 
-/// Maximum number of redaction passes. A text that is still changing by then is assumed to be
-/// malicious and discarded.
+/// Maximum number of redaction passes. A text that needs more passes is discarded as malicious.
 const PASSES_MAX: usize = 8;
 
 /// Marker that replaces personal data.

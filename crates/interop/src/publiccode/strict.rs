@@ -166,8 +166,10 @@ impl Linter {
         }
     }
 
-    /// Reports an unknown key. Extensions (`x-`) only cause a warning. So do top-level country
-    /// sections, if their name is all lowercase or all uppercase.
+    /// Reports an unknown key as an error. Two kinds of key only get a warning:
+    ///
+    /// - Extensions (`x-`).
+    /// - Top-level country sections whose name is all lowercase or all uppercase.
     fn unknown(&mut self, key: &Node, path: &str, name: &str, keys: &[Key]) {
         let upper = name.to_ascii_uppercase();
         let is_country =

@@ -34,13 +34,13 @@ struct Held {
     connection: ConnectionId,
     since: Duration,
     is_inbound: bool,
-    /// End of the grace period that starts when a newer inbound connection arrives.
+    /// The peer has until this time to close the connection. Set when a newer inbound connection
+    /// arrives.
     grace_until: Option<Duration>,
 }
 
 impl Held {
-    /// Returns whether this connection must be dead, given that the peer opened a new connection at
-    /// `now`.
+    /// Returns whether this connection is presumed dead, now that the peer has opened a new one.
     fn is_dead(&self, now: Duration) -> bool {
         let together = if self.is_inbound {
             ONE_DIAL_WITHIN
@@ -52,7 +52,7 @@ impl Held {
 }
 
 impl Connections {
-    /// Records a new connection. Returns the peer's older connections that must now be dead.
+    /// Records a new connection. Returns the peer's older connections that are now presumed dead.
     pub(super) fn established(
         &mut self,
         now: Duration,
@@ -81,8 +81,8 @@ impl Connections {
         dead
     }
 
-    /// Returns the redundant connections whose grace period has expired. The peer would have closed
-    /// them if they were alive.
+    /// Removes and returns the redundant connections that the peer did not close in time. They are
+    /// presumed dead.
     pub(super) fn take_dead(&mut self, now: Duration) -> Vec<ConnectionId> {
         let held = self
             .peers

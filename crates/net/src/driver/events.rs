@@ -141,8 +141,8 @@ impl Driver {
         }
     }
 
-    /// Looks up the dialled peer by connection. The event names the peer that responded, and that
-    /// may be a different peer.
+    /// Handles a failed dial. The dialled peer is looked up by `connection`, because libp2p's event
+    /// may name a different peer that responded instead.
     fn dial_error(&mut self, connection: ConnectionId, error: &DialError) {
         let Some(peer) = self.dials.remove(&connection) else {
             return;
@@ -270,8 +270,7 @@ impl Driver {
         }
     }
 
-    /// The engine responds to every request, either immediately or after briefly waiting for an
-    /// incoming catalog.
+    /// Passes a peer's request to the engine, which always responds promptly.
     fn requested(&mut self, peer: PeerId, request: Vec<u8>, stream: SyncStream) {
         let token = StreamToken(self.number());
         self.swarm.behaviour_mut().limits.active(&peer);

@@ -114,8 +114,8 @@ impl Driver {
         self.store(StoreJob::Catalog { delta, reply });
     }
 
-    /// Sends a response. A large response to a guest needs a slot, and is aborted if the slot is
-    /// evicted.
+    /// Sends a response. Large responses to guests share a limited pool of slots, and are aborted
+    /// if they lose their slot.
     fn respond<F>(&mut self, token: StreamToken, is_large: bool, send: impl FnOnce(SyncStream) -> F)
     where
         F: Future<Output = Result<(), FrameError>> + Send + 'static,
@@ -187,7 +187,7 @@ impl Driver {
         }
     }
 
-    /// A stream that is still opening is dropped once it opens.
+    /// Cancels a request. If its stream is still opening, the stream is dropped once it opens.
     fn cancel(&mut self, request: RequestId) {
         self.opening.retain(|_, (other, _)| *other != request);
         if let Some(task) = self.in_flight.remove(&request) {
@@ -267,8 +267,7 @@ impl Driver {
         self.emit(event);
     }
 
-    /// The response that is sent on a stream that exceeds the stream limit. Such streams never
-    /// reach the engine.
+    /// Returns the BUSY response for streams that exceed the stream limit.
     pub(super) fn busy() -> Vec<u8> {
         ResponseFrames::busy(BUSY_MS).concat()
     }

@@ -22,8 +22,8 @@ struct PeerState {
     version: Option<String>,
     round_trip: Option<Duration>,
     compared: Option<(usize, usize, Timestamp)>,
-    /// Whether the peer has responded since the handshake. The handshake alone proves little: a
-    /// peer that has banned this node completes it and then disconnects.
+    /// Whether the peer has responded since the handshake. Even a peer that has banned us completes
+    /// the handshake before it disconnects.
     has_responded: bool,
 }
 
@@ -36,8 +36,7 @@ pub(super) struct PeerTable {
     members: BTreeSet<PeerId>,
     /// Time of the last reconciliation with one of `members`.
     reconciled_at: Option<Timestamp>,
-    /// For each number `n`, the last time at which the number of connected `members` dropped to
-    /// `n`.
+    /// Maps a count of connected members to the last time that the count fell to that value.
     dropped_to: BTreeMap<usize, Duration>,
 }
 

@@ -40,8 +40,8 @@ struct Held {
 /// Messages with a pending or deferred verdict.
 #[derive(Debug, Default)]
 pub(super) struct Verdicts {
-    /// The flag is set if the message is a bare head. Only bare heads are announced again after
-    /// being stored.
+    /// Messages that the engine is validating, by token. The flag is `true` if the message contains
+    /// only a head.
     awaited: BTreeMap<u64, (MessageId, bool)>,
     held: VecDeque<Held>,
     /// Messages whose deferred verdict timed out. gossipsub will reject them as duplicates.
@@ -83,8 +83,8 @@ impl Verdicts {
         })
     }
 
-    /// If the verdict on `message` was deferred, returns an `Accept`. The caller then reports that
-    /// verdict instead of publishing the message.
+    /// Releases the deferred verdict on `message`, if there is one, as an `Accept`. The caller
+    /// reports it to gossipsub instead of publishing the message.
     pub(super) fn announced(&mut self, message: &MessageId) -> Option<Validation> {
         let index = self.held.iter().position(|held| held.message == *message)?;
         let Held {

@@ -14,8 +14,8 @@ use super::Driver;
 /// Minimum duration of a visit. Reconciling and pulling take seconds.
 const VISIT: Duration = Duration::from_secs(60);
 
-/// Time window for the single retry. A full peer frees a slot for a node that retries (see
-/// [`crate::eviction`]).
+/// A visit that failed to connect is retried once, within this window. A peer at its connection
+/// limit frees a slot for a prompt retry (see [`crate::eviction`]).
 const RETRY_WINDOW: std::ops::Range<Duration> = Duration::from_secs(2)..Duration::from_secs(10);
 
 #[derive(Debug, Default)]
@@ -47,7 +47,7 @@ impl Visits {
             .collect()
     }
 
-    /// Returns the peers due for their single retry.
+    /// Returns the unconnected peers to dial again now. Each visit is retried only once.
     fn repeated(&mut self, now: Duration, is_connected: impl Fn(&PeerId) -> bool) -> Vec<PeerId> {
         let is_due = |peer: &PeerId, visit: &Visit| {
             !visit.is_repeated

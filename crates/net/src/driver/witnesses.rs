@@ -26,8 +26,11 @@ struct Gathering {
 }
 
 impl Witnesses {
-    /// Registers a caller and returns whether the peers need to be queried. Concurrent callers
-    /// share one result. Over the limit, the caller immediately gets an empty result.
+    /// Registers a request for the witnesses of `publisher`. Returns `true` if the peers must be
+    /// queried.
+    ///
+    /// Concurrent requests for one publisher share a result. If too many publishers are being
+    /// queried, `reply` immediately gets an empty result.
     pub(super) fn wanted(
         &mut self,
         now: Duration,

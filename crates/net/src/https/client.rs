@@ -137,9 +137,11 @@ impl Web {
         Ok(stream)
     }
 
-    /// Refuses a name that resolves locally to a forbidden address, so that the proxy does not
-    /// connect to it. Names that do not resolve are allowed, since many networks resolve public
-    /// names only at the proxy.
+    /// Resolves the host name locally, and fails if it leads to a forbidden address. This keeps the
+    /// proxy from connecting there.
+    ///
+    /// A name that does not resolve is allowed, because in many networks only the proxy can resolve
+    /// public names.
     async fn refuse_intranet_name(&self, address: &WebAddress) -> io::Result<()> {
         let WebAddress { name, port } = address;
         if !self.rules.proxy().is_for(name, *port) {
@@ -232,7 +234,7 @@ async fn greet(web: &Web, address: &WebAddress) -> io::Result<(Hello, Requests)>
     Ok((hello(response, address).await?, requests))
 }
 
-/// Parses a `Hello` response. The body of any other response is never exposed.
+/// Parses a `Hello` response. Errors never include the response body.
 pub(super) async fn hello(response: Response<Incoming>, address: &WebAddress) -> io::Result<Hello> {
     let status = response.status();
     let no_node = || {
@@ -375,8 +377,7 @@ impl Link {
         }
     }
 
-    /// Sends a request. Retries until the request succeeds, or until the session must have expired
-    /// on the remote node.
+    /// Sends a request, retrying on failure. Gives up after the remote node's session timeout.
     async fn send(
         &mut self,
         direction: &str,

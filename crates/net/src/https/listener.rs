@@ -36,8 +36,8 @@ const ANONYMOUS_PER_BLOCK_MAX: usize = 2 * PENDING_PER_BLOCK_MAX;
 /// Maximum number of TCP connections from hosts other than trusted web servers.
 const DIRECT_MAX: usize = 64;
 
-/// Maximum number of TCP connections. Web servers open one per request, and an established session
-/// has two requests in flight. The process is limited to 1,024 file descriptors.
+/// Maximum number of TCP connections. Allows two per established session, because a web server
+/// opens one connection per request. Must stay below the process's limit of 1,024 file descriptors.
 const CONNECTIONS_MAX: usize = 2 * CONNECTIONS_IN_MAX as usize + ANONYMOUS_MAX + DIRECT_MAX;
 
 /// Timeout for reading request headers and for writing a response.
@@ -248,8 +248,8 @@ async fn handle(
     }
 }
 
-/// Occupies a slot until the connection is established. The future completes only if the slot is
-/// evicted before then.
+/// Holds `slot` during the session's handshake. Completes if the slot is evicted during that time,
+/// and stays pending forever otherwise.
 async fn evicted_during_handshake(slot: Option<Slot>, session: &Session) {
     if let Some(slot) = slot {
         tokio::select! {

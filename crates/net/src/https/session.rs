@@ -19,14 +19,15 @@ use tokio_util::sync::{CancellationToken, DropGuard};
 use super::{HELD, PIPE_BYTES, gather};
 use crate::limits::{CONNECTIONS_IN_MAX, HANDSHAKE_IN_MAX, PENDING_IN_MAX, TCP_SILENCE_MAX};
 
-/// Maximum number of sessions. Each connection or handshake needs one session, and that number is
-/// doubled to allow for sessions that are closing.
+/// Maximum number of sessions: one per connection or handshake, doubled to allow for sessions that
+/// are closing.
 const SESSIONS_MAX: usize = 2 * (CONNECTIONS_IN_MAX as usize + PENDING_IN_MAX);
 
 /// How long the remaining data of a closed connection can still be fetched.
 const LINGERS: Duration = Duration::from_secs(5);
 
-/// A connection that is still open at this age has passed its handshake and the connection limits.
+/// A connection counts as established at this age. If its handshake had failed or a limit had
+/// refused it, it would be closed by then.
 const ESTABLISHED_AFTER: Duration = Duration::from_secs(HANDSHAKE_IN_MAX.as_secs() + 1);
 
 /// Why a request is refused.

@@ -80,8 +80,8 @@ pub struct Handler {
     busy: Arc<Semaphore>,
     opened: PollSemaphore,
     traffic: Traffic,
-    /// Outbound streams waiting for a permit. They may have to wait because a response is often
-    /// fully read before its stream closes. The behaviour bounds the length of this queue.
+    /// Outbound streams waiting for a permit, which a finished stream releases only once it has
+    /// closed. The behaviour bounds the length of this queue.
     pending_opens: VecDeque<OpenId>,
     /// Bounded, because every event that carries a stream holds a permit.
     events: VecDeque<HandlerEvent>,
@@ -100,8 +100,8 @@ impl Handler {
         }
     }
 
-    /// Handles an inbound stream. If the limits for served and for refused streams are both
-    /// reached, the stream is dropped, which resets it.
+    /// Handles an inbound stream. Resets the stream if there is no capacity to either serve it or
+    /// respond with BUSY.
     fn arrived(&mut self, stream: libp2p::Stream) {
         if let Ok(counted) = Arc::clone(&self.served).try_acquire_owned() {
             let stream = SyncStream::new(stream, self.traffic.clone(), counted);

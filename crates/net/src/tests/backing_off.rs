@@ -11,7 +11,7 @@ use crate::test_peers::{UELZEN, numbered, peer};
 
 const START: Duration = Duration::from_secs(1_800_000_000);
 
-/// With eight contacts or fewer, all are treated as anchors.
+/// Creates a dialler with this many contacts. If there are eight or fewer, all are anchors.
 fn dialler(contacts: u64) -> Dialler {
     let mut dialler = Dialler::new(peer(UELZEN), DialRules::default(), START);
     let contacts = (0..contacts).map(|number| {

@@ -19,7 +19,7 @@ use crate::test_peers::{COESFELD, UELZEN, numbered, peer};
 
 const EXEMPT: &str = "127.0.0.0/8";
 
-/// Accepts 40 members and 5 guests, and limits all IP blocks but the exempt one.
+/// Creates limits for 40 members and 5 guests. The IP range `exempt` has no per-block limits.
 fn limits(exempt: &str, clock: Clock) -> ConnectionLimits {
     let rules = DialRules::new(&[exempt.parse().unwrap()], &[]);
     ConnectionLimits::new(45, 40, usize::MAX, rules, Reputation::default(), clock)

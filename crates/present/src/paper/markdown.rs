@@ -48,8 +48,8 @@ fn cell(TableCell { text, note }: &TableCell) -> String {
     })
 }
 
-/// Escapes Markdown syntax. Square brackets are not escaped, so that they stay readable. To prevent
-/// links, the `(` or `:` after a bracket is escaped instead.
+/// Escapes Markdown syntax. Square brackets are left as they are for readability. Links are
+/// disabled by escaping the `(` or `:` that follows a bracket.
 fn escape(text: &str) -> String {
     // Indented text would be a code block.
     let text = text.trim_start();

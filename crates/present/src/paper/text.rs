@@ -20,7 +20,8 @@ pub struct Paper {
     /// County, office and date.
     pub letterhead: String,
     pub title: String,
-    /// Occasion, solutions, experience, open points, proposed decision, sources.
+    /// The sections, in this order: occasion, solutions, experience, open points, proposed
+    /// decision, sources.
     pub sections: Vec<Section>,
 }
 
@@ -46,7 +47,7 @@ pub enum Block {
 pub struct TableCell {
     /// A name or figure; may be empty.
     pub text: String,
-    /// Small print below it; may be empty.
+    /// Small print below the text. May be empty.
     pub note: String,
 }
 
@@ -138,8 +139,8 @@ fn short_names(data: &PaperData) -> Vec<String> {
         .collect()
 }
 
-/// Returns the origin of a solution. For a mirror, this makes clear that the publisher is not the
-/// maker and that the source is unverified.
+/// Returns the publisher's name. For a mirrored entry, returns a phrase that names the source
+/// directory and says that the publisher only mirrors it.
 fn origin(language: Language, entry: &Entry) -> UntrustedText {
     let name = &entry.publisher.name;
     entry.mirror.as_ref().map_or_else(
@@ -151,10 +152,11 @@ fn origin(language: Language, entry: &Entry) -> UntrustedText {
     )
 }
 
-/// Returns the name and the costs of the publisher or adopter with the highest five-year cost.
+/// Finds the publisher or adopter that reports the highest five-year cost. Returns its name and its
+/// costs.
 ///
-/// All figures come from that one source. Adding one county's one-off cost to another's yearly cost
-/// could exceed the total shown in the table.
+/// Figures from different sources are not mixed, because their sum could exceed the total in the
+/// paper's table.
 fn most_expensive(language: Language, solution: &ShowData) -> Option<(UntrustedText, &Costs)> {
     let highest = solution.costs.five_years?.max_cents;
     solution

@@ -28,8 +28,8 @@ pub struct Row<'a> {
     pub label: String,
     pub values: &'a [Option<FactValue>],
     pub texts: Vec<String>,
-    /// The value that all solutions share, if any. Only set if the value can be understood without
-    /// the label.
+    /// The value that all compared solutions share. `None` if they differ, or if the value makes no
+    /// sense without the row's label.
     pub common: Option<String>,
 }
 

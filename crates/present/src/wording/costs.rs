@@ -119,8 +119,8 @@ pub fn brief(language: Language, costs: &CostSummary) -> String {
     }
 }
 
-/// Summarises the costs of all sources in up to three lines: yearly, one-off with effort, and
-/// five-year.
+/// Summarises the costs of all sources in up to three lines: the yearly cost, the one-off cost and
+/// effort, and the five-year total.
 #[must_use]
 pub fn summary(language: Language, costs: &CostSummary) -> Vec<String> {
     lines(

@@ -10,8 +10,8 @@ use serde_json::Value;
 use super::text::join_nonempty;
 use super::{fields, labels};
 
-/// Internal fields of a reference. Changes to them are hidden, because readers are shown the
-/// reference's name and sequence number instead.
+/// Fields of a reference whose changes are hidden. Users see the reference's name and sequence
+/// number instead.
 const REFERENCE_INTERNALS: [&str; 3] = ["publisher", "slug", "digest"];
 /// Number of unchanged words shown on each side of a change.
 const CONTEXT_WORDS: usize = 5;

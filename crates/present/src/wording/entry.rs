@@ -104,8 +104,10 @@ fn copies(language: Language, data: &ShowData) -> String {
     )
 }
 
-/// Returns the key facts: adopters, costs and results for a solution, and the main fields for other
-/// kinds. Findings, measures and matches are limited to `items` each.
+/// Returns an entry's key facts. For a solution, these are its adopters, costs and results. For
+/// other kinds, they are the main fields.
+///
+/// `items` limits the length of each list of findings, measures or matches.
 #[must_use]
 pub fn overview(language: Language, data: &ShowData, items: usize) -> Vec<Fact> {
     let kind = &data.entry.kind;

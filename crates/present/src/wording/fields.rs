@@ -14,7 +14,8 @@ use super::{Fact, adopters, findings, labels};
 use kreisnetz_api::i18n::{Args, Language, args, day, decimal_from_str, integer};
 use kreisnetz_api::{Day, Entry, PublisherKind, ShowData, terminal};
 
-/// A field with this upper bound contains a year, and is formatted without thousands separators.
+/// Marks year fields: an integer field with this upper bound is formatted without thousands
+/// separators.
 const YEAR_MAX: u64 = 2099;
 
 /// Returns the fields present in `body`, in schema order. Long list items become separate facts.
@@ -71,8 +72,8 @@ pub fn field_fact(language: Language, kind: &str, name: &str, raw: &Value) -> Op
     })
 }
 
-/// Adjusts the `maintenance` field for display: `internal` reads as "by the county" only if a
-/// county made the asset.
+/// Adjusts the `maintenance` field for display. The type `internal` is shown as "by the county", so
+/// it is changed to `maker` if no county made the asset.
 pub(super) fn maintenance(entry: &Entry, raw: &Value) -> Value {
     let is_county_made = entry.publisher.kind == PublisherKind::County && entry.mirror.is_none();
     let mut field = raw.clone();

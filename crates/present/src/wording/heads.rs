@@ -5,8 +5,8 @@ use kreisnetz_api::{ConflictHead, ForeignHead, ForeignHeads};
 
 use super::Fact;
 
-/// Describes a foreign head. Returns a title, and lines that list the head's changes. `unsaved` is
-/// [`ForeignHeads::unsaved`].
+/// Describes a head of our catalog that was signed on another machine. Returns a title and a list
+/// of the head's changes. For `unsaved`, see [`ForeignHeads::unsaved`].
 #[must_use]
 pub fn foreign(language: Language, head: &ForeignHead, unsaved: u64) -> (String, Vec<String>) {
     let title = args![

@@ -213,7 +213,8 @@ pub fn format_contact(contact: &ContactInfo) -> String {
     )
 }
 
-/// Formats an equivalent entry or URL with the reason from [`Equivalence::why`](kreisnetz_api::Equivalence::why).
+/// Formats `target`, an equivalent entry or URL, together with why it is equivalent. `reason` comes
+/// from [`Equivalence::why`](kreisnetz_api::Equivalence::why).
 #[must_use]
 pub fn equivalent(language: Language, reason: &str, target: &str) -> String {
     language.text(&format!("same-{reason}"), &args!["what" => target])

@@ -166,7 +166,8 @@ impl TermsBuilder<'_> {
         Ok(())
     }
 
-    /// Completes an address that has no peer id with that of the trustee's known node.
+    /// Appends a peer id to `address` if it has none. The peer id is taken from the trustee's first
+    /// address in the charter.
     fn with_peer(&self, id: &PublisherId, address: &str) -> Option<String> {
         if Contact::parse(address).is_ok() {
             return Some(address.to_owned());
@@ -192,7 +193,8 @@ impl TermsBuilder<'_> {
     }
 }
 
-/// Checks that the trustees can admit a county on their own, and that no county has two votes.
+/// Checks that no county has two trustees, and that the trustees come from enough counties and
+/// Länder to admit a new member.
 fn check_trustees(terms: &Terms) -> Result<(), Failure> {
     let mut seen = BTreeMap::new();
     for trustee in &terms.trustees {

@@ -171,7 +171,8 @@ impl<'a> NameResolver<'a> {
 
 type ListItemsFn = fn(&Terms) -> BTreeSet<(PublisherId, Option<String>)>;
 
-/// The charter's lists, each with the change kinds reported for additions and removals.
+/// The lists in a charter. Each element has the labels for an added and a removed item, and a
+/// function that reads the list.
 const LISTS: [([&str; 2], ListItemsFn); 5] = [
     (["blocked", "unblocked"], |terms| {
         terms.blocked.iter().map(|id| (*id, None)).collect()

@@ -59,8 +59,8 @@ fn counts(world: &World, days: u64) -> AdoptionCounts {
     list.counts
 }
 
-/// Creates Coesfeld's node in a network where Uelzen offers kuubu. The members also include a
-/// second identity for Uelzen and one of Uelzen's municipalities.
+/// Creates Coesfeld's node in a network where Uelzen offers kuubu. Two more members are tied to
+/// Uelzen: a second identity with its AGS, and one of its municipalities.
 fn world() -> World {
     let mut world = World::new(COESFELD, &[UELZEN, UELZEN_RIVAL, BEVENSEN, COESFELD]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);

@@ -333,8 +333,8 @@ fn export_is_deterministic_in_every_format() {
     }
 }
 
-/// Returns a Python interpreter with pyshacl and the validation script. Panics if either is
-/// missing.
+/// Returns the paths of a Python interpreter that has pyshacl, and of the validation script. Panics
+/// if either is missing.
 fn shacl_tools() -> (PathBuf, PathBuf) {
     let data = std::env::var_os("TEST_DATA_DIR").map_or_else(
         || Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/data"),

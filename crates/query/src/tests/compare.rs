@@ -5,8 +5,7 @@ use kreisnetz_entries::kind::Kind;
 
 use super::demo;
 
-/// Fails if the type of any row is lost in JSON. Types are restored by `decode` in the API's
-/// `compare` module.
+/// Checks that every cell keeps its type after a round trip through JSON.
 #[test]
 fn cell_types_survive_json() {
     let world = demo::world();

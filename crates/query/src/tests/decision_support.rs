@@ -35,8 +35,8 @@ fn with_costs(change: Change, lines: &str) -> Change {
     with_json(change, "costs", &lines.split(", ").map(line).collect())
 }
 
-/// The node of Lüchow-Dannenberg (48,424 inhabitants). Coesfeld and Neustadt use kuubu; Lörrach has
-/// stopped.
+/// Creates the node of Lüchow-Dannenberg (48,424 inhabitants). Coesfeld and Neustadt use kuubu.
+/// Lörrach has stopped using it.
 fn world() -> World {
     let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW, NEUSTADT, LOERRACH]);
     let offered = with_costs(

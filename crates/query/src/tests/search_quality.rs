@@ -12,10 +12,10 @@ use super::demo;
 use super::entries::adoption;
 use super::world::{LUECHOW, UELZEN, references, search};
 
-/// Runs two query sets: the first against the demo content, the second against `titles.tsv`.
+/// Runs `sets[0]` against the demo content and `sets[1]` against `titles.tsv`.
 ///
-/// Returns, for each set, the share of queries that found an expected entry in the top three. Also
-/// returns the nonsense queries that had hits.
+/// Returns each set's success rate, and the nonsense queries that wrongly had hits. A query
+/// succeeds if an expected entry is in the top three.
 #[expect(clippy::print_stdout, reason = "the figures are read with --nocapture")]
 fn evaluate(sets: [&str; 2]) -> (Vec<f64>, Vec<&str>) {
     let world = demo::world();

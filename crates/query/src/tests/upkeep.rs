@@ -12,8 +12,8 @@ use super::world::{COESFELD, DAY, LUECHOW, START, UELZEN, World};
 
 const MAILBOX: &str = "digital@kreis.example";
 
-/// The node of `own`. Uelzen publishes `entry`, and Coesfeld and Lüchow-Dannenberg are rolling it
-/// out.
+/// Creates the node of `own` in a network where Uelzen has published `entry`. Coesfeld and
+/// Lüchow-Dannenberg are rolling out that entry.
 fn adopted(own: &'static str, entry: Change) -> World {
     let mut world = World::new(own, &[UELZEN, COESFELD, LUECHOW]);
     world.publish(UELZEN, vec![entry]);

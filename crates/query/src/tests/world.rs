@@ -202,8 +202,8 @@ impl World {
         conflict
     }
 
-    /// Creates a witness statement by `ags` for the latest head of `about`. Stores only the
-    /// identity of `ags`.
+    /// Returns a witness statement, signed by `ags`, for the latest head of `about`. Stores the
+    /// signer's identity but not the statement.
     pub(super) fn witness(&mut self, ags: &str, about: &str, days: u64) -> VerifiedWitness {
         let signer = &self.publishers[ags];
         self.store.put_identity(signer.identity()).unwrap();

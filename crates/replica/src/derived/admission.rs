@@ -22,8 +22,8 @@ impl MembershipView {
         self.publishers(derived, lapsed(self.current_register(derived), change))
     }
 
-    /// Returns the publishers that would lapse if our vouches were replaced by `vouches`. A
-    /// publisher is included if it would lapse under our local policy, or without that policy.
+    /// Returns the publishers that would lose membership if our vouches were replaced by `vouches`.
+    /// Checks both with and without our local policy, and returns the union.
     pub fn lapsing_with_vouches(&self, derived: &Derived, vouches: &[Vouch]) -> Vec<Publisher> {
         let under = |policy| {
             lapsed(derived.register(&self.charter, policy), |register| {

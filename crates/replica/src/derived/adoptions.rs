@@ -29,11 +29,11 @@ pub struct Adoption {
     pub slug: Slug,
     /// Sequence number of the adopter's head that last changed the adoption.
     pub rev: u64,
-    /// Modification date stated in the entry. Breaks ties in `rev`, which occur after a recovery.
+    /// Modification date stated in the entry. Used as a tie-breaker, because a recovery gives all
+    /// entries the same `rev`.
     pub modified: Option<Date>,
-    /// The adopted entry, exactly as the reference names it. After a merger or an identity change,
-    /// the reference resolves to a different entry. The adoption is then indexed under the resolved
-    /// entry.
+    /// The adopted entry as named in the reference, without following mergers or identity changes.
+    /// The index uses the resolved entry instead.
     pub target: Subject,
     /// The AGS given in the reference.
     pub target_ags: Option<Ags>,
@@ -100,12 +100,12 @@ impl Adoption {
     /// Returns a key that sorts adoptions from the oldest to the newest adopted version. `recall`
     /// is the position at which the entry was recalled.
     ///
-    /// Sequence numbers restart after a recovery and references carry no epoch, so the epoch has to
-    /// be inferred. An epoch is the timestamp of the recovery that started it. An adoption must
-    /// refer to an earlier epoch than the recall in two cases:
+    /// Sequence numbers restart with each epoch, and an adoption does not name its epoch. An
+    /// adoption is therefore sorted into an earlier epoch than the recall if either holds:
     ///
-    /// - The adoption was last modified before the recall's epoch began.
-    /// - The adoption refers to a sequence number at or above that of the recall.
+    /// - It was last modified before the recall's epoch began. (An epoch's number is its start
+    ///   time.)
+    /// - Its sequence number is at or above the recall's.
     #[must_use]
     pub fn version_order(&self, recall: Position) -> (bool, u64, Digest) {
         let epoch_start = day_of(Timestamp::from_seconds(recall.epoch));

@@ -19,8 +19,7 @@ pub struct Audit {
     pub at: Timestamp,
     /// The members that passed the audit. May include our own publisher.
     pub holders: BTreeSet<PublisherId>,
-    /// When the number of holders fell below [`COPIES_MIN`]. Every audit since then has found too
-    /// few.
+    /// Start of the current period with fewer than [`COPIES_MIN`] holders.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub low_since: Option<Timestamp>,
 }

@@ -46,8 +46,8 @@ impl Effort {
         }
     }
 
-    /// Computes an adopter's costs. The latest invoiced year replaces all recurring costs of
-    /// earlier years, regardless of item name.
+    /// Computes an adopter's costs. Recurring costs are ignored if they predate the latest year
+    /// that has an invoice.
     #[must_use]
     pub fn from_adoption(adoption: &AdoptionView<'_>) -> Self {
         let mut costs = adoption.costs();
@@ -116,7 +116,7 @@ struct CostLine<'a> {
     /// Item name with the year removed, so that "Betrieb 2025" and "Betrieb 2026" match.
     item: String,
     basis: &'a str,
-    /// `None` for one-off costs, because one-off costs from different years are added up.
+    /// The year of a recurring cost. `None` for one-off costs, which are summed across years.
     year: Option<u64>,
     amount: Amount,
 }

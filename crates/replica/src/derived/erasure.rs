@@ -24,9 +24,10 @@ pub fn is_deletion(reason: &str) -> bool {
     is_erasure(reason) || reason == BLOCKED_REASON
 }
 
-/// Whether an entry is erased. This is the case if it was withdrawn with an erasure reason. It is
-/// also the case if the county has a new identity, and that identity has deleted its entry with the
-/// same slug.
+/// Whether an entry is erased. This is true in two cases:
+///
+/// - The entry was withdrawn with an erasure reason.
+/// - The county has a new identity, which has deleted its own entry with the same slug.
 pub fn is_erased(reader: &Reader, (publisher, slug): &Subject) -> Result<bool, Failure> {
     let leaf = reader.leaf(publisher, slug).map_err(read_failure)?;
     Ok(leaf.is_some_and(|leaf| leaf.is_erased())
@@ -36,9 +37,11 @@ pub fn is_erased(reader: &Reader, (publisher, slug): &Subject) -> Result<bool, F
 }
 
 impl MembershipView {
-    /// Returns the member that replaces a non-member. This is the only member with the same AGS. If
-    /// one of that member's entries is erased or blocked, so is the non-member's entry with the
-    /// same slug.
+    /// Returns the member that replaces the non-member `publisher`: the only member with the same
+    /// AGS.
+    ///
+    /// Erasing or blocking an entry of that member also affects `publisher`'s entry with the same
+    /// slug.
     pub fn replacement(&self, publisher: &PublisherId) -> Option<PublisherId> {
         if self.is_member_or_own(publisher) {
             return None;
@@ -52,8 +55,8 @@ impl MembershipView {
         }
     }
 
-    /// Returns the entries blocked by the charter. If a member replaces an earlier identity,
-    /// blocking the member's entry also blocks the earlier identity's entry with the same slug.
+    /// Returns the entries blocked by the charter. A block on a member's entry extends to the same
+    /// slug under that member's earlier identities.
     pub fn blocked_entries(&self, derived: &Derived) -> BTreeSet<Subject> {
         let named = &self.charter.blocked_entries;
         let mut blocked = named.clone();

@@ -41,7 +41,8 @@ pub struct Judgement {
     pub slug: Slug,
     /// Sequence number of the author's head that last changed the judgement.
     pub rev: u64,
-    /// Modification date stated in the entry. Breaks ties in `rev`, which occur after a recovery.
+    /// Modification date stated in the entry. Used as a tie-breaker, because a recovery gives all
+    /// entries the same `rev`.
     pub modified: Option<Date>,
     /// Evaluation, pilot, feedback or service.
     pub kind: Kind,
@@ -95,7 +96,7 @@ impl Judgement {
     }
 }
 
-/// For a service in operation, returns the assets that it uses from its author's own catalog.
+/// If `entry` is a service in operation, returns the assets it uses that `author` also published.
 fn own_assets(author: PublisherId, entry: &Entry) -> Option<Vec<EntryRef>> {
     let mut assets = entry
         .service()

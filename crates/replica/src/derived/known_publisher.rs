@@ -226,11 +226,10 @@ impl KnownPublisher {
             .any(|own| own == input || bare == Some(own.as_str()))
     }
 
-    /// Returns when an entry last changed: the issue time of head `rev`, or else the date stated in
-    /// the entry.
+    /// Returns when an entry last changed. This is normally the issue time of head `rev`.
     ///
-    /// A recovery resets the `rev` of every entry to 1, even if the entry is unchanged. If `rev`
-    /// was reset in this way, the stated date takes precedence.
+    /// The date stated in the entry is used instead if that head is unknown, or if a recovery has
+    /// reset `rev` to 1.
     #[must_use]
     pub fn updated_at(&self, rev: u64, entry: Option<&Entry>) -> Timestamp {
         let stated = || {
@@ -250,7 +249,8 @@ impl KnownPublisher {
             .unwrap_or_default()
     }
 
-    /// Returns the date of the last confirmation, or `None` if it is later than the latest head.
+    /// Returns the date on which the publisher last confirmed its entries. A date after the latest
+    /// head is implausible and yields `None`.
     #[must_use]
     pub fn last_confirmed(&self) -> Option<Date> {
         let limit = day_of(self.last_signed()?);

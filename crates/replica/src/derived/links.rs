@@ -27,7 +27,7 @@ pub fn source_key(url: &str) -> Option<String> {
     repository_url(url).map(|address| format!("source {address}"))
 }
 
-/// Returns the key for assets that declare themselves the same as this entry.
+/// Returns the key shared by assets that claim to be identical to this entry.
 pub fn same_as_key((publisher, slug): &Subject) -> String {
     format!("same {publisher}/{slug}")
 }
@@ -37,7 +37,7 @@ pub(crate) fn funding_key((publisher, slug): &Subject) -> String {
     format!("funding {publisher}/{slug}")
 }
 
-/// Returns the key for assets that declare themselves the same as the project at `url`.
+/// Returns the key shared by assets that claim to be identical to the project at `url`.
 pub fn same_as_url_key(url: &str) -> Option<String> {
     repository_url(url).map(|address| format!("same {address}"))
 }

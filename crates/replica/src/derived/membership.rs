@@ -10,7 +10,8 @@ use kreisnetz_identity::{Class, PublisherId};
 
 use super::KnownPublisher;
 
-/// The own publisher of a reader. Ids are digests of inceptions, so no publisher has this one.
+/// Placeholder id for a read-only node, which has no publisher. Real ids are digests, so none is
+/// all zeros.
 pub const NOBODY: PublisherId = PublisherId::from_bytes([0; 32]);
 
 /// The result of admission on this node, with its input.
@@ -53,7 +54,7 @@ impl MembershipView {
         self.own == NOBODY
     }
 
-    /// Whether a publisher is a member or our own. Only these catalogs are included in searches.
+    /// Whether `id` is a member or this node's own publisher. Searches cover only their catalogs.
     #[must_use]
     pub fn is_member_or_own(&self, id: &PublisherId) -> bool {
         *id == self.own || self.admission.membership(id).is_member()

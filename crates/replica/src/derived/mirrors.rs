@@ -13,9 +13,10 @@ use super::update::readable_entry;
 use super::{Derived, MembershipView, Repository, Subject};
 use kreisnetz_home::system::clock::day_of;
 
-/// Returns the entry that supersedes `mirror`. If there are several, chooses the one that was
-/// issued first. Ignores invalid entries. Also ignores a publisher if it will count as silent by
-/// the end of `today`.
+/// Returns the maintainer's own entry that supersedes `mirror`. If there are several, returns the
+/// one issued first.
+///
+/// Ignores invalid entries, and entries of publishers that count as inactive by the end of `today`.
 pub fn superseded_by(
     mirror: &Entry,
     reader: &Reader,
@@ -41,8 +42,8 @@ pub fn superseded_by(
     Ok(originals.into_iter().min().map(|(_, subject)| subject))
 }
 
-/// Whether an entry is a mirror that has been superseded, or that its source no longer lists.
-/// Searches and exports omit such mirrors.
+/// Whether an entry is a retired mirror, which searches and exports omit. A mirror is retired once
+/// it is superseded or its source no longer lists it.
 pub fn is_retired(
     entry: &Entry,
     reader: &Reader,

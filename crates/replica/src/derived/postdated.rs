@@ -38,7 +38,8 @@ impl Postdated {
         format!("postdated/{publisher}")
     }
 
-    /// Corrects a timestamp from this head or from an earlier head of the same epoch.
+    /// Returns the time of receipt if `claimed` is postdated, and `claimed` otherwise. Only
+    /// corrects the recorded head and earlier heads of its epoch.
     pub(super) fn correct(self, epoch: u64, seq: u64, claimed: Timestamp) -> Timestamp {
         let applies = epoch == self.epoch && seq <= self.seq;
         if applies && claimed > self.received.plus(TOLERANCE_SECONDS) {

@@ -14,7 +14,7 @@ use super::{
     MembershipView, Repositories, Subject, Succession, Vouches,
 };
 
-/// Active members sign weekly, so a connected node always has a head younger than this.
+/// Age at which a head counts as stale. Active members sign a new head every week.
 const STALE_AFTER_SECONDS: u64 = 9 * 24 * 60 * 60;
 
 /// State derived from the store. Each change replaces the entire value, so readers see a consistent
@@ -52,9 +52,10 @@ impl Derived {
         self.publishers.get(id)?.head.as_ref()
     }
 
-    /// Returns the date of the newest head from any other member, but only if that head is stale.
-    /// If even the newest head is stale, this node may have been offline, and cannot tell which
-    /// members are silent.
+    /// If the heads of all other members are stale, returns the date of the newest one.
+    ///
+    /// In that case this node has probably been offline, so it cannot tell which members are
+    /// inactive.
     #[must_use]
     pub fn stale_since(&self, membership: &MembershipView, now: Timestamp) -> Option<Timestamp> {
         self.publishers
@@ -118,8 +119,7 @@ impl Derived {
         self.continued.contains(subject)
     }
 
-    /// Returns the declared successors of `county`, but only those that declare `county` as their
-    /// predecessor in turn.
+    /// Returns the successors of `county`. A succession counts only if both sides declare it.
     pub fn successors(&self, county: PublisherId) -> impl Iterator<Item = PublisherId> {
         self.resolver().successors(county)
     }
@@ -187,9 +187,11 @@ impl Derived {
 
     /// Returns the adoptions of `subject` that count on `today`, one per county.
     ///
-    /// Only adoptions by members and by this node's own county count. An adoption by the entry's
-    /// provider never counts. A municipality counts towards its county. Within a county, the
-    /// strongest class wins; on a tie, the county's own adoption beats a municipality's.
+    /// - The adopter must be a member or this node's own county, and must not be the entry's
+    ///   provider.
+    /// - A municipality's adoption counts for its county.
+    /// - If a county has several adoptions, the strongest class wins. On a tie, the county beats
+    ///   its municipalities.
     #[must_use]
     pub fn counted_adoptions(
         &self,
@@ -257,10 +259,11 @@ impl Derived {
             .any(|judgement| judgement.kind == Kind::Service && judgement.author == subject.0)
     }
 
-    /// Whether an evaluation is independent. It is not independent in either of these cases:
+    /// Whether an evaluation is independent of the publishers of the evaluated entries. This
+    /// requires that:
     ///
-    /// - Its author or client publishes one of the evaluated entries.
-    /// - Its author is in the same county as the publisher of an evaluated entry.
+    /// - neither its author nor its client is one of those publishers, and
+    /// - its author is in a different county from all of them.
     #[must_use]
     pub fn is_independent(&self, judgement: &Judgement) -> bool {
         let area = |id: &PublisherId| self.publisher(id)?.identity.ags().map(|ags| ags.county());

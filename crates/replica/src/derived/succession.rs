@@ -103,7 +103,8 @@ impl Succession {
     }
 }
 
-/// Applies the two resolution rules.
+/// Resolves references across identity changes and successions. The module documentation lists the
+/// rules.
 #[derive(Clone, Copy)]
 pub(super) struct Resolver<'a> {
     pub(super) succession: &'a Succession,
@@ -131,8 +132,10 @@ impl<'a> Resolver<'a> {
         current
     }
 
-    /// Applies rule 1. If the publisher's inception is stored, its AGS is used instead of `ags`.
-    /// Partners have no AGS, so they are never redirected.
+    /// Maps a non-member to the only member with the same AGS. Returns `publisher` unchanged if it
+    /// is a member or there is no such match.
+    ///
+    /// `ags` is used only if the publisher's identity is not stored.
     pub(super) fn current_identity(self, publisher: PublisherId, ags: Option<Ags>) -> PublisherId {
         let membership = self.succession.membership.as_ref();
         if membership.is_none_or(|membership| membership.is_member_or_own(&publisher)) {
@@ -145,8 +148,8 @@ impl<'a> Resolver<'a> {
             .unwrap_or(publisher)
     }
 
-    /// Returns the successors of `publisher` in declaration order. Includes only members that
-    /// declare `publisher` as their predecessor in turn.
+    /// Returns the successors of `publisher` in declaration order. A succession counts only if both
+    /// sides are members and both declare it.
     pub(super) fn successors(self, publisher: PublisherId) -> impl Iterator<Item = PublisherId> {
         let named = self.succession.successors(&publisher).iter();
         named.filter_map(move |ags| {
@@ -161,7 +164,8 @@ impl<'a> Resolver<'a> {
         })
     }
 
-    /// Rule 2. If several entries match, picks the first successor, then the lowest slug.
+    /// Returns the successor's entry that continues `current`. If several entries match, picks the
+    /// first successor, then the lowest slug.
     fn continuation(self, current: (PublisherId, &Slug)) -> Option<(PublisherId, &'a Slug)> {
         self.successors(current.0).find_map(|successor| {
             let entries = self.succession.by_target_slug.get(current.1)?.iter();

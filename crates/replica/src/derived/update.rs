@@ -60,7 +60,8 @@ pub fn derive(reader: &Reader) -> Result<Derived, Failure> {
 /// A publisher, and those of its leaves that affect the derived state.
 type Scanned = (KnownPublisher, Vec<Leaf>);
 
-/// Scans all publishers. Every command on a stopped node waits for this.
+/// Scans all publishers. Runs in parallel, because it delays every command while the node is
+/// stopped.
 fn scan_in_parallel(reader: &Reader) -> Result<Vec<Scanned>, Failure> {
     let publishers = reader.publishers().map_err(read_failure)?;
     let is_relevant = |bytes: &[u8]| needs_upgrade(bytes) || REPOSITORY_KEY.find(bytes).is_some();
@@ -142,8 +143,8 @@ fn affects_derived(kind: &str) -> bool {
     )
 }
 
-/// Whether an entry may affect the derived state, either now or before this change. Examples are
-/// adoptions, judgements and the `county` entry.
+/// Whether a change to this entry may affect the derived state. Considers both the old and the new
+/// version of the entry.
 pub(crate) fn needs_update(subject: &Subject, kind: Option<&str>, derived: &Derived) -> bool {
     let is_indexed =
         derived.adoptions.contains(subject) || derived.judgements.by_entry(subject).is_some();
@@ -204,8 +205,8 @@ pub(crate) fn update_statements(
     Ok(changed)
 }
 
-/// Records an entry's `continues` field. The field only has an effect if the publisher declares a
-/// predecessor. If the publisher declares none, the entry is not even read.
+/// Records an entry's `continues` field. Skips the entry if its publisher declares no predecessor,
+/// because the field then has no effect.
 fn update_continues(
     known: &KnownPublisher,
     subject: &Subject,
@@ -222,10 +223,9 @@ fn update_continues(
 }
 
 /// Records an entry's repository, and whether the entry needs a newer program version. Returns the
-/// mirrors that the entry may have superseded before this change.
+/// mirrors that the entry's previous version may have superseded.
 ///
-/// The entry is read from the store unless it is in `received`. Validation is deferred, and only
-/// happens in the rare case that the entry has the same repository as a mirror.
+/// The entry is taken from `received`, or else from the store. It is not validated here.
 pub(crate) fn update_repository(
     subject: &Subject,
     leaf: Option<&Leaf>,
@@ -261,8 +261,8 @@ pub(crate) fn update_repository(
     Ok(released)
 }
 
-/// Whether the entry needs a newer program version. An entry is parsed only if it contains `crit`
-/// or does not begin with `v: 1`, which is rare.
+/// Whether the entry needs a newer program version. Avoids parsing in the common case, where the
+/// entry begins with `v: 1` and has no `crit` field.
 fn needs_upgrade(bytes: &[u8]) -> bool {
     static CRIT: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new(b"\x64crit"));
 

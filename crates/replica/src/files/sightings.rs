@@ -34,8 +34,8 @@ pub struct Sighting {
     pub version: Option<String>,
     pub manifest: Digest,
     pub publisher: PublisherId,
-    /// Whether a user fetched the files. Such records never expire, because the user may keep
-    /// copies after the blob store has deleted the files.
+    /// Whether a user fetched the files. If so, the record never expires, because the user may have
+    /// kept copies.
     pub is_fetched: bool,
 }
 

@@ -29,13 +29,14 @@ const SMALL_BATCH_DELAY_MAX: Duration = Duration::from_secs(120);
 /// Maximum time that a search waits for a small batch to be indexed. After that, the search runs
 /// without those changes.
 const CATCH_UP_MAX: Duration = Duration::from_secs(1);
-/// Lower bounds for the quiet period and the maximum delay, as multiples of the last commit's
-/// duration. A commit costs the same for one change as for thousands, so frequent commits would
-/// slow down ingestion on a busy machine.
+/// The quiet period lasts at least this many times as long as the last commit. `DELAY_COMMITS` does
+/// the same for the maximum delay.
+///
+/// This keeps frequent commits from slowing down ingestion on a busy machine.
 const QUIET_COMMITS: u32 = 9;
 const DELAY_COMMITS: u32 = 20;
-/// Upper bound on the measured commit duration. Even on a slow disk, the delay therefore never
-/// exceeds this value times [`DELAY_COMMITS`].
+/// Cap on the measured commit duration. Limits the indexing delay on a slow disk to this value
+/// times [`DELAY_COMMITS`].
 const COMMIT_DURATION_MAX: Duration = Duration::from_secs(15);
 /// Maximum time spent indexing during shutdown. Remaining changes are indexed at the next start.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
@@ -163,7 +164,7 @@ impl Backlog {
         }
     }
 
-    /// Returns the sequence number of the last change if only a few changes are pending.
+    /// If only a few changes are pending, returns the sequence number of the last one.
     pub(crate) fn small_batch_end(&self) -> Option<u64> {
         let state = self.lock();
         (state.has_small_batch() && !state.paused).then_some(state.upto)

@@ -227,8 +227,8 @@ fn level(publisher: &KnownPublisher) -> &'static str {
     }
 }
 
-/// Returns the languages of all of the entry's texts. The title alone is not enough, since it is
-/// often a name given in only one language.
+/// Returns every language used in the entry's texts. Looks beyond the title, which is often a name
+/// in just one language.
 fn languages(entry: &Entry) -> BTreeSet<&str> {
     let texts = [entry.title(), entry.summary(), entry.description()];
     let adoption_texts = entry.adoption().map(|_| entry.body_texts());

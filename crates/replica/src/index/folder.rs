@@ -7,8 +7,7 @@ use std::path::{Path, PathBuf};
 
 use kreisnetz_home::FOLDER_MODE;
 
-/// Maximum number of old index folders that are left behind because they could not be deleted. This
-/// limit is reached only if the warnings in the log have been ignored for a long time.
+/// Maximum number of undeletable old index folders to leave behind.
 const LEFTOVERS_MAX: usize = 16;
 
 /// Replaces whatever is at `folder` with an empty folder.

@@ -33,14 +33,14 @@ const RETRY_MAX: Duration = Duration::from_secs(5 * 60);
 /// Interval for checking whether a full disk has free space again.
 const DISK_POLL_INTERVAL: Duration = Duration::from_secs(5);
 
-/// Minimum interval between two purges that are caused by withdrawals. Prevents a member from
-/// keeping the index busy. The daily recount ensures that a deferred purge eventually runs.
+/// Minimum interval between purges of erased entries, so that a member cannot keep the index busy.
+/// The daily recount ensures that a deferred purge eventually runs.
 const PURGE_INTERVAL_MIN: Duration = Duration::from_secs(24 * 60 * 60);
 
 /// Purge state, reset whenever the index is reopened.
 #[derive(Default)]
 struct Purges {
-    /// The membership view whose blocked entries have already been removed from disk.
+    /// The last membership view for which blocked entries were purged from disk.
     checked: Option<Arc<MembershipView>>,
     last: Option<Instant>,
 }

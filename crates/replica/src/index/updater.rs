@@ -285,9 +285,10 @@ impl IndexUpdater {
         }
     }
 
-    /// Reindexes the next batch of a publisher's entries during a rebuild. Working in batches means
-    /// that a concurrent publish waits for at most one batch. The watermark advances only when the
-    /// rebuild is complete.
+    /// Runs one step of a rebuild, which reindexes the next batch of a publisher's entries. Batches
+    /// keep a concurrent publish from waiting long.
+    ///
+    /// The index's position in the change log advances only after the last step.
     fn rebuild(
         &mut self,
         mut rebuilding: RebuildProgress,
@@ -549,8 +550,8 @@ pub fn index_in_memory(
     Ok(updater.searcher())
 }
 
-/// Returns the version of an entry that should be indexed, if any. If we adopted an entry that was
-/// later recalled, the adopted version stays searchable, so that our users see the recall.
+/// Returns the version of an entry to index, if any. For a recalled entry that we use, this is the
+/// adopted version, so that our users can find the recall.
 fn indexable_entry(
     known: &KnownPublisher,
     subject: &Subject,

@@ -273,8 +273,11 @@ impl Storage {
         applied.map_or_else(ControlFlow::Break, ControlFlow::Continue)
     }
 
-    /// Deletes an identity. The identity is kept if it is ours, if it has a catalog, or if a vouch,
-    /// the charter or the policy refers to it.
+    /// Deletes an unused identity. An identity is in use if:
+    ///
+    /// - it is ours,
+    /// - it has a catalog, or
+    /// - a vouch, the charter or the policy refers to it.
     fn forget_identity(&mut self, publisher: &PublisherId) -> Result<(), Failure> {
         let is_bare = |known: &KnownPublisher| known.head.is_none() && *publisher != self.own();
         let is_removable = self

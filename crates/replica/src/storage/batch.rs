@@ -47,8 +47,8 @@ impl Batch {
             || self.bytes >= BYTES_PER_COMMIT
     }
 
-    /// Returns `false` if the batch already has a catalog of this publisher. The store did not
-    /// contain that catalog when `put` was verified, so `put` must go into the next transaction.
+    /// Whether `put` can join this batch. A batch takes only one catalog per publisher, because
+    /// each catalog is verified against the committed state.
     pub(crate) fn can_accept(&self, put: &Put) -> bool {
         !self
             .publishers
@@ -123,8 +123,7 @@ impl CommittedBatch {
             .map(|(put, _)| Arc::clone(&put.identity))
     }
 
-    /// Whether the batch replaced any catalog with a fork, that is, with a catalog that does not
-    /// descend from it.
+    /// Whether any catalog in the batch is a fork of the catalog that it replaced.
     pub(crate) fn has_loser(&self) -> bool {
         let mut outcomes = self.puts.iter().map(|(_, outcome)| outcome);
         outcomes.any(|outcome| {

@@ -73,8 +73,8 @@ impl Storage {
         Ok(!entries.is_empty() || !catalogs.is_empty())
     }
 
-    /// Applies each member's erasures and blocked entries to the earlier identities that the member
-    /// replaced. Returns `false` if there is not enough disk space.
+    /// Copies each member's erasures and entry blocks to that member's earlier identities. Returns
+    /// `false` if there is not enough disk space.
     pub(super) fn inherit_blocks(&mut self) -> Result<bool, Failure> {
         let (derived, membership) = (
             self.derived.borrow().clone(),
@@ -131,9 +131,10 @@ impl Storage {
         Some(self.derived.borrow().head(publisher)?.rank().digest)
     }
 
-    /// Clears the inherited blocks of a readmitted identity. This is done by deleting its catalog,
-    /// which forces a full pull. The deletion waits for a new head, which proves that the identity
-    /// has a running node.
+    /// Deletes the catalog of a readmitted identity, so that it is pulled again in full. This
+    /// restores the entries that were blocked while another identity replaced it.
+    ///
+    /// Waits until the identity signs a new head, which proves that its node can serve the catalog.
     fn refetch_readmitted(&mut self, is_settled: bool) -> Result<(), Failure> {
         if !is_settled {
             return Ok(());
@@ -179,8 +180,7 @@ impl Storage {
         self.apply_deletion(&subjects, Some(publisher))
     }
 
-    /// Ends the quarantines that have expired. Returns `false` if a quarantine may have expired but
-    /// the disk is too full to proceed.
+    /// Ends the quarantines that have expired. Returns `false` if a full disk prevents this.
     fn expire_erasures(&mut self) -> Result<bool, Failure> {
         let now = self.clock.now();
         let sequence = self.store.reader().sequence().map_err(read_failure)?;
@@ -294,12 +294,11 @@ fn catalogs(derived: &Derived) -> impl Iterator<Item = (&PublisherId, &KnownPubl
     publishers.filter(|(_, known)| known.head.is_some())
 }
 
-/// Returns a lower and an upper bound on the current time. The bounds remain usable even if the
-/// local clock is wrong.
+/// Returns a lower and an upper bound on the current time, in case the local clock is wrong.
 ///
-/// The lower bound must be confirmed by another member's head. The upper bound uses the
-/// second-newest head among the other members, so that a single member cannot raise the bound by
-/// postdating a head.
+/// - The lower bound is the earlier of `now` and the newest head of another member.
+/// - The upper bound is the later of `now` and the second-newest such head. A single member
+///   therefore cannot raise it by postdating a head.
 fn time_bounds(
     derived: &Derived,
     membership: &MembershipView,

@@ -26,20 +26,19 @@ pub(crate) struct ErasureState {
     /// The store's sequence at the last sweep.
     pub(super) sequence: u64,
     pub(super) former_members: BTreeMap<PublisherId, Timestamp>,
-    /// Catalogs that have been deleted, but whose deletion has not been reported to the network
-    /// yet.
+    /// Deleted catalogs that the network task has not been told about yet.
     pub(super) deleted: Vec<PublisherId>,
     pub(super) rewrite_after: Instant,
     pub(super) replaced: Vec<(Instant, ReplacedFile)>,
     pub(super) is_overdue: Arc<AtomicBool>,
 }
 
-/// The inputs that determine which blocks a replaced identity inherits.
+/// The inputs from which a replaced identity's blocked entries are computed.
 #[derive(Debug, Eq, PartialEq)]
 pub(super) struct Inheritance {
     pub(super) member: PublisherId,
     pub(super) charter: Digest,
-    /// The heads of the replaced identity and of the member.
+    /// The head digests of the replaced identity and of the member that replaces it.
     pub(super) heads: [Option<Digest>; 2],
 }
 

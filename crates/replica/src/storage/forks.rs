@@ -117,8 +117,8 @@ impl Storage {
         Ok(())
     }
 
-    /// Adds a timestamp to each catalog that has newly lost a fork, and deletes the losing catalogs
-    /// that have expired. If the disk is full, this is deferred to the next day.
+    /// Deletes expired catalogs that lost a fork, and starts the expiry timer for new ones. If the
+    /// disk is full, this is deferred to the next day.
     pub(super) fn expire_losers(&mut self) -> Result<(), Failure> {
         if self.disk_space.can_write() {
             self.store

@@ -160,10 +160,11 @@ impl Storage {
         self.derived.send_replace(Arc::new(derived));
     }
 
-    /// Applies an update to `derived` and returns additional entries to reindex.
+    /// Applies an update to `derived`. Returns the other entries that need reindexing:
     ///
-    /// These are the entries whose adopters or originals changed. If the publisher's rural type
-    /// changed, the result also includes the publisher's unchanged entries.
+    /// - entries whose adopters changed,
+    /// - mirrors whose originals changed,
+    /// - the publisher's remaining entries, if its rural type changed.
     fn apply_update(
         &self,
         update: &VerifiedUpdate,

@@ -20,17 +20,16 @@ const ENDINGS: [&str; 12] = [
     "", "e", "n", "s", "en", "er", "es", "em", "ern", "se", "sen", "ses",
 ];
 
-/// Pairs of minimum lengths, `(word, preceding text)`. A word can be accepted as the last part of a
-/// compound even if the preceding text is unknown. This requires that both minimums of one pair are
-/// met.
+/// Minimum lengths for accepting a word as the last part of a compound when the text before it is
+/// unknown. Each pair is `(word length, length of the text before it)`. Meeting one pair is enough.
 const TRUSTED_HEAD_LENGTHS: [(usize, usize); 2] = [(6, 3), (5, 5)];
 
-/// A word of at least this length is accepted as the first part of a compound, even if the text
-/// after it is unknown.
+/// Minimum length for accepting a word as the first part of a compound when the text after it is
+/// unknown.
 const TRUSTED_FIRST_PART_MIN: usize = 7;
 
-/// A word of at least this length is accepted as a middle part of a compound, even if the text
-/// after it is unknown. The text before it must be known.
+/// Minimum length for accepting a word as a middle part of a compound when only the text before it
+/// is known.
 const TRUSTED_MIDDLE_PART_MIN: usize = 5;
 
 /// Verb prefixes. These derive a new word rather than forming a compound.
@@ -118,7 +117,7 @@ pub(crate) struct Matcher<'a> {
     prefix_cache: RefCell<HashMap<&'a str, bool>>,
     /// Cache: whether a suffix consists of known words.
     suffix_cache: RefCell<HashMap<&'a str, bool>>,
-    /// Cache: whether `(base, link)` concatenates to a different word.
+    /// Cache: whether `base` + `link` spells a known word with a different stem.
     other_word_cache: RefCell<HashMap<(&'a str, &'static str), bool>>,
 }
 
@@ -176,8 +175,8 @@ impl<'a> Split<'_, 'a> {
         is_prefix_known && (self.has_known_suffix() || self.has_trusted_suffix())
     }
 
-    /// Checks the ending first, which cheaply rejects prefixes such as *Landkr* (before *Eis* in
-    /// *Landkreis*).
+    /// Whether the text before `base` consists of known words. Checks the last letters first,
+    /// because that is cheap and rejects most candidates.
     fn is_prefix_known(&self) -> bool {
         let before_link = |link: &&str| self.prefix.strip_suffix(*link);
         LINKING_ELEMENTS
@@ -209,8 +208,8 @@ impl<'a> Split<'_, 'a> {
                 && !self.splits_without_base())
     }
 
-    /// Whether the compound can be split without `base`. *Landkreise* is *Land* + *Kreise*, so it
-    /// does not contain *Reise*.
+    /// Whether the compound splits into known words, none of which contains `base`. For example,
+    /// *Landkreise* splits into *Land* + *Kreise*, which rules out *Reise* as a part.
     fn splits_without_base(&self) -> bool {
         let compound = format!("{}{}{}", self.prefix, self.base, self.suffix);
         is_segmentable(
@@ -244,11 +243,11 @@ impl<'a> Split<'_, 'a> {
             .or_insert_with(|| is_segmentable(suffix, &ENDINGS, self.matcher.lexicon))
     }
 
-    /// Accepts an unknown but pronounceable remainder if `base` is too long to have matched by
-    /// chance.
+    /// Whether to accept the text after `base` although it is not a known word.
     ///
-    /// `base` needs at least five letters if it follows a known word (*Hochwasserpegel*), and at
-    /// least seven if it starts the compound (*Energiemanagement*).
+    /// That text must be pronounceable, and `base` must be too long to have matched by chance. This
+    /// means five letters after a known word (*Hochwasserpegel*), or seven at the start of the
+    /// compound (*Energiemanagement*).
     fn has_trusted_suffix(&self) -> bool {
         let letters = if self.prefix.is_empty() {
             TRUSTED_FIRST_PART_MIN

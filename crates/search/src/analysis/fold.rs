@@ -22,8 +22,8 @@ pub(crate) fn fold(word: &str, language: Language) -> String {
     }
 }
 
-/// Drops the `e` from `ae`, `oe` and `ue`, unless the digraph follows a vowel or `q` (*neue*,
-/// *Bauer*, *Quelle*).
+/// Drops the `e` from `ae`, `oe` and `ue`. Keeps it if the pair follows a vowel or `q`, as in
+/// *neue*, *Bauer* and *Quelle*.
 fn collapse_digraphs(word: &str) -> String {
     let mut folded = String::with_capacity(word.len());
     let mut before = [' '; 2];

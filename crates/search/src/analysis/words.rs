@@ -43,8 +43,8 @@ pub(crate) fn is_filler(typed: &str) -> bool {
     typed != "Sucht" && FILLER.contains(&fold(typed, Language::German))
 }
 
-/// Whether a word is so generic that it applies to most entries. *Helfer* is not generic, although
-/// it shares a stem with a generic word.
+/// Whether a word is so generic that it applies to most entries. Sharing a stem with a generic word
+/// is not enough.
 pub(crate) fn is_generic(word: &Word) -> bool {
     GENERIC_STEMS.contains(&word.stem) && !word.surface.starts_with("helfer")
 }

@@ -144,7 +144,7 @@ const JUDGMENTS: &[Judgment] = &[
     ("nonsense", "\"\" ()", &[]),
 ];
 
-/// Queries for the held-out set. They were judged before they were first run. That first run had
+/// Queries for the held-out set. Their expected results were fixed before the first run, which had
 /// recall 0.907 and precision 1.000.
 const HELD_OUT: &[Judgment] = &[
     ("inflection", "Impftermin", &["impftermine"]),

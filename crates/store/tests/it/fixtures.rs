@@ -75,8 +75,8 @@ impl County {
         self.keys.verify(&self.keys.forge(edit))
     }
 
-    /// Applies `changes` to `stored`. Returns the result as a full, verified catalog whose head has
-    /// the sequence number `seq`. `known` contains the entries of `stored`.
+    /// Applies `changes` to the leaves `stored` and signs the result with sequence number `seq`.
+    /// `known` contains the entries of `stored`.
     pub(crate) fn full_update(
         &self,
         stored: &[Leaf],

@@ -10,7 +10,7 @@ use kreisnetz_testkit::{START, entry, put, slug, withdraw};
 
 use crate::fixtures::{assert_consistent, delta, memory_store, uelzen};
 
-/// Returns a store in which Uelzen has published `kuubu`, followed by one head per change.
+/// Returns a store with an initial entry and the given changes. Each change gets its own head.
 fn store_with(changes: &[Change]) -> Store {
     let mut store = memory_store(&[]);
     for change in [put("kuubu", "1")].iter().chain(changes) {

@@ -10,7 +10,7 @@ use crate::links::Link;
 use crate::ui::Ui;
 
 pub(super) struct Form {
-    /// The last segment of its path.
+    /// The last segment of the form's URL path.
     pub(super) name: &'static str,
     pub(super) kind: Kind,
     pub(super) questions: &'static [Question],
@@ -19,7 +19,7 @@ pub(super) struct Form {
 pub(super) struct Question {
     /// The key in a draft, which is also the name of the control.
     pub(super) key: &'static str,
-    /// Suffix of the message keys for its label and hint.
+    /// Suffix of the message keys for the question's label and hint.
     pub(super) message_key: &'static str,
     pub(super) input: Input,
     pub(super) is_required: bool,

@@ -18,8 +18,8 @@ const HITS_MAX: u64 = 20;
 struct Page<'a> {
     ui: &'a Ui<'a>,
     words: &'a str,
-    /// For each solution, a link to the form and the language of its title. The link's note names
-    /// the publisher.
+    /// One `(link to the form, language of the title)` pair per solution. The link's note names the
+    /// publisher.
     solutions: Vec<(Link, String)>,
 }
 

@@ -37,7 +37,7 @@ struct Page<'a> {
     zoom: Vec<Link>,
 }
 
-/// A county's role on the map, in table order.
+/// A county's role on the map. The table lists counties in the order of these variants.
 #[derive(Clone, Copy, Eq, Ord, PartialEq, PartialOrd)]
 enum Role {
     Provider,

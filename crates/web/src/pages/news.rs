@@ -11,7 +11,7 @@ use crate::exchange::Response;
 use crate::table::Detail;
 use crate::ui::Ui;
 
-/// Up to `MESSAGES_MAX` messages are shown, and up to `DETAILED_MAX` of them with details.
+/// Maximum number of messages shown.
 const MESSAGES_MAX: usize = 100;
 const DETAILED_MAX: usize = 10;
 

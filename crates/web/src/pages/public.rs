@@ -75,7 +75,7 @@ pub(crate) fn feed(ui: &Ui<'_>, search: SearchRequest) -> Result<Response, Failu
     xml("application/atom+xml; charset=utf-8", &feed)
 }
 
-/// Keeps crawlers out of the countless combinations of filters.
+/// Renders `robots.txt`, which keeps crawlers away from the endless filter combinations.
 pub(crate) fn robots(ui: &Ui<'_>) -> Response {
     let (base, sitemap) = (&ui.settings.base_path, ui.url("/sitemap.xml"));
     let rules = ["/entries?", "/entries.", "/compare", "/map?", "/map."]
@@ -89,7 +89,8 @@ pub(crate) fn robots(ui: &Ui<'_>) -> Response {
 
 /// Renders the sitemap index, or the sitemap of one member.
 ///
-/// A sitemap may only list URLs below its own folder, so a parameter selects the member.
+/// The member is selected by a query parameter rather than a subfolder, because a sitemap may only
+/// list URLs below its own folder.
 pub(crate) fn sitemap(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, Failure> {
     let (elements, paths): (_, Vec<String>) = if let Some(slug) = ui.parameter("publisher") {
         let member = ui.member(slug).ok_or(ErrorCode::NotFound)?;

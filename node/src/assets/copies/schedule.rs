@@ -15,8 +15,8 @@ use kreisnetz_catalog::STEWARDS;
 use kreisnetz_identity::{Digest, PublisherId};
 use tokio::time::Instant;
 
-/// Maximum number of assets per round. Keeps a guest below the rate limit for `Have` and `Manifest`
-/// requests.
+/// Maximum number of assets per round. Low enough for the rate limit that peers apply to a guest's
+/// `Have` and `Manifest` requests.
 pub(super) const ROUND_ASSETS_MAX: usize = 12;
 /// Age at which an audit is renewed.
 pub(super) const RENEW_SECONDS: u64 = 24 * 60 * 60;
@@ -297,9 +297,11 @@ impl Schedule {
         oldest.map(|asset| asset.key).collect()
     }
 
-    /// Returns all targets, except those that are unreachable and in back-off. For a new asset of
-    /// our own, no target is skipped, because the stewards may need our connection to fetch the
-    /// files.
+    /// Returns the members to challenge in a full audit. Skips unreachable members during their
+    /// back-off.
+    ///
+    /// If the asset is our own and new, nobody is skipped: the stewards may need our connection to
+    /// fetch the files.
     fn all_reachable(&self, asset: &WatchedAsset, now: Instant) -> Members {
         let is_new = asset.is_own && asset.age.is_none();
         let is_skipped = |peer: &PeerState| peer.is_unreachable() && peer.backoff.until > Some(now);

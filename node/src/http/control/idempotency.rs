@@ -87,8 +87,8 @@ mod tests {
         }
     }
 
-    /// Sends a request and returns the body of the response. Unless a cached response is replayed,
-    /// that body is `body`.
+    /// Sends a request whose handler returns `body`. Returns the body actually received, which may
+    /// come from the cache.
     async fn post(cache: &ResponseCache, key: &str, body: &'static str) -> Bytes {
         let request = async { Ok(Reply::new(body.into())) };
         let reply = cache.get_or_run("/", key_of(key, ""), request).await;

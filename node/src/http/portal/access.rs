@@ -43,7 +43,7 @@ impl Access {
         }
     }
 
-    /// Returns the response to a request that must not see the staff pages.
+    /// Returns an error response if the request may not access the staff pages.
     pub(super) fn refuse(&self, request: &Request) -> Option<Reply> {
         let reason = self.check(request).err()?;
         tracing::info!(
@@ -94,7 +94,8 @@ pub(super) fn host(request: &Request) -> &str {
         .unwrap_or_default()
 }
 
-/// By default, nginx adds no header but speaks HTTP/1.0, which no browser does.
+/// Whether the request appears to come through a proxy. HTTP/1.0 counts as a sign: nginx uses it by
+/// default, and browsers never do.
 fn shows_proxy(request: &Request) -> bool {
     request.version() < Version::HTTP_11
         || request.headers().keys().any(|name| {

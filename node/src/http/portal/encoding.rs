@@ -28,8 +28,8 @@ impl Gzipped {
     }
 }
 
-/// Middleware that adds an `ETag` and compresses the body. Skips streams, and error responses,
-/// which may still be rewritten.
+/// Middleware that adds an `ETag` and compresses the body. Skips streams. Also skips error
+/// responses, because other middleware may rewrite them.
 pub(super) async fn encode(request: Request, next: Next) -> Reply {
     let request_headers = request.headers().clone();
     let response = next.run(request).await;

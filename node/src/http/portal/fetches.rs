@@ -14,9 +14,8 @@ use crate::service::Node;
 
 /// Maximum number of concurrent fetches. Half the node's limit, so that `adopt` always gets a slot.
 const FETCHES_MAX: usize = 2;
-/// Timeout for fetching the manifest, and again for fetching the file. The two together stay below
-/// the usual web server timeout of one minute. Partial data is kept, so the next request resumes
-/// the fetch.
+/// Timeout for each of the two steps of a fetch: the manifest, then the file. The total stays below
+/// the usual web server timeout of one minute. After a timeout, the next request resumes the fetch.
 const FETCH_TIMEOUT: Duration = Duration::from_secs(25);
 /// Maximum total size of assets fetched for portal users per day. An asset counts with its full
 /// size, as it does for storage quotas.

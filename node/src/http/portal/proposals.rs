@@ -28,8 +28,8 @@ const BODY_BYTES_MAX: usize = 64 * 1024;
 const BODY_TIMEOUT: Duration = Duration::from_secs(10);
 const USER_BYTES_MAX: usize = 256;
 const FORM_MEDIA_TYPE: &str = "application/x-www-form-urlencoded";
-/// The other pages use `no-referrer`. That policy does not work for forms, because it makes
-/// browsers send `Origin: null` with a POST (Fetch Standard).
+/// Referrer policy for the forms. Under `no-referrer`, browsers would send `Origin: null` with a
+/// POST (Fetch Standard), which fails the same-origin check.
 const REFERRER_POLICY: (&str, &str) = ("referrer-policy", "same-origin");
 
 /// Serves until `stop` is cancelled, then completes in-flight responses.

@@ -24,7 +24,8 @@ use crate::service::Node;
 
 /// Maximum number of concurrent connections. Further ones wait.
 const CONNECTIONS_MAX: usize = 256;
-/// Number of responses that are computed at a time. One leaves the other cores to the node.
+/// Number of responses computed concurrently. Kept at one, so that the other cores stay free for
+/// the node.
 const WORKERS: usize = 1;
 /// Maximum time to wait for a worker.
 const QUEUE_TIMEOUT: Duration = Duration::from_secs(10);
@@ -33,7 +34,8 @@ const UNSENT_BYTES_MAX: usize = 16 << 20;
 /// Maximum number of concurrent downloads. Each occupies a thread.
 const DOWNLOADS_MAX: usize = 4;
 
-/// Other sites may read everything. There are no credentials that they could borrow.
+/// Allows cross-origin reads from any site. This is safe because the public page uses no
+/// credentials.
 const CORS_HEADERS: [(&str, &str); 3] = [
     ("access-control-allow-origin", "*"),
     ("access-control-allow-headers", "*"),

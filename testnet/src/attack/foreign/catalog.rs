@@ -8,8 +8,7 @@ use super::publisher::Summary;
 use super::sync::{self, Frames, Handler};
 use super::{Id, Publisher, Target, cbor};
 
-/// Number of leaves and number of entries that fit in a 256 KiB frame. An entry can be up to 32
-/// KiB.
+/// Number of leaves to send per frame. A frame holds at most 256 KiB.
 const LEAVES_PER_FRAME: usize = 1_000;
 const ENTRIES_PER_FRAME: u64 = 6;
 

@@ -25,7 +25,7 @@ const GROUPS: u64 = 2;
 const RECONNECT_AFTER: Duration = Duration::from_secs(10);
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(15);
 
-/// An asset with one small file. The file fits in one group, so it is transferred without hashes.
+/// An asset with one file. The file is small enough to be transferred without intermediate hashes.
 #[derive(Clone)]
 pub(crate) struct Asset {
     pub(crate) slug: &'static str,
@@ -166,7 +166,7 @@ impl Asset {
     }
 }
 
-/// Encodes the index range `0..1`, which selects only the first group or file.
+/// Encodes the index range `0..1`.
 fn first() -> Value {
     Value::Array(vec![0.into(), 1.into()])
 }

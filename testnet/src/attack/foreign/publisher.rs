@@ -74,7 +74,8 @@ impl Publisher {
         Self::with_key(network, id, delegation, signer)
     }
 
-    /// Uses an existing delegation and its key. The inception is left empty.
+    /// Creates a publisher from an existing delegation and its signing key. The inception is left
+    /// empty.
     pub(crate) fn with_key(network: Id, id: Id, delegation: Vec<u8>, signer: SigningKey) -> Self {
         Self {
             id,

@@ -25,7 +25,8 @@ pub(crate) const OFFER: u64 = 11;
 pub(crate) const CONFLICT: u64 = 12;
 pub(crate) const DIAL_BACK: u64 = 16;
 
-/// A pseudo-frame that is never sent. It stalls the response for just under the node's timeout.
+/// Marker for a pause in a response. Instead of sending this frame, the responder waits until just
+/// before the node's timeout.
 pub(crate) const PAUSE: Vec<u8> = Vec::new();
 
 const FRAME_BYTES_MAX: usize = 256 * 1024;

@@ -3,8 +3,8 @@
 use super::Claims;
 use crate::sim::scenario::SybilPlan;
 
-/// Returns the false counties and partners, then the false municipalities. Any three consecutive
-/// counties come from two Länder.
+/// Returns the claims of the false identities: counties and partners first, then municipalities.
+/// Every three consecutive counties span at least two Länder (federal states).
 pub(crate) fn claims(plan: &SybilPlan, real: &[Claims]) -> Vec<Claims> {
     let others = (0..plan.identities).map(|number| match real.get(number / 4) {
         Some(county) if number % 4 == 0 => county.ags.clone(),

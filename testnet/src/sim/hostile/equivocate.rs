@@ -20,7 +20,8 @@ const PACE: Micros = 20 * SECOND;
 pub(super) struct Equivocator {
     branches: [Vec<SignedCatalog>; 2],
     heads: usize,
-    /// Nodes below this index get the first branch. If `None`, even-numbered nodes do.
+    /// Node index that splits the network: lower nodes get the first branch. If `None`, the
+    /// even-numbered nodes get the first branch.
     border: Option<NodeId>,
     next: Micros,
     /// Length of the branch last announced to each peer.

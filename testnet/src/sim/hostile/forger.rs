@@ -52,8 +52,8 @@ impl Attack {
     ];
 }
 
-/// Repeatedly runs all attacks in random order. The forger also refuses to serve its victims'
-/// genuine catalogs, although its engine relays their heads.
+/// A hostile peer that repeats all forgery attacks in random order. It relays its victims' genuine
+/// heads, but refuses to serve their genuine catalogs.
 #[derive(Debug)]
 pub(crate) struct Forger {
     keys: Vec<Arc<Signer>>,
@@ -62,7 +62,7 @@ pub(crate) struct Forger {
     next: Micros,
     /// For each victim, the highest forged catalog that the forger serves.
     served: BTreeMap<PublisherId, Arc<SignedCatalog>>,
-    /// The advertised frontier: the last forgery for each victim, whether served or not.
+    /// The frontier that the forger advertises. It lists the latest forged head of each victim.
     claimed: BTreeMap<PublisherId, FrontierItem>,
     by_digest: BTreeMap<Digest, Arc<SignedCatalog>>,
 }

@@ -5,8 +5,7 @@ use kreisnetz_protocol::{Request, Response, ResponseFrames};
 use super::{Adversary, AttackContext, Reply};
 use crate::sim::cast::NodeId;
 
-/// Suppresses updates. This is the strongest way to block a recall without leaving evidence of
-/// misbehaviour.
+/// Withholds all updates. This attack can delay a recall without leaving evidence.
 #[derive(Debug)]
 pub(super) struct Suppress;
 

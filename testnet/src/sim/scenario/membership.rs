@@ -25,7 +25,8 @@ pub(crate) struct SybilPlan {
     pub(crate) identities: usize,
     /// Number of false municipalities in the first county of `quorum`.
     pub(crate) municipalities: usize,
-    /// The Land targeted by the first attack, and the number of its counties whose keys are stolen.
+    /// The Land (federal state) targeted by the first attack, and the number of county keys stolen
+    /// there.
     pub(crate) one_land: (String, usize),
     /// The counties whose keys are stolen in the second attack.
     pub(crate) quorum: Vec<String>,
@@ -45,7 +46,7 @@ pub(crate) struct DecadePlan {
     /// Rate of restores. In a restore, a node is down for one period and then restarts from a
     /// snapshot.
     pub(crate) restores: u64,
-    /// Rate of signing key thefts, affecting both running and silent counties.
+    /// Rate of signing key thefts. Counties that have stopped permanently can be victims too.
     pub(crate) thefts: u64,
     /// Maximum number of incidents of each kind (mergers, lost sheets, restores and thefts) per
     /// period. Each incident makes all nodes reconcile with their peers.
@@ -54,6 +55,6 @@ pub(crate) struct DecadePlan {
     pub(crate) publications: u64,
     /// Rate at which counties request an additional vouch when `status` recommends one.
     pub(crate) follow_advice: u64,
-    /// Number of stewarded files that fit into one pledged GiB. Counties pledge 1 to 4 GiB.
+    /// Number of files that a steward stores per pledged GiB. Each county pledges 1 to 4 GiB.
     pub(crate) files_per_gib: u64,
 }

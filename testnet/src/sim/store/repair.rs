@@ -12,7 +12,8 @@ use crate::sim::signed_catalog::SignedCatalog;
 #[derive(Debug)]
 pub(crate) enum Repair {
     Unchanged,
-    /// The foreign catalog is higher and the merge adds nothing to it.
+    /// The other machine's catalog is taken as is, because it ranks higher and already contains
+    /// everything.
     Adopted,
     Signed(SignedCatalog),
 }
@@ -23,8 +24,8 @@ impl Store {
         self.merged.insert(head);
     }
 
-    /// Returns whether a head still has to be merged. This is the case if it uses the signer's
-    /// delegation, but this machine did not sign it and has not merged it.
+    /// Returns whether `head` was signed on another machine under `signer`'s delegation and still
+    /// has to be merged.
     pub(crate) fn is_unmerged(&self, signer: &Signer, head: &Verified<Head>) -> bool {
         head.has_delegation(signer.delegation()) && !self.merged.contains(&head.digest())
     }

@@ -161,7 +161,8 @@ impl World {
         self.plan(self.now + vouching.every_days * DAY, Event::VouchingDay);
     }
 
-    /// Publishes a vouch. Only the author is given the subject's inception directly.
+    /// Makes `author` publish a vouch for `subject`. Other nodes have to fetch the subject's
+    /// inception themselves.
     pub(super) fn vouch(&mut self, author: NodeId, subject: NodeId) {
         self.keep_identity(author, subject);
         let identity = Arc::clone(&self.cast.part(subject).identity);
@@ -185,9 +186,8 @@ impl World {
         }
     }
 
-    /// Returns a running node that has not converged. Such a node either has work pending or
-    /// differs from the first running node. The comparison covers the charter, the members and the
-    /// members' catalogs.
+    /// Returns a running node that has not converged. Either it has work pending, or its charter,
+    /// members or catalogs differ from those of the first running node.
     pub(super) fn disagreement(&self) -> Option<(NodeId, String)> {
         let running = || self.cast.all().filter(|node| self.node(*node).is_up());
         let first = running().next()?;

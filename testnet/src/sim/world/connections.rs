@@ -95,9 +95,9 @@ impl World {
 
     /// Returns extra peers for a hostile node to dial.
     ///
-    /// Guests dial all honest nodes. An equivocator dials two neighbours at each end of the
-    /// network, so that both branches are seen. With only random peers, about one seed in several
-    /// hundred would put all its peers on the same side.
+    /// - A guest dials all honest nodes.
+    /// - An equivocator dials two nodes at each end of the network, so that both of its branches
+    ///   reach honest nodes.
     fn audiences(&self, node: NodeId) -> Vec<NodeId> {
         if self.cast.is_guest(node) {
             return self.honest().collect();
@@ -156,8 +156,8 @@ impl World {
         }
     }
 
-    /// Looks for more peers. The candidates are the publishers whose catalog is stored, since
-    /// catalogs contain node addresses.
+    /// Looks for more peers. A node only knows the addresses of publishers whose catalogs it
+    /// stores.
     pub(super) fn seek(&mut self, node: NodeId, run: u32) {
         if !self.is_running(node, run) || self.poll_dialler(node) {
             return;
@@ -197,8 +197,8 @@ impl World {
             && !self.is_cut(to, from)
     }
 
-    /// Opens a connection. As in the real driver, the new connection replaces any existing one with
-    /// the same peer ID, and the accepting engine is not notified.
+    /// Opens a connection. As in the real driver, it replaces any existing connection with the same
+    /// peer ID. The accepting engine is not told about the replacement.
     pub(super) fn connect(&mut self, from: NodeId, to: NodeId) {
         let (dialler, listener) = (self.node(from).peer_id, self.node(to).peer_id);
         let replaced = self.process_of(to, dialler);
@@ -241,8 +241,8 @@ impl World {
             .find(|other| connections.contains(other) && self.node(*other).peer_id == peer_id)
     }
 
-    /// Closes a connection on both sides. If the lost peer is one of a node's anchors, that node
-    /// redials.
+    /// Closes a connection on both sides. A node redials if the lost peer is one of its chosen
+    /// outbound peers.
     pub(super) fn disconnect(&mut self, a: NodeId, b: NodeId) {
         for (node, peer) in [(a, b), (b, a)] {
             if !self.node_mut(node).connections.remove(&peer) {

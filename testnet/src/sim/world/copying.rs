@@ -42,7 +42,7 @@ impl World {
         self.convergence.disturbed(self.now);
     }
 
-    /// Shuts a copy down, waiting until its catalog has been replicated.
+    /// Shuts a cloned node down. Retries later if its catalog has not been replicated yet.
     pub(super) fn retire(&mut self, copy: NodeId) {
         if self.is_replicated(copy) {
             self.end(copy);

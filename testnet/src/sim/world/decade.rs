@@ -20,8 +20,8 @@ use crate::sim::{entries, vouches};
 
 const YEAR_SECONDS: u64 = 365 * 86_400;
 const TRUSTEES: usize = 5;
-/// In each period, a trustee resigns with probability `1 / RARELY`. An entry is blocked with the
-/// same probability.
+/// Inverse probability of a rare event in one period. Rare events are a trustee resigning and an
+/// entry being blocked.
 const RARELY: u64 = 5;
 /// Title of forged entries. Their files are never served.
 const FORGED: &str = "forged";
@@ -100,8 +100,8 @@ impl Decade<'_> {
         self.clean_up()
     }
 
-    /// Returns a random sample of `nodes`. Its size is the yearly `rate` scaled to one period,
-    /// rounded up or down at random.
+    /// Picks the nodes that an event affects in one period, given the event's yearly `rate`. The
+    /// sample size is rounded up or down at random.
     fn draw(&mut self, rate: u64, nodes: &[NodeId]) -> Vec<NodeId> {
         let (rng, scale) = (&mut self.operators.rng, 1_000 * self.plan.periods_per_year);
         let count = (nodes.len() as u64 * rate + rng.below(scale)) / scale;
@@ -156,8 +156,8 @@ impl Decade<'_> {
         self.operators.converge()
     }
 
-    /// Stores a new file on a node and returns the entry for that file. The entry is either a new
-    /// version or a second asset.
+    /// Stores a new file on a node. Returns the change that publishes the file, either as a new
+    /// version or as a second asset.
     fn new_file(&mut self, node: NodeId) -> Option<Change> {
         let rng = &mut self.operators.rng;
         let (slug, title) = (entries::slug(rng.below(2))?, rng.number().to_string());
@@ -288,8 +288,8 @@ impl Decade<'_> {
         self.operators.expect_members()
     }
 
-    /// Moves a county's vouch from `old` to `new`, unless that would unavoidably make other members
-    /// lapse.
+    /// Moves `voucher`'s vouch from `old` to `new`. Does nothing if other counties would lose their
+    /// membership and new vouches cannot prevent that.
     fn move_vouch(&mut self, voucher: NodeId, old: NodeId, new: NodeId) -> Result<(), Violation> {
         let (before, after) = (vouches::of(&self.cast, old), vouches::of(&self.cast, new));
         let own = self.operators.catalog(voucher, voucher)?;
@@ -329,8 +329,8 @@ impl Decade<'_> {
         trustees
     }
 
-    /// A thief publishes an entry and withdraws all vouches. If the county is running, it sees the
-    /// alarm and recovers. If it is silent, it is blocked.
+    /// Simulates a key theft, in which the thief publishes an entry and withdraws all vouches. A
+    /// running victim then recovers. A permanently offline victim is blocked.
     fn steal_key(&mut self, victim: NodeId) -> Result<(), Violation> {
         let mut others = self.operators.running();
         others.retain(|it| *it != victim);
@@ -361,8 +361,9 @@ impl Decade<'_> {
         self.operators.readmit()
     }
 
-    /// Blocks two kinds of publisher. The first is a silent county whose key was stolen. The second
-    /// is a replaced identity whose AGS is still disputed.
+    /// Blocks these publishers in the charter:
+    /// - permanently offline counties whose key was stolen
+    /// - replaced identities whose AGS is still disputed
     fn block_publishers(&mut self) -> Result<(), Violation> {
         let observer = self.operators.observer()?;
         let admission = self.operators.world.admission(observer);
@@ -439,8 +440,8 @@ impl Decade<'_> {
         Ok(())
     }
 
-    /// Starts one last county and runs the closing checks. That county starts from the first
-    /// charter, provided that a trustee of the first charter is still running.
+    /// Lets one last county join, then runs the final checks. The county starts with the first
+    /// charter if one of its trustees is still running, and otherwise with the current charter.
     fn last_day(&mut self) -> Result<(), Violation> {
         self.restore(u64::MAX)?;
         let late = NodeId::of(self.operators.world.scenario.publishers - 1);

@@ -13,7 +13,8 @@ use crate::sim::cast::NodeId;
 use crate::sim::clock::moment;
 use crate::sim::store::Holding;
 
-/// The files of all live entries. The value is `true` if every publisher of the file is silent.
+/// The files of all live entries. The value is `true` if no publisher of the file has signed a head
+/// for a long time.
 type Live = BTreeMap<Digest, bool>;
 
 impl World {
@@ -59,8 +60,7 @@ impl World {
         files
     }
 
-    /// Returns the other members that have a file and are reachable from `node`. This models a real
-    /// fetch, which falls back to querying every county that is not silent.
+    /// Returns the other members that have `file` and are reachable from `node`.
     pub(super) fn holders(&self, node: NodeId, file: &Digest) -> impl Iterator<Item = NodeId> {
         let admission = self.admission(node);
         self.cast.all().filter(move |holder| {

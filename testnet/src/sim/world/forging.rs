@@ -74,9 +74,8 @@ impl World {
         self.dial_anchors(node);
     }
 
-    /// Signs a new catalog in a new epoch and restarts with a new transport key. As with the real
-    /// command, the engine is stopped while signing, so peers must discover the head through
-    /// reconciliation.
+    /// Models the `recover` command: signs the catalog in a new epoch and restarts the node with a
+    /// new transport key. The new head is not announced, so peers find it through reconciliation.
     pub(super) fn recover(&mut self, node: NodeId) {
         let now = moment(self.now, self.node(node).skew).wall;
         let known = self.node(node).store.rank(node).map(|rank| rank.epoch);
@@ -138,8 +137,8 @@ impl World {
         }
     }
 
-    /// Checks that a node does not show any catalog that was signed with a former key. Newcomers
-    /// get a grace period, which does not apply to their own catalog.
+    /// Checks that `node` does not show a catalog of `publisher` that was signed with a replaced
+    /// key. New nodes get a grace period for other publishers' catalogs.
     pub(super) fn check_epoch(&mut self, node: NodeId, publisher: NodeId) {
         let held = self.node(node).store.rank(publisher);
         let current = self.cast.part(publisher).signer.epoch();

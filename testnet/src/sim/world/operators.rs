@@ -55,8 +55,8 @@ impl<'a> Operators<'a> {
         counties.filter(|it| self.world.node(*it).is_up()).collect()
     }
 
-    /// Returns a running county's node. After [`Self::converge`], all running nodes have the same
-    /// state.
+    /// Returns the node of any running county. After [`Self::converge`], its state represents all
+    /// running nodes.
     pub(super) fn observer(&self) -> Result<NodeId, Violation> {
         let first = self.running().first().copied();
         first.ok_or_else(|| self.impossible(NodeId(0), "no node is left"))
@@ -190,8 +190,8 @@ impl<'a> Operators<'a> {
         Ok(is_secured)
     }
 
-    /// Publishes vouches for the counties that would lose their membership if the register were
-    /// replaced by `changed`. Returns whether all of them stay members.
+    /// Publishes vouches so that no county loses its membership under the register `changed`.
+    /// Returns whether that succeeded.
     pub(super) fn prevent_lapses(
         &mut self,
         node: NodeId,
@@ -220,8 +220,11 @@ impl<'a> Operators<'a> {
         self.expect_members()
     }
 
-    /// Ensures that no honest county will lapse under the new terms, then lets the running trustees
-    /// sign them. Returns `false` if these trustees lack a majority or a lapse cannot be prevented.
+    /// Amends the charter to `terms`, signed by the running trustees. First publishes any vouches
+    /// that honest counties need to stay members.
+    ///
+    /// Returns `false` if the running trustees lack a majority, or if an honest county would lose
+    /// its membership.
     pub(super) fn amend(&mut self, terms: Terms) -> Result<bool, Violation> {
         let (cast, chain) = (
             Arc::clone(&self.world.cast),
@@ -287,7 +290,7 @@ impl<'a> Operators<'a> {
         Ok(genuine)
     }
 
-    /// Stops a node, signs a trusted catalog under a new epoch, and starts the node again.
+    /// Stops a node, signs the catalog `trusted` again in a new epoch, and restarts the node.
     pub(super) fn recover(
         &mut self,
         node: NodeId,

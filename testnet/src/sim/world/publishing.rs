@@ -19,8 +19,7 @@ use crate::sim::signed_catalog::{Draft, SignedCatalog};
 
 /// Delay before a change is retried because its county has no catalog yet.
 const WAIT: Micros = SECOND;
-/// First publication number used by [`World::plan_change`]. It is higher than any number that the
-/// scenario uses.
+/// First publication number used by [`World::plan_change`]. Scenarios only use lower numbers.
 const ADDITIONAL: u64 = 1 << 32;
 /// Special publication number that publishes the node's drafts.
 const DRAFTED: u64 = u64::MAX - 1;

@@ -12,8 +12,8 @@ use crate::sim::recall::Recall;
 
 /// Special publication number that marks the recall.
 pub(super) const RECALL: u64 = u64::MAX;
-/// A late adopter stops this many seconds before the recall, and restarts this many seconds after
-/// the publisher goes offline.
+/// Margin in seconds for an adopter that must miss the recall. It stops this long before the
+/// recall, and restarts this long after the publisher goes offline.
 const LATE_S: u64 = 20;
 /// A downtime longer than any run.
 const FOREVER: Micros = 1_000_000 * SECOND;
@@ -83,8 +83,7 @@ impl World {
         self.feed(node, Input::Followed { nodes });
     }
 
-    /// Records the signed recall. Besides announcing it, the publisher sends a greeting to all
-    /// peers.
+    /// Records that the recall was signed, and makes the publisher greet all its peers.
     pub(super) fn recall_signed(&mut self, node: NodeId, seq: u64) {
         let now = self.now;
         if let Some(recall) = self.recall.as_mut() {
@@ -93,7 +92,7 @@ impl World {
         self.feed(node, Input::Unannounced);
     }
 
-    /// Records a query if its recipient is honest and has the recall.
+    /// Records a query from `from` to `to`, provided that `to` is honest and has the recall.
     pub(super) fn record_query(&mut self, from: NodeId, to: NodeId) {
         let now = self.now;
         let Some((publisher, signed)) = self

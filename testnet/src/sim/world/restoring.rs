@@ -9,9 +9,9 @@ use crate::sim::store::Store;
 
 /// Maximum number of snapshots per machine. New ones overwrite a random slot.
 const SNAPSHOTS_MAX: usize = 6;
-/// Minimum and maximum number of changes that reach only one peer.
+/// Minimum and maximum number of changes that an isolated node publishes before it is restored.
 const STRANDED_CHANGES: (u64, u64) = (1, 3);
-/// Minimum and maximum time for which that peer stays offline.
+/// Minimum and maximum downtime of the only peer that received an isolated node's changes.
 const STRANDED_AWAY: (Micros, Micros) = (20 * SECOND, 120 * SECOND);
 
 impl World {

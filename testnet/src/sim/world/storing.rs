@@ -68,7 +68,7 @@ impl World {
         self.update_owners(node);
     }
 
-    /// As [`Self::commit`], for a losing catalog that a peer has offered.
+    /// Like [`Self::commit`], but for the losing side of a fork that a peer has offered.
     pub(super) fn merge(&mut self, node: NodeId, run: u32, delta: Delta) {
         let signer = self.node(node).signer.clone();
         let Some(signer) = signer.filter(|_| self.is_running(node, run)) else {

@@ -132,8 +132,8 @@ impl World {
         );
     }
 
-    /// Sends frames in order, with a delay of `pace` between them. `more` bytes of padding are
-    /// charged to the second-to-last frame.
+    /// Sends frames in order, with a delay of `pace` between them. The second-to-last frame counts
+    /// as `more` bytes larger than it is.
     pub(super) fn send_frames(
         &mut self,
         node: NodeId,

@@ -42,8 +42,8 @@ pub(super) fn run(world: &mut World, plan: &SybilPlan) -> Result<(), Violation> 
 }
 
 impl Attack<'_> {
-    /// Signs the false catalogs. Each group of three false counties vouches for the next 24
-    /// identities, so the stolen keys only need to admit the first 24.
+    /// Signs the catalogs of the false identities. They vouch for each other in a chain, so the
+    /// stolen keys only have to vouch for the first 24.
     fn prepare(&mut self) -> Result<(), Violation> {
         let (cast, attacker) = (Arc::clone(&self.cast), self.attacker);
         let mut given = vec![Vec::new(); cast.len()];
@@ -78,9 +78,11 @@ impl Attack<'_> {
             .collect()
     }
 
-    /// Forges vouches in a victim's name. The vouches go to up to `count` false identities, and to
-    /// the false municipalities in the victim's county. A forged vouch never replaces a genuine
-    /// vouch for the same AGS.
+    /// Forges vouches in `victim`'s name for:
+    /// - up to `count` false identities
+    /// - the false municipalities in the victim's county
+    ///
+    /// Skips any AGS that already has a genuine vouch.
     fn false_vouches(&self, victim: NodeId, genuine: &[Change], count: usize) -> Vec<Change> {
         let mut own = self.municipalities.clone();
         own.retain(|it| self.cast.ags(*it).map(|ags| ags.county()) == self.cast.ags(victim));

@@ -22,7 +22,7 @@ pub(super) struct Candidate {
     pub(super) name: String,
     pub(super) url: String,
     pub(super) repository: Repository,
-    /// The draft without its stamp.
+    /// The draft, still without its `mirror` field.
     pub(super) draft: DocumentMut,
     pub(super) left_out: Vec<Problem>,
 }
@@ -94,8 +94,8 @@ pub(super) fn rejection(file: &str, slug: &str, args: &[(&str, &str)]) -> Proble
     Problem::error(file, slug, args.collect())
 }
 
-/// Builds the error for a missing required field. If any field was dropped, uses the last problem
-/// in `left_out`, which gives the reason. Otherwise uses `fallback`.
+/// Builds the error for a missing required field from the last problem in `left_out`. Uses
+/// `fallback` if `left_out` is empty.
 fn missing_field_error(mut left_out: Vec<Problem>, fallback: Problem) -> Box<Problem> {
     Box::new(Problem {
         level: ProblemLevel::Error,
@@ -126,9 +126,8 @@ fn without_comments(draft: &str) -> Result<DocumentMut, toml_edit::TomlError> {
     Ok(draft)
 }
 
-/// Returns the first error or warning that `publish` would report, including warnings about
-/// personal data. Warnings about an outdated licence name are ignored, to preserve the upstream
-/// wording.
+/// Returns the first error or warning that `publish` would report for the draft. Ignores warnings
+/// about an outdated licence name, because a mirror keeps the upstream wording.
 fn first_problem(file: &str, draft: &str, context: &OfflineContext) -> Option<Problem> {
     let diagnostics = Draft::parse("mirror.toml", draft)
         .map_or_else(|diagnostics| diagnostics, |draft| draft.lint(context));

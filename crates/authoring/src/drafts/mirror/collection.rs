@@ -215,8 +215,10 @@ impl Collection {
         Ok(())
     }
 
-    /// Filters and sorts the files. A folder with a `publiccode.yml` is treated as a checkout.
-    /// Other YAML files in a checkout are kept only if they contain `publiccodeYmlVersion`.
+    /// Drops unrelated YAML files and sorts the rest.
+    ///
+    /// A folder that contains a `publiccode.yml` is assumed to be a source checkout. Any other YAML
+    /// file in a checkout counts as unrelated if it lacks `publiccodeYmlVersion`.
     fn finish(mut self) -> Vec<Member> {
         let checkout_of = |member: &Member| {
             let folder = member.path.rsplit_once('.')?.0.strip_suffix("publiccode")?;

@@ -180,8 +180,10 @@ pub(super) fn read_erased(folder: &Path) -> Result<BTreeMap<String, String>, Fai
         .collect())
 }
 
-/// Erases the mirrors among `slugs`: deletes their saved import text, and prevents later imports
-/// from recreating them. Must be called before the drafts are removed.
+/// Records the mirrored entries among `slugs` as erased, so that later imports do not recreate
+/// them. Also deletes the text saved from their last import.
+///
+/// Must be called while their drafts still exist.
 pub(crate) fn record_erased(folder: &Path, slugs: &BTreeSet<Slug>) -> Result<(), Failure> {
     let repository_of = |slug: &Slug| {
         let text = folder::read_draft(&folder.join(format!("{slug}.toml"))).ok()?;

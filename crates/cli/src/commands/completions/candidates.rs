@@ -23,7 +23,7 @@ use crate::render::command_names::translate;
 use crate::session::Session;
 use crate::style;
 
-/// Maximum time for a response of the node, so that a key press never blocks for long.
+/// Timeout for queries to the node. It is short so that completion never blocks the shell for long.
 const TIMEOUT: &str = "2s";
 
 /// Candidates that are read from the home.
@@ -105,7 +105,8 @@ fn candidates(process: &mut Process<'_>, words: &[String], typed: &str) -> Vec<S
     argument.map_or_else(Vec::new, |argument| values(process, name, argument, typed))
 }
 
-/// Returns the English names. German ones are added in German, or if no English one matches.
+/// Returns the subcommand names to offer, in English and in the user's language. If `typed` matches
+/// only aliases, returns those instead.
 fn subcommands(command: &Command, language: Language, typed: &str) -> Vec<String> {
     let mut names: Vec<String> = command
         .get_subcommands()
@@ -213,7 +214,7 @@ async fn read(session: &Session<'_>, what: Stored, typed: &str) -> Result<Vec<St
         .collect())
 }
 
-/// Returns the references of a publisher's entries. Reads its leaves, which needs no search index.
+/// Returns the references of a publisher's entries, without using the search index.
 async fn entries(session: &Session<'_>, county: &str) -> Result<Vec<String>, Failure> {
     let request = LeavesRequest {
         county: county.to_owned(),

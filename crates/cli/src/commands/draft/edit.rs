@@ -9,7 +9,8 @@ use kreisnetz_authoring::drafts;
 use crate::interrupt;
 use crate::session::Session;
 
-/// Chooses the editor as git does, but prefers the system's default to `vi`.
+/// Shell expression for the editor: the first available of `$VISUAL`, `$EDITOR`, `editor`, `nano`
+/// and `vi`.
 const EDITOR: &str = "${VISUAL:-${EDITOR:-$(command -v editor || command -v nano || echo vi)}}";
 
 /// Returns the path of the draft after the editor has exited.

@@ -43,8 +43,8 @@ pub(super) async fn run(
     session.print(&response, |_, screen| render_report(&response.data, screen))
 }
 
-/// Asks for confirmation if an import would delist more than one entry and more than a tenth of the
-/// mirror. That usually means that the download was incomplete.
+/// Asks for confirmation if an import would delist many entries, which usually means that the
+/// download was incomplete. The threshold is more than 10% of the mirror, and at least two entries.
 fn confirm_delisting(session: &mut Session<'_>, path: &Path, source: &str) -> Result<(), Failure> {
     let request = MirrorImport {
         path,

@@ -43,7 +43,7 @@ pub(crate) async fn find(backend: &Backend, name: &str) -> Result<PublisherData,
     Ok(backend.call(&PublisherRequest { county }).await?.data)
 }
 
-/// Whether the official list has a county of this name, member or not.
+/// Returns whether `name` is in the official list of German counties.
 pub(crate) fn is_official(name: &str) -> bool {
     !matches!(county::find(name), Err(CountyError::NotFound { .. }))
 }

@@ -17,7 +17,8 @@ use crate::session::Session;
 
 /// Default number of neighbours.
 const NEIGHBOURS: u64 = 10;
-/// Length of a county's AGS, with which the AGS of its municipalities begins.
+/// Number of digits in a county's official key (AGS). A municipality's key starts with its county's
+/// key.
 const COUNTY_DIGITS: usize = 5;
 
 #[derive(Serialize)]
@@ -33,9 +34,10 @@ impl Document for Members {
 struct Member {
     #[serde(flatten)]
     publisher: Publisher,
-    /// Number of entries that it offers. `None` if the search does not count that many publishers.
+    /// Number of entries that the publisher offers. `None` if the search's per-publisher counts
+    /// were cut off before this publisher.
     entries: Option<u64>,
-    /// Only in a list of neighbours.
+    /// Distance from the reference county. Only set by `list neighbours`.
     distance_km: Option<u64>,
 }
 
@@ -48,7 +50,8 @@ pub(super) async fn all(session: &mut Session<'_>, query: Query) -> Result<u8, F
     Ok(0)
 }
 
-/// Lists the member counties nearest to the county `name`, or to the own one if `name` is empty.
+/// Lists the member counties nearest to the county `name`. An empty `name` means this node's
+/// county.
 pub(super) async fn neighbours(
     session: &mut Session<'_>,
     mut query: Query,
@@ -85,7 +88,8 @@ pub(super) async fn neighbours(
     Ok(0)
 }
 
-/// Returns the members and the own county. If `query` has filters, omits members without a match.
+/// Returns the members and this node's county. If `query` has filters, only members with a matching
+/// entry are included.
 async fn members(
     session: &Session<'_>,
     query: &Query,

@@ -19,19 +19,19 @@ use super::monitoring::{self, Monitor, State};
 use crate::invocation::Invocation;
 use crate::output::{OutputFormat, insert_home_flag};
 
-/// Short, because monitoring agents give up on a check that takes long.
+/// Default timeout per node. It is short because monitoring agents abort slow checks.
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
 
 const DEFAULT_WAIT: Duration = Duration::from_secs(30);
 
-/// Time beyond the timeout for a child to report it.
+/// Extra time that lets a child process report its own timeout.
 const GRACE: Duration = Duration::from_secs(2);
 
-/// Limit on the output of a child, which runs as another user.
+/// Maximum output size of a child process. The child runs as another user, so it is not trusted.
 const OUTPUT_BYTES_MAX: u64 = 4 * 1024 * 1024;
 
 struct Report {
-    /// `None` for the node of `kreisnetz.service`.
+    /// The named instance, or `None` for the default node (`kreisnetz.service`).
     instance: Option<Instance>,
     result: ApiResult<StatusData>,
 }
@@ -54,7 +54,7 @@ impl Report {
         result.map_or_else(Failure::exit_code, monitoring::exit_code)
     }
 
-    /// Adapts the commands that `text` suggests to this node.
+    /// Rewrites the suggested commands in `text` so that they address this node.
     fn adapt(&self, text: String, grammar: &clap::Command) -> String {
         match &self.instance {
             Some(instance) => insert_home_flag(&text, &instance.to_string(), grammar),
@@ -62,7 +62,8 @@ impl Report {
         }
     }
 
-    /// Returns the state in a word, and the most serious problem or else the number of peers.
+    /// Returns the node's state and a detail. The detail is the most serious problem, or the peer
+    /// count if there is no problem.
     fn summary(&self, language: Language) -> (String, String) {
         let response = match &self.result {
             Ok(response) => response,

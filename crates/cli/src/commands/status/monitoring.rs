@@ -9,7 +9,7 @@ use kreisnetz_api::{ApiResponse, Check, Level, NodeState, Source, StatusData, te
 use kreisnetz_home::Instance;
 use kreisnetz_present::wording::heads;
 
-/// Returns the name shown by the monitoring system, which is that of the node's systemd unit.
+/// Returns the service name for the monitoring system. It matches the node's systemd unit.
 pub(super) fn service_name(instance: Option<&Instance>) -> String {
     instance.map_or_else(|| "kreisnetz".to_owned(), |it| format!("kreisnetz{it}"))
 }
@@ -52,7 +52,7 @@ impl State {
     }
 }
 
-/// Returns the first line of a Nagios plugin for several nodes. It names those that are not ready.
+/// Returns the Nagios summary line for several nodes. The line names the nodes that are not ready.
 pub(super) fn nagios_summary(
     state: State,
     nodes: &[(String, Result<&StatusData, &Failure>)],
@@ -170,8 +170,8 @@ fn summarize_checks(data: &StatusData, language: Language) -> String {
     }
 }
 
-/// Formats a failed check. The foreign-head alarm also includes its hint and the first head's
-/// changes.
+/// Formats a failed check. For the alarm about heads signed on another machine, adds the hint and
+/// the changes in the first such head.
 fn describe_check(check: &Check, data: &StatusData, language: Language) -> String {
     let mut parts = vec![format!("{}: {}", check.id, check.message)];
     if check.id == CheckId::ForeignHead.as_str() {

@@ -19,10 +19,11 @@ pub struct ClockComparison {
 }
 
 impl ClockComparison {
-    /// Compares `own` with other members' clocks, if `difference` is known.
+    /// Compares the local time `own` with other members' clocks.
     ///
-    /// Otherwise, only a time before `EARLIEST_PLAUSIBLE` counts as wrong. This catches machines
-    /// without a clock battery, which boot in 1970.
+    /// If `difference` is `None`, the local time counts as wrong only if it is before
+    /// `EARLIEST_PLAUSIBLE`. This catches machines that boot in 1970 because they have no clock
+    /// battery.
     #[must_use]
     pub fn new(own: Timestamp, difference: Option<ClockDifference>) -> Self {
         let others = match difference {

@@ -75,7 +75,8 @@ fn has_description(section: &Entry<'_>) -> bool {
         .any(|text| !text.trim().is_empty() && !is_placeholder(text))
 }
 
-/// Picks one section per language. An exact tag wins over a regional one, otherwise the first wins.
+/// Picks one section per language. A tag without a region (`de`) wins over a regional one
+/// (`de-CH`). Among equals, the first section wins.
 fn select_sections<'n>(
     reader: &mut Reader<'_>,
     sections: &[Entry<'n>],
@@ -186,7 +187,7 @@ fn read_language(
     features
 }
 
-/// Whether the only feature equals the short description. This is a filler, used because the
+/// Whether the feature list only repeats the short description. Authors do this because the
 /// standard requires at least one feature.
 fn repeats_summary(features: &Entry<'_>, section: &Entry<'_>) -> bool {
     let Value::List(items) = &features.node.value else {

@@ -8,8 +8,8 @@ use kreisnetz_entries::tree::{Tree, TreeMap};
 pub(super) const MARKUP: &str =
     "=evil\"'><script>alert(1)</script>;@A1,&lt;<img src=//evil.example onerror=x>]]><!--";
 
-/// Validation rejects HTML and invisible characters. However, it accepts entities, which Markdown
-/// would decode into exactly those.
+/// Hostile Markdown that passes validation. It hides HTML and invisible characters in entities such
+/// as `&lt;`.
 const MARKDOWN: &str = "# evil &lt;script&gt; &#x202E;&#0;&#27;\n\n\
     [a](javascript:evil()) [b](//evil.example) [https://uelzen.example](https://evil.example)\n\
     [c](https://uelzen.example&#64;evil.example) [](https://evil.example/\"onclick=\"x)\n\n\
@@ -40,8 +40,7 @@ pub(super) struct Attacker<'a> {
 }
 
 impl Attack {
-    /// Whether the attack produces valid entries. Invalid ones are excluded from search, but still
-    /// shown at their URL.
+    /// Whether the attack produces entries that pass validation.
     pub(super) fn is_valid(self) -> bool {
         matches!(self, Self::Markup | Self::Overlong | Self::Blank)
     }

@@ -17,8 +17,10 @@ use crate::tests::world::{LUECHOW, SUDERBURG, UELZEN, World};
 pub(super) const LOERRACH: &str = "08336";
 const KUUBU: &str = "/entries/uelzen/kuubu";
 
-/// Publishes a hostile `evil-KIND` entry of every kind as the demo county `ags`. Our county adopts
-/// the asset before it turns hostile. Returns the URLs that show these entries.
+/// Publishes one hostile `evil-KIND` entry per kind as the county `ags`. Returns the URLs that show
+/// these entries.
+///
+/// The asset is first published in a harmless version, which our county adopts.
 pub(super) fn publish(world: &mut World, ags: &str, attack: Attack) -> Vec<String> {
     let name = county::find(ags).unwrap().slug();
     let kuubu = world.entry_ref(UELZEN, "kuubu");
@@ -108,8 +110,7 @@ pub(super) fn publish(world: &mut World, ags: &str, attack: Attack) -> Vec<Strin
     addresses
 }
 
-/// Publishes an asset, an adoption of kuubu, and feedback. The publisher is the municipality that
-/// has a hostile name.
+/// Publishes three entries as Suderburg, the municipality with a hostile name.
 pub(super) fn publish_as_suderburg(world: &mut World) {
     let kuubu = world.entry_ref(UELZEN, "kuubu");
     world.publish(

@@ -11,7 +11,7 @@ use crate::tests::demo;
 use crate::tests::entries::{adoption, kuubu};
 use crate::tests::world::{LUECHOW, UELZEN, World};
 
-/// URL of a comparison page. It is reachable only through a form, so the crawler would not find it.
+/// URL of a comparison page. The crawler needs it as a start URL because no link leads there.
 pub(super) const COMPARISON: &str =
     "/compare?ref=uelzen/kuubu&ref=coesfeld/huhu-plattform&ref=coesfeld/landraeume-software";
 
@@ -25,7 +25,8 @@ fn crawls_all_routes_in_english() {
     crawl_all_routes("en", "de");
 }
 
-/// Sends `other` as the browser language, to catch links that drop the `lang` parameter.
+/// Crawls all routes with `lang=language` in the URL. The browser language is set to `other`, which
+/// exposes links that drop the `lang` parameter.
 fn crawl_all_routes(language: &str, other: &str) {
     let world = demo::world();
     let starts = [

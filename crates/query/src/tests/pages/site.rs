@@ -23,7 +23,7 @@ pub(super) struct Site {
     has_forms: bool,
 }
 
-/// A proposal backend that adds no validation and fails to save.
+/// A proposal store that reports no validation errors and always fails to save.
 struct NoStorage;
 
 impl ProposalStore for NoStorage {
@@ -161,8 +161,11 @@ pub(super) fn local_links(page: &Element) -> impl Iterator<Item = &str> {
         .filter(|href| href.starts_with('/') && !href.contains("/files/"))
 }
 
-/// Returns a URL's deduplication key: the path, the parameter names, and the values of parameters
-/// that select a different page. `None` if it has too many filters.
+/// Returns the key by which the crawler recognises equivalent URLs, or `None` if the URL has too
+/// many filters.
+///
+/// The key contains the path and the parameter names. It contains a parameter's value only if the
+/// value selects a different page.
 fn dedup_key(address: &str) -> Option<BTreeSet<String>> {
     let (path, query) = address.split_once('?').unwrap_or((address, ""));
     let mut pattern = BTreeSet::from([path.to_owned()]);

@@ -205,8 +205,8 @@ async fn former_member_is_deleted_once_a_year_has_provably_passed() {
     assert!(!county.marker_is_in_a_store());
 }
 
-/// Creates an earlier identity of Coesfeld and stores its catalog. The catalog contains the marker.
-/// The identity is a member only under the returned policy.
+/// Creates and stores an earlier identity of Coesfeld with a marked entry. Also returns a policy
+/// that admits this identity.
 async fn earlier_identity(node: &Running) -> (County, Policy) {
     let ags = County::new(COESFELD).identity().ags().unwrap();
     let mut old = County::with_keys(network(), ags.as_str(), "Kreis", key(99), key(98));

@@ -78,7 +78,8 @@ impl Fields {
     }
 }
 
-/// Renders `facts`. Each reference that is resolved consumes one of `lookups`.
+/// Renders `facts`, turning entry references into links. Each lookup of a reference takes one item
+/// from `lookups`. Once it is empty, references stay plain text.
 fn details(ui: &Ui<'_>, facts: &[Fact], lookups: &mut Range<usize>) -> Vec<Detail> {
     let mut linked = |fact: &Fact| {
         let see = fact.see.as_ref().filter(|see| !fact.text.contains(*see));
