@@ -165,6 +165,12 @@ async fn serve(
     if let Some(link) = link {
         embedded::close_listeners(&mut loaded.config, link.has_web);
     } else {
+        let marker = home.service_marker();
+        if !marker.exists()
+            && let Err(failure) = kreisnetz_home::replace(&marker, kreisnetz_home::PLAIN_MODE, b"")
+        {
+            tracing::warn!(%failure, "status will not report it if this node stops");
+        }
         // These two tasks are not supervised by `Supervisor`: signals must also be handled during
         // startup and shutdown.
         drop(tokio::spawn(
@@ -759,7 +765,7 @@ fn contacts(
         (AddressSource::Entry, book.contacts()),
         (
             AddressSource::Charter,
-            AddressBook::dialable_charter_contacts(membership),
+            AddressBook::charter_contacts(&membership.charter),
         ),
     ]))
 }

@@ -76,8 +76,9 @@ pub struct Engine<P> {
     knowledge: Knowledge,
     /// Each publisher's newest gossiped head whose catalog is not stored yet.
     announced: BTreeMap<PublisherId, Verified<Head>>,
-    /// Publishers whose heads were ignored because the publisher was not a member yet.
-    announced_too_early: BTreeSet<PublisherId>,
+    /// Publishers that were not members yet when their heads arrived, each with the last sender and
+    /// the rank that it claimed. Those heads were ignored.
+    announced_too_early: BTreeMap<PublisherId, (P, Rank)>,
     head_verdicts: VerdictCache,
     relays: Relays<P>,
     catch_up: CatchUp,
@@ -131,7 +132,7 @@ impl<P: Clone + Ord> Engine<P> {
             clocks: Clocks::new(),
             knowledge,
             announced: BTreeMap::new(),
-            announced_too_early: BTreeSet::new(),
+            announced_too_early: BTreeMap::new(),
             head_verdicts: VerdictCache::default(),
             relays: Relays::new(),
             catch_up: CatchUp::default(),
@@ -385,6 +386,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.count_members();
         if is_grown {
             self.want_offered(|_, publisher| !before.membership(publisher).is_member());
+            self.want_announced_too_early();
             // Peers may have the catalogs of the new members, or lack ours.
             self.greet_all();
         }

@@ -14,6 +14,7 @@ mod victims;
 mod calm;
 mod conflict_flood;
 mod dial_back_scan;
+mod dishonest_member;
 mod endless_body;
 mod endless_form;
 mod false_addresses;
@@ -160,6 +161,11 @@ const ATTACKS: &[Attack] = &[
         name: "large-catalog",
         description: "a member with 10,000 entries of 32 KiB",
         run: large_catalog::run,
+    },
+    Attack {
+        name: "dishonest-member",
+        description: "a member with three identities that distorts hits, costs, findings and an inbox",
+        run: dishonest_member::run,
     },
     Attack {
         name: "half-requests",

@@ -60,7 +60,7 @@ pub(crate) fn load_drafts(county: &str) -> Result<Vec<Draft>, ContentError> {
 }
 
 /// Returns the content directory, which has a subdirectory per county.
-fn folder() -> PathBuf {
+pub(crate) fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("content")
 }
 

@@ -5,6 +5,7 @@
 
 mod characteristics;
 mod pages;
+mod products;
 mod transfer;
 
 use std::time::Instant;
@@ -135,11 +136,18 @@ fn run_steps(story: &mut Story) -> Result<(), Failure> {
     story.step("carry", description, transfer::run)?;
     let programme = "What set the model scheme apart, each as one thing that a county does.";
     story.step("programme", programme, characteristics::show)?;
+    let products = "Three counties list the products they buy. Uses and costs are examples.";
+    story.step("products", products, products::show)?;
     story.step("agree", "In the end every node holds the same.", converge)?;
     story.step(
         "page",
         "The staff of Lüchow-Dannenberg find kuubu in the browser.",
         pages::check,
+    )?;
+    story.step(
+        "recall",
+        "Uelzen recalls the old version of kuubu. Only Lüchow-Dannenberg knows that it runs it.",
+        recall,
     )
 }
 
@@ -502,6 +510,26 @@ fn publish_update(story: &mut Story) -> Result<String, StepError> {
     story.show(READER, &["show", REFERENCE, "--diff"])?;
     Ok(format!(
         "kuubu {NEXT_VERSION} in {READER}'s inbox after {elapsed:.1} s, with what changed since {VERSION}"
+    ))
+}
+
+/// Ends with the all-clear, so that kuubu can still be adopted after the demo.
+fn recall(story: &mut Story) -> Result<String, StepError> {
+    let reason = "Beispiel: Die Anmeldung lässt sich umgehen.";
+    let command = ["recall", SLUG, "--versions", VERSION, "--yes"];
+    story.show(AUTHOR, &[&command[..], &["--reason", reason]].concat())?;
+    story
+        .node(READER)?
+        .poll_until(&["inbox"], STALL_MAX, |inbox| {
+            expect_message(inbox, "recall", REFERENCE)
+        })?;
+    story.show(READER, &["posteingang", "--lang", "de"])?;
+    let all_clear = ["--all-clear", "Beispiel: Der Fehler lag nicht in kuubu."];
+    story
+        .node(AUTHOR)?
+        .json_retrying(&[&command[..], &all_clear].concat(), STALL_MAX)?;
+    Ok(format!(
+        "{READER} is warned of kuubu {VERSION} with the reason, without having published its version"
     ))
 }
 

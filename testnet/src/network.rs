@@ -264,7 +264,7 @@ pub(crate) fn wait_until_ready(member: &Member, node: &Node) -> Result<(), Failu
             let status = node.json(&["status"], STALL_MAX)?;
             // A node without peers reports `degraded` but still serves queries.
             match status["state"].as_str().unwrap_or_default() {
-                "ready" | "degraded" => Ok(()),
+                "ready" | "degraded" if status["uptime_s"].is_u64() => Ok(()),
                 state => Err(CallError::Failed {
                     command: "status".to_owned(),
                     exit: 0,

@@ -15,6 +15,7 @@ use kreisnetz_home::config::Config;
 use kreisnetz_home::{Home, io_failure, read_text, store};
 use kreisnetz_identity::{Class, Identity};
 use kreisnetz_net::dial_rules::{DialRules, PORT_MIN, Refusal, socket_of};
+use kreisnetz_net::invitation::is_local;
 use kreisnetz_net::peer_address::Contact;
 
 const FILE_BYTES_MAX: u64 = 64 * 1024;
@@ -92,7 +93,11 @@ pub fn resolve(host: &str, default_port: u16) -> Result<Vec<String>, Failure> {
             return Err(failure(ErrorCode::Usage, "host"));
         }
         let (name, port) = authority.split_once(':').unwrap_or((authority, "443"));
-        vec![format!("/dns/{}/tcp/{port}/https", name.to_lowercase())]
+        let address = format!("/dns/{}/tcp/{port}/https", name.to_lowercase());
+        if address.parse().is_ok_and(|it| is_local(&it)) {
+            return Err(failure(ErrorCode::Usage, "host"));
+        }
+        vec![address]
     } else if host.contains('/') {
         return Err(failure(ErrorCode::Usage, "host"));
     } else {
@@ -266,6 +271,8 @@ mod tests {
             "http://uelzen.de",
             "https://uelzen.de/other",
             "https://kreis_netz.de",
+            "https://sap.kreisverwaltung",
+            "https://uelzen.de:8443",
             "https://",
         ] {
             assert_eq!(

@@ -31,8 +31,16 @@ pub struct Publisher {
 }
 
 impl Publisher {
-    /// Returns the slug without the id suffix of a disputed member. Facets and file names use this
-    /// form.
+    /// Returns the key under which the publisher is counted: the AGS of its county, or the id of a
+    /// partner.
+    #[must_use]
+    pub fn voice(&self) -> &str {
+        let county = self.ags.as_ref().and_then(|ags| ags.get(..5));
+        county.unwrap_or(&self.id)
+    }
+
+    /// Returns the slug without the suffix added for disputed members. Used in facets and file
+    /// names.
     #[must_use]
     pub fn stable_slug(&self) -> &str {
         match self.slug.rsplit_once(DISPUTED_INFIX) {
@@ -159,13 +167,17 @@ pub struct Entry {
     /// Date of the publisher's last head, if that head is older than 30 days. Otherwise `null`.
     #[serde(default)]
     pub silent_since: Option<Moment>,
-    /// Whether the publisher recalled the entry, meaning that it should no longer be used.
+    /// Whether the publisher recalled the version shown, meaning that it should no longer be used.
     #[serde(default)]
     pub recalled: bool,
     /// Origin of the entry if it is mirrored, otherwise `null`. A mirrored entry is not signed by
     /// its maker.
     #[serde(default)]
     pub mirror: Option<Mirror>,
+    /// Set if the entry is the use of a product that has no entry. `title` is then the name of the
+    /// product, `adopters` counts all its users, and `publisher` is one of them.
+    #[serde(default)]
+    pub product: Option<Product>,
     /// Time of the last signed change.
     pub updated: Moment,
     /// Licence as an SPDX expression.
@@ -180,16 +192,16 @@ pub struct Entry {
 }
 
 impl Entry {
-    /// Whether the entry is a solution, such as an asset or a service.
+    /// Whether the entry is a solution, such as an asset, a service or a product.
     #[must_use]
     pub fn is_solution(&self) -> bool {
-        schema::by_name(&self.kind).is_some_and(|schema| schema.solution)
+        self.product.is_some() || schema::by_name(&self.kind).is_some_and(|schema| schema.solution)
     }
 
-    /// Whether entries of this kind can be adopted.
+    /// Whether the entry, or the product that it names, can be adopted.
     #[must_use]
     pub fn is_adoptable(&self) -> bool {
-        schema::by_name(&self.kind).is_some_and(|schema| schema.adoptable)
+        self.product.is_some() || schema::by_name(&self.kind).is_some_and(|schema| schema.adoptable)
     }
 
     /// Whether to suggest adopting the entry: it must belong to another publisher and still be
@@ -199,8 +211,31 @@ impl Entry {
         self.is_adoptable()
             && self.publisher.admission != Admission::Own
             && self.freshness != Freshness::Withdrawn
+            && !self.recalled
             && self.state.as_deref() != Some("discontinued")
     }
+}
+
+/// The maker and address of a product, as one of its users states them.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct Product {
+    pub vendor: Option<UntrustedText>,
+    /// `null` if this user states none, or if `addresses` is not empty.
+    pub url: Option<UntrustedText>,
+    /// The addresses that the users state, if the other users do not confirm this user's domain.
+    #[serde(default)]
+    pub addresses: Vec<StatedAddress>,
+    /// What this user says the product is for.
+    #[serde(default)]
+    pub keywords: Vec<UntrustedText>,
+}
+
+/// An address of a product, and who states it.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct StatedAddress {
+    pub url: UntrustedText,
+    /// Names of the users that state an address in this domain.
+    pub stated_by: Vec<UntrustedText>,
 }
 
 /// The origin of an entry that was copied from a public directory.
@@ -214,8 +249,8 @@ pub struct Mirror {
     pub as_of: Option<Day>,
     /// Whether the directory no longer lists the software. Searches then leave the entry out.
     pub delisted: bool,
-    /// If a member has published its own entry for the same repository, the reference of that
-    /// entry. Searches show it in place of the mirrored entry.
+    /// Reference of an entry for the same software that a member publishes in its own name. Nothing
+    /// proves that the member is the maker, so the mirror stays visible.
     pub superseded_by: Option<String>,
 }
 

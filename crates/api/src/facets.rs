@@ -51,7 +51,19 @@ use Values::{Codes, Families, Kinds, Laender, Open, Terms};
 /// The value of the facet `kind` for all kinds that this version does not know.
 pub const OTHER_KINDS: &str = "other";
 
-/// All facets: first those common to all kinds of entry, then those of individual kinds.
+/// An additional value of the facet `kind` for adoptions that name a product.
+pub const PRODUCTS: &str = "product";
+
+/// Whether `word` means [`PRODUCTS`] in either language.
+pub fn names_products(word: &str) -> bool {
+    matches!(
+        &*slugify(word),
+        PRODUCTS | "products" | "produkt" | "produkte"
+    )
+}
+
+/// All facets. The facets that the index derives for every kind come first, followed by those
+/// declared in the schemas.
 pub static FACETS: LazyLock<Vec<Facet>> = LazyLock::new(|| {
     let common = [
         ("kind", Kinds),
@@ -134,6 +146,7 @@ impl Facet {
         let word = word.trim();
         match &self.values {
             Kinds if word == OTHER_KINDS => Some(word.to_owned()),
+            Kinds if names_products(word) => Some(PRODUCTS.to_owned()),
             Kinds => Kind::by_label(word).ok().map(|kind| kind.name().to_owned()),
             Laender => lenient::land(word),
             Terms(vocabularies) => {
@@ -212,6 +225,8 @@ impl Facet {
     /// the value is displayed as is.
     pub fn label(&self, language: &str, value: &str) -> Option<&'static str> {
         match &self.values {
+            Kinds if value == PRODUCTS && language == "de" => Some("Produkt"),
+            Kinds if value == PRODUCTS => Some(PRODUCTS),
             Kinds if value == OTHER_KINDS && language == "de" => Some("Sonstiges"),
             Kinds => value.parse::<Kind>().ok().map(|kind| kind.label(language)),
             Laender => county::all()
@@ -252,7 +267,7 @@ mod tests {
             ("kind", "asset", "asset"),
             ("topic", "Mobilitaet", "mobility"),
             ("independent", "Nein", "no"),
-            ("evidence", "unabhängig evaluiert", "evaluated"),
+            ("evidence", "von Dritten evaluiert", "evaluated"),
             ("topic", "Mobilität und Verkehr", "mobility"),
             ("topic", " Jugend und Familie", "family-youth"),
             ("topic", "Verkehr", "mobility"),

@@ -32,7 +32,7 @@ mod uri;
 
 pub use entry::{
     Admission, AdoptionCounts, Copies, DISPUTED_INFIX, Entry, File, FileCounts, Freshness, Mirror,
-    Publisher, PublisherKind,
+    Product, Publisher, PublisherKind, StatedAddress,
 };
 pub use event::{Event, Unit};
 pub use problem::{Problem, ProblemLevel};
@@ -59,6 +59,7 @@ pub use response::init::*;
 pub use response::invitation::*;
 pub use response::migrate::*;
 pub use response::mirror::*;
+pub use response::need::*;
 pub use response::overview::*;
 pub use response::paper::*;
 pub use response::peers::*;
@@ -67,12 +68,16 @@ pub use response::proposal::*;
 pub use response::publish::*;
 pub use response::publisher::*;
 pub use response::reach::*;
+pub use response::recall::*;
 pub use response::recover::*;
 pub use response::reported::*;
 pub use response::search::*;
 pub use response::show::*;
+pub use response::solution::*;
+pub use response::sourcing::*;
 pub use response::status::*;
 pub use response::sync::*;
+pub use response::table::*;
 pub use response::version::*;
 pub use response::web::*;
 pub use response::{ApiResponse, ApiResult, Document, Source, Warning};

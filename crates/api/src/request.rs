@@ -52,6 +52,8 @@ endpoints! {
         InboxRequest => ApiResponse<InboxData>, Route::get("/v1/inbox");
         /// Lists the entries that this county mirrors.
         MirrorsRequest => ApiResponse<MirrorsData>, Route::get("/v1/mirrors");
+        /// Lists the known solutions that match a product.
+        KnownRequest => ApiResponse<crate::KnownData>, Route::get("/v1/known");
         /// Lists the known peers.
         PeersRequest => ApiResponse<PeersData>, Route::get("/v1/peers");
         /// Lists this county's vouches.
@@ -96,6 +98,9 @@ endpoints! {
         /// Withdraws an entry, or all entries of a mirror.
         WithdrawRequest => ApiResponse<PublishData>, Route::post("/v1/withdraw").idempotent().conditional(),
             check: WithdrawRequest::check;
+        /// Recalls versions of a local entry, or gives the all-clear.
+        RecallRequest => ApiResponse<PublishData>, Route::post("/v1/recall").idempotent(),
+            check: RecallRequest::check;
         /// Declares or updates an adoption, after fetching the entry's files.
         AdoptRequest => ApiResponse<AdoptData>, Route::post("/v1/adopt").idempotent(),
             check: |request| unless_dry_run(request.dry_run, &["adoptions"]);
@@ -178,6 +183,10 @@ pub struct SearchRequest {
     pub publisher: Vec<String>,
     /// Only entries adopted by the given county.
     pub adopted_by: Option<String>,
+    /// Only what the members most similar to this county use, the most widespread first. Accepts
+    /// any county of the official list, or `self`.
+    #[schemars(transform = like("uelzen"))]
+    pub like: Option<String>,
     /// Minimum number of confirmed adopters.
     #[schemars(range(max = 100))]
     pub min_adopters: Option<u64>,
@@ -561,6 +570,31 @@ pub struct WithdrawRequest {
     pub dry_run: bool,
 }
 
+/// Exactly one of `reason` and `all_clear` is required.
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+#[schemars(extend("required" = ["slug"]))]
+pub struct RecallRequest {
+    /// Slug of a local entry, optionally prefixed with the county. The entry may be withdrawn.
+    pub slug: String,
+    /// What is wrong, and what users should do.
+    pub reason: Option<String>,
+    /// The affected versions; empty for all. With `all_clear`, selects the recalls that name them.
+    pub versions: Vec<String>,
+    /// Why the recall is lifted.
+    pub all_clear: Option<String>,
+    /// See [`PublishRequest::shown`].
+    pub shown: Option<String>,
+    pub dry_run: bool,
+}
+
+impl RecallRequest {
+    fn check(&self) -> Option<Vec<String>> {
+        let slug = self.slug.rsplit('/').next().unwrap_or_default();
+        unless_dry_run(self.dry_run, &["show", &format!("self/{slug}")])
+    }
+}
+
 impl WithdrawRequest {
     fn check(&self) -> Option<Vec<String>> {
         if self.source.is_some() {
@@ -583,13 +617,30 @@ pub struct AcknowledgeRequest {
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
-#[schemars(extend("required" = ["ref"]))]
 pub struct AdoptRequest {
-    /// The entry, `county/slug[@version or @seq]`.
+    /// The entry, `county/slug[@version or @seq]`, or the URL of a product. Can be omitted if
+    /// `title` and `vendor` name the product.
     #[serde(rename = "ref")]
-    #[schemars(transform = entry_ref)]
     pub reference: String,
-    /// Defaults to `interest` for a new adoption, and to the current stage otherwise.
+    /// Name of the product.
+    pub title: Option<String>,
+    /// Maker of the product.
+    pub vendor: Option<String>,
+    /// One sentence about the purpose.
+    pub summary: Option<String>,
+    #[schemars(transform = one_of(vocabulary::TOPIC.values()))]
+    pub topics: Vec<String>,
+    /// The organisation that operates or supplies the solution.
+    pub provider: Option<String>,
+    #[schemars(transform = one_of(vocabulary::PROCUREMENT.values()))]
+    pub procurement: Option<String>,
+    /// Last day of the contract, as an unparsed date.
+    #[schemars(transform = like("2028-12-31"))]
+    pub contract_until: Option<String>,
+    /// Slugs of own assets that contain papers such as the tender. They replace the earlier list.
+    pub documents: Vec<String>,
+    /// A new adoption defaults to `interest`, or to `operation` for a product that is named by URL
+    /// or title. An existing one keeps its stage.
     #[schemars(transform = one_of(vocabulary::STAGE.values()))]
     pub stage: Option<String>,
     #[schemars(transform = one_of(vocabulary::OPERATING_MODEL.values()))]
@@ -608,8 +659,11 @@ pub struct AdoptRequest {
     /// Rollout effort in person-days.
     #[schemars(range(max = 5000))]
     pub effort_days: Option<u64>,
-    /// Updates the adoption to the publisher's current version.
+    /// Records the publisher's current version as the one in use.
     pub update: bool,
+    /// Whether the adoption states the version in use. By default a new one does not, and an
+    /// existing one stays as it is.
+    pub publish_version: Option<bool>,
     /// Allows adopting or continuing to use a recalled entry.
     pub despite_recall: bool,
     /// Do not fetch the files.
@@ -724,6 +778,8 @@ pub struct DraftNewRequest {
     pub title: Option<String>,
     /// Topics, by value or label.
     pub topics: Vec<String>,
+    /// For a support request, `county/slug` of the request that it joins.
+    pub joins: Option<String>,
     pub dry_run: bool,
 }
 
@@ -737,6 +793,16 @@ pub struct LintRequest {
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct MirrorsRequest {}
+
+/// A product as a county's inventory names it.
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct KnownRequest {
+    pub name: String,
+    /// Address of the product's web page or repository.
+    pub url: Option<String>,
+    pub vendor: Option<String>,
+}
 
 /// `draft import`.
 #[derive(Clone, Debug, Eq, PartialEq)]

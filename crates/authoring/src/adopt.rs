@@ -1,11 +1,13 @@
-//! `adopt`: declares that this county uses another publisher's entry.
+//! `adopt`: declares that this county uses another publisher's entry or an outside product.
 //!
 //! This module only signs the adoption. The [`daemon`](crate::daemon) fetches the files beforehand.
+
+mod product;
 
 use std::ops::RangeInclusive;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{AdoptData, AdoptRequest, ApiResponse, Problem, choice};
+use kreisnetz_api::{AdoptData, AdoptRequest, ApiResponse, Problem, SolutionRole, Warning, choice};
 use kreisnetz_catalog::{Content, Leaf, Position};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Conformance, Entry, EntryRef};
@@ -13,6 +15,7 @@ use kreisnetz_entries::reference::{Pin, Reference};
 use kreisnetz_entries::schema::{Issue, ValidationContext};
 use kreisnetz_entries::tree::Tree;
 use kreisnetz_entries::vocabulary::{ENDED_REASON, OPERATING_MODEL, STAGE};
+use kreisnetz_identity::Digest;
 
 use super::adoption::{AdoptOptions, AdoptionTarget, build_entry, previous_stage};
 use super::changes::{ChangeSet, published_entry};
@@ -21,7 +24,7 @@ use super::publish::require_confirmed;
 use super::{Announce, Authoring, PlanSources, View};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_query::naming_failure;
-use kreisnetz_replica::derived::{KnownPublisher, RECALL, Subject};
+use kreisnetz_replica::derived::{KnownPublisher, RECALL, Subject, in_use};
 use kreisnetz_replica::files::unconfirmed;
 use kreisnetz_replica::storage::PublishedHead;
 
@@ -33,11 +36,16 @@ const SLUG_BYTES_MAX: usize = 64;
 const LANGUAGE: &str = "de";
 
 /// A planned adoption.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 struct PlannedAdoption {
     reference: String,
+    /// Name of the product, if no entry is adopted.
+    product: Option<String>,
     adoption_ref: String,
     version: Option<String>,
+    version_public: bool,
+    /// Arguments for the private record: our slug, the adopted entry and the version.
+    record: Option<(Slug, EntryRef, Option<String>)>,
     offered: Option<String>,
     digest: String,
     entry: String,
@@ -49,14 +57,17 @@ struct PlannedAdoption {
     recalled: bool,
     discontinued: bool,
     files_unconfirmed: bool,
+    /// Whether our adoption referred to another entry of the solution.
+    is_moved: bool,
+    warnings: Vec<Warning>,
 }
 
 impl<N: Announce> Authoring<N> {
     /// Plans or declares an adoption.
     ///
-    /// The stage of a new adoption defaults to `interest`. For an existing adoption, only the
-    /// fields set in the request change; in the `operation` stage, the confirmation date is also
-    /// renewed.
+    /// The stage of a new adoption defaults to `interest`, or to `operation` for a product that is
+    /// named by URL or title. For an existing adoption, only the fields set in the request change;
+    /// in the `operation` stage, the confirmation date is also renewed.
     ///
     /// # Errors
     ///
@@ -70,10 +81,16 @@ impl<N: Announce> Authoring<N> {
             request.shown.clone(),
             request.dry_run,
         );
+        let names_product = request.title.is_some() || request.vendor.is_some();
         let planned = std::sync::Arc::new(std::sync::Mutex::new(None));
         let slot = std::sync::Arc::clone(&planned);
         let make_plan = move |sources: &PlanSources, next: Position| {
-            let (plan, planned) = plan(sources, &input, &options, next).map_err(|failure| {
+            let options = resolve_documents(sources, &options)?;
+            let result = match product::find(sources, &request)? {
+                Some(target) => product::plan(sources, target, &options, next),
+                None => plan(sources, &input, &options, next),
+            };
+            let (plan, planned) = result.map_err(|failure| {
                 sources
                     .view()
                     .suggester(&sources.store_view.reader)
@@ -91,7 +108,17 @@ impl<N: Announce> Authoring<N> {
             .unwrap_or_else(std::sync::PoisonError::into_inner)
             .take();
         let planned = planned.ok_or_else(|| Failure::internal("adoption plan is missing"))?;
-        Ok(self.adopt_response(&plan, signed.as_ref(), planned, dry_run))
+        // After a crash at this point, the version is unknown or still the previous one.
+        if let Some((slug, about, name)) = planned.record.clone().filter(|_| !dry_run) {
+            self.storage.record_version(slug, about, name).await?;
+        }
+        let ignored =
+            (names_product && planned.product.is_none()).then(|| planned.reference.clone());
+        let response = self.adopt_response(&plan, signed.as_ref(), planned, dry_run);
+        Ok(match ignored {
+            Some(reference) => response.warn("product_ignored", Some(reference)),
+            None => response,
+        })
     }
 
     fn adopt_response(
@@ -105,8 +132,12 @@ impl<N: Announce> Authoring<N> {
         let head = signed.map(|signed| &signed.head).or(before);
         let is_preview = dry_run && !plan.changes.is_empty();
         let undo = planned.undo.filter(|_| !plan.changes.is_empty());
+        let moved = planned.is_moved.then(|| planned.adoption_ref.clone());
         let data = AdoptData {
+            product: planned.product.map(Into::into),
             version: planned.version.map(Into::into),
+            version_public: planned.version_public,
+            unchanged: plan.changes.is_empty(),
             offered: planned.offered.map(Into::into),
             digest: planned.digest,
             entry: planned.entry,
@@ -131,6 +162,10 @@ impl<N: Announce> Authoring<N> {
             reference: planned.reference.clone(),
         };
         let mut response = self.sources.respond(data);
+        response.warnings.extend(planned.warnings);
+        if moved.is_some() {
+            response = response.warn("adoption_moved", moved);
+        }
         if planned.files_unconfirmed {
             response = response.warn("files_unconfirmed", Some(planned.reference.clone()));
         }
@@ -181,6 +216,11 @@ fn plan(
         .by_adopter(view.own())
         .find(|(about, _)| **about == subject)
         .map(|(_, adoption)| adoption.slug.clone());
+    let moved = existing_slug
+        .is_none()
+        .then(|| movable(&view, &subject))
+        .flatten();
+    let existing_slug = existing_slug.or_else(|| moved.clone());
     let slug = match &existing_slug {
         Some(slug) => slug.clone(),
         None => free_slug(sources, &view, &subject.1, known)?,
@@ -195,7 +235,7 @@ fn plan(
         &view,
         known,
         &reference,
-        before.as_ref(),
+        before.as_ref().filter(|_| moved.is_none()),
         options,
         &name,
     )?;
@@ -207,7 +247,14 @@ fn plan(
         options,
         sources.clock.today(),
     )?;
-    let entry = Entry::parse(&Tree::Map(root).encode()).map_err(Failure::internal)?;
+    let mut entry = Entry::parse(&Tree::Map(root).encode()).map_err(Failure::internal)?;
+    // An adoption that is signed again right after a release would show who has updated.
+    if let Some(before) = &before
+        && (options.update || reference.pin().is_some())
+        && only_confirms(before, &entry)
+    {
+        entry = before.clone();
+    }
     validate(&entry, own, &name)?;
     if adopted.recalled && starts_or_advances(before.as_ref(), &entry) && !options.despite_recall {
         return Err(Failure::new(ErrorCode::Recalled).with("ref", &name));
@@ -220,7 +267,18 @@ fn plan(
     let files_unconfirmed = unconfirmed(&sources.store_view.reader, &view.derived)?
         .iter()
         .any(|seen| seen.publisher == adopted.about.publisher() && Some(seen.manifest) == manifest);
+    let digest = (adopted.about.pin()).map_or_else(String::new, |(_, digest)| digest.to_string());
+    let confirmed = format!("{} {digest} {:?}", entry.digest(), adopted.version);
+    // What the adoption states needs no record.
+    let record = adopted.signed_reference().pin().is_none().then(|| {
+        let private = adopted.version.clone().filter(|_| !adopted.is_public);
+        (slug.clone(), adopted.about.clone(), private)
+    });
     let planned = PlannedAdoption {
+        record,
+        version_public: adopted.is_public,
+        product: None,
+        is_moved: moved.is_some(),
         files_unconfirmed,
         adoption_ref: format!("{}/{slug}", own.slug()),
         offered: adopted.offered.filter(|offered| {
@@ -230,8 +288,8 @@ fn plan(
                 .is_some_and(|version| version != offered)
         }),
         version: adopted.version,
-        digest: adopted.about.digest().to_string(),
-        entry: entry.digest().to_string(),
+        digest,
+        entry: Digest::of(confirmed.as_bytes()).to_string(),
         stage: entry.state().unwrap_or_default().to_owned(),
         // An ended adoption needs no files.
         file_bytes: adopted
@@ -241,7 +299,7 @@ fn plan(
         undo: match &before {
             None => Some(format!("kreisnetz withdraw {slug} --reason mistake")),
             Some(before) => previous_stage(before, &entry, sources.clock.today())
-                .filter(|_| !adopted.recalled)
+                .filter(|_| !adopted.recalled && moved.is_none())
                 .map(|stage| format!("kreisnetz adopt {name} --stage {stage}")),
         },
         licence: adopted.licence,
@@ -249,9 +307,50 @@ fn plan(
         recalled: adopted.recalled,
         discontinued: adopted.discontinued && entry.state() != Some("ended"),
         reference: name,
+        warnings: Vec::new(),
     };
     let plan = Plan::new(sources, view.clone(), next, change_set)?;
     Ok((plan, planned))
+}
+
+/// Returns the options with their documents resolved to our own assets.
+fn resolve_documents(
+    sources: &PlanSources,
+    options: &AdoptOptions,
+) -> Result<AdoptOptions, Failure> {
+    let (view, mut resolved) = (sources.view(), options.clone());
+    let own = view.derived.publisher(&view.own());
+    let prefix = own
+        .map(|own| format!("{}/", own.slug()))
+        .unwrap_or_default();
+    for name in &options.documents {
+        let entry = match name.strip_prefix(&prefix).unwrap_or(name).parse() {
+            Ok(slug) => published_entry(&sources.store_view.reader, &view, &slug)?,
+            Err(_) => None,
+        };
+        let asset = entry.filter(|entry| entry.asset().and(entry.manifest()).is_some());
+        let asset = asset.ok_or_else(|| {
+            Failure::new(ErrorCode::Usage)
+                .detail("document")
+                .with("value", name)
+        })?;
+        let reference = EntryRef::any_version(view.own(), asset.slug().clone());
+        let ags = own.and_then(|own| own.identity.ags());
+        resolved.document_refs.push(reference.with_ags(ags));
+    }
+    Ok(resolved)
+}
+
+/// Returns our current adoption of a mirror or product in the solution of `subject`. Adopting
+/// `subject` moves it there, so that we do not state the same use twice.
+fn movable(view: &View, subject: &Subject) -> Option<Slug> {
+    let solutions = &view.derived.solutions;
+    let entries = solutions.entries(subject).into_iter();
+    let others = entries.filter(|entry| solutions.role(entry) != Some(SolutionRole::Asset));
+    others
+        .filter_map(|entry| in_use(&view.derived, view.own(), entry))
+        .map(|adoption| adoption.slug.clone())
+        .next()
 }
 
 /// Whether the change starts or restarts an adoption, or advances its stage. Confirming and ending
@@ -302,8 +401,35 @@ fn resolve_provider<'v>(
     }
 }
 
-/// Selects the entry version to adopt. An existing adoption keeps its version by default. The
-/// request can change it by pinning a version or asking for an update.
+/// Returns the entry and the version that an existing adoption stands for.
+fn existing_version(
+    sources: &PlanSources,
+    view: &View,
+    before: &Entry,
+) -> Result<Option<(EntryRef, Option<String>)>, Failure> {
+    let mut own = view.derived.adoptions.by_adopter(view.own());
+    let adoption = own.find(|(_, adoption)| adoption.slug == *before.slug());
+    let about = before.adoption().and_then(|view| view.about().cloned());
+    let Some(((_, adoption), about)) = adoption.zip(about) else {
+        return Ok(None);
+    };
+    let in_use = view.derived.versions.of(adoption);
+    // Only a published pin implies the version. A private one may just date the adoption.
+    let pinned = load_entry(sources, &about)?;
+    let pinned = pinned.as_ref().and_then(Entry::content_version);
+    let name = in_use.name.or(pinned.map(str::to_owned));
+    Ok(Some((about.with_pin(in_use.pin), name)))
+}
+
+/// Whether an adoption states the version in use.
+fn states_version(entry: &Entry) -> bool {
+    entry.adoption().is_some_and(|view| {
+        view.version().is_some() || view.about().is_some_and(|about| about.pin().is_some())
+    })
+}
+
+/// Selects the entry version to adopt. An existing adoption keeps its version unless the request
+/// pins a version or asks for an update.
 fn select_version(
     sources: &PlanSources,
     view: &View,
@@ -315,13 +441,30 @@ fn select_version(
 ) -> Result<AdoptionTarget, Failure> {
     let publisher = known.identity.publisher();
     let missing = || Failure::new(ErrorCode::NotFound).with("ref", name);
-    let existing = before.and_then(Entry::adoption);
-    let existing = existing.map(|adoption| {
-        (
-            adoption.about().clone(),
-            adoption.version().map(str::to_owned),
-        )
-    });
+    let existing = match before {
+        Some(before) => existing_version(sources, view, before)?,
+        None => None,
+    };
+    let is_public = (options.publish_version).unwrap_or(before.is_some_and(states_version));
+    let target = |about: EntryRef, version: Option<String>| {
+        // Only the files of the adopted version are relevant.
+        let entry = load_entry(sources, &about)?
+            .filter(|entry| version.is_none() || entry.content_version() == version.as_deref());
+        Ok::<_, Failure>(AdoptionTarget {
+            is_public,
+            is_exact: (entry.as_ref()).is_some_and(|it| it.content_version() == version.as_deref()),
+            files: entry.and_then(|entry| entry.asset()?.manifest()),
+            about,
+            version,
+            offered: None,
+            licence: None,
+            needs: None,
+            recalled: false,
+            discontinued: false,
+        })
+    };
+    let unpinned = EntryRef::any_version(publisher, reference.slug().clone());
+    let unpinned = unpinned.with_ags(known.identity.ags());
     let leaf = sources
         .store_view
         .reader
@@ -337,38 +480,12 @@ fn select_version(
         Content::Withdrawn { reason } => {
             let recalled = reason == RECALL;
             // An existing adoption can still be ended or confirmed. A new adoption of a recalled
-            // entry requires `despite_recall`. It uses the newest version that other adopters
-            // signed.
-            let others = || {
-                (recalled && options.despite_recall)
-                    .then(|| {
-                        newest_adopted(view, &(publisher, reference.slug().clone()), leaf.rev())
-                    })
-                    .flatten()
-            };
-            if let Some((about, version)) = existing.or_else(|| others().map(|about| (about, None)))
-            {
-                let entry = load_entry(sources, &about)?;
-                let version = version.or_else(|| {
-                    entry
-                        .as_ref()
-                        .and_then(Entry::content_version)
-                        .map(str::to_owned)
-                });
-                let files = entry
-                    .as_ref()
-                    .and_then(Entry::asset)
-                    .and_then(|asset| asset.manifest());
-                return Ok(AdoptionTarget {
-                    about,
-                    version,
-                    offered: None,
-                    files,
-                    licence: None,
-                    needs: None,
-                    recalled,
-                    discontinued: false,
-                });
+            // entry requires `despite_recall`.
+            let new = (recalled && options.despite_recall).then_some((unpinned, None));
+            if let Some((about, version)) = existing.or(new) {
+                let named = reference.pin().map(|pin| pin.version().to_owned());
+                let target = target(about, named.or(version))?;
+                return Ok(AdoptionTarget { recalled, ..target });
             }
             let slug = if recalled {
                 ErrorCode::Recalled
@@ -381,8 +498,7 @@ fn select_version(
                 .with("reason", reason));
         }
     };
-    let current = EntryRef::new(publisher, reference.slug().clone(), leaf.rev(), digest)
-        .with_ags(known.identity.ags());
+    let current = unpinned.with_pin(Some((leaf.rev(), digest)));
     let entry = load_entry(sources, &current)?.ok_or_else(missing)?;
     if !entry.schema().is_some_and(|schema| schema.adoptable) {
         return Err(Failure::new(ErrorCode::Usage)
@@ -402,60 +518,52 @@ fn select_version(
             .with("ref", name)
             .with("version", version)
     })?;
-    // If the successor's entry has the same version and files, the adoption moves to it
-    // automatically.
-    let is_copy = match &existing {
-        Some((about, version)) if about.publisher() != publisher => {
-            let files = |entry: &Entry| entry.asset()?.manifest();
-            load_entry(sources, about)?.is_some_and(|before| {
-                version.as_deref().or(before.content_version()) == offered
-                    && files(&before) == files(&entry)
-            })
-        }
-        _ => false,
-    };
-    let uses_current = pinned.is_some() || options.update || is_copy;
+    let uses_current = pinned.is_some() || options.update;
     let (about, version) = match existing.filter(|_| !uses_current) {
-        Some((about, Some(version))) => (about, Some(version)),
-        Some((about, None)) => {
-            let version = load_entry(sources, &about)?
-                .and_then(|entry| entry.content_version().map(str::to_owned));
-            (about, version)
+        // If the successor's entry has the same version and files, the adoption moves to it
+        // automatically.
+        Some((about, version)) if about.publisher() != publisher => {
+            let is_copy = load_entry(sources, &about)?.is_some_and(|before| {
+                version.as_deref().or(before.content_version()) == offered
+                    && before.manifest() == entry.manifest()
+            });
+            (if is_copy { current } else { about }, version)
         }
+        Some(existing) => existing,
         None => (current, pinned.unwrap_or(offered).map(str::to_owned)),
     };
+    let subject = (publisher, reference.slug().clone());
+    let recalled = (view.derived.recalls_of(&subject, &view.membership))
+        .any(|recall| recall.affects(version.as_deref().or(offered)));
     let asset = entry.asset();
-    let licence = asset
-        .as_ref()
-        .and_then(|asset| asset.licence())
-        .map(str::to_owned);
     let needs = asset.as_ref().and_then(|asset| asset.requirements());
-    let needs = needs
-        .and_then(|needs| needs.best(options.lang.as_deref().unwrap_or(LANGUAGE)))
-        .map(|(_, text)| text.to_owned());
-    // Only the files of the adopted version are relevant.
-    let adopted_entry = load_entry(sources, &about)?
-        .filter(|entry| version.is_none() || entry.content_version() == version.as_deref());
-    let files = adopted_entry
-        .as_ref()
-        .and_then(Entry::asset)
-        .and_then(|asset| asset.manifest());
     let discontinued = entry.is_discontinued();
-    let offered = offered.filter(|_| !discontinued).map(str::to_owned);
     Ok(AdoptionTarget {
-        about,
-        version,
-        offered,
-        files,
-        licence,
-        needs,
-        recalled: false,
+        offered: offered.filter(|_| !discontinued).map(str::to_owned),
+        licence: (asset.as_ref().and_then(|asset| asset.licence())).map(str::to_owned),
+        needs: needs
+            .and_then(|needs| needs.best(options.lang.as_deref().unwrap_or(LANGUAGE)))
+            .map(|(_, text)| text.to_owned()),
+        recalled,
         discontinued,
+        ..target(about, version)?
     })
 }
 
-/// Resolves `pin` to a version name. `offered` is the name of the entry's current version, and
-/// `seqs` are the heads that contain this version.
+/// Whether `after` only renews the confirmation date of `before`.
+fn only_confirms(before: &Entry, after: &Entry) -> bool {
+    let undated = |entry: &Entry| {
+        let mut root = entry.root().clone();
+        root.remove("modified");
+        if let Some(Tree::Map(body)) = root.get_mut("body") {
+            body.remove("confirmed_on");
+        }
+        root
+    };
+    undated(before) == undated(after)
+}
+
+/// Resolves `pin` to a version name.
 ///
 /// Returns `offered` if the pin selects the current version. Otherwise returns the pin's text as
 /// the name of another version.
@@ -480,37 +588,18 @@ fn resolve_pin<'a>(
     }
 }
 
-/// Loads the referenced entry, or returns `None` if it is not stored locally.
+/// Loads the referenced entry, or returns `None` if it is not pinned or not stored locally.
 fn load_entry(sources: &PlanSources, about: &EntryRef) -> Result<Option<Entry>, Failure> {
-    let Some(bytes) = sources
-        .store_view
-        .reader
-        .entry(&about.digest())
-        .map_err(read_failure)?
-    else {
+    let Some((_, digest)) = about.pin() else {
+        return Ok(None);
+    };
+    let bytes = sources.store_view.reader.entry(&digest);
+    let Some(bytes) = bytes.map_err(read_failure)? else {
         return Ok(None);
     };
     Entry::parse(&bytes)
         .map(Some)
         .map_err(|_| Failure::new(ErrorCode::StoreDamaged).with("ref", about.slug()))
-}
-
-/// Returns the newest version of `subject` that any member has adopted.
-fn newest_adopted(view: &View, subject: &Subject, recall_rev: u64) -> Option<EntryRef> {
-    let recall = Position {
-        epoch: view.derived.head(&subject.0)?.epoch,
-        seq: recall_rev,
-    };
-    let counted = view
-        .derived
-        .adoptions
-        .for_subject(subject)
-        .into_iter()
-        .filter(|adoption| view.membership.is_member_or_own(&adoption.adopter));
-    let newest = counted.max_by_key(|adoption| adoption.version_order(recall))?;
-    let (publisher, slug) = newest.target.clone();
-    let about = EntryRef::new(publisher, slug, newest.about_seq, newest.about_digest);
-    Some(about.with_ags(view.derived.publisher(&publisher)?.identity.ags()))
 }
 
 /// Returns `nachnutzung-<slug>`, or a variant with the provider's name if that slug is taken.
@@ -540,7 +629,7 @@ fn truncate_slug(name: &str) -> &str {
 
 /// Validates the entry with the same rules that readers apply. If the stage requires a missing
 /// field, the error names the flag that sets it.
-fn validate(entry: &Entry, own: &KnownPublisher, name: &str) -> Result<(), Failure> {
+pub(super) fn validate(entry: &Entry, own: &KnownPublisher, name: &str) -> Result<(), Failure> {
     let writer = own.writer();
     let Conformance::Nonconforming(violations) =
         entry.conformance_with(ValidationContext::default().with_author(&writer))
@@ -561,6 +650,8 @@ fn validate(entry: &Entry, own: &KnownPublisher, name: &str) -> Result<(), Failu
         .iter()
         .map(|violation| Problem::from_violation(entry.slug().as_str(), violation));
     Err(Failure::new(ErrorCode::DraftInvalid)
+        .detail("adopt")
+        .hint("adopt")
         .with("errors", violations.len())
         .with_problems(problems.collect()))
 }

@@ -11,8 +11,12 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::lifecycle::ADOPTION;
 use kreisnetz_entries::schema::VERSION;
 use kreisnetz_entries::tree::{Tree, TreeMap};
-use kreisnetz_entries::vocabulary::{ENDED_REASON, OPERATING_MODEL, STAGE, Vocabulary};
+use kreisnetz_entries::vocabulary::{
+    ENDED_REASON, OPERATING_MODEL, PROCUREMENT, STAGE, TOPIC, Vocabulary,
+};
 use kreisnetz_entries::{Slug, lenient, person, text};
+
+use crate::privacy;
 
 /// Maximum number of cost items in an adoption.
 const COSTS_MAX: usize = 8;
@@ -21,7 +25,12 @@ const EFFORT_DAYS_MAX: u64 = 5000;
 
 /// The entry to adopt.
 pub(super) struct AdoptionTarget {
+    /// Pinned if the adopted entry is known.
     pub(super) about: EntryRef,
+    /// Whether the adoption states the version.
+    pub(super) is_public: bool,
+    /// Whether the pinned entry describes the version in use.
+    pub(super) is_exact: bool,
     /// Adopted version, if known.
     pub(super) version: Option<String>,
     /// Version that the publisher currently offers.
@@ -31,21 +40,42 @@ pub(super) struct AdoptionTarget {
     pub(super) licence: Option<String>,
     /// Requirements that an adopter must meet.
     pub(super) needs: Option<String>,
-    /// Whether the publisher has recalled the entry.
+    /// Whether the publisher has recalled the version.
     pub(super) recalled: bool,
     pub(super) discontinued: bool,
 }
 
+impl AdoptionTarget {
+    /// Returns the reference as it is signed. It is pinned only if the version is public and is
+    /// that of the pinned entry.
+    pub(super) fn signed_reference(&self) -> EntryRef {
+        let pin = self.about.pin().filter(|_| self.is_public && self.is_exact);
+        self.about.clone().with_pin(pin)
+    }
+}
+
 /// Validated fields of an adoption request.
+#[derive(Clone)]
 pub(super) struct AdoptOptions {
     pub(super) stage: Option<String>,
     operating_model: Option<String>,
     ended_reason: Option<String>,
     note: Option<String>,
+    /// An empty text removes the field, also for `provider` and `contract_until`.
+    summary: Option<String>,
+    topics: Vec<&'static str>,
+    provider: Option<String>,
+    procurement: Option<String>,
+    contract_until: Option<String>,
+    /// Names of own assets, as the user wrote them.
+    pub(super) documents: Vec<String>,
+    /// The assets that `documents` resolve to.
+    pub(super) document_refs: Vec<EntryRef>,
     once_cents: Option<u64>,
     year_cents: Option<u64>,
     effort_days: Option<u64>,
     pub(super) update: bool,
+    pub(super) publish_version: Option<bool>,
     pub(super) despite_recall: bool,
     /// The user's language, if known.
     pub(super) lang: Option<String>,
@@ -63,9 +93,16 @@ impl AdoptOptions {
                 &format!("0..{EFFORT_DAYS_MAX}"),
             ));
         }
-        if let Some(note) = &request.note {
-            reject_personal_data(note)?;
+        for (flag, text) in [("--note", &request.note), ("--summary", &request.summary)] {
+            reject_personal_data(flag, text.as_deref().unwrap_or_default())?;
         }
+        reject_private_data(request)?;
+        if let Some(provider) = &request.provider
+            && person::check_role(provider).is_err()
+        {
+            return Err(personal_data("--provider", provider));
+        }
+        let topics = request.topics.iter();
         Ok(Self {
             stage: parse_term("--stage", request.stage.as_deref(), &STAGE)?,
             operating_model: parse_term(
@@ -83,28 +120,90 @@ impl AdoptOptions {
                 .as_deref()
                 .map(text::normalise)
                 .filter(|note| !note.is_empty()),
+            summary: request.summary.as_deref().map(text::normalise),
+            topics: topics
+                .map(|topic| choice::term("--topic", topic, &TOPIC))
+                .collect::<Result<_, _>>()?,
+            provider: request.provider.as_deref().map(text::normalise),
+            procurement: parse_term(
+                "--procurement",
+                request.procurement.as_deref(),
+                &PROCUREMENT,
+            )?,
+            contract_until: (request.contract_until.as_deref())
+                .map(parse_contract_end)
+                .transpose()?,
+            documents: request.documents.clone(),
+            document_refs: Vec::new(),
             once_cents: parse_amount("--cost-once", request.cost_once.as_deref())?,
             year_cents: parse_amount("--cost-year", request.cost_year.as_deref())?,
             effort_days: request.effort_days,
             update: request.update,
+            publish_version: request.publish_version,
             despite_recall: request.despite_recall,
             lang: request.lang.clone(),
         })
     }
 }
 
-/// Rejects a note that contains a personal name or a phone number. A warning would come too late,
-/// because notes are signed without review.
-fn reject_personal_data(note: &str) -> Result<(), Failure> {
+/// Rejects a note that contains a personal name or a phone number. In a draft, such data only
+/// causes a warning. Notes are checked more strictly because they are signed without review.
+pub(super) fn reject_personal_data(flag: &str, note: &str) -> Result<(), Failure> {
     let number = || {
         let first = person::find_phone_numbers(note).into_iter().next()?;
         Some(note[first].to_owned())
     };
     match person::name_in_text(note).or_else(number) {
-        Some(found) => Err(Failure::new(ErrorCode::Usage)
-            .detail("personal_note")
-            .with("value", found)),
+        Some(found) => Err(personal_data(flag, &found)),
         None => Ok(()),
+    }
+}
+
+/// Rejects personal mailboxes in the texts of a request, and versions unless the request publishes
+/// the version. A version in the title is cut off later.
+fn reject_private_data(request: &AdoptRequest) -> Result<(), Failure> {
+    let title = request.title.as_deref().unwrap_or_default();
+    if let Some(found) = privacy::personal_data(title) {
+        return Err(personal_data("--title", &found));
+    }
+    for (flag, text) in [
+        ("--vendor", &request.vendor),
+        ("--provider", &request.provider),
+        ("--summary", &request.summary),
+        ("--note", &request.note),
+    ] {
+        let text = text.as_deref().unwrap_or_default();
+        let mut mailboxes = person::find_emails(text).into_iter().map(|found| found.1);
+        if let Some(found) = mailboxes.find(|it| person::check_mailbox(it).is_err()) {
+            return Err(personal_data(flag, &found));
+        }
+        if let Some(found) = privacy::stated_version(text, title)
+            && request.publish_version != Some(true)
+        {
+            return Err(Failure::new(ErrorCode::Usage)
+                .detail("stated_version")
+                .with("flag", flag)
+                .with("value", found));
+        }
+    }
+    Ok(())
+}
+
+fn personal_data(flag: &str, value: &str) -> Failure {
+    Failure::new(ErrorCode::Usage)
+        .detail("personal_note")
+        .with("flag", flag)
+        .with("value", value)
+}
+
+/// Returns the date in ISO form, or an empty text for empty input.
+fn parse_contract_end(input: &str) -> Result<String, Failure> {
+    match lenient::date(input) {
+        Some(date) => Ok(date.to_string()),
+        None if input.is_empty() => Ok(String::new()),
+        None => Err(Failure::new(ErrorCode::Usage)
+            .detail("contract_until")
+            .with("value", input)),
     }
 }
 
@@ -146,15 +245,27 @@ pub(super) fn build_entry(
     options: &AdoptOptions,
     today: Date,
 ) -> Result<TreeMap, Failure> {
+    let mut body = before.and_then(Entry::body).cloned().unwrap_or_default();
+    body.remove("product");
+    body.insert("about", adopted.signed_reference().to_tree());
+    match adopted.version.as_ref().filter(|_| adopted.is_public) {
+        Some(version) => body.insert("version", Tree::from(version.as_str())),
+        None => body.remove("version"),
+    };
+    apply_options(slug, body, before, options, today)
+}
+
+/// Completes an adoption whose `body` already names the entry or product.
+pub(super) fn apply_options(
+    slug: &Slug,
+    mut body: TreeMap,
+    before: Option<&Entry>,
+    options: &AdoptOptions,
+    today: Date,
+) -> Result<TreeMap, Failure> {
     let mut root = match before {
         Some(entry) => entry.root().clone(),
         None => new_root(slug, today),
-    };
-    let mut body = root.map("body").cloned().unwrap_or_default();
-    body.insert("about", adopted.about.to_tree());
-    match &adopted.version {
-        Some(version) => body.insert("version", Tree::from(version.as_str())),
-        None => body.remove("version"),
     };
     let stage_before = before.and_then(Entry::state);
     let stage = options
@@ -170,6 +281,27 @@ pub(super) fn build_entry(
     if let Some(note) = &options.note {
         body.insert("note", german_text(note));
     }
+    set_text(
+        &mut root,
+        "summary",
+        options.summary.as_deref(),
+        german_text,
+    );
+    if !options.topics.is_empty() {
+        let topics = options.topics.iter().map(|topic| Tree::from(*topic));
+        root.insert("topics", Tree::List(topics.collect()));
+    }
+    for (key, value) in [
+        ("provider", &options.provider),
+        ("procurement", &options.procurement),
+        ("contract_until", &options.contract_until),
+    ] {
+        set_text(&mut body, key, value.as_deref(), |text| Tree::from(text));
+    }
+    if !options.document_refs.is_empty() {
+        let references = options.document_refs.iter().map(EntryRef::to_tree);
+        body.insert("documents", Tree::List(references.collect()));
+    }
     if let Some(days) = options.effort_days {
         body.insert("effort_days", Tree::Uint(days));
     }
@@ -184,6 +316,15 @@ pub(super) fn build_entry(
         root.insert("modified", Tree::from(today.to_string()));
     }
     Ok(root)
+}
+
+/// Sets a field if `value` is given. An empty text removes the field.
+fn set_text(map: &mut TreeMap, key: &str, value: Option<&str>, to_tree: fn(&str) -> Tree) {
+    match value {
+        Some("") => map.remove(key),
+        Some(text) => map.insert(key, to_tree(text)),
+        None => None,
+    };
 }
 
 fn new_root(slug: &Slug, today: Date) -> TreeMap {
@@ -230,11 +371,22 @@ fn set_stage(
             dates.insert(reached, Tree::from(today.to_string()));
         }
     }
-    if before != Some(stage) || dates.get(stage).is_none() {
+    // A product may have been in use for years when it is first declared, so only a later change
+    // of its stage is dated.
+    let starts_today = if body.get("product").is_some() {
+        before.is_some_and(|before| before != stage)
+    } else {
+        before != Some(stage) || dates.get(stage).is_none()
+    };
+    if starts_today {
         dates.insert(stage, Tree::from(today.to_string()));
     }
     body.insert("stage", Tree::from(stage));
-    body.insert("dates", Tree::Map(dates));
+    if dates.is_empty() {
+        body.remove("dates");
+    } else {
+        body.insert("dates", Tree::Map(dates));
+    }
     if stage == "operation" {
         body.insert("confirmed_on", Tree::from(today.to_string()));
     } else {
@@ -337,13 +489,12 @@ fn set_cost(
         ("basis", Tree::from(basis)),
         ("eur", Tree::Uint(cents)),
         ("year", Tree::Uint(year)),
-        ("confidence", Tree::from("actual")),
     ];
     costs.push(Tree::Map(cost.into_iter().collect()));
     body.insert("costs", Tree::List(costs));
     Ok(())
 }
 
-fn german_text(text: &str) -> Tree {
+pub(super) fn german_text(text: &str) -> Tree {
     Tree::Map([("de", Tree::from(text))].into_iter().collect())
 }

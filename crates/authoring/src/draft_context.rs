@@ -120,7 +120,7 @@ impl DraftContext {
     ) -> Option<EntryRef> {
         let subject = (*publisher, reference.slug().clone());
         let named = referenced_versions(&self.view.derived, self.view.own(), &subject);
-        let (seq, digest) = named.into_iter().find(|(seq, digest)| {
+        let (seq, digest) = named.into_iter().flatten().find(|(seq, digest)| {
             let bytes = self.reader.entry(digest).ok().flatten();
             let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
             entry.is_some_and(|entry| matches_pin(&entry, *seq, *seq, pin))
@@ -201,6 +201,16 @@ impl Context for DraftContext {
                     return self
                         .find_referenced_version(&publisher, reference, pin)
                         .ok_or(RefError::Withdrawn);
+                }
+                // Our published entries may go on naming an entry that was withdrawn.
+                (Err(RefError::Withdrawn), None) => {
+                    let subject = (publisher, reference.slug().clone());
+                    if referenced_versions(&self.view.derived, own, &subject).is_empty() {
+                        return Err(RefError::Withdrawn);
+                    }
+                    return Ok(EntryRef::any_version(publisher, subject.1)
+                        .with_ags(self.ags_of(&publisher))
+                        .with_part(reference.part().map(str::to_owned)));
                 }
                 (found, _) => found
                     .map(|(rev, entry)| (rev, newest, entry))

@@ -14,6 +14,7 @@ mod propose;
 pub mod published;
 mod review;
 pub mod schema_files;
+pub mod table;
 #[cfg(test)]
 mod tests;
 mod update;

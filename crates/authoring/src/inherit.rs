@@ -335,7 +335,7 @@ impl Copier<'_> {
         root.insert("slug", Tree::from(slug.as_str()));
         root.insert("modified", Tree::from(self.today.as_str()));
         if self.is_successor {
-            root.insert("continues", old.to_tree());
+            root.insert("continues", old.clone().with_pin(None).to_tree());
             // Without an area, the service would appear to cover the successor's entire territory.
             if let (Some(Kind::Service), Some(ags)) = (entry.kind(), old.ags())
                 && let Some(Tree::Map(body)) = root.get_mut("body")
@@ -366,11 +366,13 @@ impl Copier<'_> {
                     .collect(),
             ),
             Tree::Map(map) => {
+                let digest = |to: &EntryRef| to.pin().map(|(_, digest)| digest);
                 let copied = EntryRef::from_map(map).and_then(|to| {
                     let (old, new) = self.copied.get(to.slug())?;
                     (to.publisher() == old.publisher()
-                        && (key != "about" || to.digest() == old.digest()))
-                    .then(|| new.clone().with_part(to.part().map(str::to_owned)))
+                        && (key != "about" || to.pin().is_none() || digest(&to) == digest(old)))
+                    .then(|| new.clone().with_pin(to.pin().and(new.pin())))
+                    .map(|new| new.with_part(to.part().map(str::to_owned)))
                 });
                 copied.map_or_else(|| Tree::Map(self.repin(map)), |new| new.to_tree())
             }

@@ -24,8 +24,10 @@ mod missing_drafts;
 mod node_entry;
 pub mod owner;
 mod plan;
+mod privacy;
 mod problems;
 mod publish;
+mod recall;
 pub mod skipped_drafts;
 #[cfg(test)]
 #[path = "../../replica/src/test_home.rs"]
@@ -42,6 +44,7 @@ pub(crate) use draft_context::DraftContext;
 pub use files::FileLister;
 pub use lost_entries::save_lost_entries;
 pub use missing_drafts::write_missing_drafts;
+pub use privacy::public_url;
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -50,6 +53,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ApiResponse, Document, ExpectedHead, Moment, Publisher, Source};
 use kreisnetz_catalog::{Change, Rank, Ranked};
 use kreisnetz_entries::LocalNode;
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_identity::{PublisherId, Timestamp};
 use kreisnetz_store::Reader;
 use tokio::sync::watch;
@@ -143,10 +147,10 @@ impl<N: Announce> Authoring<N> {
 
     /// Signs and announces a new head, then waits until the changes are indexed.
     async fn sign(&self, order: PublishCommand) -> Result<PublishedHead, Failure> {
-        let is_recall = order
-            .changes
-            .iter()
-            .any(|change| matches!(change, Change::Withdraw { reason, .. } if reason == RECALL));
+        let is_recall = order.changes.iter().any(|change| match change {
+            Change::Put { kind, .. } => kind == Kind::Recall.name(),
+            Change::Withdraw { reason, .. } => reason == RECALL,
+        });
         let slugs = order.changes.iter().map(Change::slug).cloned().collect();
         let (storage, network) = (self.storage.clone(), self.network.clone());
         // This future is cancelled if the client disconnects. Use a separate task, because a stored

@@ -183,8 +183,8 @@ impl Converter<'_> {
         }
     }
 
-    /// Formats a reference as it is written in a draft. Appends `@seq` only to an `about` reference
-    /// whose target has changed since.
+    /// Formats a reference with its pin. Only `about` can be published again with the pin of a
+    /// superseded version, so other references lose such a pin.
     fn reference(&self, key: &str, to: &EntryRef) -> String {
         let publisher = to.publisher();
         let name = match self.reader.identity(&publisher) {
@@ -192,11 +192,14 @@ impl Converter<'_> {
             _ => publisher.to_string(),
         };
         let leaf = self.reader.leaf(&publisher, to.slug()).ok().flatten();
-        let current = leaf.and_then(|leaf| leaf.entry()).map(|(digest, _)| digest);
+        let current = leaf.and_then(|leaf| Some((leaf.rev(), leaf.entry()?.0)));
+        let seq = match (to.pin(), current) {
+            (Some((_, pinned)), Some((rev, digest))) if pinned == digest => Some(rev),
+            (Some((seq, _)), _) if key == "about" => Some(seq),
+            _ => None,
+        };
         let mut text = format!("{name}/{}", to.slug());
-        if key == "about" && current != Some(to.digest()) {
-            text.push_str(&format!("@{}", to.seq()));
-        }
+        text.extend(seq.map(|seq| format!("@{seq}")));
         text.extend(to.part().map(|part| format!("#{part}")));
         text
     }

@@ -5,6 +5,8 @@
 mod cancelled;
 mod forked;
 mod lost_drafts;
+mod products;
+mod recalls;
 mod vouching;
 
 use std::fs;
@@ -1398,7 +1400,8 @@ async fn adopts_older_version_by_name() {
             .adoption()
             .unwrap()
             .version(),
-        Some("2.1.0")
+        None,
+        "the version stays private"
     );
     let confirmed = adopt(&luechow, "uelzen/leitfaden", |request| {
         request.note = Some("läuft".into())
@@ -1431,6 +1434,27 @@ async fn adopts_older_version_by_name() {
         ErrorCode::NotFound,
         "a numeric pin is a sequence number, and this one is out of range"
     );
+}
+
+#[tokio::test]
+async fn update_on_a_later_day_signs_nothing() {
+    let [uelzen, mut luechow] = network(["uelzen", "luechow-dannenberg"]);
+    for (version, now) in [
+        ("2.1.0", "2026-11-23T13:00:00Z"),
+        ("2.2.0", "2026-11-30T13:00:00Z"),
+    ] {
+        uelzen.write("leitfaden", &guide(version));
+        uelzen.authoring.publish(uelzen.request()).await.unwrap();
+        uelzen.replicate_to(&luechow).await;
+        luechow.authoring.sources.clock = Clock::fixed(now).unwrap();
+        let adopted = adopt(&luechow, "uelzen/leitfaden", |request| {
+            request.stage = Some("operation".into());
+            request.operating_model = Some("none".into());
+            request.update = true;
+        });
+        assert_eq!(adopted.await.unwrap().version, Some(version.into()));
+        assert_eq!(luechow.seq(), 1);
+    }
 }
 
 #[tokio::test]

@@ -17,7 +17,7 @@ use super::publish::require_confirmed;
 use super::{Announce, Authoring, PlanSources, blocking};
 use kreisnetz_home::WITHDRAWN_FOLDER;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::is_erasure;
+use kreisnetz_replica::derived::{RECALL, is_erasure};
 
 #[derive(Clone)]
 enum Target {
@@ -73,7 +73,7 @@ impl<N: Announce> Authoring<N> {
         let (plan, signed) = self
             .plan_and_sign(request.expect, request.dry_run, make_plan)
             .await?;
-        let mut warnings = Vec::new();
+        let mut warnings = Vec::from_iter(self.unexplained_warning(slug, reason));
         if is_erasure(reason) {
             warnings.push(Warning::new("erasure_limits", None));
             if signed.is_some() {
@@ -115,6 +115,15 @@ impl<N: Announce> Authoring<N> {
             names.extend(known.map(|known| format!("{}/{slug}", known.slug())));
         }
         Ok((!names.is_empty()).then(|| Warning::new("original_remains", Some(names.join(", ")))))
+    }
+
+    /// Warns if an entry is withdrawn as recalled and no recall tells its users why.
+    fn unexplained_warning(&self, slug: &str, reason: &str) -> Option<Warning> {
+        let view = self.sources.view();
+        let subject = (view.own(), slug.parse().ok()?);
+        let mut recalls = view.derived.recalls_of(&subject, &view.membership);
+        (reason == RECALL && !recalls.any(|recall| recall.affects(None)))
+            .then(|| Warning::new("recall_unexplained", Some(slug.to_owned())))
     }
 
     /// Warns if withdrawing this entry makes the predecessor's original visible again.

@@ -52,7 +52,7 @@ pub use partial::{PartialFile, ReceiveError};
 pub use scan::{Progress, ScannedFile, open_beneath, scan, scan_excluding};
 pub use scan_error::ScanError;
 pub use store::{
-    BlobStore, GcStats, ImportError, Limits, ReadError, Reserve, RetainError, RetainedAsset,
+    BlobStore, GcStats, ImportError, Limits, ReadError, RetainError, RetainedAsset,
     RetentionReason, SliceError, read_complete, read_manifest,
 };
 pub use write_error::WriteError;

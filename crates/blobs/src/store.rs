@@ -13,7 +13,7 @@ mod retirement;
 
 pub use checksum::ReadError;
 pub use record::{RetainedAsset, RetentionReason, read_manifest};
-pub use retention::{GcStats, Limits, Reserve, RetainError};
+pub use retention::{GcStats, Limits, RetainError};
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};

@@ -34,6 +34,7 @@ mod pending;
 mod proof;
 mod publish;
 mod publisher;
+mod recall;
 mod recover;
 mod run;
 pub mod search;
@@ -74,6 +75,7 @@ static COMMANDS: LazyLock<Vec<Command>> = LazyLock::new(|| {
         Command::custom(doctor::main),
         Command::new(publish::run),
         Command::new(withdraw::run),
+        Command::new(recall::run),
         Command::new(acknowledge::run),
         Command::new(draft::run),
         Command::new(list::run),

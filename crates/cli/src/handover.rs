@@ -1,5 +1,6 @@
 //! Publishing without a server: compare with a peer, sign, then stay until others hold the change.
 
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -21,6 +22,9 @@ use crate::session::Session;
 
 /// Delay before the user is told that the command is syncing with a peer.
 const NOTE_DELAY: Duration = Duration::from_secs(1);
+/// Default time after which a command goes on offline if no peer has responded. A dial times out
+/// only after 15 seconds if the network drops its packets.
+const OFFLINE_AFTER: Duration = Duration::from_secs(6);
 /// First pause between two attempts. It doubles up to [`PAUSE_MAX`].
 const PAUSE_MIN: Duration = Duration::from_millis(200);
 /// Longest pause between two attempts. Peers allow one attempt per second.
@@ -56,7 +60,20 @@ pub(crate) async fn connect_synced(session: &mut Session<'_>) -> Result<Node, Fa
 /// Syncs with a peer. A failure only prints a note, since commands also work offline.
 pub(crate) async fn catch_up(session: &mut Session<'_>, node: &Node) {
     let language = session.output.language;
-    let mut syncing = std::pin::pin!(node.sync(|_| ()));
+    let (has_peer, has_timeout) = (AtomicBool::new(false), session.global.timeout.is_some());
+    let give_up = async {
+        tokio::time::sleep(OFFLINE_AFTER).await;
+        if has_timeout || has_peer.load(Ordering::Relaxed) {
+            std::future::pending::<()>().await;
+        }
+        Failure::new(ErrorCode::Timeout).detail("sync")
+    };
+    let mut syncing = std::pin::pin!(async {
+        tokio::select! {
+            result = node.sync(|data| has_peer.store(data.peers > 0, Ordering::Relaxed)) => result,
+            failure = give_up => Err(failure),
+        }
+    });
     let result = match tokio::time::timeout(NOTE_DELAY, &mut syncing).await {
         Ok(result) => result,
         Err(_) => {

@@ -26,7 +26,16 @@ pub(crate) fn reference(text: &str) -> Result<Option<String>, Failure> {
     }
 }
 
-/// Extracts the publisher name from the URL of a publisher's page.
+/// Returns the URL in `text` unless it leads to an entry. Other websites use `?ref=` for tracking,
+/// so that parameter counts only if it has the form `county/slug`.
+pub(crate) fn outside(text: &str) -> Option<&str> {
+    let url = without_brackets(text);
+    let is_entry =
+        from_page_url(url).is_some() || query_references(url).iter().any(|to| to.contains('/'));
+    (url.contains("://") && !is_entry).then_some(url)
+}
+
+/// Returns the publisher whose page is at `text`.
 pub(crate) fn publisher(text: &str) -> Option<&str> {
     let url = without_brackets(text);
     let path = url.split(['?', '#']).next()?.trim_end_matches('/');
@@ -90,6 +99,19 @@ mod tests {
             publisher("https://x/publishers/uelzen?lang=de"),
             Some("uelzen")
         );
+    }
+
+    #[test]
+    fn tells_products_from_entries() {
+        let product = "https://vendor.example/product?ref=newsletter";
+        assert_eq!(outside(&format!("<{product}>")), Some(product));
+        for text in [
+            "https://kreis.example/entries/uelzen/kuubu",
+            "https://kreis.example/paper?ref=uelzen%2Fkuubu",
+            "uelzen/kuubu",
+        ] {
+            assert_eq!(outside(text), None, "{text}");
+        }
     }
 
     #[test]

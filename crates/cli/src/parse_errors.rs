@@ -25,7 +25,14 @@ pub(super) fn failure(error: &clap::Error, words: &[String]) -> Failure {
             return unknown_command(&invalid_command(error, words), command);
         }
         ErrorKind::UnknownArgument => {
-            return unknown_argument(&context_text(error, ContextKind::InvalidArg), command);
+            let argument = context_text(error, ContextKind::InvalidArg);
+            return match command.and_then(|command| without_flag(&argument, command, words)) {
+                Some(line) => usage("unknown_flag")
+                    .with("flag", argument)
+                    .hint("nearest")
+                    .with("nearest", format!("kreisnetz {line}")),
+                None => unknown_argument(&argument, command),
+            };
         }
         ErrorKind::MissingSubcommand | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => {
             missing("COMMAND")
@@ -81,6 +88,21 @@ fn unknown_command(name: &str, command: Option<&str>) -> Failure {
     }
 }
 
+/// Returns the intended command if the value of an unknown flag should have been a plain argument,
+/// as in `export --format csv` or `show --county uelzen`.
+fn without_flag(flag: &str, command: &str, words: &[String]) -> Option<String> {
+    let mut words = words.iter().flat_map(|word| word.splitn(2, '='));
+    words.find(|word| *word == flag && flag.starts_with('-'))?;
+    let value = words.next()?;
+    let is_county = ["--county", "--kreis", "--landkreis"].contains(&flag);
+    match command {
+        "compare" if is_county => Some(format!("compare COUNTY {}", shell_quote(value))),
+        "show" | "list" if is_county => Some(format!("show {}", shell_quote(value))),
+        _ => (actions(command).iter().any(|action| action == value))
+            .then(|| format!("{command} {value}")),
+    }
+}
+
 fn unknown_argument(argument: &str, command: Option<&str>) -> Failure {
     let name = argument.split('=').next().unwrap_or(argument);
     if !argument.starts_with('-') {
@@ -117,6 +139,11 @@ fn unknown_argument(argument: &str, command: Option<&str>) -> Failure {
         synonyms::flag(name).and_then(|own| flags.iter().find(|flag| *flag == own).cloned());
     match synonym.or_else(|| nearest(name, flags.into_iter())) {
         Some(nearest) => failure.hint("nearest").with("nearest", nearest),
+        // Properties such as open source are searchable as words.
+        None if word.len() > 2 && matches!(command, Some("search" | "list")) => {
+            let line = format!("kreisnetz search WORDS {}", shell_quote(word));
+            failure.hint("nearest").with("nearest", line)
+        }
         None => with_command(failure, command),
     }
 }

@@ -21,7 +21,7 @@ use source::{Source, SourcePosition};
 
 use crate::{
     ENTRY_BYTES_MAX, LocalNode, Slug,
-    entry::{Entry, EntryRef},
+    entry::Entry,
     kind::{Kind, KindError},
     manifest::Manifest,
     reference::Reference,
@@ -32,6 +32,9 @@ use lower::{Lowered, Lowering};
 
 /// Maximum size of a draft in bytes.
 pub const DRAFT_BYTES_MAX: usize = 256 * 1024;
+
+/// Kinds whose references name what their author runs.
+const STATES_USE: [Kind; 3] = [Kind::Adoption, Kind::Service, Kind::Pilot];
 
 /// A diagnostic for a draft, with its location and message arguments.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -99,7 +102,6 @@ impl Resolved {
 struct Checked {
     root: TreeMap,
     manifest: Option<Manifest>,
-    unpinned: Vec<Path>,
     problems: Vec<Problem>,
 }
 
@@ -179,8 +181,7 @@ impl Draft {
 
     /// Converts the draft into an entry, with `modified` set to today.
     ///
-    /// If the content is unchanged, returns the previous version instead. The comparison ignores
-    /// which version an unpinned reference points to.
+    /// Sets `modified` to today. If nothing else changed, returns the previous version instead.
     ///
     /// # Errors
     ///
@@ -195,8 +196,7 @@ impl Draft {
             return Err(checked.problems);
         }
         let previous = context.previous(&self.slug);
-        let unchanged =
-            previous.filter(|previous| is_unchanged(&checked.root, &checked.unpinned, previous));
+        let unchanged = previous.filter(|previous| is_unchanged(&checked.root, previous));
         let changed = unchanged.is_none();
         let entry = match unchanged {
             Some(previous) => Ok(previous),
@@ -230,14 +230,16 @@ impl Draft {
             }
         };
         let schema = schema::of(kind);
-        let mut older_version = None;
+        let (mut older_version, mut disclosures) = (None, Vec::new());
         let mut resolve = |path: &Path, reference: &Reference, kinds: &[&str]| {
             let found = context.resolve_ref(reference, kinds);
             let is_adopted = kind == Kind::Adoption && *path == Path::from_key("about");
+            if reference.pin().is_some() && STATES_USE.contains(&kind) {
+                disclosures.push(path.clone());
+            }
             match (found, reference.pin()) {
-                // A county may run a version that is no longer offered. In that case, do the same
-                // as `adopt`: refer to the current entry, and store the older version in the
-                // `version` field.
+                // A county may run a version that is no longer offered. The `version` field then
+                // names it, and the reference is not pinned.
                 (Err(RefError::Version), Some(pin))
                     if is_adopted
                         && pin.seq().is_none()
@@ -251,7 +253,8 @@ impl Draft {
                         reference.publisher().map(str::to_owned),
                         reference.slug().clone(),
                     );
-                    context.resolve_ref(&current, kinds)
+                    let found = context.resolve_ref(&current, kinds);
+                    found.map(|found| found.with_pin(None))
                 }
                 // The target of `continues` may have been withdrawn or deleted. Fall back to the
                 // reference in this entry's previous version.
@@ -267,12 +270,15 @@ impl Draft {
             mut root,
             mut issues,
             failed,
-            mut unpinned,
         } = Lowering::new(&mut resolve, strict).entry(&self.source, schema);
         if let (Some(version), Some(Tree::Map(body))) = (older_version, root.get_mut("body")) {
             body.insert("version", version);
-            unpinned.push(Path::from_key("body").key("about"));
         }
+        if kind == Kind::Adoption && self.source.text("version").is_some() {
+            disclosures.push(Path::from_key("version"));
+        }
+        let warn = |path| Issue::new(path, slug::VERSION_PUBLIC, []);
+        issues.extend(disclosures.into_iter().map(warn));
         let previous = context.previous(&self.slug);
         set_envelope(
             &mut root,
@@ -312,7 +318,6 @@ impl Draft {
         Checked {
             root,
             manifest,
-            unpinned,
             problems,
         }
     }
@@ -323,7 +328,6 @@ impl Checked {
         Self {
             root: TreeMap::default(),
             manifest: None,
-            unpinned: Vec::new(),
             problems: vec![problem],
         }
     }
@@ -396,35 +400,15 @@ fn add_local_node(root: &mut TreeMap, node: &LocalNode) -> Option<Issue> {
     })
 }
 
-/// Returns whether `root` equals the previous version. The comparison ignores `issued`, `modified`,
-/// and which version each `unpinned` reference points to.
-fn is_unchanged(root: &TreeMap, unpinned: &[Path], previous: &Entry) -> bool {
+/// Returns whether `root` equals the previous version, ignoring `issued` and `modified`.
+fn is_unchanged(root: &TreeMap, previous: &Entry) -> bool {
     let mut root = root.clone();
     for key in ["issued", "modified"] {
         if let Some(before) = previous.root().get(key) {
             root.insert(key, before.clone());
         }
     }
-    let mut tree = Tree::Map(root);
-    let before = Tree::Map(previous.root().clone());
-    for path in unpinned {
-        let old_ref =
-            lower::get_path(&before, path).and_then(|tree| EntryRef::from_map(tree.as_map()?));
-        let current = lower::get_path_mut(&mut tree, path);
-        if let (Some(old_ref), Some(current)) = (old_ref, current) {
-            let same = current
-                .as_map()
-                .and_then(EntryRef::from_map)
-                .is_some_and(|current| {
-                    (current.publisher(), current.slug(), current.part())
-                        == (old_ref.publisher(), old_ref.slug(), old_ref.part())
-                });
-            if same {
-                *current = old_ref.to_tree();
-            }
-        }
-    }
-    tree == before
+    root == *previous.root()
 }
 
 /// Checks that the kind is unchanged and that the state transition is allowed.

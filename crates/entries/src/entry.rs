@@ -12,6 +12,7 @@
 mod assessment;
 mod prose;
 mod reading;
+mod recall;
 mod views;
 
 pub use assessment::{EvaluationView, FeedbackView, Metric, PilotView};
@@ -19,9 +20,10 @@ use jiff::civil::Date;
 use kreisnetz_canonical::DecodeError;
 use kreisnetz_identity::Digest;
 pub use reading::{SanitisedEntry, Status};
+pub use recall::RecallView;
 pub use views::{
     AdoptionView, AssetView, Contact, Cost, CountyView, FileView, Link, ManifestSummary,
-    MirrorView, NodeView, PeerView, ServiceView,
+    MirrorView, NodeView, PeerView, ProductView, ServiceView,
 };
 
 pub use crate::{
@@ -387,6 +389,12 @@ impl Entry {
     #[must_use]
     pub fn feedback(&self) -> Option<FeedbackView<'_>> {
         FeedbackView::from_body(self.body_of(Kind::Feedback)?)
+    }
+
+    /// Returns a typed view if this is a recall.
+    #[must_use]
+    pub fn recall(&self) -> Option<RecallView<'_>> {
+        self.body_of(Kind::Recall).map(RecallView)
     }
 
     /// Returns a typed view if this is a pilot.

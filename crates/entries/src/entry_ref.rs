@@ -1,4 +1,4 @@
-//! A resolved reference to an entry: its publisher, slug and version, with the digest of its bytes.
+//! A resolved reference to an entry: its publisher and slug, and optionally one of its versions.
 
 use kreisnetz_identity::{Ags, Digest, PublisherId};
 
@@ -8,31 +8,47 @@ use crate::tree::{Tree, TreeMap};
 /// Maximum length of `part` in bytes, the same as for a file path.
 const PART_BYTES_MAX: usize = 800;
 
-/// A reference to one version of an entry, encoded as `{publisher, ags?, slug, seq, digest,
-/// part?}`.
+/// A reference to an entry, encoded as `{publisher, ags?, slug, seq?, digest?, part?}`.
+///
+/// `seq` and `digest` pin one version. They would reveal which version the author runs, so they are
+/// signed only if the author names a version.
 #[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct EntryRef {
     publisher: PublisherId,
     ags: Option<Ags>,
     slug: Slug,
-    seq: u64,
-    digest: Digest,
+    pin: Option<(u64, Digest)>,
     part: Option<String>,
 }
 
 impl EntryRef {
-    /// Creates a reference. `seq` and `digest` come from the target's catalog leaf, where `seq` is
-    /// called `rev`.
+    /// Creates a pinned reference. `seq` and `digest` are the `rev` and digest of the target's leaf.
     #[must_use]
     pub const fn new(publisher: PublisherId, slug: Slug, seq: u64, digest: Digest) -> Self {
         Self {
             publisher,
             ags: None,
             slug,
-            seq,
-            digest,
+            pin: Some((seq, digest)),
             part: None,
         }
+    }
+
+    /// Creates a reference that names no version.
+    #[must_use]
+    pub const fn any_version(publisher: PublisherId, slug: Slug) -> Self {
+        Self {
+            publisher,
+            ags: None,
+            slug,
+            pin: None,
+            part: None,
+        }
+    }
+
+    #[must_use]
+    pub fn with_pin(self, pin: Option<(u64, Digest)>) -> Self {
+        Self { pin, ..self }
     }
 
     /// Narrows the reference to a part of the entry, such as a file, goal or measure.
@@ -66,16 +82,10 @@ impl EntryRef {
         &self.slug
     }
 
-    /// Returns the `seq` of the head that published this version.
+    /// Returns the `seq` of the head that published the pinned version, and the digest of its bytes.
     #[must_use]
-    pub const fn seq(&self) -> u64 {
-        self.seq
-    }
-
-    /// Returns the digest of the entry's bytes.
-    #[must_use]
-    pub const fn digest(&self) -> Digest {
-        self.digest
+    pub const fn pin(&self) -> Option<(u64, Digest)> {
+        self.pin
     }
 
     /// Returns the referenced part of the entry, if any.
@@ -94,12 +104,18 @@ impl EntryRef {
             Some(part) => Some(part.as_text().filter(|part| is_part(part))?.to_owned()),
             None => None,
         };
+        let pin = match (map.get("seq"), map.get("digest")) {
+            (None, None) => None,
+            (_, digest) => Some((
+                map.uint("seq").filter(|seq| *seq > 0)?,
+                Digest::from_bytes(digest?.as_bytes32()?),
+            )),
+        };
         Some(Self {
             publisher: PublisherId::from_bytes(map.get("publisher")?.as_bytes32()?),
             ags: map.text("ags").and_then(|ags| ags.parse().ok()),
             slug: map.text("slug")?.parse().ok()?,
-            seq: map.uint("seq").filter(|seq| *seq > 0)?,
-            digest: Digest::from_bytes(map.get("digest")?.as_bytes32()?),
+            pin,
             part,
         })
     }
@@ -110,11 +126,13 @@ impl EntryRef {
         let mut map: TreeMap = [
             ("publisher", Tree::Bytes(self.publisher.as_bytes().to_vec())),
             ("slug", Tree::from(self.slug.as_str())),
-            ("seq", Tree::Uint(self.seq)),
-            ("digest", Tree::Bytes(self.digest.as_bytes().to_vec())),
         ]
         .into_iter()
         .collect();
+        if let Some((seq, digest)) = self.pin {
+            map.insert("seq", Tree::Uint(seq));
+            map.insert("digest", Tree::Bytes(digest.as_bytes().to_vec()));
+        }
         if let Some(ags) = self.ags {
             map.insert("ags", Tree::from(ags.to_string()));
         }
@@ -140,6 +158,7 @@ mod tests {
         );
         for reference in [
             reference.clone(),
+            reference.clone().with_pin(None),
             reference.clone().with_ags("03360".parse().ok()),
             reference.with_part(Some("docs/a.pdf".to_owned())),
         ] {

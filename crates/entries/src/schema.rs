@@ -25,6 +25,7 @@ pub(crate) mod node;
 mod participation;
 mod pilot;
 mod programme;
+mod recall;
 mod service;
 mod slugs;
 mod strategy;
@@ -98,7 +99,7 @@ kinds! {
     Pilot => pilot::PILOT,
     /// Findings about one or more entries.
     Evaluation => evaluation::EVALUATION,
-    /// A publisher's statement that it uses another publisher's entry.
+    /// A publisher's statement that it uses another publisher's entry or an outside product.
     Adoption => adoption::ADOPTION,
     /// Support offered by a county or partner.
     SupportOffer => support::OFFER,
@@ -108,6 +109,8 @@ kinds! {
     Programme => programme::PROGRAMME,
     /// An attestation that another publisher's identity is genuine.
     Vouch => vouch::VOUCH,
+    /// A warning against versions of one of the publisher's own entries.
+    Recall => recall::RECALL,
 }
 
 /// Iterates over the schemas in the order of [`Kind::ALL`].

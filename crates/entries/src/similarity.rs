@@ -130,6 +130,13 @@ impl Profile {
 }
 
 impl Distance {
+    /// Whether the counties may be called similar: the populations differ by a factor of at most 2,
+    /// and the densities by a factor of at most 3.
+    #[must_use]
+    pub fn is_similar(&self) -> bool {
+        self.population <= 2_f64.ln() && self.density <= 3_f64.ln()
+    }
+
     /// Returns the total distance.
     #[must_use]
     pub fn sum(&self) -> f64 {

@@ -3,6 +3,7 @@
 //! Values are stable English identifiers; labels are for display. Authors must use a listed value.
 //! Readers display unknown values verbatim.
 
+pub mod publiccode;
 mod synonyms;
 mod tables;
 pub mod topic;
@@ -65,6 +66,8 @@ impl Vocabulary {
     /// - its German or English label
     /// - a synonym
     /// - one comma-separated part of a label, if that part is unique
+    ///
+    /// A procurement procedure can be followed by details, as in "Direktauftrag nach § 14 UVgO".
     #[must_use]
     pub fn by_label(&self, label: &str) -> Option<&'static Term> {
         let wanted = slugify(label);
@@ -86,6 +89,12 @@ impl Vocabulary {
             .or_else(|| self.terms.iter().find(|term| term.words().any(is_wanted)))
             .or_else(by_synonym)
             .or_else(by_part)
+            .or_else(|| {
+                const DETAILS: [&str; 7] =
+                    ["(", "§", " nach ", " gem", " mit ", " ohne ", " über "];
+                let end = DETAILS.iter().filter_map(|it| label.find(it)).min();
+                self.by_label(&label[..end.filter(|_| self.name == PROCUREMENT.name)?])
+            })
     }
 
     /// Iterates over every wording that [`Self::by_label`] may accept for `term`.
@@ -167,6 +176,27 @@ mod tests {
             None,
             "matches two types"
         );
+    }
+
+    #[test]
+    fn accepts_common_procurement_terms() {
+        for (text, value) in [
+            ("EU-weite Ausschreibung", Some("tender")),
+            ("freihändig", Some("tender")),
+            (
+                "Verhandlungsvergabe ohne Teilnahmewettbewerb",
+                Some("tender"),
+            ),
+            ("Direktvergabe (§ 14 UVgO)", Some("direct-award")),
+            ("Vergabe ohne Ausschreibung", None),
+            ("(offen)", None),
+        ] {
+            assert_eq!(
+                PROCUREMENT.by_label(text).map(|it| it.value),
+                value,
+                "{text}"
+            );
+        }
     }
 
     #[test]

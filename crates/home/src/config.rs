@@ -26,7 +26,7 @@ pub use settings::{
     Assets, Backup, Config, Control, Health, Log, LogAddresses, LogFormat, Metrics,
     NetworkSettings, Node, Proxy, Replication, Ui, Web,
 };
-pub use units::{Rate, Share, Size, Span, UnitError};
+pub use units::{Rate, Size, Span, UnitError};
 
 /// Maximum size of a config file.
 pub const CONFIG_BYTES_MAX: u64 = 1024 * 1024;

@@ -57,6 +57,9 @@ pub const PLAIN_MODE: u32 = 0o644;
 /// Subdirectory of the drafts and conflicts directories for files of erased entries.
 pub const WITHDRAWN_FOLDER: &str = ".withdrawn";
 
+/// File name of [`Home::versions_in_use`].
+pub const VERSIONS_FILE: &str = "versions-in-use.cbor";
+
 /// The directory containing all of a node's state.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Home {
@@ -105,6 +108,12 @@ impl Home {
     #[must_use]
     pub fn counties(&self) -> PathBuf {
         self.root.join("counties.csv")
+    }
+
+    /// Path of the private record of the versions that this county runs.
+    #[must_use]
+    pub fn versions_in_use(&self) -> PathBuf {
+        self.root.join(VERSIONS_FILE)
     }
 
     /// Path of the current charter.
@@ -188,6 +197,21 @@ impl Home {
     #[must_use]
     pub fn reader_marker(&self) -> PathBuf {
         self.root.join("reader")
+    }
+
+    /// Path of the empty file that a permanent node leaves behind.
+    #[must_use]
+    pub fn service_marker(&self) -> PathBuf {
+        self.run_dir().join("service")
+    }
+
+    /// Whether a permanent node should be running: the home belongs to a system service, or one has
+    /// run on it before.
+    #[must_use]
+    pub fn expects_service(&self) -> bool {
+        self.root == Path::new(owner::SYSTEM_HOME)
+            || Instance::of_home(&self.root).is_some()
+            || self.service_marker().exists()
     }
 
     /// Path of the file with the time of the last successful sync.

@@ -247,7 +247,9 @@ fn is_web(address: &Multiaddr) -> bool {
     WebAddress::of(address).is_some()
 }
 
-fn is_local(address: &Multiaddr) -> bool {
+/// Whether an address has a name or port that could lead a proxy to a host on the intranet.
+#[must_use]
+pub fn is_local(address: &Multiaddr) -> bool {
     WebAddress::of(address).is_some_and(|web| !web.is_public())
 }
 

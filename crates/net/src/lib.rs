@@ -38,7 +38,7 @@ pub mod peer_address;
 mod pings;
 pub mod probe;
 pub mod proxy;
-mod public_ip;
+pub mod public_ip;
 pub mod reputation;
 mod slots;
 mod staggered_dial;

@@ -1,4 +1,4 @@
-//! Classifies IP addresses as public or not.
+//! Classifies IP addresses as public, private or neither.
 //!
 //! Unlike `global_only` in `libp2p_core`, this also rejects multicast, 6to4, NAT64 and the ranges
 //! next to Teredo. IPv4 uses a deny list. For IPv6, only global unicast (`2000::/3`) is public,
@@ -15,6 +15,18 @@ pub(super) fn is_public(ip: IpAddr) -> bool {
     match ip {
         IpAddr::V4(ip) => is_public_v4(ip),
         IpAddr::V6(ip) => is_public_v6(ip),
+    }
+}
+
+/// Returns whether `ip` belongs to this machine or its local network.
+///
+/// This is narrower than "not public": a client on the internet can have a shared, 6to4, Teredo or
+/// NAT64 address.
+#[must_use]
+pub const fn is_private(ip: IpAddr) -> bool {
+    match ip {
+        IpAddr::V4(ip) => ip.is_loopback() || ip.is_private() || ip.is_link_local(),
+        IpAddr::V6(ip) => ip.is_loopback() || ip.is_unique_local() || ip.is_unicast_link_local(),
     }
 }
 
@@ -51,7 +63,7 @@ fn is_public_v6(ip: Ipv6Addr) -> bool {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use super::is_public;
+    use super::{is_private, is_public};
 
     const PUBLIC: &[&str] = &[
         "1.1.1.1",
@@ -148,6 +160,20 @@ mod tests {
         for text in PUBLIC {
             assert!(is_public(text.parse().unwrap()), "{text} is public");
         }
+    }
+
+    #[test]
+    fn tunnelled_and_shared_addresses_are_not_private() {
+        let others = [
+            "100.64.0.1",
+            "2001::1",
+            "2002:808:808::1",
+            "64:ff9b::8.8.8.8",
+        ];
+        for text in PUBLIC.iter().chain(&others) {
+            assert!(!is_private(text.parse().unwrap()), "{text}");
+        }
+        assert!(is_private("10.0.0.1".parse().unwrap()));
     }
 
     #[test]

@@ -8,6 +8,7 @@
 
 use std::collections::BTreeMap;
 use std::io;
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, UdpSocket};
 use std::pin::Pin;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU8, Ordering};
@@ -22,6 +23,7 @@ use libp2p::{Multiaddr, PeerId, Transport};
 use tokio::sync::{broadcast, watch};
 use tokio::time::{Instant, timeout_at};
 
+use super::dial_rules::socket_of;
 use super::limits::HANDSHAKE_IN_MAX;
 use super::translate::{Carrier, carrier};
 use super::web_address::PORT_HTTPS;
@@ -128,6 +130,19 @@ fn peer_of(address: &Multiaddr) -> Option<PeerId> {
     }
 }
 
+/// Fails if the kernel has no route to `to`. QUIC ignores send errors, so on a machine that is
+/// offline it would wait for the handshake to time out. Sends nothing.
+fn require_route(to: SocketAddr) -> io::Result<()> {
+    let any = match to {
+        SocketAddr::V4(_) => IpAddr::V4(Ipv4Addr::UNSPECIFIED),
+        SocketAddr::V6(_) => IpAddr::V6(Ipv6Addr::UNSPECIFIED),
+    };
+    match UdpSocket::bind((any, 0)).and_then(|socket| socket.connect(to)) {
+        Err(error) if error.kind() == io::ErrorKind::NetworkUnreachable => Err(error),
+        _ => Ok(()),
+    }
+}
+
 /// Returns the delay before dialling `address`.
 fn dial_delay(address: &Multiaddr, last: u8) -> Duration {
     let route = carrier(address);
@@ -185,12 +200,16 @@ where
         let over_quic = peer_of(&address).filter(|_| route == Carrier::Quic as u8);
         let over_tcp = peer_of(&address).filter(|_| route == Carrier::Tcp as u8);
         let handshakes = self.handshakes.clone();
+        let quic_socket = socket_of(&address)
+            .ok()
+            .filter(|_| route == Carrier::Quic as u8);
         let dial = self.inner.dial(address, options)?;
         let last = Arc::clone(&self.last);
         let delayed = async move {
             if !delay.is_zero() {
                 tokio::time::sleep(delay).await;
             }
+            quic_socket.map_or(Ok(()), require_route)?;
             if let Some(peer) = over_quic {
                 handshakes.wait_for(&peer).await;
             }

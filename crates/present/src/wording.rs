@@ -14,7 +14,10 @@ pub mod findings;
 pub mod heads;
 pub mod labels;
 pub mod notices;
+pub mod recalls;
 pub mod related;
+pub mod solution;
+pub mod sourcing;
 pub mod text;
 mod value;
 

@@ -6,7 +6,7 @@ use kreisnetz_api::{
     Admission, AdoptionCost, AdoptionItem, AdoptionsData, AdoptionsRequest, ApiResponse, ApiResult,
     Day, Publisher, PublisherKind, UntrustedText, choice,
 };
-use kreisnetz_entries::entry::{AdoptionView, Entry};
+use kreisnetz_entries::entry::AdoptionView;
 use kreisnetz_entries::vocabulary::STAGE;
 
 use super::resolve::ResolvedEntry;
@@ -62,7 +62,7 @@ impl QueryView {
         subject: &Subject,
         adoption: &Adoption,
     ) -> Result<AdoptionItem, Failure> {
-        let upstream = self.live_entry(subject)?;
+        let upstream = (self.live_entry(subject)?).filter(|_| !adoption.is_product());
         let own = self.live_entry(&(adoption.adopter, adoption.slug.clone()))?;
         let view = own.as_ref().and_then(|own| own.entry.adoption());
         let confirm_by = adoption
@@ -72,6 +72,8 @@ impl QueryView {
             Some(entry) => self.has_unconfirmed_files(adoption.target.0, &entry)?,
             None => false,
         };
+        let version = self.own_version(adoption)?;
+        let is_recalled = self.is_version_recalled(subject, version.as_ref())?;
         Ok(AdoptionItem {
             files_unconfirmed,
             reference: self.qualified_name(&subject.0, &subject.1),
@@ -84,7 +86,7 @@ impl QueryView {
                 None => false,
             },
             notices: self.notices(subject, adoption, LANGUAGE)?,
-            version: self.version_in_use(adoption)?,
+            version,
             latest_version: upstream
                 .as_ref()
                 .and_then(|upstream| upstream.entry.content_version())
@@ -97,6 +99,12 @@ impl QueryView {
                 .and_then(AdoptionView::note)
                 .and_then(|note| note.best(LANGUAGE))
                 .map(|(_, text)| text.into()),
+            product: (view.as_ref())
+                .and_then(AdoptionView::product)
+                .map(|product| product.name().into()),
+            contract: (view.as_ref())
+                .map(super::sourcing::contract)
+                .unwrap_or_default(),
             cost: cost(&adoption.effort),
             held_bytes: 0,
             total_bytes: upstream.as_ref().and_then(total_bytes).unwrap_or_default(),
@@ -104,8 +112,9 @@ impl QueryView {
                 .and_then(|upstream| upstream.known.silent_since(self.now))
                 .map(moment_of),
             provider_state: match &upstream {
+                _ if adoption.is_product() => None,
                 _ if self.membership.blocks(subject) => Some(BLOCKED.to_owned()),
-                Some(upstream) if upstream.is_recalled() => Some(RECALLED.to_owned()),
+                _ if is_recalled => Some(RECALLED.to_owned()),
                 Some(upstream) => upstream.entry.state().map(str::to_owned),
                 None if self.derived.head(&subject.0).is_some()
                     && !self.membership.is_member_or_own(&subject.0) =>
@@ -130,36 +139,7 @@ impl QueryView {
         })
     }
 
-    /// Whether `upstream` is an update to the adopted entry.
-    ///
-    /// Compares digests and version names. If a successor has taken over the entry, compares only
-    /// the version names, because a copy always has a different digest.
-    pub(super) fn is_newer(
-        &self,
-        upstream: &ResolvedEntry<'_>,
-        adoption: &Adoption,
-    ) -> Result<bool, Failure> {
-        if upstream.is_recalled() || upstream.entry.is_discontinued() {
-            return Ok(false);
-        }
-        if adoption.target == upstream.subject() && upstream.entry.digest() != adoption.about_digest
-        {
-            return Ok(true);
-        }
-        let versions = self
-            .version_in_use(adoption)?
-            .zip(upstream.entry.content_version());
-        Ok(versions.is_some_and(|(in_use, offered)| in_use.as_untrusted() != offered))
-    }
-
-    pub(super) fn adopted_entry(&self, adoption: &Adoption) -> Result<Option<Entry>, Failure> {
-        let bytes = self.reader.entry(&adoption.about_digest);
-        Ok(bytes
-            .map_err(read_failure)?
-            .and_then(|bytes| Entry::parse(&bytes).ok()))
-    }
-
-    /// Returns the entries for which we adopted a version with unconfirmed files. Skips ended
+    /// Returns the adopted entries that have unconfirmed files in the adopted version. Skips ended
     /// adoptions.
     pub(super) fn unconfirmed_in_use(&self) -> Result<Vec<Subject>, Failure> {
         let sightings = kreisnetz_replica::files::unconfirmed(&self.reader, &self.derived)?;

@@ -27,7 +27,8 @@ impl QueryView {
         // The adopted version may belong to a predecessor or an earlier identity.
         let subject = (known.identity.publisher(), reference.slug().clone());
         if let Some(adoption) = in_use(&self.derived, self.membership.own, &subject)
-            && digest == Some(adoption.about_digest)
+            && digest.is_some()
+            && digest == self.derived.versions.digest(adoption)
             && let Some(named) = self.derived.publisher(&adoption.target.0)
         {
             (known, reference) = (named, Reference::new(None, adoption.target.1.clone()));
@@ -97,6 +98,7 @@ impl QueryView {
         let current = leaf.filter(is_current);
         let is_pinned = referenced_versions(&self.derived, own, &(id, entry.slug().clone()))
             .iter()
+            .flatten()
             .any(|(_, digest)| *digest == entry.digest());
         let refused = || Err(self.membership.admission_failure(&id, &known.slug()));
         match current {

@@ -1,5 +1,5 @@
 //! The `compare` query: entries side by side. All entries must be of the same kind, except that
-//! assets and services can be mixed.
+//! assets, services and products can be mixed.
 
 mod plans;
 
@@ -9,10 +9,11 @@ use kreisnetz_api::FactValue::{
     Adoptions, Amount, Cents, CostRange, Counties, Day, Decimal, Effort, Equivalent, Evidence,
     Json, Number, State, Term, Time, UnitPrice,
 };
+use kreisnetz_api::facets::PRODUCTS;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    ApiResponse, ApiResult, CompareData, CompareRequest, CompareRow, FactValue, JudgementInfo,
-    ReportedRange, UntrustedText,
+    ApiResponse, ApiResult, CompareData, CompareRequest, CompareRow, CostDoubt, CostSummary,
+    FactValue, JudgementInfo, ReportedRange, UntrustedText,
 };
 use kreisnetz_entries::entry::{CountyView, Entry};
 use kreisnetz_entries::kind::Kind;
@@ -26,8 +27,6 @@ use kreisnetz_replica::derived::AdoptionClass;
 
 /// Allowed number of entries in a comparison.
 const ENTRY_COUNT: std::ops::RangeInclusive<usize> = 2..=6;
-/// The `like_mine` row considers this many of the counties most similar to ours.
-const SIMILAR_COUNTIES_MAX: usize = 10;
 
 /// One entry's column in a comparison: `(row key, value)` pairs in display order. The row key tells
 /// clients the value's type (see `decode` in the API's `compare` module).
@@ -83,7 +82,7 @@ impl QueryView {
             equal,
             population: self.population()?,
         });
-        for one in found.iter().filter(|one| one.is_recalled()) {
+        for one in found.iter().filter(|one| self.is_recalled(one)) {
             response = response.warn("recalled", Some(one.reference()));
         }
         let is_silent = found.iter().any(|one| one.known.is_silent(self.now));
@@ -96,9 +95,9 @@ impl QueryView {
         item: &kreisnetz_api::Entry,
         others: &[&Entry],
     ) -> Result<Cells, Failure> {
-        match found.entry.kind() {
+        match compared_kind(found) {
             Some(Kind::County) => self.county_cells(found),
-            Some(Kind::Asset | Kind::Service) => self.solution_cells(found, item),
+            Some(Kind::Asset) => self.solution_cells(found, item),
             Some(Kind::Strategy) => Ok(self.strategy_cells(&found.entry, others)),
             Some(Kind::Programme) => Ok(self.programme_cells(&found.entry, &item.lang)),
             _ => Ok(self.field_cells(&found.entry)),
@@ -132,12 +131,12 @@ impl QueryView {
             topics.extend(live.entry.topics().map(str::to_owned));
             let counted = self
                 .derived
-                .counted_adoptions(&subject, &self.membership, self.today());
+                .direct_adoptions(&subject, &self.membership, self.today());
             adopters.extend(
                 counted
                     .into_iter()
                     .filter(|(_, _, class)| *class != AdoptionClass::Ended)
-                    .map(|(known, _, _)| known.slug()),
+                    .map(|(known, _, _)| known.voice()),
             );
         }
         let adopted = self
@@ -187,8 +186,7 @@ impl QueryView {
         let is_similar = |id| {
             similar
                 .iter()
-                .take(SIMILAR_COUNTIES_MAX)
-                .any(|(known, _)| known.identity.publisher() == id)
+                .any(|(known, distance)| known.identity.publisher() == id && distance.is_similar())
         };
         let counted = self
             .derived
@@ -239,13 +237,28 @@ impl QueryView {
             })
         });
         let text = |text: &UntrustedText| FactValue::Text(text.clone());
+        // The publisher and the stage of a product are those of just one user.
+        let product = item.product.as_ref();
+        let kind = product.map_or(item.kind.as_str(), |_| PRODUCTS);
+        let offered_entry = product.is_none().then_some(item);
         Ok(vec![
             ("title", Some(text(&item.title))),
-            ("publisher", Some(text(&item.publisher.name))),
-            ("kind", Some(FactValue::Kind(item.kind.clone()))),
+            (
+                "publisher",
+                offered_entry.map(|it| text(&it.publisher.name)),
+            ),
+            (
+                "vendor",
+                product.and_then(|it| it.vendor.as_ref()).map(text),
+            ),
+            ("address", product.and_then(address).map(FactValue::Text)),
+            ("kind", Some(FactValue::Kind(kind.to_owned()))),
             ("type", term(&ASSET_TYPE, asset_type)),
             ("topics", terms(&TOPIC, &item.topics)),
-            ("state", item.state.clone().map(State)),
+            (
+                "state",
+                offered_entry.and_then(|it| it.state.clone()).map(State),
+            ),
             ("evidence", FactValue::list(evidence)),
             ("in_use", Some(Adoptions(item.adopters))),
             ("used_by", texts(usage.used_by.iter().cloned())),
@@ -262,9 +275,11 @@ impl QueryView {
             ("once", offered.once.map(Amount)),
             ("year", offered.year.map(Amount)),
             ("unit_prices", FactValue::list(unit_prices)),
+            ("free", costs.is_free.then_some(Json(true.into()))),
             ("five_years_range", costs.five_years.map(CostRange)),
             ("once_range", costs.once.map(CostRange)),
             ("year_range", costs.year.map(CostRange)),
+            ("outliers", outliers(costs)),
             ("effort_days_range", costs.effort_days.map(Effort)),
             ("licence", licence.map(FactValue::text)),
             ("operating_models", terms(&OPERATING_MODEL, models)),
@@ -293,17 +308,36 @@ impl Query for CompareRequest {
     }
 }
 
-/// Fails if there is only one entry, or if the entries' kinds are not comparable. In the second
-/// case, the error lists the entries that do not fit with the largest group.
+/// Returns the address of a product, or the unconfirmed ones with the users that state them.
+fn address(product: &kreisnetz_api::Product) -> Option<UntrustedText> {
+    if product.addresses.is_empty() {
+        return product.url.clone();
+    }
+    let stated = product.addresses.iter().map(|it| {
+        let names = Vec::from_iter(it.stated_by.iter().map(UntrustedText::as_untrusted));
+        format!("{} ({})", it.url.as_untrusted(), names.join(", "))
+    });
+    Some(Vec::from_iter(stated).join("; ").into())
+}
+
+/// Returns the kind of an entry, counting services and products as assets.
+fn compared_kind(found: &ResolvedEntry<'_>) -> Option<Kind> {
+    let is_product = (found.entry.adoption()).is_some_and(|it| it.product().is_some());
+    match found.entry.kind() {
+        Some(Kind::Service) => Some(Kind::Asset),
+        _ if is_product => Some(Kind::Asset),
+        kind => kind,
+    }
+}
+
+/// Rejects a single entry or mixed kinds. The error lists the entries outside the largest
+/// comparable group.
 fn check_comparable(found: &[ResolvedEntry<'_>]) -> Result<(), Failure> {
     let usage = |detail| Failure::new(ErrorCode::Usage).detail(detail);
     if let [only] = found {
         return Err(usage("compare_same").with("ref", only.reference()));
     }
-    let group = |found: &ResolvedEntry<'_>| match found.entry.kind() {
-        Some(Kind::Service) => Some(Kind::Asset),
-        kind => kind,
-    };
+    let group = compared_kind;
     let size = |kind| found.iter().filter(|one| group(one) == Some(kind)).count();
     // Reversed because `max_by_key` returns the last element on a tie.
     let largest = found
@@ -339,16 +373,16 @@ fn check_comparable(found: &[ResolvedEntry<'_>]) -> Result<(), Failure> {
 }
 
 /// Returns the average rating (1 to 5) to one decimal place. Each county has equal weight,
-/// regardless of how many people it surveyed.
+/// regardless of how many people it surveyed. The publisher's own county is not counted.
 #[expect(clippy::cast_precision_loss, reason = "scores are small")]
 fn average_rating(notes: &[JudgementInfo]) -> Option<String> {
     let mut by_county = BTreeMap::<&str, Vec<u64>>::new();
     for note in notes
         .iter()
-        .filter(|note| note.kind == Kind::Feedback.name())
+        .filter(|note| note.kind == Kind::Feedback.name() && note.independent != Some(false))
     {
         by_county
-            .entry(note.publisher.id.as_str())
+            .entry(note.publisher.voice())
             .or_default()
             .extend(note.scores.values().filter_map(Value::as_u64));
     }
@@ -388,6 +422,12 @@ fn rows(columns: &[Cells], only_diff: bool) -> (Vec<CompareRow>, u64) {
         }
     }
     (rows, equal)
+}
+
+fn outliers(costs: &CostSummary) -> Option<FactValue> {
+    let mut remarks = costs.remarks.clone();
+    remarks.retain(|remark| remark.doubt == CostDoubt::Outlier);
+    (!remarks.is_empty()).then_some(FactValue::CostRemarks(remarks))
 }
 
 fn count(count: usize) -> Option<FactValue> {

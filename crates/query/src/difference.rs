@@ -7,7 +7,6 @@ use serde_json::{Map, Value};
 
 use super::QueryView;
 use super::resolve::ResolvedEntry;
-use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::in_use;
 
 /// Bookkeeping fields excluded from the diff.
@@ -28,13 +27,10 @@ impl QueryView {
         };
         let adoption = in_use(&self.derived, self.membership.own, &found.subject())
             .ok_or_else(|| missing("adoption"))?;
-        let bytes = self
-            .reader
-            .entry(&adoption.about_digest)
-            .map_err(read_failure)?;
-        let before = bytes
-            .and_then(|bytes| Entry::parse(&bytes).ok())
-            .ok_or_else(|| missing("adopted_version"))?;
+        if self.derived.versions.digest(adoption).is_none() {
+            return Err(missing("unknown_version"));
+        }
+        let before = (self.adopted_entry(adoption)?).ok_or_else(|| missing("adopted_version"))?;
         let before = before.read(&found.known.writer()).entry;
         Ok(Difference::between(
             &self.diffed_fields(&before),

@@ -33,7 +33,7 @@ impl QueryView {
                 stage: adoption.stage.clone(),
                 since: adoption.since.map(Day::from),
                 version: self.version_in_use(adoption)?,
-                distance: distance.map(|distance| distance.sum()),
+                distance: distance.filter(|it| it.is_similar()).map(|it| it.sum()),
                 experience: self.experience(adoption, population, lang)?,
             });
         }
@@ -73,6 +73,8 @@ impl QueryView {
             stages,
             operating_model: view.operating_model().map(str::to_owned),
             contact: self.contact(&found, lang)?,
+            contract: super::sourcing::contract(&view),
+            note: best_text(view.note(), lang),
             lessons: best_text(view.lessons(), lang),
             ended_reason: view.ended_reason().map(str::to_owned),
             replaced_by: view.replaced_by().map(|by| self.target_name(&by)),

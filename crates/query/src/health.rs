@@ -10,10 +10,10 @@ use kreisnetz_net::handle::NetworkStatus;
 use super::status::Disk;
 use super::stopped::modified_time;
 use super::{ChangedSettings, QueryView, RuntimeStatus, StatusContext, Thresholds};
-use kreisnetz_home::config::Share;
+use kreisnetz_home::config::Size;
 use kreisnetz_home::system::clock::{ClockComparison, moment_of};
 use kreisnetz_home::{Home, SpaceLevel};
-use kreisnetz_replica::derived::{KnownPublisher, Subject, recalled};
+use kreisnetz_replica::derived::{KnownPublisher, Subject};
 use kreisnetz_replica::index::IndexState;
 
 /// Names of the `DialFailure` variants that indicate a problem in the county's own network. The
@@ -44,8 +44,8 @@ impl QueryView {
                 self.check_components(&mut checks, node);
                 self.check_network(&mut checks, node, &context.thresholds);
             }
-            // A reader needs no running node.
-            None if own.is_none() => {}
+            // A reader needs no running node, and neither does a publisher without a server.
+            None if own.is_none() || !home.expects_service() => {}
             None => checks.report(CheckId::Stopped, &Args::default()),
         }
         let clock =
@@ -57,7 +57,7 @@ impl QueryView {
         if let Some(own) = own {
             check_own_catalog(&mut checks, own, keys, self.now);
             self.check_membership(&mut checks, own, context.node.is_some());
-            self.check_adopted(&mut checks, own);
+            self.check_adopted(&mut checks);
             self.check_copies(&mut checks);
             self.check_upkeep(&mut checks, own);
             self.check_backup(&mut checks, own, context, home);
@@ -198,23 +198,8 @@ impl QueryView {
     }
 
     /// Warns of adopted entries that were recalled or have unconfirmed files.
-    fn check_adopted(&self, checks: &mut Checks, own: &KnownPublisher) {
-        let own = own.identity.publisher();
-        let is_recalled = |subject: &&Subject| {
-            matches!(
-                recalled(&self.reader, &self.derived, own, subject),
-                Ok(Some(_))
-            )
-        };
-        let subjects = self
-            .derived
-            .adoptions
-            .by_adopter(own)
-            .map(|(subject, _)| subject);
-        let recalled: Vec<String> = subjects
-            .filter(is_recalled)
-            .map(|subject| self.qualified_name(&subject.0, &subject.1))
-            .collect();
+    fn check_adopted(&self, checks: &mut Checks) {
+        let recalled = Vec::from_iter(self.recalled_in_use().unwrap_or_default());
         if let Some(first) = recalled.first() {
             let args = args!["first" => first, "names" => recalled.join(", ")];
             checks.report(CheckId::Recalled, &args);
@@ -275,11 +260,8 @@ fn check_own_catalog(checks: &mut Checks, own: &KnownPublisher, keys: &KeysStatu
     }
 }
 
-fn check_disk(checks: &mut Checks, disk: Disk, min: Share) {
-    let wanted = match min {
-        Share::Percent(percent) => disk.total_bytes / 100 * u64::from(percent),
-        Share::Bytes(size) => size.bytes(),
-    };
+fn check_disk(checks: &mut Checks, disk: Disk, min: Size) {
+    let wanted = min.bytes();
     if let Some(free) = disk.free_bytes.filter(|free| *free < wanted) {
         let format_size = |bytes| size(checks.language(), bytes);
         checks.report(

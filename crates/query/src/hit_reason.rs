@@ -39,12 +39,15 @@ impl QueryView {
             }
             .to_owned(),
         });
+        // Naming an entry with the hit's own title explains nothing.
+        let title = |found: &ResolvedEntry<'_>| self.title(found, lang.unwrap_or("de"));
+        let named = member.as_ref().filter(|it| title(it) != title(found));
         Ok(HitReason {
             marks: hit.snippet.matches.clone(),
             substitutes: substitutes.collect(),
             missing: hit.missing.clone(),
-            found_in: member.map(|member| {
-                let item = self.item(&member, lang);
+            found_in: named.map(|member| {
+                let item = self.item(member, lang);
                 RefInfo {
                     reference: item.reference,
                     kind: Some(item.kind),

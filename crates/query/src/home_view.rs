@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use kreisnetz_home::Home;
-use kreisnetz_home::config::{Config, Health, Share};
+use kreisnetz_home::config::{Config, Health, Size};
 use kreisnetz_home::policy;
 
 /// Paths and settings of a home that queries need.
@@ -45,7 +45,7 @@ pub struct Thresholds {
     /// Maximum time since frontiers were last compared with a peer.
     pub lag_max_seconds: u64,
     /// Minimum free disk space.
-    pub disk_free_min: Share,
+    pub disk_free_min: Size,
     /// Maximum age of the latest backup.
     pub backup_max_age_seconds: u64,
 }

@@ -18,8 +18,7 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_identity::Digest;
 
 use super::item::title;
-use super::matching::counterpart;
-use super::{Context, Query, QueryView};
+use super::{Context, Query, QueryView, fair_share};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::{midnight, moment_of};
 use kreisnetz_replica::derived::{Adoption, KnownPublisher, RECALL, Subject};
@@ -29,11 +28,14 @@ use kreisnetz_replica::files::{Sighting, unconfirmed};
 pub const READ_IDS_KEY: &str = "inbox_read_1";
 /// Maximum number of messages. The most urgent are kept.
 const ITEMS_MAX: usize = 1_000;
-/// Length of a message id, in hex digits.
-const ID_DIGITS: usize = 8;
+/// Length of a message id, in hex digits. With a short id, a member could craft a message that has
+/// the id of a recall. Reading that message would mark the recall as read.
+const ID_DIGITS: usize = 16;
 /// Months after the last confirmation at which a reminder appears. One month later the adoption
 /// counts as unconfirmed.
 const REMIND_MONTHS: i32 = 11;
+/// Maximum number of reminders for products. All rows of an imported table fall due on one day.
+const PRODUCT_REMINDERS_MAX: usize = 5;
 /// Wildcard id that matches every message.
 const ALL: &str = "all";
 
@@ -48,8 +50,11 @@ impl QueryView {
         let (mut items, read_count) = self.messages(lang)?;
         let is_full = items.len() == ITEMS_MAX;
         let unread = items.iter().filter(|item| !item.read).count() as u64;
-        // A recall stays visible until the adoption has ended.
-        items.retain(|item| !item.read || item.what == InboxKind::Recall);
+        // A recall stays visible for as long as it affects an adoption.
+        let recalled = self.recalled_in_use()?;
+        items.retain(|item| {
+            !item.read || (item.what == InboxKind::Recall && recalled.contains(&item.reference))
+        });
         let response = self.respond(InboxData {
             items,
             unread,
@@ -79,7 +84,7 @@ impl QueryView {
     ///
     /// `not_found` for an unknown id.
     pub fn read_ids_after(&self, id: &str) -> Result<Vec<String>, Failure> {
-        let (mut items, _) = self.messages("en")?;
+        let mut items = self.all_messages("en")?;
         let read = self.stored_read_ids()?;
         for mut request in self.requests(self.pending().data.items) {
             request.read = read.contains(&request.id);
@@ -96,17 +101,37 @@ impl QueryView {
             .collect())
     }
 
-    /// Returns all messages and the number of read ones. Messages are sorted by urgency, then
-    /// newest first.
+    /// Returns the messages to show, the most urgent first, and the number already read.
     pub(super) fn messages(&self, lang: &str) -> Result<(Vec<InboxItem>, u64), Failure> {
+        let all = self.all_messages(lang)?;
+        let read_count = all.iter().filter(|item| item.read).count() as u64;
+        let mut items = fair_share::messages(all);
+        // Read messages must not displace unread ones.
+        let mut excess = items.len().saturating_sub(ITEMS_MAX);
+        items.retain(|item| {
+            let is_dropped = excess > 0 && item.read && !item.what.needs_decision();
+            excess -= usize::from(is_dropped);
+            !is_dropped
+        });
+        items.truncate(ITEMS_MAX);
+        Ok((items, read_count))
+    }
+
+    /// Returns all messages, sorted by urgency and then newest first.
+    fn all_messages(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
         let mut items = Vec::new();
         for (subject, adoption) in self.derived.adoptions.by_adopter(self.membership.own) {
             if adoption.stage != "ended" && subject.0 != self.membership.own {
                 self.add_adoption_messages(subject, adoption, lang, &mut items)?;
                 items.extend(self.notices(subject, adoption, lang)?);
-                items.extend(self.predecessor_recall_message(subject, adoption)?);
             }
         }
+        let products = (self.derived.adoptions.by_adopter(self.membership.own))
+            .filter(|(_, adoption)| adoption.is_product())
+            .filter_map(|(subject, adoption)| self.confirmation_message(subject, adoption));
+        items.extend(products.take(PRODUCT_REMINDERS_MAX));
+        items.extend(self.recall_messages(lang)?);
+        items.extend(self.move_offers(lang)?);
         for sighting in unconfirmed(&self.reader, &self.derived)? {
             items.extend(self.unconfirmed_files_message(sighting, lang)?);
         }
@@ -116,13 +141,11 @@ impl QueryView {
         }
         items.sort_by(|a, b| (a.what, b.at, &a.id).cmp(&(b.what, a.at, &b.id)));
         items.dedup_by(|a, b| a.id == b.id);
-        items.truncate(ITEMS_MAX);
         let read = self.stored_read_ids()?;
         for item in &mut items {
             item.read = read.contains(&item.id);
         }
-        let read_count = items.iter().filter(|item| item.read).count() as u64;
-        Ok((items, read_count))
+        Ok(items)
     }
 
     pub(super) fn stored_read_ids(&self) -> Result<BTreeSet<String>, Failure> {
@@ -177,7 +200,6 @@ impl QueryView {
     ) -> Result<(), Failure> {
         let name = self.qualified_name(&subject.0, &subject.1);
         let about = self.qualified_name(&adoption.adopter, &adoption.slug);
-        let before = self.version_in_use(adoption)?;
         let known = self.derived.publisher(&subject.0);
         let leaf = self
             .reader
@@ -186,108 +208,46 @@ impl QueryView {
         // Blocked entries get a separate notice.
         let leaf = leaf.filter(|_| !self.membership.blocks(subject));
         if let (Some(known), Some(leaf)) = (known, leaf) {
-            let live = self.live_entry(subject)?.filter(|live| !live.is_recalled());
-            let at = moment_of(known.updated_at(leaf.rev(), live.as_ref().map(|live| &live.entry)));
-            let is_newer = live.as_ref().map(|live| self.is_newer(live, adoption));
-            let is_newer = is_newer.transpose()?.unwrap_or_default();
-            let from = |kind, key: &str| {
-                let key = format!("{key} {}", adoption.about_digest);
-                self.message(kind, &name, Some(known), at, &key)
-            };
             match leaf.content() {
+                Content::Withdrawn { reason } if reason == RECALL => {}
                 Content::Withdrawn { reason } => {
-                    let kind = if reason == RECALL {
-                        InboxKind::Recall
-                    } else {
-                        InboxKind::Withdrawn
-                    };
-                    let mut item = from(kind, reason);
-                    item.title = self.title_by_digest(&adoption.about_digest, lang)?;
-                    // `show` works for recalled entries, but not for other withdrawals.
-                    item.next = match kind {
-                        InboxKind::Recall => format!("kreisnetz show {name}"),
-                        _ => "kreisnetz help withdrawn".to_owned(),
-                    };
+                    let at = moment_of(known.updated_at(leaf.rev(), None));
+                    let key = format!("{reason} {:?}", self.derived.versions.digest(adoption));
                     items.push(InboxItem {
                         about: Some(about.clone()),
-                        version_before: before.clone(),
+                        title: self.adopted_entry(adoption)?.map(|it| title(&it, lang)),
+                        version_before: self.own_version(adoption)?,
                         reason: Some(reason.clone()),
-                        ..item
+                        next: "kreisnetz help withdrawn".to_owned(),
+                        ..self.message(InboxKind::Withdrawn, &name, Some(known), at, &key)
                     });
                 }
-                Content::Live { digest, .. } if *digest != adoption.about_digest && is_newer => {
-                    let after = self.version_by_digest(digest)?;
-                    let kind = if after.is_some() && after == before {
-                        InboxKind::Revised
-                    } else {
-                        InboxKind::NewVersion
-                    };
-                    let mut item = from(kind, &digest.to_string());
-                    item.title = self.title_by_digest(digest, lang)?;
-                    item.version_after = after.filter(|_| kind == InboxKind::NewVersion);
-                    item.next = format!("kreisnetz show {name} --diff");
-                    items.push(InboxItem {
-                        about: Some(about.clone()),
-                        version_before: before,
-                        ..item
-                    });
+                Content::Live { .. } => {
+                    if let Some(live) = self.live_entry(subject)? {
+                        items.extend(self.release_message(&live, adoption, lang)?);
+                    }
                 }
-                Content::Live { .. } => {}
             }
         }
-        let due = adoption
-            .confirmed_on
-            .filter(|_| adoption.stage == "operation");
-        if let Some(due) = due
-            .and_then(|day| day.checked_add(REMIND_MONTHS.months()).ok())
-            .filter(|due| *due <= self.today())
-        {
-            let mut item = self.message(
-                InboxKind::ConfirmDue,
-                &name,
-                known,
-                midnight(due),
-                &due.to_string(),
-            );
-            item.next = format!("kreisnetz adopt {name}");
-            items.push(InboxItem {
-                about: Some(about),
-                stage: Some(adoption.stage.clone()),
-                ..item
-            });
-        }
+        items.extend(self.confirmation_message(subject, adoption));
         Ok(())
     }
 
-    /// Checks the original of an adopted entry that a successor has taken over. Returns a message
-    /// if the original was recalled.
-    fn predecessor_recall_message(
-        &self,
-        subject: &Subject,
-        adoption: &Adoption,
-    ) -> Result<Option<InboxItem>, Failure> {
-        let (publisher, slug) = &adoption.target;
-        let known = self.derived.publisher(publisher);
-        let is_predecessor =
-            adoption.target != *subject && self.membership.is_member_or_own(publisher);
-        let Some(known) = known.filter(|_| is_predecessor) else {
-            return Ok(None);
-        };
-        let leaf = self.reader.leaf(publisher, slug).map_err(read_failure)?;
-        let recall = leaf.filter(
-            |leaf| matches!(leaf.content(), Content::Withdrawn { reason } if reason == RECALL),
-        );
-        Ok(recall.map(|leaf| {
-            let name = self.qualified_name(publisher, slug);
-            let at = moment_of(known.updated_at(leaf.rev(), None));
-            let key = format!("{RECALL} {}", adoption.about_digest);
-            InboxItem {
-                about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
-                reason: Some(RECALL.to_owned()),
-                next: format!("kreisnetz show {name}"),
-                ..self.message(InboxKind::Recall, &name, Some(known), at, &key)
-            }
-        }))
+    /// Returns a reminder if the operation has not been confirmed for nearly a year.
+    fn confirmation_message(&self, subject: &Subject, adoption: &Adoption) -> Option<InboxItem> {
+        let due = (adoption.confirmed_on)
+            .filter(|_| adoption.stage == "operation")
+            .and_then(|day| day.checked_add(REMIND_MONTHS.months()).ok())
+            .filter(|due| *due <= self.today())?;
+        let name = self.qualified_name(&subject.0, &subject.1);
+        let known = self.derived.publisher(&subject.0);
+        let (at, key) = (midnight(due), due.to_string());
+        Some(InboxItem {
+            about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
+            stage: Some(adoption.stage.clone()),
+            next: format!("kreisnetz adopt {name}"),
+            ..self.message(InboxKind::ConfirmDue, &name, known, at, &key)
+        })
     }
 
     /// Adds messages about our own entries: adoptions, validation errors, and matching support
@@ -298,14 +258,17 @@ impl QueryView {
         lang: &str,
         items: &mut Vec<InboxItem>,
     ) -> Result<(), Failure> {
-        let (id, mut support) = (own.identity.publisher(), Vec::new());
+        let id = own.identity.publisher();
         for leaf in self.reader.leaves(&id).map_err(read_failure)? {
             let subject = (id, leaf.slug().clone());
             let name = self.qualified_name(&id, leaf.slug());
             for (known, adoption, _) in
                 self.derived
-                    .counted_adoptions(&subject, &self.membership, self.today())
+                    .direct_adoptions(&subject, &self.membership, self.today())
             {
+                if adoption.is_product() {
+                    continue;
+                }
                 let adopted = self.qualified_name(&adoption.adopter, &adoption.slug);
                 let Some(live) = self.live_entry(&(adoption.adopter, adoption.slug.clone()))?
                 else {
@@ -357,11 +320,8 @@ impl QueryView {
                     ..item
                 });
             }
-            if live.entry.kind().and_then(counterpart).is_some() {
-                support.push(live);
-            }
+            items.extend(self.support_messages(&live, lang)?);
         }
-        items.extend(self.support_messages(&support, lang)?);
         Ok(())
     }
 
@@ -380,7 +340,8 @@ impl QueryView {
             if !is_own && !is_adopted {
                 continue;
             }
-            for (known, judgement) in self.derived.counted_judgements(subject, &self.membership) {
+            let counted = self.derived.counted_judgements(subject, &self.membership);
+            for (known, judgement, _) in fair_share::judgements(counted) {
                 let kind = match (judgement.kind, judgement.is_reply) {
                     (Kind::Feedback, true) => InboxKind::Reply,
                     (Kind::Feedback, false) => InboxKind::Feedback,
@@ -435,10 +396,13 @@ impl QueryView {
             title: None,
             version_before: None,
             version_after: None,
+            release_notes: None,
+            recall: None,
             stage: None,
             reason: None,
             other_users: Vec::new(),
             problems: Vec::new(),
+            more: 0,
             read: false,
             next: String::new(),
         }

@@ -1,11 +1,16 @@
 //! Builds the entry summary shown in lists.
 
+use std::collections::BTreeSet;
+
 use jiff::ToSpan;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Language, args};
-use kreisnetz_api::{AdoptionCounts, ApiResponse, Document, FileCounts, Freshness, UntrustedText};
+use kreisnetz_api::{
+    AdoptionCounts, ApiResponse, Document, FileCounts, Freshness, Product, StatedAddress,
+    UntrustedText,
+};
 use kreisnetz_entries::entry::Entry;
-use kreisnetz_identity::{Digest, Timestamp};
+use kreisnetz_identity::Timestamp;
 
 use super::QueryView;
 use super::resolve::ResolvedEntry;
@@ -17,6 +22,8 @@ use kreisnetz_replica::derived::{Adoption, AdoptionClass, Subject};
 const LANGUAGE: &str = "en";
 /// Age after which lists flag an entry as unchanged.
 const UNCHANGED_AFTER_SECONDS: u64 = 365 * 24 * 60 * 60;
+/// Maximum number of unconfirmed addresses listed for a product.
+const ADDRESSES_MAX: usize = 5;
 
 /// Returns the entry's title, or its slug if the title is missing or blank.
 pub(super) fn title(entry: &Entry, language: &str) -> UntrustedText {
@@ -39,12 +46,16 @@ fn text_language(language: &str) -> Language {
 }
 
 impl QueryView {
-    /// Returns the display title. For an adoption, it is generated from the adopted entry.
+    /// Returns the display title. For an adoption, it is the name of the product, or generated
+    /// from the adopted entry.
     pub(super) fn title(&self, found: &ResolvedEntry<'_>, language: &str) -> UntrustedText {
         if found.entry.county().is_some() {
             // Use the publisher's name, since the title of a `county` entry is self-declared and
             // unverified.
             return found.known.full_name().into();
+        }
+        if let Some(product) = found.entry.adoption().and_then(|it| it.product()) {
+            return product.name().into();
         }
         self.adoption_text(found, "adoption-title", language)
             .unwrap_or_else(|| title(&found.entry, language))
@@ -59,7 +70,7 @@ impl QueryView {
         language: &str,
     ) -> Option<UntrustedText> {
         let adoption = found.entry.adoption()?;
-        let (provider, slug) = self.derived.resolve(adoption.about());
+        let (provider, slug) = self.derived.resolve(adoption.about()?);
         let adopted = self.live_entry(&(provider, slug.clone())).ok().flatten();
         let name = adopted.map_or_else(
             || self.qualified_name(&provider, &slug).into(),
@@ -114,8 +125,9 @@ impl QueryView {
             state: entry.state().map(str::to_owned),
             freshness: self.freshness(found, updated),
             silent_since: found.known.silent_since(self.now).map(moment_of),
-            recalled: found.is_recalled(),
-            mirror: self.mirror(entry),
+            recalled: self.is_recalled(found),
+            mirror: self.mirror(found),
+            product: self.product(found),
             updated: moment_of(updated),
             licence: entry
                 .asset()
@@ -134,6 +146,29 @@ impl QueryView {
                     })
             }),
         }
+    }
+
+    /// Returns the product that a use names. An address that the other users do not confirm is
+    /// listed with theirs, so that one member cannot pass it off as everybody's.
+    fn product(&self, found: &ResolvedEntry<'_>) -> Option<Product> {
+        let product = found.entry.adoption()?.product()?;
+        let groups = (self.derived.solutions).unconfirmed_addresses(&found.subject());
+        let mut voices = BTreeSet::new();
+        let addresses = groups.iter().filter_map(|uses| {
+            let users = uses.iter().filter_map(|it| self.derived.publisher(&it.0));
+            let users = users.filter(|known| voices.insert(known.voice()));
+            let stated_by: Vec<UntrustedText> = users.map(|it| it.name().as_ref().into()).collect();
+            let first = uses.first().filter(|_| !stated_by.is_empty())?;
+            let first = self.live_entry(first).ok()??;
+            let url = first.entry.adoption()?.product()?.url()?.into();
+            Some(StatedAddress { url, stated_by })
+        });
+        Some(Product {
+            vendor: product.vendor().map(UntrustedText::from),
+            url: (product.url().filter(|_| groups.is_empty())).map(UntrustedText::from),
+            addresses: addresses.take(ADDRESSES_MAX).collect(),
+            keywords: found.entry.keywords().map(UntrustedText::from).collect(),
+        })
     }
 
     fn freshness(&self, found: &ResolvedEntry<'_>, updated: Timestamp) -> Freshness {
@@ -188,22 +223,18 @@ impl QueryView {
         counts
     }
 
-    /// Returns the version name stated in the adoption. Falls back to the version name in the
-    /// stored copy of the adopted entry.
+    /// Returns the version that an adopter has published, by name or by pinning an entry that is
+    /// still stored. See [`Self::own_version`] for our private one.
     pub(super) fn version_in_use(
         &self,
         adoption: &Adoption,
     ) -> Result<Option<UntrustedText>, Failure> {
-        match &adoption.version {
-            Some(version) => Ok(Some(version.as_str().into())),
-            None => self.version_by_digest(&adoption.about_digest),
+        if let Some(version) = &adoption.version {
+            return Ok(Some(version.as_str().into()));
         }
-    }
-
-    pub(super) fn version_by_digest(
-        &self,
-        digest: &Digest,
-    ) -> Result<Option<UntrustedText>, Failure> {
+        let Some((_, digest)) = &adoption.pin else {
+            return Ok(None);
+        };
         let bytes = self.reader.entry(digest).map_err(read_failure)?;
         let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
         Ok(entry.and_then(|entry| entry.content_version().map(UntrustedText::from)))

@@ -4,14 +4,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{
-    EvaluationInfo, JudgementInfo, ReplyInfo, ReportedCosts, ReportedRange, UntrustedText,
-};
+use kreisnetz_api::{EvaluationInfo, JudgementInfo, ReplyInfo, ReportedCosts, UntrustedText};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use serde_json::{Map, Value};
 
-use super::QueryView;
+use super::costs::{TOLERANCE_CENTS, TOLERANCE_DAYS, range_without_outliers};
+use super::{QueryView, fair_share};
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::{AdoptionClass, Effort, Judgement, KnownPublisher, Subject};
 
@@ -19,18 +18,12 @@ use kreisnetz_replica::derived::{AdoptionClass, Effort, Judgement, KnownPublishe
 const SERVICES_MAX: usize = 200;
 
 impl QueryView {
-    /// Counts members' evaluations of `subject`. If several members share an AGS, counts only the
-    /// member that wrote the most evaluations.
+    /// Counts the counties and partners that have evaluated an entry.
     pub(super) fn evaluation_count(&self, subject: &Subject) -> u64 {
-        let mut counts: BTreeMap<_, BTreeMap<_, u64>> = BTreeMap::new();
-        for (known, judgement) in self.derived.counted_judgements(subject, &self.membership) {
-            if judgement.kind == Kind::Evaluation {
-                let author_key = known.identity.ags().ok_or(judgement.author);
-                let by_author = counts.entry(author_key).or_default();
-                *by_author.entry(judgement.author).or_default() += 1;
-            }
-        }
-        counts.values().filter_map(|it| it.values().max()).sum()
+        let counted = self.derived.counted_judgements(subject, &self.membership);
+        let evaluations = counted.iter().filter(|(_, it)| it.kind == Kind::Evaluation);
+        let voices: BTreeSet<_> = evaluations.map(|(known, _)| known.voice()).collect();
+        voices.len() as u64
     }
 
     /// Returns members' judgements of an entry, newest first. Replies are nested under their
@@ -40,14 +33,34 @@ impl QueryView {
         subject: &Subject,
         lang: &str,
     ) -> Result<Vec<JudgementInfo>, Failure> {
+        let counted = self.derived.counted_judgements(subject, &self.membership);
+        self.judgement_infos(subject, counted, lang)
+    }
+
+    /// Loads each county's share of the judgements in `counted`, which concern `subject`.
+    fn judgement_infos(
+        &self,
+        subject: &Subject,
+        mut counted: Vec<(&KnownPublisher, &Judgement)>,
+        lang: &str,
+    ) -> Result<Vec<JudgementInfo>, Failure> {
+        counted.retain(|(_, judgement)| !judgement.is_reply);
+        // The publisher of a mirror or of a product's use is not its maker.
+        let role = self.derived.solutions.role(subject);
+        let maker = (self.derived.publisher(&subject.0))
+            .filter(|_| role.is_none_or(|it| it == kreisnetz_api::SolutionRole::Asset))
+            .map(KnownPublisher::voice);
         let mut infos = Vec::new();
-        for (known, judgement) in self.derived.counted_judgements(subject, &self.membership) {
-            if judgement.is_reply {
+        for (known, judgement, more) in fair_share::judgements(counted) {
+            let Some(live) = self.live_entry(&judgement.entry())? else {
                 continue;
+            };
+            let mut info = self.judgement_info(known, judgement, &live.entry, lang)?;
+            // The judgement may name another entry, such as a service that runs on `subject`.
+            if maker == Some(known.voice()) {
+                info.independent = Some(false);
             }
-            if let Some(live) = self.live_entry(&judgement.entry())? {
-                infos.push(self.judgement_info(known, judgement, &live.entry, lang)?);
-            }
+            infos.push(JudgementInfo { more, ..info });
         }
         infos.sort_by(|a, b| (b.at, &a.reference).cmp(&(a.at, &b.reference)));
         Ok(infos)
@@ -69,13 +82,19 @@ impl QueryView {
             .map(|(_, adoption, _)| adoption.adopter)
             .chain([asset.0])
             .collect();
-        let judged = self
-            .derived
-            .judgements
-            .subjects()
-            .filter(|(publisher, _)| users.contains(publisher));
-        let mut infos = Vec::new();
-        for subject in judged.take(SERVICES_MAX) {
+        // Publishers take turns, so that one of them cannot use up the limit.
+        let mut turns: BTreeMap<_, usize> = BTreeMap::new();
+        let mut judged: Vec<_> = (self.derived.judgements.subjects())
+            .filter(|(publisher, _)| users.contains(publisher))
+            .map(|subject| {
+                let turn = turns.entry(subject.0).or_default();
+                *turn += 1;
+                (*turn, subject)
+            })
+            .collect();
+        judged.sort_unstable();
+        let mut indirect = Vec::new();
+        for (_, subject) in judged.into_iter().take(SERVICES_MAX) {
             let uses = self
                 .live_entry(subject)?
                 .and_then(|found| Some(found.entry.service()?.uses()));
@@ -84,17 +103,12 @@ impl QueryView {
                 .flatten()
                 .any(|used| self.derived.resolve(used) == *asset)
             {
-                infos.extend(self.judgements(subject, lang)?);
+                indirect.extend(self.derived.counted_judgements(subject, &self.membership));
             }
         }
         let mut seen: BTreeSet<_> = direct.iter().map(|info| info.reference.clone()).collect();
-        infos.retain(|info| seen.insert(info.reference.clone()));
-        // The asset's publisher is not independent when judging a service built on it.
-        let maker = asset.0.to_string();
-        for info in infos.iter_mut().filter(|info| info.publisher.id == maker) {
-            info.independent = info.independent.and(Some(false));
-        }
-        Ok(infos)
+        indirect.retain(|(_, it)| seen.insert(self.qualified_name(&it.author, &it.slug)));
+        self.judgement_infos(asset, indirect, lang)
     }
 
     fn judgement_info(
@@ -126,9 +140,8 @@ impl QueryView {
             publisher: self.membership.publisher(known),
             state: judgement.state.clone(),
             at: moment_of(known.updated_at(judgement.rev, Some(entry))),
-            independent: evaluation
-                .is_some()
-                .then(|| self.derived.is_independent(judgement)),
+            independent: Some(self.derived.is_independent(judgement))
+                .filter(|is_independent| evaluation.is_some() || !is_independent),
             recommendation: pilot
                 .and_then(|view| view.recommendation())
                 .map(str::to_owned),
@@ -141,21 +154,24 @@ impl QueryView {
             until: period.and_then(|(_, until)| until).map(Into::into),
             digest: entry.digest().to_string(),
             replies: self.replies(judgement, lang)?,
+            more: 0,
         })
     }
 
-    /// Returns the replies to a judgement. Only publishers of the judged entries can reply.
+    /// Returns the newest reply to a judgement from each publisher of a judged entry.
     fn replies(&self, judgement: &Judgement, lang: &str) -> Result<Vec<ReplyInfo>, Failure> {
         let mut replies = Vec::new();
-        for (known, reply) in self
+        let mut counted = self
             .derived
-            .counted_judgements(&judgement.entry(), &self.membership)
-        {
+            .counted_judgements(&judgement.entry(), &self.membership);
+        counted.sort_by_key(|(_, reply)| std::cmp::Reverse((reply.modified, reply.rev)));
+        let mut authors = BTreeSet::new();
+        for (known, reply) in counted {
             let is_from_publisher = judgement
                 .about
                 .iter()
                 .any(|(publisher, _)| *publisher == reply.author);
-            if !reply.is_reply || !is_from_publisher {
+            if !reply.is_reply || !is_from_publisher || !authors.insert(reply.author) {
                 continue;
             }
             let live = self.live_entry(&reply.entry())?;
@@ -201,9 +217,9 @@ impl QueryView {
             once_cents: lower_median(&once),
             year_cents: lower_median(&year),
             adopters: efforts.len() as u64,
-            effort_days_range: range(&days),
-            once_cents_range: range(&once),
-            year_cents_range: range(&year),
+            effort_days_range: range_without_outliers(&days, TOLERANCE_DAYS),
+            once_cents_range: range_without_outliers(&once, TOLERANCE_CENTS),
+            year_cents_range: range_without_outliers(&year, TOLERANCE_CENTS),
         })
     }
 }
@@ -211,14 +227,6 @@ impl QueryView {
 /// Returns the lower median, so that the result is always a value that was actually reported.
 fn lower_median(sorted: &[u64]) -> Option<u64> {
     sorted.get(sorted.len().checked_sub(1)? / 2).copied()
-}
-
-pub(super) fn range(sorted: &[u64]) -> Option<ReportedRange> {
-    Some(ReportedRange {
-        min: *sorted.first()?,
-        max: *sorted.last()?,
-        counties: sorted.len() as u64,
-    })
 }
 
 /// Returns the evaluations among the judgements, in short form.

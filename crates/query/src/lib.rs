@@ -20,11 +20,13 @@ mod compare;
 mod contact;
 mod context;
 mod copies;
+mod costs;
 mod difference;
 mod duplicates;
 mod events;
 mod experience;
 mod export;
+mod fair_share;
 mod filters;
 mod health;
 mod hit_reason;
@@ -36,9 +38,12 @@ mod item;
 mod joining;
 mod json;
 mod judgements;
+mod known;
+mod like;
 mod matching;
 mod measures;
 mod mirrors;
+mod needs;
 mod notices;
 mod overview;
 pub mod page;
@@ -49,13 +54,18 @@ pub mod proof_report;
 mod public;
 mod publiccode;
 mod publisher;
+mod recalls;
+mod releases;
 mod resolve;
 mod running_node;
+pub mod same_product;
 mod search;
 mod show;
 mod similar;
 mod software;
 mod software_item;
+mod solutions;
+mod sourcing;
 mod status;
 mod stopped;
 mod stopped_node;
@@ -165,6 +175,10 @@ impl QueryView {
 
 /// Returns the kinds of evidence that back an entry, such as confirmed adoptions.
 fn evidence_of(catalogs: &QueryView, subject: &Subject) -> Vec<&'static str> {
-    let confirmed = catalogs.adoption_counts(subject).confirmed;
+    // Buying a product is no reuse.
+    let confirmed = match catalogs.derived.is_product_use(subject) {
+        true => 0,
+        false => catalogs.adoption_counts(subject).confirmed,
+    };
     evidence(&catalogs.derived, &catalogs.membership, subject, confirmed)
 }

@@ -1,190 +1,236 @@
-//! Matches support offers with support requests from other counties.
+//! Matches a support request with solutions, offers, other requests and planned measures.
+//!
+//! The index proposes candidates, and [`KeyTerms::fit`] decides by their words. Offers and requests
+//! also match if they name the same entry. A shared topic alone is never enough.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{Day, MatchInfo};
-use kreisnetz_entries::entry::{Entry, EntryRef};
-use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::tree::Tree;
-use kreisnetz_identity::PublisherId;
-use kreisnetz_search::Query;
-use kreisnetz_search::limits::HITS_MAX;
+use kreisnetz_api::{Day, MatchInfo, MatchKind, Need, UntrustedText};
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::language::LangMap;
+use kreisnetz_replica::derived::{Subject, needs};
+use kreisnetz_search::{Fit, Headline, KeyTerms, Pool, PoolFilter};
 
 use super::QueryView;
+use super::needs::{german_title, unfiltered};
 use super::resolve::ResolvedEntry;
-use kreisnetz_replica::derived::Subject;
 
-/// Maximum number of matches returned.
-const MATCHES_MAX: usize = 20;
+/// Maximum number of entries read per pool.
+const CANDIDATES_MAX: usize = 30;
+/// Maximum number of matches of one kind.
+const PER_KIND_MAX: usize = 10;
+/// Maximum number of matches from one county.
+const PER_COUNTY_MAX: usize = 3;
+/// The default topic of a request, which says nothing about its subject.
+const ANY_TOPIC: &str = "cross-cutting";
 
-/// The overlap between an offer and a request.
-#[derive(Clone, Debug, Default, Eq, PartialEq)]
-pub(super) struct Overlap {
-    /// Forms of support both offered and requested.
-    pub(super) forms: Vec<String>,
-    /// Number of entries that both refer to.
-    pub(super) about: usize,
-    /// Shared topics.
-    pub(super) topics: Vec<String>,
+pub(super) struct Match<'a> {
+    pub(super) other: ResolvedEntry<'a>,
+    pub(super) kind: MatchKind,
+    pub(super) title: UntrustedText,
+    fit: Fit,
 }
 
 impl QueryView {
-    /// Returns the open offers that match a request, or the open requests that match an offer. The
-    /// best match comes first. Empty for other kinds of entry.
+    /// Lists the matches for `show`, except the requests of the counties that `need` names.
+    pub(super) fn match_list(
+        &self,
+        found: &ResolvedEntry<'_>,
+        need: Option<&Need>,
+        lang: &str,
+    ) -> Result<Vec<MatchInfo>, Failure> {
+        let mut matches = self.matches(found, lang)?;
+        matches.retain(|found| {
+            let publisher = self.membership.publisher(found.other.known);
+            found.kind != MatchKind::Request || !need.is_some_and(|need| need.includes(&publisher))
+        });
+        let describe = |Match {
+                            other, kind, title, ..
+                        }: Match<'_>| MatchInfo {
+            reference: other.reference(),
+            what: kind,
+            title,
+            publisher: self.membership.publisher(other.known),
+            forms: match (kind, needs::pool(&found.entry)) {
+                (MatchKind::Offer, _) | (_, Some(needs::OFFERS)) => {
+                    shared_forms(&found.entry, &other.entry)
+                }
+                _ => Vec::new(),
+            },
+            until: other.entry.expiry_date().map(Day::from),
+        };
+        Ok(matches.into_iter().map(describe).collect())
+    }
+
+    /// Returns other publishers' entries that match an open request or offer, by kind and then best
+    /// first.
     pub(super) fn matches(
         &self,
         found: &ResolvedEntry<'_>,
         lang: &str,
-    ) -> Result<Vec<MatchInfo>, Failure> {
-        let Some(wanted) = found.entry.kind().and_then(counterpart) else {
-            return Ok(Vec::new());
+    ) -> Result<Vec<Match<'_>>, Failure> {
+        use needs::{OFFERS, PLANS, REQUESTS, SOLUTIONS, USES};
+        let links = match self.current_pool(found) {
+            Some(REQUESTS) => &[SOLUTIONS, USES, OFFERS, REQUESTS, PLANS][..],
+            Some(OFFERS) => &[REQUESTS][..],
+            _ => return Ok(Vec::new()),
         };
-        let others = self.entries_in_state(wanted, &["open"])?;
-        Ok(best_matches(found, &others)
-            .into_iter()
-            .map(|(fit, other)| self.match_info(fit, other, lang))
-            .collect())
+        let about = self.named_subjects(&found.entry);
+        let by_reference = needs::about(&found.entry)
+            .map(|to| unfiltered(needs::about_key(to.slug()), CANDIDATES_MAX));
+        let by_words = links.iter().map(|link| Pool {
+            link: (*link).to_owned(),
+            filter: match *link {
+                PLANS => PoolFilter::AnyText,
+                _ => PoolFilter::Headline,
+            },
+            limit: CANDIDATES_MAX,
+        });
+        let terms = KeyTerms::new(german_title(found));
+        let mut matches = Vec::new();
+        for other in self.candidates(&terms, &Vec::from_iter(by_reference.chain(by_words)))? {
+            let other = other?;
+            // The author already knows the entries that the request names.
+            if other.subject().0 != found.subject().0
+                && !about.contains(&other.subject())
+                && (self.current_pool(&other)).is_some_and(|pool| links.contains(&pool))
+            {
+                matches.extend(self.compare_with(found, &terms, &about, other, lang));
+            }
+        }
+        matches.sort_by_key(|found| (found.kind, found.fit));
+        self.limit_matches(&mut matches);
+        Ok(matches)
     }
 
-    /// Returns the entries of `kind` that are in one of `states`.
-    pub(super) fn entries_in_state(
+    /// Compares `found`, which has the key terms `terms` and refers to `about`, with a candidate.
+    fn compare_with<'a>(
         &self,
-        kind: Kind,
-        states: &[&str],
-    ) -> Result<Vec<ResolvedEntry<'_>>, Failure> {
-        let states = states.iter().map(|state| (*state).to_owned()).collect();
-        let query = Query {
-            filters: [
-                ("kind".to_owned(), vec![kind.name().to_owned()]),
-                ("state".to_owned(), states),
-            ]
-            .into(),
-            allowed_publishers: Some(self.searched().map(|(id, _)| *id.as_bytes()).collect()),
-            limit: HITS_MAX,
-            now: i64::try_from(self.now.as_seconds()).ok(),
-            hide_expired: true,
-            ..Query::default()
+        found: &ResolvedEntry<'_>,
+        terms: &KeyTerms,
+        about: &BTreeSet<Subject>,
+        other: ResolvedEntry<'a>,
+        lang: &str,
+    ) -> Option<Match<'a>> {
+        let has_topic = shares_topic(&found.entry, &other.entry);
+        let is_enough = |fit: &Fit| *fit == Fit::Complete || has_topic;
+        let by_reference =
+            || (!self.named_subjects(&other.entry).is_disjoint(about)).then_some(Fit::Complete);
+        let forward = || fit(terms, &other.entry).filter(is_enough);
+        let backward = || fit(&KeyTerms::new(german_title(&other)), &found.entry).filter(is_enough);
+        let mut title = None;
+        let (kind, fit) = match needs::pool(&other.entry)? {
+            needs::SOLUTIONS => (MatchKind::Solution, forward()?),
+            needs::USES => {
+                title = Some(other.entry.adoption()?.product()?.name().into());
+                (MatchKind::Product, forward()?)
+            }
+            needs::PLANS => {
+                let (fit, measure) = best_measure(terms, &other.entry, &found.entry)?;
+                title = Some(measure.best(lang)?.1.into());
+                (MatchKind::Measure, fit)
+            }
+            needs::OFFERS if serves(&other, found) => {
+                (MatchKind::Offer, by_reference().or_else(forward)?)
+            }
+            needs::REQUESTS if needs::pool(&found.entry) == Some(needs::REQUESTS) => {
+                let fit = by_reference().or_else(forward).or_else(backward)?;
+                (MatchKind::Request, fit)
+            }
+            needs::REQUESTS if serves(found, &other) => {
+                (MatchKind::Request, by_reference().or_else(backward)?)
+            }
+            _ => return None,
         };
-        let found = self.search_index(&query)?;
-        let mut live = Vec::with_capacity(found.hits.len());
-        for hit in found.hits {
-            let Ok(slug) = hit.slug.parse() else { continue };
-            live.extend(self.live_entry(&(PublisherId::from_bytes(hit.publisher), slug))?);
-        }
-        Ok(live)
+        Some(Match {
+            title: title.unwrap_or_else(|| self.title(&other, lang)),
+            other,
+            kind,
+            fit,
+        })
     }
 
-    fn match_info(&self, fit: Overlap, other: &ResolvedEntry<'_>, lang: &str) -> MatchInfo {
-        MatchInfo {
-            reference: other.reference(),
-            title: other
-                .entry
-                .title()
-                .and_then(|title| title.best(lang))
-                .map(|(_, text)| text.into())
-                .unwrap_or_default(),
-            publisher: self.membership.publisher(other.known),
-            forms: fit.forms,
-            topics: fit.topics,
-            about: fit.about as u64,
-            until: other.entry.expiry_date().map(Day::from),
-        }
+    /// Applies the limits per kind and county. A product is listed once, however many use it.
+    fn limit_matches(&self, matches: &mut Vec<Match<'_>>) {
+        let (mut kinds, mut counties) = (BTreeMap::new(), BTreeMap::new());
+        let mut solutions = BTreeSet::new();
+        matches.retain(|found| {
+            let of_kind = kinds.entry(found.kind).or_insert(0);
+            let of_county = counties.entry(found.other.known.voice()).or_insert(0);
+            if *of_kind == PER_KIND_MAX || *of_county == PER_COUNTY_MAX {
+                return false;
+            }
+            let subject = found.other.subject();
+            let is_new = solutions.insert(self.derived.solutions.lead(&subject).clone());
+            if !is_new && found.kind == MatchKind::Product {
+                return false;
+            }
+            *of_kind += 1;
+            *of_county += 1;
+            true
+        });
     }
-}
 
-/// Maps offers to requests and vice versa.
-pub(super) const fn counterpart(kind: Kind) -> Option<Kind> {
-    match kind {
-        Kind::SupportOffer => Some(Kind::SupportRequest),
-        Kind::SupportRequest => Some(Kind::SupportOffer),
-        _ => None,
+    fn named_subjects(&self, entry: &Entry) -> BTreeSet<Subject> {
+        (needs::about(entry).map(|to| self.derived.resolve(&to))).collect()
     }
 }
 
-/// Returns the entries in `others` that match `found`, best match first. Skips entries from the
-/// same publisher.
-pub(super) fn best_matches<'a, 'l>(
-    found: &ResolvedEntry<'_>,
-    others: &'a [ResolvedEntry<'l>],
-) -> Vec<(Overlap, &'a ResolvedEntry<'l>)> {
-    let land = |request: &ResolvedEntry<'_>| {
-        request
-            .known
-            .identity
-            .ags()
-            .map(|ags| ags.land().to_owned())
-    };
-    let overlap_with = |other: &'a ResolvedEntry<'l>| match found.entry.kind() {
-        Some(Kind::SupportRequest) => overlap(&other.entry, &found.entry, land(found).as_deref()),
-        _ => overlap(&found.entry, &other.entry, land(other).as_deref()),
-    };
-    let others = others
-        .iter()
-        .filter(|other| other.known.identity.publisher() != found.known.identity.publisher());
-    let mut overlaps: Vec<_> = others
-        .filter_map(|other| Some((overlap_with(other)?, other)))
-        .collect();
-    overlaps.sort_by_key(|(fit, other)| {
-        (
-            std::cmp::Reverse((fit.about, fit.topics.len(), fit.forms.len())),
-            other.reference(),
-        )
-    });
-    overlaps.truncate(MATCHES_MAX);
-    overlaps
-}
-
-/// Whether the request's `matched` field points to `offer`.
-pub(super) fn is_matched_to(request: &ResolvedEntry<'_>, offer: &Subject) -> bool {
-    let matched = request
-        .entry
-        .body()
-        .and_then(|body| EntryRef::from_map(body.map("matched")?));
-    matched.is_some_and(|to| to.publisher() == offer.0 && *to.slug() == offer.1)
-}
-
-/// Returns the overlap between an offer and a request, or `None` if they do not match. They match
-/// if all of these hold:
-///
-/// - They share a form of support.
-/// - They share an entry or a topic.
-/// - The offer covers `land`, the requester's Land.
-pub(super) fn overlap(offer: &Entry, request: &Entry, land: Option<&str>) -> Option<Overlap> {
-    let laender: Vec<&str> = offer.body()?.texts("laender").collect();
-    if !laender.is_empty() && !land.is_some_and(|land| laender.contains(&land)) {
-        return None;
-    }
-    let common = |values: fn(&Entry) -> BTreeSet<String>| {
-        values(offer)
-            .intersection(&values(request))
-            .cloned()
-            .collect::<Vec<_>>()
-    };
-    let forms = common(|entry| {
-        entry
-            .body()
-            .map(|body| body.texts("forms").map(str::to_owned).collect())
-            .unwrap_or_default()
-    });
-    let topics = common(|entry| entry.topics().map(str::to_owned).collect());
-    let about = subjects(offer).intersection(&subjects(request)).count();
-    (!forms.is_empty() && (about > 0 || !topics.is_empty())).then_some(Overlap {
-        forms,
-        about,
-        topics,
+fn fit(terms: &KeyTerms, entry: &Entry) -> Option<Fit> {
+    let summary = german(entry.summary());
+    let mut keywords = Vec::from_iter(entry.keywords());
+    let adoption = entry.adoption();
+    let product = adoption.as_ref().and_then(|adoption| adoption.product());
+    // A product's name rarely says what it does, so its sentence counts as much as a title.
+    keywords.extend(product.as_ref().map(|_| summary));
+    terms.fit(&Headline {
+        title: (product.as_ref()).map_or(german(entry.title()), |product| product.name()),
+        keywords: &keywords.join(", "),
+        summary,
     })
 }
 
-fn subjects(entry: &Entry) -> BTreeSet<(PublisherId, String)> {
-    let about = entry
-        .body()
-        .map(|body| body.items("about"))
-        .unwrap_or_default();
-    about
-        .iter()
-        .filter_map(Tree::as_map)
-        .filter_map(EntryRef::from_map)
-        .map(|to| (to.publisher(), to.slug().to_string()))
-        .collect()
+/// Returns the title of the pending measure that fits `request` best.
+fn best_measure<'a>(
+    terms: &KeyTerms,
+    strategy: &'a Entry,
+    request: &Entry,
+) -> Option<(Fit, LangMap<'a>)> {
+    let has_topic = shares_topic(strategy, request);
+    let fitting = needs::pending_measures(strategy).filter_map(|measure| {
+        let title = LangMap::from_tree(measure.get("title")?)?;
+        let fit = terms.fit(&Headline {
+            title: title.best("de")?.1,
+            ..Headline::default()
+        })?;
+        (fit == Fit::Complete || has_topic).then_some((fit, title))
+    });
+    fitting.min_by_key(|(fit, _)| *fit)
+}
+
+fn german(text: Option<LangMap<'_>>) -> &str {
+    text.and_then(|text| text.best("de"))
+        .map_or("", |(_, text)| text)
+}
+
+fn shares_topic(one: &Entry, other: &Entry) -> bool {
+    (one.topics()).any(|topic| topic != ANY_TOPIC && other.topics().any(|theirs| theirs == topic))
+}
+
+/// Whether an offer has a requested form of support and covers the requester's Land.
+fn serves(offer: &ResolvedEntry<'_>, request: &ResolvedEntry<'_>) -> bool {
+    let laender = terms_of(&offer.entry, "laender");
+    let ags = request.known.identity.ags();
+    (laender.is_empty() || ags.is_some_and(|ags| laender.iter().any(|land| *land == ags.land())))
+        && !shared_forms(&offer.entry, &request.entry).is_empty()
+}
+
+fn shared_forms(one: &Entry, other: &Entry) -> Vec<String> {
+    let (ours, theirs) = (terms_of(one, "forms"), terms_of(other, "forms"));
+    (ours.intersection(&theirs).map(|form| (*form).to_owned())).collect()
+}
+
+fn terms_of<'a>(entry: &'a Entry, key: &'static str) -> BTreeSet<&'a str> {
+    (entry.body().into_iter().flat_map(|body| body.texts(key))).collect()
 }

@@ -1,46 +1,31 @@
-//! Reports the origin of mirrored entries, and the originals that supersede them.
+//! Reports the origin of mirrored entries, and who publishes the same software.
 
-use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{ApiResult, Day, Mirror, MirrorsData, MirrorsRequest, Warning};
-use kreisnetz_entries::entry::Entry;
 
 use super::QueryView;
+use super::resolve::ResolvedEntry;
 use crate::{Context, Query};
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::mirrors::{is_retired, superseded_by};
+use kreisnetz_replica::derived::mirrors::originals;
 
 impl QueryView {
     /// Returns the origin of an entry, if it is mirrored.
-    pub(super) fn mirror(&self, entry: &Entry) -> Option<Mirror> {
+    pub(super) fn mirror(&self, found: &ResolvedEntry<'_>) -> Option<Mirror> {
+        let (entry, subject) = (&found.entry, found.subject());
         let mirror = entry.mirror()?;
         // If the original cannot be read, do not link to it.
-        let original = superseded_by(
-            entry,
-            &self.reader,
-            &self.derived,
-            &self.membership,
-            self.today(),
-        )
-        .unwrap_or_default();
+        let original = originals(&subject, &self.derived).into_iter().find(|it| {
+            let valid = self.valid_entry(it).ok().flatten();
+            valid.is_some_and(|valid| !valid.known.is_silent(self.now))
+        });
         let repository = entry.asset().and_then(|asset| asset.repository());
         Some(Mirror {
             source: mirror.source().unwrap_or_default().into(),
             repository: repository.unwrap_or_default().into(),
             as_of: mirror.as_of().map(Day::from),
             delisted: mirror.is_delisted(),
-            superseded_by: original.map(|(publisher, slug)| self.qualified_name(&publisher, &slug)),
+            superseded_by: original.map(|(publisher, slug)| self.qualified_name(publisher, slug)),
         })
-    }
-
-    /// Whether the entry is a mirror that is excluded from search and export.
-    pub(super) fn is_retired(&self, entry: &Entry) -> Result<bool, Failure> {
-        is_retired(
-            entry,
-            &self.reader,
-            &self.derived,
-            &self.membership,
-            self.today(),
-        )
     }
 }
 
@@ -70,8 +55,11 @@ impl Query for MirrorsRequest {
         let mut data = MirrorsData::default();
         for leaf in catalogs.reader.leaves(&own).map_err(read_failure)? {
             data.taken.insert(leaf.slug().to_string());
+            if leaf.entry().is_none() {
+                data.withdrawn.insert(leaf.slug().to_string());
+            }
             let found = catalogs.live_entry(&(own, leaf.slug().clone()))?;
-            if let Some(mirror) = found.and_then(|found| catalogs.mirror(&found.entry)) {
+            if let Some(mirror) = found.and_then(|found| catalogs.mirror(&found)) {
                 data.mirrors.insert(leaf.slug().to_string(), mirror);
             }
         }

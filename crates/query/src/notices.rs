@@ -142,7 +142,7 @@ impl QueryView {
             .publisher(&adoption.target.0)
             .and_then(KnownPublisher::last_signed);
         let at = signed.map(moment_of).or(adoption.modified.map(midnight));
-        let (at, key) = (at.unwrap_or(self.as_of), adoption.about_digest.to_string());
+        let (at, key) = (at.unwrap_or(self.as_of), adoption.target.0.to_string());
         let about = self.qualified_name(&adoption.adopter, &adoption.slug);
         Ok(Some(InboxItem {
             next: format!("kreisnetz show {about}"),

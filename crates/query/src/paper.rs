@@ -10,6 +10,7 @@ use kreisnetz_api::{
 use kreisnetz_entries::entry::{Entry, EntryRef};
 
 use super::resolve::ResolvedEntry;
+use super::solutions::generalise;
 use super::{Context, Query, QueryView};
 
 /// Number of solutions that fit on one sheet.
@@ -46,7 +47,10 @@ impl QueryView {
                 diff: false,
                 lang: request.lang.clone(),
             })?;
-            let details = response.data;
+            let mut details = response.data;
+            if details.solution.is_some() {
+                generalise(&mut details.entry);
+            }
             if !details.entry.is_adoptable() {
                 return Err(Failure::new(ErrorCode::Usage)
                     .detail("paper_kind")
@@ -78,7 +82,7 @@ impl QueryView {
         let entry = &found.entry;
         let about = entry
             .adoption()
-            .map(|view| view.about().clone())
+            .and_then(|view| view.about().cloned())
             .or_else(|| entry.pilot()?.about().into_iter().next())
             .or_else(|| entry.evaluation()?.about().into_iter().next())
             .or_else(|| entry.feedback()?.about())
@@ -104,10 +108,9 @@ impl Query for PaperRequest {
 
 fn open_points(details: &ShowData, entry: &Entry, today: Date) -> Vec<OpenPoint> {
     let freshness = match details.entry.freshness {
-        Freshness::Current | Freshness::Silent => None,
+        Freshness::Current | Freshness::Silent | Freshness::Withdrawn => None,
         Freshness::Unchanged => Some(OpenPoint::Unchanged(details.entry.updated.day())),
         Freshness::Expired => Some(OpenPoint::Expired),
-        Freshness::Withdrawn => Some(OpenPoint::Recalled),
     };
     let state = match entry.state() {
         Some("discontinued" | "suspended" | "archived" | "expired") => {
@@ -123,7 +126,9 @@ fn open_points(details: &ShowData, entry: &Entry, today: Date) -> Vec<OpenPoint>
         .costs
         .five_years
         .is_some_and(|sum| sum.sureness >= CostConfidence::PartlyEstimated);
+    let is_recalled = (details.recalls.iter()).any(|it| it.all_clear.is_none() && !it.unverified);
     let points = [
+        is_recalled.then_some(OpenPoint::Recalled),
         freshness,
         (details.entry.silent_since).map(|since| OpenPoint::Silent(since.day())),
         state,
@@ -140,13 +145,10 @@ fn open_points(details: &ShowData, entry: &Entry, today: Date) -> Vec<OpenPoint>
 
 fn missing_costs(details: &ShowData) -> Option<OpenPoint> {
     if details.costs.five_years.is_none() && details.costs.unit_prices.is_empty() {
-        return Some(OpenPoint::CostsUnknown);
+        return (!details.costs.is_free).then_some(OpenPoint::CostsUnknown);
     }
-    details
-        .all_adopters()
-        .map(|adopter| &adopter.experience.costs)
-        .chain([&details.costs.publisher])
-        .all(|costs| costs.five_years.is_none_or(|sum| sum.at_least))
+    let budget = details.costs.budget;
+    (budget.once_cents.is_none() || budget.year_cents.is_none())
         .then_some(OpenPoint::CostsIncomplete)
 }
 
@@ -162,6 +164,7 @@ fn maintenance(entry: &Entry, today: Date) -> Option<OpenPoint> {
 fn accessibility(entry: &Entry) -> Option<OpenPoint> {
     let stated = match entry.asset() {
         Some(asset) => asset.accessibility(),
+        None if entry.adoption().is_some() => None,
         None => entry.service()?.accessibility(),
     };
     match stated {
@@ -172,7 +175,7 @@ fn accessibility(entry: &Entry) -> Option<OpenPoint> {
 }
 
 fn privacy(entry: &Entry) -> Option<OpenPoint> {
-    if entry.service().is_some() {
+    if entry.service().is_some() || entry.adoption().is_some() {
         return Some(OpenPoint::PrivacyUnknown);
     }
     match entry.asset()?.privacy() {

@@ -8,7 +8,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    ApiResponse, ApiResult, CompareData, CompareRequest, Document, File, OverviewData,
+    ApiResponse, ApiResult, CompareData, CompareRequest, Document, File, Need, OverviewData,
     OverviewRequest, PaperData, PaperRequest, PublisherData, PublisherRequest, SearchData,
     SearchRequest, ShowData, ShowRequest, StatusData, StatusRequest, UntrustedText,
 };
@@ -115,11 +115,13 @@ fn public_state(derived: &Derived, local: &MembershipView) -> State {
     register.set_policy(policy);
     let membership = MembershipView::new(NOBODY, Arc::clone(&local.charter), Arc::new(register));
     let mut derived = derived.clone();
+    derived.versions = Arc::default();
     derived.publishers.retain(|id, known| {
         known.received = Arc::default();
         known.is_disputed = !membership.admission.disputes(id).is_empty();
         membership.is_member_or_own(id)
     });
+    derived.regroup(&membership);
     (Arc::new(derived), Arc::new(membership))
 }
 
@@ -227,6 +229,10 @@ impl Source for PublicView {
 
     fn status(&self, _: &StatusRequest) -> ApiResult<StatusData> {
         Err(ErrorCode::NotFound.into())
+    }
+
+    fn needs(&self, limit: usize, language: Language) -> Result<Vec<Need>, Failure> {
+        self.view.newest_needs(limit, language.tag())
     }
 
     fn proof(&self, reference: &str) -> Result<Vec<u8>, Failure> {

@@ -9,7 +9,9 @@ use kreisnetz_identity::{PublisherId, Verified};
 
 use super::QueryView;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{KnownPublisher, NamingError, Subject, Suggester, recalled};
+use kreisnetz_replica::derived::{
+    KnownPublisher, NamingError, Subject, Suggester, is_erasure, recalled,
+};
 
 /// Alias for the local catalog in control API paths.
 const SELF: &str = "self";
@@ -189,6 +191,7 @@ impl QueryView {
         let name = format!("{}/{}", known.slug(), reference.slug());
         let found = self
             .load_live(known, reference.slug(), &name)
+            .map_err(|failure| self.with_recall_reason(known, reference.slug(), failure))
             .map_err(|failure| self.with_suggestions(text, failure))?;
         match reference.pin() {
             Some(pin) if !matches_pin(&found, pin) => Err(Failure::new(ErrorCode::NotFound)
@@ -196,6 +199,19 @@ impl QueryView {
                 .with("ref", name)
                 .with("version", pin.version())),
             _ => Ok(found),
+        }
+    }
+
+    /// Explains the withdrawal of an entry for which a recall is in force.
+    fn with_recall_reason(&self, known: &KnownPublisher, slug: &Slug, failure: Failure) -> Failure {
+        let reason = failure.context().get("reason");
+        if reason.is_none_or(|reason| is_erasure(reason)) {
+            return failure;
+        }
+        match self.recall_reason(&(known.identity.publisher(), slug.clone())) {
+            Ok(Some(text)) => failure.detail("recall").with("text", text.as_untrusted()),
+            Ok(None) => failure,
+            Err(failure) => failure,
         }
     }
 
@@ -250,7 +266,16 @@ impl QueryView {
         let Some(known) = known.filter(|_| self.membership.is_member_or_own(&subject.0)) else {
             return Ok(None);
         };
-        match self.load_live(known, &subject.1, subject.1.as_str()) {
+        self.stored_entry(known, &subject.1)
+    }
+
+    /// Like [`Self::live_entry`], but also for a publisher that is no longer a member.
+    pub(super) fn stored_entry<'a>(
+        &'a self,
+        known: &'a KnownPublisher,
+        slug: &Slug,
+    ) -> Result<Option<ResolvedEntry<'a>>, Failure> {
+        match self.load_live(known, slug, slug.as_str()) {
             Ok(found) => Ok(Some(found)),
             Err(failure)
                 if matches!(

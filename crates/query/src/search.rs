@@ -11,10 +11,15 @@ use kreisnetz_api::{
 use kreisnetz_entries::schema::{self, Listing};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_search::limits::{HITS_MAX, OFFSET_MAX};
-use kreisnetz_search::{Hit, PublisherKey, Query, SearchResults as Found, original_spelling};
+use kreisnetz_search::{
+    Hit, PublisherKey, Query, SearchResults as Found, original_spelling, part_spelling,
+};
 
 use super::filters::{SIMILAR, invalid_value, parse_sort};
+use super::like::Peers;
+use super::solutions::generalise;
 use super::{Context, QueryView};
+use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::{Adoption, AdoptionClass, KnownPublisher};
 use kreisnetz_replica::index::{IndexState, hidden};
 
@@ -30,6 +35,16 @@ impl QueryView {
     pub fn search(&self, request: &SearchRequest) -> Result<ApiResponse<SearchData>, Failure> {
         let started = Instant::now();
         let mut filters = self.filters(request)?;
+        let peers = request.like.as_deref().map(|it| self.similar_members(it));
+        let peers = peers.transpose()?;
+        if let (Some(name), Some(peers)) = (&request.like, &peers) {
+            let mut slugs = peers.slugs();
+            if let Some(named) = filters.facets.get(hidden::ADOPTED_BY) {
+                slugs.retain(|slug| slug.is_empty() || named.contains(slug));
+            }
+            filters.facets.insert(hidden::ADOPTED_BY.to_owned(), slugs);
+            (filters.echoed).insert("like".to_owned(), name.as_str().into());
+        }
         // `node` and `vouch` entries are only found if their kind is requested.
         filters.facets.entry("kind".to_owned()).or_insert_with(|| {
             let listed = schema::names(|schema| schema.listing != Listing::Hidden);
@@ -45,10 +60,13 @@ impl QueryView {
             filters: filters.facets,
             updated_since: filters.updated_since,
             allowed_publishers: Some(self.searched().map(|(id, _)| *id.as_bytes()).collect()),
+            allied_publishers: self.publishers_of_one_county(),
             excluded: Vec::new(),
+            solutions: self.derived.solutions.hits(),
             sort: parse_sort(request.sort.as_deref())?,
-            weights: match request.sort.as_deref() {
-                Some(SIMILAR) => self.similarity_scores()?,
+            weights: match (request.sort.as_deref(), &peers) {
+                (None | Some(SIMILAR), Some(peers)) => self.peer_weights(peers),
+                (Some(SIMILAR), None) => self.similarity_scores()?,
                 _ => Vec::new(),
             },
             limit: bounded("--limit", request.limit.unwrap_or(DEFAULT_LIMIT), HITS_MAX)?,
@@ -62,17 +80,18 @@ impl QueryView {
             lang: request.lang.clone(),
         };
         let found = self.search_index(&query)?;
-        let items = self.hits(&found, request)?;
+        let items = self.hits(&found, request, peers.as_ref())?;
         let guesses = found
             .substituted_words
             .iter()
-            .map(|word| display_spelling(word, &items).to_owned());
+            .map(|word| display_spelling(word, &items, &request.q));
         let words = found
             .words
             .into_iter()
             .chain(guesses)
             .map(UntrustedText::from)
             .collect();
+        let signed = || (self.searched()).filter_map(|(_, known)| known.last_signed());
         let data = SearchData {
             query: request.q.clone(),
             terms: found.terms,
@@ -82,12 +101,12 @@ impl QueryView {
             filters: filters.echoed,
             total: found.total,
             hidden_expired: found.hidden_expired,
-            catalogs: self
-                .searched()
-                .filter(|(_, known)| known.head.is_some())
-                .count() as u64,
+            catalogs: signed().count() as u64,
+            oldest_catalog: signed().min().map(moment_of),
+            newest_catalog: signed().max().map(moment_of),
             took_ms: u64::try_from(started.elapsed().as_millis()).unwrap_or(u64::MAX),
             facets: public_facets(found.facets),
+            like: peers.as_ref().map(Peers::describe),
             items,
         };
         let is_silent = data
@@ -102,6 +121,20 @@ impl QueryView {
         })
     }
 
+    /// Groups the publishers of each county that has several.
+    fn publishers_of_one_county(&self) -> Vec<Vec<PublisherKey>> {
+        let mut voices: Vec<_> = self
+            .searched()
+            .map(|(id, known)| (known.voice(), id))
+            .collect();
+        voices.sort_unstable();
+        voices
+            .chunk_by(|one, other| one.0 == other.0)
+            .filter(|group| group.len() > 1)
+            .map(|group| group.iter().map(|(_, id)| *id.as_bytes()).collect())
+            .collect()
+    }
+
     /// Returns the entries of silent publishers that are still in use. An entry counts as in use if
     /// an active member has confirmed its adoption.
     fn still_used(&self, silent: &BTreeSet<PublisherKey>) -> Vec<(PublisherKey, String)> {
@@ -114,7 +147,14 @@ impl QueryView {
         ledger
             .subjects()
             .filter(|subject| silent.contains(subject.0.as_bytes()))
-            .filter(|subject| ledger.for_subject(subject).into_iter().any(confirms))
+            .filter(|subject| {
+                let is_lead = self.derived.solutions.lead(subject) == *subject;
+                let adoptions = match is_lead {
+                    true => self.derived.solution_adoptions(subject),
+                    false => ledger.for_subject(subject),
+                };
+                adoptions.into_iter().any(confirms)
+            })
             .map(|(publisher, slug)| (*publisher.as_bytes(), slug.to_string()))
             .collect()
     }
@@ -123,7 +163,14 @@ impl QueryView {
     /// more it resembles this county. Scores are in millionths.
     fn similarity_scores(&self) -> Result<Vec<(PublisherKey, String, u32)>, Failure> {
         let weights = self.similarity_weights()?;
-        let adopted = self.derived.adoptions.subjects().map(|subject| {
+        let (solutions, subjects) = (&self.derived.solutions, self.derived.adoptions.subjects());
+        // Scoring every use of a product would be quadratic.
+        let shown = subjects.flat_map(|subject| {
+            let own = (!self.derived.is_product_use(subject)).then_some(subject);
+            own.into_iter().chain([solutions.lead(subject)])
+        });
+        let leads: BTreeSet<_> = shown.collect();
+        let adopted = leads.into_iter().map(|subject| {
             let weight = (self.weighted_adopters(subject, &weights) * 1e6) as u32;
             (*subject.0.as_bytes(), subject.1.to_string(), weight)
         });
@@ -138,7 +185,12 @@ impl QueryView {
             .filter(|(id, _)| self.membership.is_member_or_own(id))
     }
 
-    fn hits(&self, found: &Found, request: &SearchRequest) -> Result<Vec<SearchHit>, Failure> {
+    fn hits(
+        &self,
+        found: &Found,
+        request: &SearchRequest,
+        peers: Option<&Peers<'_>>,
+    ) -> Result<Vec<SearchHit>, Failure> {
         let mut items = Vec::with_capacity(found.hits.len());
         let population = self.population()?;
         for (rank, hit) in (request.offset + 1..).zip(&found.hits) {
@@ -152,8 +204,16 @@ impl QueryView {
                 );
                 let why = self.hit_reason(hit, &entry, request.lang.as_deref())?;
                 let usage = self.usage(&entry, population, request.lang.as_deref())?;
-                let entry = self.item(&entry, request.lang.as_deref());
+                let subject = entry.subject();
+                let mut entry = self.item(&entry, request.lang.as_deref());
+                let solution = self.solution(&subject, &entry.lang)?;
+                if solution.is_some() && request.publisher.is_empty() {
+                    generalise(&mut entry);
+                }
+                let peer_uses = peers.map(|peers| self.peer_uses(&subject, peers));
                 items.push(SearchHit {
+                    solution,
+                    peer_uses: peer_uses.transpose()?.unwrap_or_default(),
                     entry,
                     rank,
                     score: hit.score,
@@ -175,14 +235,21 @@ impl crate::Query for SearchRequest {
     }
 }
 
-/// Restores the spelling of a normalised word from the hits' titles and summaries.
-fn display_spelling<'a>(word: &'a str, items: &'a [SearchHit]) -> &'a str {
+/// Restores the spelling of a normalised word from the hits' titles and summaries, or from the
+/// compound in `query` that contains it.
+fn display_spelling(word: &str, items: &[SearchHit], query: &str) -> String {
     let mut texts = items
         .iter()
         .flat_map(|hit| std::iter::once(&hit.entry.title).chain(&hit.entry.summary));
-    texts
-        .find_map(|text| original_spelling(word, text.as_untrusted()))
-        .unwrap_or(word)
+    if let Some(written) = texts.find_map(|text| original_spelling(word, text.as_untrusted())) {
+        return written.to_owned();
+    }
+    let compounds = query.split_whitespace().filter(|it| it.len() <= 100);
+    let mut parts = compounds.filter_map(|compound| {
+        let part = part_spelling(word, compound);
+        (compound.to_lowercase().contains(&part.to_lowercase())).then_some(part)
+    });
+    parts.next().unwrap_or_else(|| word.to_owned())
 }
 
 fn snippet(hit: &Hit) -> Option<UntrustedText> {

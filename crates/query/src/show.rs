@@ -47,6 +47,7 @@ impl QueryView {
             .all_adopters(&subject, &lang)?
             .into_iter()
             .partition(|adopter| adopter.stage == "ended");
+        let need = self.need(&found, &lang)?;
         let data = ShowData {
             description: found
                 .entry
@@ -67,6 +68,7 @@ impl QueryView {
             adopters_list,
             ended_list,
             costs: usage.costs,
+            sourcing: self.sourcing(&found, &lang)?,
             alternative: None,
             service_judgements_list: match found.entry.asset() {
                 Some(_) => self.service_judgements(&subject, &judgements_list, &lang)?,
@@ -91,8 +93,11 @@ impl QueryView {
                 _ => None,
             },
             measures_list: self.measures(&found, &lang)?,
-            matches_list: self.matches(&found, &lang)?,
+            matches_list: self.match_list(&found, need.as_ref(), &lang)?,
+            need,
             same_list: self.duplicates(&found, &lang)?,
+            solution: self.solution(&subject, &lang)?,
+            recalls: self.recalls(&found, request.lang.as_deref().unwrap_or(&lang))?,
             diff: if request.diff {
                 Some(self.difference(&found)?)
             } else {
@@ -117,7 +122,10 @@ impl QueryView {
         if !successors.is_empty() {
             response = response.warn("succeeded", Some(successors.join(", ")));
         }
-        if found.is_recalled() {
+        if self.has_changed_files(&found)? {
+            response = response.warn("files_changed", Some(found.reference()));
+        }
+        if response.data.entry.recalled {
             response = response.warn("recalled", Some(found.reference()));
         }
         response.warnings.extend(visibility_warnings(&found));

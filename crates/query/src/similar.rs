@@ -56,6 +56,7 @@ impl QueryView {
         let ranked = self.rank_by_similarity(county)?;
         ranked
             .into_iter()
+            .filter(|(_, distance)| distance.is_similar())
             .take(SIMILAR_MAX)
             .map(|(known, distance)| {
                 Ok(self.similar_county(known, distance, self.relative_size(known, county)?))

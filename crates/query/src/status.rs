@@ -144,6 +144,7 @@ impl QueryView {
         Ok(Replica {
             publishers: figures.catalogs,
             entries: figures.entries,
+            technical: figures.entries.saturating_sub(self.listed_entries()?),
             bytes: figures.entry_bytes,
             reconciled_at: node
                 .map_or_else(|| last_sync(home), |_| reconciled)
@@ -179,7 +180,6 @@ impl Query for StatusRequest {
 pub(super) struct Disk {
     store_bytes: u64,
     pub(super) free_bytes: Option<u64>,
-    pub(super) total_bytes: u64,
 }
 
 impl Disk {
@@ -187,16 +187,10 @@ impl Disk {
         let store_bytes = std::fs::metadata(store)
             .map(|file| file.len())
             .unwrap_or_default();
-        match rustix::fs::statvfs(store) {
-            Ok(disk) => Self {
-                store_bytes,
-                free_bytes: Some(disk.f_bavail.saturating_mul(disk.f_frsize)),
-                total_bytes: disk.f_blocks.saturating_mul(disk.f_frsize),
-            },
-            Err(_) => Self {
-                store_bytes,
-                ..Self::default()
-            },
+        let disk = rustix::fs::statvfs(store).ok();
+        Self {
+            store_bytes,
+            free_bytes: disk.map(|disk| disk.f_bavail.saturating_mul(disk.f_frsize)),
         }
     }
 }

@@ -17,7 +17,7 @@ use kreisnetz_home::reader::last_sync;
 use kreisnetz_home::store::{open_reader, read_failure, read_own_identity};
 use kreisnetz_home::system::clock::{day_of, moment_of};
 use kreisnetz_home::{Home, HomeLock, charter_file};
-use kreisnetz_replica::derived::{NOBODY, derive};
+use kreisnetz_replica::derived::{NOBODY, PrivateVersions, derive};
 use kreisnetz_replica::index::{IndexView, index_in_memory, load_synonyms};
 use kreisnetz_replica::storage::compute_membership;
 
@@ -48,6 +48,7 @@ pub fn open_stopped(
     let reader = reader.with_hidden(charter.blocked_entries.clone(), is_blocked);
     let reader = reader.map_err(read_failure)?;
     let mut derived = derive(&reader)?;
+    derived.versions = Arc::new(PrivateVersions::load(&home.versions_in_use()));
     let membership = compute_membership(own, charter, policy, &mut derived);
     // Replaced identities are known only once admission has been computed.
     let is_blocked = |id: &_| membership.blocks_catalog(id);

@@ -1,80 +1,84 @@
-//! Inbox messages about matching support offers and requests, and about accepted offers.
+//! Inbox messages about this county's support requests and offers.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{InboxItem, InboxKind};
+use kreisnetz_api::{InboxItem, InboxKind, MatchKind};
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_home::system::clock::moment_of;
+use kreisnetz_replica::derived::{needs, product_key};
 
 use super::QueryView;
-use super::matching::{best_matches, counterpart, is_matched_to};
 use super::resolve::ResolvedEntry;
-use kreisnetz_home::system::clock::moment_of;
 
 impl QueryView {
-    /// Returns a message for each of these:
-    ///
-    /// - An open offer or request that matches one of ours.
-    /// - A request that has accepted one of our offers.
-    ///
-    /// Editing such an entry later does not produce a new message.
+    /// Returns a message for each match of an own request or offer, for each county that has joined
+    /// the request, and for each request that has accepted the offer. Later edits on either side do
+    /// not produce new messages.
     pub(super) fn support_messages(
         &self,
-        own: &[ResolvedEntry<'_>],
+        own: &ResolvedEntry<'_>,
         lang: &str,
     ) -> Result<Vec<InboxItem>, Failure> {
-        let mut items = Vec::new();
-        for kind in [Kind::SupportOffer, Kind::SupportRequest] {
-            let of_kind: Vec<_> = own
-                .iter()
-                .filter(|own| own.entry.kind() == Some(kind))
-                .collect();
-            let open: Vec<_> = of_kind
-                .iter()
-                .filter(|own| own.entry.state() == Some("open"))
-                .collect();
-            if let Some(wanted) = counterpart(kind).filter(|_| !open.is_empty()) {
-                let others = self.entries_in_state(wanted, &["open"])?;
-                let matches = open.into_iter().flat_map(|own| {
-                    best_matches(own, &others)
-                        .into_iter()
-                        .map(move |(_, other)| (own, other))
-                });
-                items.extend(matches.map(|(own, other)| self.support_message(own, other, lang)));
+        let message = |kind, other: &ResolvedEntry<'_>, identity: &str| {
+            self.support_message(kind, own, other, identity, lang)
+        };
+        let (mut items, mut joined) = (Vec::new(), Vec::new());
+        if self.is_open_request(own) {
+            for other in self.joiners(own)? {
+                joined.push(other.known.voice());
+                let publisher = self.membership.publisher(other.known);
+                items.push(message(InboxKind::SameNeed, &other, publisher.voice()));
             }
-            if kind == Kind::SupportOffer && !of_kind.is_empty() {
-                let accepted =
-                    self.entries_in_state(Kind::SupportRequest, &["agreed", "fulfilled"])?;
-                let pairs = of_kind
-                    .iter()
-                    .flat_map(|own| accepted.iter().map(move |request| (own, request)));
-                let named = pairs.filter(|(own, request)| is_matched_to(request, &own.subject()));
-                items.extend(named.map(|(own, request)| self.support_message(own, request, lang)));
+        } else if own.entry.kind() == Some(Kind::SupportOffer) {
+            for other in self.referrers(own, needs::accepted_key)? {
+                let offer = needs::accepted(&other.entry).map(|to| self.derived.resolve(&to));
+                if offer == Some(own.subject()) && other.subject().0 != own.subject().0 {
+                    let state = other.entry.state().unwrap_or_default();
+                    let identity = format!("{} {state}", other.reference());
+                    items.push(InboxItem {
+                        stage: Some(state.to_owned()),
+                        ..message(InboxKind::Support, &other, &identity)
+                    });
+                }
             }
+        }
+        for found in self.matches(own, lang)? {
+            if found.kind == MatchKind::Request && joined.contains(&found.other.known.voice()) {
+                continue;
+            }
+            // A product is the same match, whichever of its users stands for it.
+            let product = found.other.entry.adoption().and_then(|adoption| {
+                let product = adoption.product()?;
+                product_key(product.name(), product.url(), product.vendor())
+            });
+            let identity = product.map_or_else(|| found.other.reference(), |key| key.to_string());
+            items.push(InboxItem {
+                title: Some(found.title),
+                ..message(InboxKind::Support, &found.other, &identity)
+            });
         }
         Ok(items)
     }
 
+    /// Builds a message whose id depends only on `kind`, `own` and `identity`.
     fn support_message(
         &self,
+        kind: InboxKind,
         own: &ResolvedEntry<'_>,
         other: &ResolvedEntry<'_>,
+        identity: &str,
         lang: &str,
     ) -> InboxItem {
-        let state = other.entry.state().unwrap_or_default();
-        let at = moment_of(other.known.updated_at(other.leaf.rev(), Some(&other.entry)));
-        let key = format!("{} {state}", own.reference());
-        let item = self.message(
-            InboxKind::Support,
-            &other.reference(),
-            Some(other.known),
-            at,
-            &key,
-        );
+        let updated = |found: &ResolvedEntry<'_>| {
+            found.known.updated_at(found.leaf.rev(), Some(&found.entry))
+        };
+        // An old solution is news to a new request.
+        let at = moment_of(updated(own).max(updated(other)));
         InboxItem {
+            reference: other.reference(),
             about: Some(own.reference()),
-            title: Some(super::item::title(&other.entry, lang)),
-            stage: Some(state.to_owned()),
+            title: Some(self.title(other, lang)),
             next: format!("kreisnetz show {}", other.reference()),
-            ..item
+            ..self.message(kind, &own.reference(), Some(other.known), at, identity)
         }
     }
 }

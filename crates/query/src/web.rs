@@ -3,9 +3,9 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    ApiResult, CompareData, CompareRequest, OverviewData, OverviewRequest, PaperData, PaperRequest,
-    PublisherData, PublisherRequest, SearchData, SearchRequest, ShowData, ShowRequest, StatusData,
-    StatusRequest, UntrustedText,
+    ApiResult, CompareData, CompareRequest, Need, OverviewData, OverviewRequest, PaperData,
+    PaperRequest, PublisherData, PublisherRequest, SearchData, SearchRequest, ShowData,
+    ShowRequest, StatusData, StatusRequest, UntrustedText,
 };
 
 use super::{Context, Query, QueryView};
@@ -64,6 +64,10 @@ impl kreisnetz_web::Source for Context<'_> {
 
     fn status(&self, request: &StatusRequest) -> ApiResult<StatusData> {
         request.run(self)
+    }
+
+    fn needs(&self, limit: usize, language: Language) -> Result<Vec<Need>, Failure> {
+        self.catalogs.newest_needs(limit, language.tag())
     }
 
     fn proof(&self, reference: &str) -> Result<Vec<u8>, Failure> {

@@ -75,22 +75,14 @@ impl AddressBook {
                 membership.is_member_or_own(&it.publisher()) && !has_recovered(it.publisher())
             })
             .flat_map(|it| {
-                dialable(contacts_of(it), membership.is_reader())
+                contacts_of(it)
                     .into_iter()
                     .map(|node| (it.publisher(), node))
             })
             .collect()
     }
 
-    /// Returns the addresses in the charter that this node may dial.
-    pub fn dialable_charter_contacts(membership: &MembershipView) -> Vec<Contact> {
-        dialable(
-            Self::charter_contacts(&membership.charter),
-            membership.is_reader(),
-        )
-    }
-
-    /// Returns all addresses in the charter, including those of trustees that have run `recover`.
+    /// Returns the addresses in the charter that may be dialled.
     ///
     /// Those addresses may still be valid. Dialling them is safe, because a peer with a stolen key
     /// is treated as a guest.
@@ -268,18 +260,16 @@ impl AddressBook {
     }
 }
 
-/// Skips addresses that this version cannot parse.
+/// Skips addresses that this version cannot parse or must not dial.
 fn contacts_of(trustee: &Trustee) -> Vec<Contact> {
     let addresses = trustee.addresses.iter();
-    Contact::merged(addresses.filter_map(|address| Contact::parse(address).ok()))
+    dialable(&Contact::merged(
+        addresses.filter_map(|address| Contact::parse(address).ok()),
+    ))
 }
 
-/// On a read-only node, drops addresses that could lead to the intranet. Such a node may have got
-/// its charter from an untrusted page or bundle.
-fn dialable(contacts: Vec<Contact>, is_reader: bool) -> Vec<Contact> {
-    if !is_reader {
-        return contacts;
-    }
+/// A charter may be hostile, so its addresses get the same filter as those that members publish.
+fn dialable(contacts: &[Contact]) -> Vec<Contact> {
     let filter = |contact: &Contact| {
         let addresses: Vec<String> = contact
             .addresses()
@@ -350,7 +340,7 @@ pub async fn forward_changes(
             if !Arc::ptr_eq(&charter, &membership.charter) {
                 charter = Arc::clone(&membership.charter);
                 network.set_charter(Arc::clone(&charter)).await?;
-                let contacts = AddressBook::dialable_charter_contacts(&membership);
+                let contacts = AddressBook::charter_contacts(&membership.charter);
                 network.learn(AddressSource::Charter, contacts).await?;
             }
             if let Some((contacts, owners)) = update {
@@ -395,7 +385,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn reader_skips_intranet_names_in_charter() {
+    fn skips_intranet_names_in_charter() {
         let peer = "12D3KooWDpJ7As7BWAwRMfu1VU2WCqNjvq387JEYKDBj4kx6nXTN";
         let contacts = [
             "/dns/netz.uelzen.de/tcp/443/https",
@@ -405,9 +395,8 @@ mod tests {
         ]
         .map(|address| Contact::parse(&format!("{address}/p2p/{peer}")).unwrap());
         let all = Contact::merged(contacts.clone());
-        assert_eq!(dialable(all.clone(), false), all);
         assert_eq!(
-            dialable(all, true),
+            dialable(&all),
             Contact::merged(contacts.into_iter().take(2))
         );
     }

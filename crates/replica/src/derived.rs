@@ -1,7 +1,8 @@
 //! In-memory state computed from the stored catalogs.
 //!
 //! [`Derived`] is an immutable snapshot that the storage thread replaces after every change. It is
-//! rebuilt from the store at startup and never persisted. [`MembershipView`] determines which
+//! rebuilt from the store at startup and never persisted, except for [`PrivateVersions`].
+//! [`MembershipView`] determines which
 //! publishers are members.
 
 mod admission;
@@ -16,14 +17,19 @@ pub mod links;
 mod membership;
 pub mod mirrors;
 mod naming;
+pub mod needs;
 mod postdated;
+mod recall_index;
 pub(crate) mod recalls;
 mod received;
 mod repositories;
+mod solutions;
 mod state;
 mod succession;
 mod suggestions;
 pub mod update;
+mod version_names;
+mod versions;
 mod vouches;
 
 pub use adoptions::{Adoption, AdoptionClass, AdoptionIndex, Subject};
@@ -31,17 +37,20 @@ pub use effort::Effort;
 pub use erasure::is_erasure;
 pub use evidence::evidence;
 pub use judgements::{Client, Judgement, Judgements};
-pub use known_publisher::KnownPublisher;
+pub use known_publisher::{KnownPublisher, Voice};
 pub use membership::{MembershipView, NOBODY};
 pub use naming::NamingError;
 pub(crate) use postdated::Postdated;
+pub use recall_index::{Recall, Recalls};
 pub use recalls::RECALL;
 pub use recalls::{in_use, recalled};
 pub use received::{ArrivalTimes, RECEIVED_MAX};
-pub use repositories::Repositories;
 pub use repositories::Repository;
+pub use solutions::{Solutions, product_key};
 pub use state::Derived;
 pub use succession::Succession;
 pub use suggestions::Suggester;
 pub use update::derive;
+pub use version_names::{is_version_range, may_cover};
+pub use versions::{PrivateVersions, VersionInUse};
 pub use vouches::Vouches;

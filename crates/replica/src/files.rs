@@ -10,13 +10,13 @@ pub use sightings::{Sighting, unconfirmed};
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_blobs::{BlobStore, Limits, ManifestSummary, Reserve, RetainError, WriteError};
+use kreisnetz_blobs::{BlobStore, Limits, ManifestSummary, RetainError, WriteError};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_identity::{Digest, PublisherId};
 
 use crate::derived::Subject;
 use kreisnetz_home::Home;
-use kreisnetz_home::config::{Assets as Settings, Share};
+use kreisnetz_home::config::Assets as Settings;
 
 /// An asset and the manifest summary from its entry.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -82,14 +82,10 @@ impl NamedAsset {
 
 /// Opens the blob store in `home`.
 pub fn open_store(home: &Home, settings: &Settings) -> Result<Arc<BlobStore>, Failure> {
-    let free_min = match settings.free_min {
-        Share::Percent(share) => Reserve::Percent(share),
-        Share::Bytes(size) => Reserve::Bytes(size.bytes()),
-    };
     let limits = Limits {
         quota_per_publisher: settings.quota_per_publisher.bytes(),
         total: settings.total.bytes(),
-        free_min,
+        free_min: settings.free_min.bytes(),
     };
     BlobStore::open(&home.blobs(), limits)
         .map(Arc::new)

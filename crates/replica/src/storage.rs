@@ -35,7 +35,7 @@ pub use handle::{COMMANDS_MAX, StorageHandle, StorageStopped};
 pub use open::open;
 pub use open::open_with_lag;
 pub use open_files::OpenFiles;
-pub use pinned_entries::referenced_versions;
+pub use pinned_entries::{pinned_versions, referenced_versions};
 pub use publish::{PublishCommand, PublishedHead};
 pub use state::Storage;
 pub use view::StoreView;

@@ -1,5 +1,7 @@
 //! Per-document values used for filtering and ranking.
 
+use std::collections::BTreeMap;
+
 use tantivy::SegmentReader;
 
 use crate::schema::column;
@@ -15,13 +17,24 @@ pub(crate) struct Row {
     pub(crate) adopters: u32,
     pub(crate) is_evaluated: bool,
     pub(crate) was_in_use: bool,
-    /// Position of the document within its segment when sorted by reference.
+    pub(crate) is_author_counted: bool,
+    /// Sort ordinal of the document's reference within its segment.
     pub(crate) reference: u32,
+    /// Number of the publisher within the snapshot.
+    pub(crate) publisher: u32,
 }
 
-/// Reads all rows, indexed by snapshot-wide document number.
-pub(crate) fn read(segments: &[SegmentReader]) -> tantivy::Result<Vec<Row>> {
+/// The rows of a snapshot.
+pub(crate) struct Table {
+    /// Indexed by snapshot-wide document number.
+    pub(crate) rows: Vec<Row>,
+    /// Maps a publisher's key to its [`Row::publisher`].
+    pub(crate) publishers: BTreeMap<Vec<u8>, u32>,
+}
+
+pub(crate) fn read(segments: &[SegmentReader]) -> tantivy::Result<Table> {
     let mut rows = Vec::with_capacity(segments.iter().map(|one| one.max_doc() as usize).sum());
+    let mut numbers: BTreeMap<Vec<u8>, u32> = BTreeMap::new();
     for segment in segments {
         let columns = segment.fast_fields();
         let updated = columns.i64(column::UPDATED)?;
@@ -29,7 +42,21 @@ pub(crate) fn read(segments: &[SegmentReader]) -> tantivy::Result<Vec<Row>> {
         let adopters = columns.u64(column::ADOPTERS)?;
         let evaluated = columns.bool(column::EVALUATED)?;
         let was_in_use = columns.bool(column::WAS_IN_USE)?;
+        let author_counted = columns.bool(column::AUTHOR_COUNTED)?;
         let references = columns.str(column::REFERENCE)?;
+        let publishers = columns.bytes(column::PUBLISHER)?;
+        let mut by_ordinal = Vec::new();
+        if let Some(publishers) = &publishers {
+            let mut keys = publishers.dictionary().stream()?;
+            while keys.advance() {
+                let next = numbers.len() as u32;
+                by_ordinal.push(*numbers.entry(keys.key().to_vec()).or_insert(next));
+            }
+        }
+        let publisher = |document| {
+            let ordinal = publishers.as_ref()?.ords().first(document)?;
+            by_ordinal.get(ordinal as usize).copied()
+        };
         let narrow = |number: Option<u64>| number.unwrap_or(0).try_into().unwrap_or(u32::MAX);
         rows.extend((0..segment.max_doc()).map(|document| {
             Row {
@@ -38,6 +65,8 @@ pub(crate) fn read(segments: &[SegmentReader]) -> tantivy::Result<Vec<Row>> {
                 adopters: narrow(adopters.first(document)),
                 is_evaluated: evaluated.first(document).unwrap_or_default(),
                 was_in_use: was_in_use.first(document).unwrap_or_default(),
+                is_author_counted: author_counted.first(document).unwrap_or_default(),
+                publisher: publisher(document).unwrap_or_default(),
                 reference: narrow(
                     references
                         .as_ref()
@@ -46,5 +75,8 @@ pub(crate) fn read(segments: &[SegmentReader]) -> tantivy::Result<Vec<Row>> {
             }
         }));
     }
-    Ok(rows)
+    Ok(Table {
+        rows,
+        publishers: numbers,
+    })
 }

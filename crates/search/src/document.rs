@@ -17,7 +17,7 @@ pub struct Document {
     pub labels: String,
     /// Links to related documents.
     pub family: Family,
-    /// Entry kind. Also indexed as the `kind` facet, overriding that key in `facets`.
+    /// Entry kind. Also indexed as a value of the `kind` facet.
     pub kind: String,
     /// Texts by language.
     pub texts: Vec<LocalText>,
@@ -32,6 +32,9 @@ pub struct Document {
     pub expires: Option<i64>,
     /// Number of counties with confirmed use. Boosts the score.
     pub adopters_confirmed: u64,
+    /// Whether `adopters_confirmed` includes the author, as for the use of a product. The author
+    /// does not boost its own entry.
+    pub is_author_counted: bool,
     /// Whether an independent evaluation exists. Boosts the score slightly, regardless of its
     /// verdict.
     pub is_evaluated: bool,

@@ -7,6 +7,7 @@ use tantivy::TantivyDocument;
 use crate::analysis::Language;
 use crate::analysis::cache::{WordCache, WordId};
 use crate::document::{Document, Family, LocalText};
+use crate::glossary;
 use crate::limits::{FACET_VALUE_BYTES_MAX, SNIPPET_SOURCE_BYTES_MAX};
 use crate::names;
 use crate::schema::{self, ClassMask, FACET_SEPARATOR, Fields};
@@ -46,6 +47,7 @@ pub(crate) fn to_tantivy(
     }
     doc.add_u64(fields.adopters, document.adopters_confirmed);
     doc.add_bool(fields.evaluated, document.is_evaluated);
+    doc.add_bool(fields.author_counted, document.is_author_counted);
     doc.add_bool(fields.was_in_use, document.has_unconfirmed_use);
     let mut labels = Vec::new();
     caches.german.analyze(&document.labels, &mut labels);
@@ -78,7 +80,12 @@ pub(crate) fn to_tantivy(
     for text in &document.texts {
         add_passages(&mut doc, text, fields);
     }
-    add_words(&mut doc, &document.texts, fields, caches);
+    add_words(
+        &mut doc,
+        &glossary::with_german(&document.texts),
+        fields,
+        caches,
+    );
     doc
 }
 
@@ -86,7 +93,7 @@ fn facets(document: &Document) -> BTreeSet<String> {
     let custom = document
         .facets
         .iter()
-        .filter(|(name, _)| name.as_str() != KIND && !name.contains(FACET_SEPARATOR));
+        .filter(|(name, _)| !name.contains(FACET_SEPARATOR));
     let mut facets: BTreeSet<String> = custom
         .flat_map(|(name, values)| values.iter().map(move |value| schema::facet(name, value)))
         .collect();

@@ -65,10 +65,30 @@ impl FacetTable {
     /// For each facet value, counts the hits that the query would return if it were filtered by
     /// that value.
     ///
-    /// `folded` lists the documents that are hidden behind a parent hit. Such a document counts
-    /// only for the values that its parent lacks, because a filter on those values would reveal it.
-    pub(crate) fn count(&self, visible: &[usize], folded: &[Member]) -> FacetCounts {
+    /// A `folded` document is normally represented by its solution. The document itself is counted
+    /// only for the values that the solution lacks. Filtering by such a value would hide the
+    /// solution and show the document instead.
+    ///
+    /// The `represented` documents of one solution must be adjacent. They add at most one hit per
+    /// value.
+    pub(crate) fn count(
+        &self,
+        visible: &[usize],
+        folded: &[Member],
+        represented: &[Member],
+    ) -> FacetCounts {
         let mut counts = self.count_values(visible);
+        let mut counted_for = vec![usize::MAX; counts.len()];
+        for group in represented.chunk_by(|a, b| a.solution == b.solution) {
+            let solution = group[0].solution;
+            for value in self.values_of(solution) {
+                counted_for[*value as usize] = solution;
+            }
+            for value in group.iter().flat_map(|it| self.values_of(it.document)) {
+                let before = std::mem::replace(&mut counted_for[*value as usize], solution);
+                counts[*value as usize] += u64::from(before != solution);
+            }
+        }
         for member in folded {
             for value in self.values_of(member.document) {
                 counts[*value as usize] +=

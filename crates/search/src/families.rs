@@ -49,6 +49,43 @@ pub(crate) fn members(segments: &[(usize, &SegmentReader)]) -> tantivy::Result<V
     Ok(members.collect())
 }
 
+/// Resolves [`crate::Query::solutions`] to live documents. Omits groups of fewer than two.
+pub(crate) fn solutions(
+    segments: &[(usize, &SegmentReader)],
+    groups: &[Vec<u64>],
+) -> tantivy::Result<Vec<Vec<usize>>> {
+    let anchors = groups.iter().flatten();
+    let mut documents: HashMap<u64, Option<usize>> = anchors.map(|it| (*it, None)).collect();
+    for (anchor, document) in values(segments, column::ANCHOR)? {
+        if let Some(slot) = documents.get_mut(&anchor) {
+            *slot = Some(document);
+        }
+    }
+    let resolve = |group: &Vec<u64>| -> Vec<usize> {
+        let found = group.iter().filter_map(|anchor| *documents.get(anchor)?);
+        found.collect()
+    };
+    let resolved = groups.iter().map(resolve);
+    Ok(resolved.filter(|group| group.len() > 1).collect())
+}
+
+/// Folds the documents of each group into the first one, considering only those that pass `filter`.
+/// The members of a group are adjacent in the result.
+pub(crate) fn fold(groups: &[Vec<usize>], filter: impl Fn(usize) -> bool) -> Vec<Member> {
+    let mut members = Vec::new();
+    for group in groups {
+        let mut passing = group.iter().copied().filter(|document| filter(*document));
+        if let Some(solution) = passing.next() {
+            members.extend(passing.map(|document| Member {
+                document,
+                solution,
+                is_folded: true,
+            }));
+        }
+    }
+    members
+}
+
 fn values(segments: &[(usize, &SegmentReader)], name: &str) -> tantivy::Result<Vec<(u64, usize)>> {
     let mut values = Vec::new();
     for (first, segment) in segments {

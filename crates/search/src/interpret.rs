@@ -7,7 +7,7 @@
 use crate::analysis::compound::{self, Lexicon, PREFIX_LETTERS};
 use crate::analysis::fold::fold;
 use crate::analysis::{Language, QueryForm, Token, Word, stem, typos, words};
-use crate::limits::{COMPOUND_PARTS_MAX, SIMILAR_WORDS_MAX};
+use crate::limits::{COMPOUND_PARTS_MAX, SIMILAR_WORDS_MAX, TYPO_LETTERS_MIN};
 use crate::query::Relation;
 use crate::query_word::{Certainty, QueryWord, Reading};
 use crate::scores::{Scope, combine_scores};
@@ -35,8 +35,10 @@ impl Interpreter<'_> {
                 .iter()
                 .all(|part| words::is_generic(&part.german)),
             is_widened: false,
+            is_subject: true,
             readings: Vec::new(),
             scores: vec![0.0; self.snapshot.len()],
+            best_score: 0.0,
             best_reading: vec![0; self.snapshot.len()],
         };
         let literal = Reading {
@@ -59,10 +61,45 @@ impl Interpreter<'_> {
         for reading in &query_word.readings {
             is_subject = is_subject || self.is_subject(&reading.expr)?;
         }
+        query_word.is_subject = is_subject;
         if !is_subject {
             self.widen(&mut query_word)?;
         }
         Ok(query_word)
+    }
+
+    /// Reads two adjacent words as one compound, so *Libre Office* matches *LibreOffice*.
+    pub(crate) fn join(
+        &self,
+        first: &mut QueryWord,
+        second: &mut QueryWord,
+    ) -> tantivy::Result<()> {
+        let (Some(left), Some(right)) = (first.token.as_one_word(), second.token.as_one_word())
+        else {
+            return Ok(());
+        };
+        let compounds = ["", "s", "n"]
+            .map(|link| format!("{}{link}{}", left.german.surface, right.german.surface));
+        let mut readings = Vec::new();
+        for compound in stem::words(compounds.into(), Language::German) {
+            if self.snapshot.contains(&compound.surface) || self.snapshot.contains(&compound.stem) {
+                readings.push(Reading {
+                    expr: TermExpr::Word(stem_only(&compound, Language::German)),
+                    relation: None,
+                    words: Vec::new(),
+                    certainty: Certainty::Literal,
+                    scope: Scope::All,
+                });
+            }
+            readings.extend(self.synonym_readings(&compound)?);
+            readings.extend(self.official_readings(&compound)?);
+        }
+        for word in [first, second] {
+            for reading in &readings {
+                self.add(word, reading.clone())?;
+            }
+        }
+        Ok(())
     }
 
     /// Adds readings for related words and for the parts of a compound.
@@ -114,14 +151,24 @@ impl Interpreter<'_> {
                     )?;
                 }
             }
-            if parts.len() == 1 {
+            // A word that both lists know has a meaning of its own: *Haushalt* is not about *Haus*.
+            if parts.len() == 1 && !(is_listed && words::is_listed(&whole.surface)) {
                 parts = self.split(&whole);
                 if parts.is_empty() && !is_listed && word.readings.is_empty() {
                     parts = self.split_misspelt(&whole)?;
                 }
             }
         }
-        if (2..=COMPOUND_PARTS_MAX).contains(&parts.len()) {
+        if word.token.has_e_prefix() {
+            let expansion = self.expand_german(&parts[1])?;
+            let rest = reading(
+                expansion,
+                &parts[1].surface,
+                Relation::Part,
+                Certainty::Likely,
+            );
+            self.add(word, rest)?;
+        } else if (2..=COMPOUND_PARTS_MAX).contains(&parts.len()) {
             self.add_parts(word, &parts, is_listed)?;
         }
         Ok(())
@@ -148,6 +195,7 @@ impl Interpreter<'_> {
                 }
                 word.scores[document] =
                     combine_scores(word.scores[document], score * certainty.factor());
+                word.best_score = word.best_score.max(word.scores[document]);
             })?;
         if is_found {
             word.readings.push(reading);
@@ -155,10 +203,12 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Builds the literal reading. For example, *E-Akte* matches documents that contain *eAkte*,
-    /// and documents that contain both *E* and *Akte*.
+    /// Builds the literal reading. For example, *Bürger-Bus* matches documents that contain
+    /// *Bürgerbus*, and documents that contain both *Bürger* and *Bus*. *E-Akte* matches only as one
+    /// word, because *e* is a word in Italian.
     fn literal_expr(&self, token: &Token) -> tantivy::Result<TermExpr> {
-        let parts = token.parts.iter().map(|part| self.expand_bilingual(part));
+        let parts = token.parts.iter().filter(|_| !token.has_e_prefix());
+        let parts = parts.map(|part| self.expand_bilingual(part));
         let mut any = parts.collect::<tantivy::Result<Vec<_>>>()?;
         if any.len() > 1 {
             any = vec![TermExpr::All(any)];
@@ -343,11 +393,47 @@ impl Interpreter<'_> {
                 break;
             }
         }
+        if !is_listed {
+            self.correct_to_everyday_word(word, &form.german)?;
+        }
         Ok(())
     }
 
-    /// Splits a compound into its parts. Tries both the indexed words and the dictionary, and
-    /// prefers the split with fewer parts.
+    /// Corrects a word to a listed everyday word, which need not occur in the index itself.
+    fn correct_to_everyday_word(&self, word: &mut QueryWord, typed: &Word) -> tantivy::Result<()> {
+        let Some(prefix) = typed
+            .stem
+            .get(..1)
+            .filter(|_| typed.stem.len() > TYPO_LETTERS_MIN)
+        else {
+            return Ok(());
+        };
+        let mut listed = thesaurus::everyday_with_prefix(prefix)
+            .filter(|other| other.len().abs_diff(typed.stem.len()) <= 1);
+        let Some(stem) = listed.find(|other| typos::is_one_edit_apart(other, &typed.stem)) else {
+            return Ok(());
+        };
+        let other = Word {
+            surface: stem.to_owned(),
+            stem: stem.to_owned(),
+        };
+        let mut readings = self.synonym_readings(&other)?;
+        readings.extend(self.official_readings(&other)?);
+        if !word.covers(&other) {
+            let expansion = self.expand_german(&other)?;
+            readings.push(reading(
+                expansion,
+                stem,
+                Relation::Correction,
+                Certainty::Close,
+            ));
+        }
+        readings
+            .into_iter()
+            .try_for_each(|reading| self.add(word, reading))
+    }
+
+    /// Splits a compound into indexed words, or into dictionary words if that gives fewer parts.
     fn split(&self, word: &Word) -> Vec<Word> {
         let indexed = compound::parts(&word.surface, self.snapshot);
         if let Some(parts) = indexed.as_ref().filter(|parts| parts.len() == 2) {
@@ -426,8 +512,15 @@ impl Interpreter<'_> {
             certainty,
             scope: Scope::All,
         };
+        let has_official_words = word
+            .token
+            .as_one_word()
+            .is_some_and(|form| !thesaurus::official_words(&form.german).is_empty());
         let certainty = if word.readings.is_empty() {
             Certainty::Close
+        } else if has_official_words {
+            // Our list gives the meaning, and it may not be the sum of the parts.
+            Certainty::Vague
         } else {
             Certainty::Likely
         };

@@ -25,6 +25,7 @@
 //! ```
 
 mod analysis;
+mod candidates;
 mod columns;
 mod compound_cache;
 mod compounds;
@@ -33,8 +34,10 @@ mod document_filter;
 mod entry;
 mod facets;
 mod families;
+mod glossary;
 mod index;
 mod interpret;
+mod key_terms;
 pub mod limits;
 mod matching;
 mod names;
@@ -48,6 +51,7 @@ mod scores;
 mod search;
 mod searcher;
 mod segment_words;
+mod share;
 mod snapshot;
 mod snippet;
 mod spelling;
@@ -57,8 +61,10 @@ mod thesaurus;
 mod vocabulary;
 mod writer;
 
+pub use candidates::{Pool, PoolFilter};
 pub use document::{Document, Family, LocalText, PublisherKey};
 pub use index::{Index, OpenError};
+pub use key_terms::{Fit, Headline, KeyTerms};
 pub use query::{Hit, Query, Relation, SearchError, SearchResults, Snippet, Sort, Substitute};
 pub use searcher::Searcher;
 pub use spelling::{original_spelling, part_spelling};

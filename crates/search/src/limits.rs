@@ -15,6 +15,12 @@ pub const HITS_MAX: usize = 1_000;
 /// Maximum `offset`. To reach later hits, narrow the query.
 pub const OFFSET_MAX: usize = 10_000;
 
+/// Number of consecutive hits to which [`PUBLISHER_HITS_PER_BLOCK`] applies.
+pub const BLOCK_HITS: usize = 10;
+
+/// Maximum number of hits of one publisher per block, as long as other publishers have hits left.
+pub const PUBLISHER_HITS_PER_BLOCK: usize = 3;
+
 /// Maximum number of values returned per facet. The most frequent are kept.
 pub const FACET_VALUES_MAX: usize = 512;
 

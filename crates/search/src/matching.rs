@@ -1,7 +1,7 @@
 //! Selects the documents that match the query text.
 //!
-//! A document must contain all query words. If no document does, half of the significant words
-//! suffice.
+//! A document must contain all query words. If too few do, documents that contain some of the words
+//! follow, ordered by the weight of those words.
 
 use tantivy::Term;
 
@@ -10,7 +10,7 @@ use crate::families::Member;
 use crate::interpret::Interpreter;
 use crate::limits::{QUERY_BYTES_MAX, QUERY_WORDS_MAX};
 use crate::positions::positions;
-use crate::query::SearchError;
+use crate::query::{Relation, SearchError};
 use crate::query_word::{Certainty, QueryWord};
 use crate::{names, thesaurus};
 
@@ -20,8 +20,20 @@ const WIDEN_BELOW_HITS: usize = 3;
 /// Score multiplier for generic words.
 const GENERIC_FACTOR: f32 = 0.4;
 
-/// Score multiplier for verbs and adjectives in a natural-language query.
-const NON_NOUN_FACTOR: f32 = 0.7;
+/// Score multiplier for lowercase words in a query that has nouns.
+const NON_NOUN_FACTOR: f32 = 0.6;
+
+/// A document with few of the query words needs this share of the best score.
+const WEAK_MATCH_SHARE: f32 = 0.4;
+/// The same if another document has all words.
+const WEAK_MATCH_SHARE_BESIDE_COMPLETE: f32 = 0.6;
+
+/// A word is prominent in a document if it has this share of its best score in any document.
+const PROMINENT_SHARE: f32 = 0.4;
+
+/// Score multiplier for a document whose title consists of exactly the query words. It outweighs
+/// repeating the words in every field.
+const EXACT_TITLE_FACTOR: f32 = 2.0;
 
 /// Score multiplier for a match that a root document inherits from a document grouped under it.
 const INHERITED_FACTOR: f32 = 0.9;
@@ -42,7 +54,7 @@ pub(crate) struct Match {
 pub(crate) enum Tier {
     /// A word is missing or was substituted.
     Approximate,
-    /// All words match literally.
+    /// All words match literally or through a synonym.
     Literal,
     /// The query is exactly the document's publisher plus its slug or title.
     Named,
@@ -73,7 +85,13 @@ impl Matches {
             }
         } else if !tokens.is_empty() {
             let is_sentence = text.split_whitespace().count() >= tokens.len() + 2;
+            for at in 1..matches.words.len() {
+                if let [first, second] = &mut matches.words[at - 1..=at] {
+                    interpreter.join(first, second)?;
+                }
+            }
             matches.find(is_sentence, interpreter)?;
+            matches.boost_exact_titles(text, interpreter)?;
             matches.find_named(text, interpreter)?;
         }
         Ok(matches)
@@ -124,16 +142,14 @@ impl Matches {
         for word in self.words.iter_mut().filter(|word| !word.is_generic) {
             interpreter.widen(word)?;
         }
-        if complete == 0 {
-            self.find_partial(is_sentence);
-        } else {
-            self.find_complete(is_sentence);
-        }
+        let mut found = self.by_document.iter().flatten();
+        let is_lenient = found.all(|found| found.tier == Tier::Approximate);
+        self.find_partial(is_sentence, is_lenient);
         Ok(())
     }
 
-    /// Matches the documents that contain all words. Returns how many of them match with high
-    /// certainty.
+    /// Matches the documents that contain all words. Returns how many of them match prominently
+    /// and with high certainty, up to [`WIDEN_BELOW_HITS`].
     ///
     /// Generic words are optional in a sentence. In a keyword query they are required, because the
     /// user chose each word deliberately.
@@ -149,8 +165,22 @@ impl Matches {
             let Some(min_certainty) = min_certainty else {
                 continue;
             };
-            confident += usize::from(min_certainty >= Certainty::Close);
-            let tier = if min_certainty == Certainty::Literal {
+            // Stop counting early, since only small numbers matter.
+            if confident < WIDEN_BELOW_HITS && min_certainty >= Certainty::Close {
+                confident += usize::from(self.words.len() == 1 || self.is_prominent(document));
+            }
+            // If entries mention a word only in passing, its related words are as good.
+            let is_exact = |word: &QueryWord| {
+                let needed = if word.is_subject {
+                    Certainty::Close
+                } else {
+                    Certainty::Likely
+                };
+                word.reading(document)
+                    .is_some_and(|reading| reading.certainty >= needed)
+            };
+            let mut required = self.words.iter().filter(|word| is_required(word));
+            let tier = if min_certainty >= Certainty::Close || required.all(is_exact) {
                 Tier::Literal
             } else {
                 Tier::Approximate
@@ -163,16 +193,21 @@ impl Matches {
         confident
     }
 
-    /// Matches the documents that contain at least half of the significant words.
+    /// Whether a document does more than mention each significant word in passing.
+    fn is_prominent(&self, document: usize) -> bool {
+        let mut words = self.words.iter().filter(|word| !word.is_generic);
+        words.all(|word| word.scores[document] >= PROMINENT_SHARE * word.best_score)
+    }
+
+    /// Matches documents that contain only some of the significant words, or related words.
     ///
-    /// Two more rules apply if the query is a sentence:
-    ///
-    /// - Half of the nouns are also enough, because they carry the topic.
-    /// - If no noun occurs in the index, more than half of the words are required.
-    fn find_partial(&mut self, is_sentence: bool) {
-        let is_noun = |word: &QueryWord| {
-            is_sentence && !word.is_generic && word.token.text.starts_with(char::is_uppercase)
-        };
+    /// Half of the words are enough. In a sentence, the nouns carry the topic, so one noun is also
+    /// enough. If none of the nouns occurs in the index, a document needs more than half of the
+    /// words. A document with fewer words is a hit if its score is close to the best one, so unknown
+    /// words never empty a result. Unless `is_lenient`, this applies to all incomplete matches.
+    fn find_partial(&mut self, is_sentence: bool, is_lenient: bool) {
+        let is_noun =
+            |word: &QueryWord| !word.is_generic && word.token.text.starts_with(char::is_uppercase);
         let nouns: Vec<bool> = self.words.iter().map(is_noun).collect();
         let noun_count = nouns.iter().filter(|is_noun| **is_noun).count();
         let word_count = self.words.iter().filter(|word| !word.is_generic).count();
@@ -188,7 +223,8 @@ impl Matches {
             .words
             .iter()
             .filter(|word| !word.is_generic && !word.readings.is_empty());
-        let lacks_nouns = noun_count > 0 && !known.any(|word| is_noun(word) || may_be_name(word));
+        let lacks_nouns =
+            is_sentence && noun_count > 0 && !known.any(|word| is_noun(word) || may_be_name(word));
         let known_count = self
             .words
             .iter()
@@ -201,23 +237,24 @@ impl Matches {
             word_count
         };
         let halves_needed = counted + usize::from(lacks_nouns);
-        let mut candidates = self.candidates(|word| !word.is_generic, halves_needed.div_ceil(2));
-        if noun_count > 0 {
-            candidates.extend(self.candidates(is_noun, noun_count.div_ceil(2)));
-        }
-        for document in candidates {
-            let (mut halves, mut noun_halves, mut score) = (0, 0, 0.0);
+        let (mut weak, mut best) = (Vec::new(), 0.0_f32);
+        for document in self.candidates(|word| !word.is_generic, 1) {
+            let (mut found, mut halves, mut score) = (0, 0, 0.0);
+            let (mut has_noun, mut is_plausible) = (false, false);
             for (word, is_noun) in self.words.iter().zip(&nouns) {
                 let Some(reading) = word.reading(document) else {
                     continue;
                 };
+                found += 1;
                 if word.is_generic {
                     score += GENERIC_FACTOR * word.scores[document];
                     continue;
                 }
                 let is_vague = reading.certainty == Certainty::Vague;
                 halves += if is_vague { 1 } else { 2 };
-                noun_halves += if *is_noun && !is_vague { 2 } else { 0 };
+                has_noun |= is_sentence && *is_noun && !is_vague;
+                is_plausible |= matches!(reading.relation, None | Some(Relation::Synonym))
+                    || (!is_vague && word.token.text.starts_with(char::is_uppercase));
                 score += word.scores[document]
                     * if *is_noun || noun_count == 0 {
                         1.0
@@ -225,12 +262,51 @@ impl Matches {
                         NON_NOUN_FACTOR
                     };
             }
-            if halves >= halves_needed || (1..=noun_halves).contains(&noun_count) {
-                let share = halves as f32 / (2 * word_count) as f32;
-                self.set(document, Tier::Approximate, score * share.sqrt())
-                    .is_partial = halves < 2 * word_count;
+            let share = halves as f32 / (2 * word_count) as f32;
+            let (score, is_partial) = (score * share.sqrt(), halves < 2 * word_count);
+            let is_hit = if is_lenient {
+                halves >= halves_needed || has_noun
+            } else {
+                !is_partial || found == self.words.len() || self.by_document[document].is_some()
+            };
+            if is_hit {
+                best = best.max(score);
+                let tier = self.by_document[document].filter(|_| self.is_prominent(document));
+                let tier = tier.map_or(Tier::Approximate, |complete| complete.tier);
+                self.set(document, tier, score).is_partial = is_partial;
+            } else {
+                weak.push((document, score, is_plausible));
             }
         }
+        let has_hits = best > 0.0;
+        weak.retain(|(.., is_plausible)| has_hits || *is_plausible);
+        let best = weak
+            .iter()
+            .fold(best, |best, (_, score, _)| best.max(*score));
+        let needed = if is_lenient {
+            WEAK_MATCH_SHARE
+        } else {
+            WEAK_MATCH_SHARE_BESIDE_COMPLETE
+        };
+        for (document, score, _) in weak {
+            if score >= needed * best {
+                self.set(document, Tier::Approximate, score).is_partial = true;
+            }
+        }
+    }
+
+    /// Applies [`EXACT_TITLE_FACTOR`].
+    fn boost_exact_titles(
+        &mut self,
+        text: &str,
+        interpreter: &Interpreter<'_>,
+    ) -> tantivy::Result<()> {
+        for document in interpreter.snapshot.titled(text)? {
+            if let Some(found) = &mut self.by_document[document] {
+                found.score *= EXACT_TITLE_FACTOR;
+            }
+        }
+        Ok(())
     }
 
     /// Returns the documents that match at least `min_words` words, with any certainty. Only the
@@ -260,6 +336,9 @@ impl Matches {
                 },
             )?;
             if is_found {
+                for found in &mut self.by_document {
+                    found.take_if(|found| found.is_partial);
+                }
                 break;
             }
         }
@@ -276,10 +355,10 @@ impl Matches {
     }
 }
 
-/// Tokenizes the query and drops filler words, unless the query is a single word.
+/// Tokenizes the query and drops filler words, unless it has no other words.
 fn significant_tokens(text: &str) -> Result<Vec<Token>, SearchError> {
     let mut typed = analysis::tokenize_query(text);
-    if text.split_whitespace().nth(1).is_some() {
+    if !typed.iter().all(|typed| words::is_filler(&typed.text)) {
         typed.retain(|typed| !words::is_filler(&typed.text));
     }
     let words = typed.iter().map(|typed| typed.parts.len()).sum();

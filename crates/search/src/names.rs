@@ -15,7 +15,7 @@ pub(crate) fn document_terms(document: &Document) -> Vec<u64> {
     titles.chain([term('r', &document.reference)]).collect()
 }
 
-/// Returns the terms to look up for a query. A reference is unique, so it comes first.
+/// Returns the terms to look up for a query. A reference is more specific, so it comes first.
 pub(crate) fn query_terms(text: &str) -> [u64; 2] {
     [term('r', text), term('t', text)]
 }

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
+use std::sync::Arc;
 
 use tantivy::TantivyError;
 
@@ -9,6 +10,8 @@ use crate::document::PublisherKey;
 use crate::limits::{FILTER_VALUES_MAX, OFFSET_MAX, QUERY_BYTES_MAX, QUERY_WORDS_MAX};
 
 /// Sort order. Ties are broken by relevance, then by reference.
+///
+/// Where relevance decides, [`crate::limits::PUBLISHER_HITS_PER_BLOCK`] limits a publisher's share.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub enum Sort {
     /// Best match first, boosted by confirmed adopters, independent evaluation and recency. For
@@ -36,6 +39,8 @@ pub struct Query {
     pub updated_since: Option<i64>,
     /// Publishers to search, or `None` for all.
     pub allowed_publishers: Option<BTreeSet<PublisherKey>>,
+    /// Groups of publishers that count as one for the limit on a publisher's share of a page.
+    pub allied_publishers: Vec<Vec<PublisherKey>>,
     /// Entries to ignore entirely, including for corrections, suggestions and counts.
     pub excluded: Vec<(PublisherKey, String)>,
     pub sort: Sort,
@@ -55,6 +60,10 @@ pub struct Query {
     pub hide_expired: bool,
     /// Whether to collapse documents into the solution they are part of. See [`crate::Family`].
     pub collapse: bool,
+    /// Groups of documents that describe the same solution, as anchors in order of precedence. The
+    /// first document that passes the filters is the group's only hit. Passing the same allocation
+    /// again reuses the resolved groups.
+    pub solutions: Arc<Vec<Vec<u64>>>,
     /// Current time in Unix seconds. If `None`, there is no recency boost and nothing counts as
     /// expired.
     pub now: Option<i64>,

@@ -6,6 +6,7 @@ use crate::scores::Scope;
 use crate::term_expr::TermExpr;
 
 /// One interpretation of a query word.
+#[derive(Clone)]
 pub(crate) struct Reading {
     pub(crate) expr: TermExpr,
     /// `None` for the literal reading.
@@ -34,7 +35,7 @@ impl Certainty {
     pub(crate) fn factor(self) -> f32 {
         match self {
             Self::Vague => 0.35,
-            Self::Likely => 0.65,
+            Self::Likely => 0.75,
             Self::Close => 0.8,
             Self::Literal => 1.0,
         }
@@ -48,10 +49,14 @@ pub(crate) struct QueryWord {
     pub(crate) is_generic: bool,
     /// Whether related words have been added.
     pub(crate) is_widened: bool,
+    /// Whether the word itself or a synonym occurs in some title, keyword or summary.
+    pub(crate) is_subject: bool,
     /// Readings that match at least one document. Indexed by `u8`.
     pub(crate) readings: Vec<Reading>,
     /// Score per document, or 0 if it does not match.
     pub(crate) scores: Vec<f32>,
+    /// The highest of the scores.
+    pub(crate) best_score: f32,
     /// Per matching document, the index of the most certain reading that matches it.
     pub(crate) best_reading: Vec<u8>,
 }

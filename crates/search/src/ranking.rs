@@ -1,14 +1,14 @@
 //! Ranks hits by relevance, boosted by adoption, evaluation and recency.
 
 use std::cmp::Reverse;
-use std::collections::BinaryHeap;
 
-use crate::columns::Row;
+use crate::columns::{Row, Table};
 use crate::document_filter::abandoned;
-use crate::limits::HITS_MAX;
+use crate::limits::{BLOCK_HITS, HITS_MAX};
 use crate::matching::{Match, Tier};
 use crate::query::{Query, Sort};
 use crate::schema::column;
+use crate::share;
 use crate::snapshot::Snapshot;
 
 /// The boost for each doubling of the number of confirmed adopters, up to `ADOPTER_BOOST_MAX`.
@@ -46,6 +46,91 @@ struct SortKey {
     score: i64,
 }
 
+/// A hit with its reference, which is an ordinal within a segment or a string. Less is better.
+type Ranked<R> = (Reverse<SortKey>, R, usize);
+
+/// Applies the limit on a publisher's share to the hits of one query.
+struct Dealer<'a> {
+    rows: &'a [Row],
+    /// By publisher number: the number under which its hits are counted.
+    counted_as: Vec<u32>,
+    /// Number of hits up to the end of the page.
+    keep: usize,
+}
+
+impl<'a> Dealer<'a> {
+    fn new(table: &'a Table, query: &Query, keep: usize) -> Self {
+        let mut counted_as: Vec<u32> = (0..).take(table.publishers.len().max(1)).collect();
+        for group in &query.allied_publishers {
+            let mut first = None;
+            for number in group
+                .iter()
+                .filter_map(|key| table.publishers.get(&key[..]))
+            {
+                counted_as[*number as usize] = *first.get_or_insert(*number);
+            }
+        }
+        Self {
+            rows: &table.rows,
+            counted_as,
+            keep,
+        }
+    }
+
+    fn publisher(&self, document: usize) -> u32 {
+        self.counted_as[self.rows[document].publisher as usize]
+    }
+
+    /// Sorts and deals hits. Hits that the requested sort field orders are exempt, so that a list
+    /// by date stays in order.
+    fn deal<R: Ord>(&self, mut hits: Vec<Ranked<R>>) -> share::Dealt<Ranked<R>> {
+        hits.sort_unstable();
+        share::deal(hits, self.keep, |(Reverse(key), _, document)| {
+            (key.weight == 0 && key.sort_value <= 0).then(|| self.publisher(*document))
+        })
+    }
+}
+
+/// Collects the hits of one segment that may reach the page.
+///
+/// Further hits can only move a hit back. So a hit that misses the page here also misses it in the
+/// whole index.
+struct Collector<'a> {
+    dealer: &'a Dealer<'a>,
+    hits: Vec<Ranked<u32>>,
+    /// Hits below this one miss the page.
+    cutoff: Option<Ranked<u32>>,
+    /// The same for each publisher, indexed by its number.
+    publisher_cutoffs: Vec<Option<Ranked<u32>>>,
+}
+
+impl Collector<'_> {
+    #[inline]
+    fn push(&mut self, hit: Ranked<u32>) {
+        let misses = |cutoff: &Option<Ranked<u32>>| cutoff.as_ref().is_some_and(|last| hit > *last);
+        if misses(&self.cutoff)
+            || misses(&self.publisher_cutoffs[self.dealer.publisher(hit.2) as usize])
+        {
+            return;
+        }
+        self.hits.push(hit);
+        if self.hits.len() >= 2 * (self.dealer.keep + BLOCK_HITS) {
+            self.prune();
+        }
+    }
+
+    fn prune(&mut self) {
+        let dealt = self.dealer.deal(std::mem::take(&mut self.hits));
+        if dealt.is_full {
+            self.cutoff = dealt.kept.iter().max().copied();
+        }
+        for hit in dealt.rest.into_iter().rev() {
+            self.publisher_cutoffs[self.dealer.publisher(hit.2) as usize] = Some(hit);
+        }
+        self.hits = dealt.kept;
+    }
+}
+
 /// Returns the requested page as `(document, score)` pairs. Ties are broken by reference. `hits`
 /// must be sorted in ascending order.
 pub(crate) fn page(
@@ -60,7 +145,9 @@ pub(crate) fn page(
     let keep = query.offset + query.limit.min(HITS_MAX);
     let (rows, weights) = (snapshot.rows()?, weights(snapshot, query)?);
     let abandoned = abandoned(snapshot, query)?;
-    let mut ranked: Vec<(Reverse<SortKey>, String, usize)> = Vec::new();
+    let mut ranked: Vec<Ranked<String>> = Vec::new();
+    let dealer = Dealer::new(snapshot.table()?, query, keep);
+    let mut cutoff = None;
     for (first, segment) in snapshot.segments() {
         let segment_hits;
         (segment_hits, hits) =
@@ -68,8 +155,12 @@ pub(crate) fn page(
         let Some(references) = segment.fast_fields().str(column::REFERENCE)? else {
             continue;
         };
-        let mut threshold = ranked.get(keep - 1).map(|(key, ..)| (*key, u32::MAX));
-        let mut best = BinaryHeap::new();
+        let mut best = Collector {
+            dealer: &dealer,
+            hits: Vec::new(),
+            cutoff,
+            publisher_cutoffs: vec![None; dealer.counted_as.len()],
+        };
         for &document in segment_hits {
             let Some(found) = matches[document] else {
                 continue;
@@ -97,30 +188,21 @@ pub(crate) fn page(
                 tier: found.tier,
                 score: (f64::from(found.score) * boost * SCORE_STEPS + 0.5) as i64,
             };
-            if threshold
-                .is_some_and(|threshold| (Reverse(key), row.reference).cmp(&threshold).is_gt())
-            {
-                continue;
-            }
-            let candidate = (Reverse(key), row.reference, document);
-            if best.len() < keep {
-                best.push(candidate);
-            } else if let Some(mut worst) = best.peek_mut() {
-                threshold = Some((worst.0, worst.1));
-                if candidate < *worst {
-                    *worst = candidate;
-                }
-            }
+            best.push((Reverse(key), row.reference, document));
         }
-        for (key, ordinal, document) in best {
+        best.prune();
+        for (key, ordinal, document) in best.hits {
             let mut reference = String::new();
             references.ord_to_str(ordinal.into(), &mut reference)?;
             ranked.push((key, reference, document));
         }
-        ranked.sort();
-        ranked.truncate(keep);
+        let dealt = dealer.deal(ranked);
+        ranked = dealt.kept;
+        if dealt.is_full {
+            cutoff = ranked.iter().max().map(|(key, ..)| (*key, u32::MAX, 0));
+        }
     }
-    let page = ranked.into_iter().skip(query.offset);
+    let page = ranked.into_iter().take(keep).skip(query.offset);
     Ok(page
         .map(|(Reverse(key), _, document)| (document, key.score as f64 / SCORE_STEPS))
         .collect())
@@ -141,10 +223,11 @@ fn weights(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<u32>> {
 /// Returns the score multiplier for adoption, evaluation and recency.
 #[allow(clippy::cast_precision_loss)]
 fn boost_factor(row: &Row, now: Option<i64>) -> f64 {
-    let by_adopters = match row.adopters {
-        0 if row.was_in_use => UNCONFIRMED_USE_BOOST,
+    let others = row.adopters.saturating_sub(row.is_author_counted.into());
+    let by_adopters = match others {
+        0 if row.was_in_use && !row.is_author_counted => UNCONFIRMED_USE_BOOST,
         0 => 0.0,
-        _ => (BOOST_PER_DOUBLING * (1.0 + f64::from(row.adopters)).log2()).min(ADOPTER_BOOST_MAX),
+        _ => (BOOST_PER_DOUBLING * (1.0 + f64::from(others)).log2()).min(ADOPTER_BOOST_MAX),
     };
     let age = now.map_or(f64::INFINITY, |now| {
         now.saturating_sub(row.updated).max(0) as f64

@@ -10,7 +10,7 @@ use crate::document::PublisherKey;
 
 /// Index format version. Bump it whenever the fields, their contents or the analysis change. An
 /// index with a different version is rebuilt.
-pub(crate) const INDEX_VERSION: u32 = 7;
+pub(crate) const INDEX_VERSION: u32 = 8;
 
 /// Separates a facet's name from its value.
 pub(crate) const FACET_SEPARATOR: char = '\u{1f}';
@@ -105,8 +105,9 @@ pub(crate) struct Fields {
     pub(crate) adopters: Field,
     pub(crate) evaluated: Field,
     pub(crate) was_in_use: Field,
-    /// Stems of the document's labels. Labels are not searched for compounds, so *Wald* does not
-    /// match every entry of the county of Waldeck.
+    pub(crate) author_counted: Field,
+    /// Stems of the document's labels. Excluded from the vocabulary, so that *Wald* does not match
+    /// everything published by the county of Waldeck.
     pub(crate) labels: Field,
     /// Publisher plus slug or title, as a single term.
     pub(crate) name: Field,
@@ -151,6 +152,7 @@ pub(crate) mod column {
     pub(crate) const EXPIRES: &str = "expires";
     pub(crate) const ADOPTERS: &str = "adopters";
     pub(crate) const EVALUATED: &str = "evaluated";
+    pub(crate) const AUTHOR_COUNTED: &str = "author_counted";
     pub(crate) const WAS_IN_USE: &str = "was_in_use";
     pub(crate) const ANCHOR: &str = "anchor";
     pub(crate) const PART_OF: &str = "part_of";
@@ -182,8 +184,8 @@ pub(crate) fn schema() -> (Schema, Fields) {
         typical_words,
     };
     let classes = [
-        class("title", 5.0, 4.0),
-        class("other", 3.0, 12.0),
+        class("title", 4.0, 4.0),
+        class("other", 2.4, 12.0),
         class("summary", 2.0, 12.0),
         class("description", 1.0, 80.0),
     ];
@@ -201,6 +203,7 @@ pub(crate) fn schema() -> (Schema, Fields) {
         expires: builder.add_i64_field(column::EXPIRES, FAST),
         adopters: builder.add_u64_field(column::ADOPTERS, FAST),
         evaluated: builder.add_bool_field(column::EVALUATED, FAST),
+        author_counted: builder.add_bool_field(column::AUTHOR_COUNTED, FAST),
         was_in_use: builder.add_bool_field(column::WAS_IN_USE, FAST),
         name: builder.add_u64_field("name", INDEXED),
         anchor: builder.add_u64_field(column::ANCHOR, FAST),

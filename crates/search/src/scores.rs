@@ -6,7 +6,7 @@
 use tantivy::Term;
 use tantivy::query::Bm25Weight;
 
-use crate::analysis::Language;
+use crate::analysis::{self, Language};
 use crate::compound_cache::Compounds;
 use crate::positions::positions;
 use crate::schema::{CLASSES, ClassMask, TextClass};
@@ -76,6 +76,36 @@ impl Snapshot {
                 Ok(())
             }
         }
+    }
+
+    /// Returns the documents whose German title has the same words as `text`, in ascending order.
+    pub(crate) fn titled(&self, text: &str) -> tantivy::Result<Vec<usize>> {
+        let words = analysis::words(text, Language::German);
+        let field = self.fields.classes[0].german;
+        let mut titled = Vec::new();
+        for (first, segment) in self.segments() {
+            let lengths = segment.get_fieldnorms_reader(field)?;
+            let mut found: Option<Vec<usize>> = None;
+            for word in &words {
+                let mut next = Vec::new();
+                let term = Term::from_field_text(field, &word.stem);
+                for_each_posting(segment, &term, |document, _| {
+                    let at = first + document as usize;
+                    if lengths.fieldnorm(document) as usize == words.len()
+                        && found
+                            .as_ref()
+                            .is_none_or(|found| found.binary_search(&at).is_ok())
+                    {
+                        next.push(at);
+                    }
+                })?;
+                if found.insert(next).is_empty() {
+                    break;
+                }
+            }
+            titled.extend(found.unwrap_or_default());
+        }
+        Ok(titled)
     }
 
     fn word_matches(

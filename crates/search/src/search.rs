@@ -6,7 +6,7 @@ use tantivy::schema::{Field, Value};
 use crate::document::PublisherKey;
 use crate::document_filter::{self, Visibility};
 use crate::facets::FacetCounts;
-use crate::families::Member;
+use crate::families::{self, Member};
 use crate::interpret::Interpreter;
 use crate::limits::SUGGESTIONS_MAX;
 use crate::matching::{Matches, Tier};
@@ -27,12 +27,15 @@ struct Search<'a> {
     visibility: Vec<Option<Visibility>>,
     /// Empty unless `query.collapse` is set.
     members: &'a [Member],
+    solutions: &'a [Vec<usize>],
 }
 
 /// The matches that pass the filters.
 struct Selection {
     visible: Vec<usize>,
     collapsed: Vec<Member>,
+    /// Documents that another document of their solution represents.
+    represented: Vec<Member>,
     hidden_expired: u64,
 }
 
@@ -54,6 +57,10 @@ pub(crate) fn execute(
         &[]
     };
     matches.inherit(members, &admitted);
+    let solutions = snapshot.solutions(&query.solutions)?;
+    if !query.text.trim().is_empty() {
+        matches.inherit(&families::fold(&solutions, |at| admitted[at]), &admitted);
+    }
     let visibility = document_filter::visibilities(snapshot, query, |document| {
         matches.by_document[document].is_some()
     })?;
@@ -63,6 +70,7 @@ pub(crate) fn execute(
         matches,
         visibility,
         members,
+        solutions: &solutions,
     };
 
     let selection = search.select(None)?;
@@ -101,11 +109,12 @@ impl Search<'_> {
             }
             passing = narrowed;
         }
+        let is_named = |document: usize| {
+            self.matches.by_document[document].is_some_and(|found| found.tier == Tier::Named)
+        };
         let mut collapsed = Vec::new();
         for member in self.members.iter().filter(|member| member.is_folded) {
-            let is_named = self.matches.by_document[member.document]
-                .is_some_and(|found| found.tier == Tier::Named);
-            if !is_named
+            if !is_named(member.document)
                 && [member.document, member.solution]
                     .iter()
                     .all(|at| passing[*at] == Some(Visibility::Visible))
@@ -114,7 +123,15 @@ impl Search<'_> {
                 collapsed.push(*member);
             }
         }
+        let mut represented = families::fold(self.solutions, |document| {
+            passing[document] == Some(Visibility::Visible)
+        });
+        represented.retain(|member| !is_named(member.document));
+        for member in &represented {
+            passing[member.document] = None;
+        }
         Ok(Selection {
+            represented,
             visible: positions(&passing, |state| *state == Some(Visibility::Visible)),
             collapsed,
             hidden_expired: passing
@@ -135,9 +152,13 @@ impl Search<'_> {
     /// visible with their hit counts.
     fn facets(&self, selection: &Selection) -> tantivy::Result<FacetCounts> {
         let table = self.snapshot.facet_table()?;
-        let mut facets = table.count(&selection.visible, &selection.collapsed);
+        let mut facets = table.count(
+            &selection.visible,
+            &selection.collapsed,
+            &selection.represented,
+        );
         // No need to recount if the filters removed nothing.
-        if selection.visible.len() + selection.collapsed.len()
+        if selection.visible.len() + selection.collapsed.len() + selection.represented.len()
             == self
                 .visibility
                 .iter()
@@ -150,7 +171,7 @@ impl Search<'_> {
             let wider = self.select(Some(name))?;
             facets.extend(
                 table
-                    .count(&wider.visible, &wider.collapsed)
+                    .count(&wider.visible, &wider.collapsed, &wider.represented)
                     .remove_entry(name),
             );
         }
@@ -245,9 +266,8 @@ impl Search<'_> {
             substitutes,
             missing,
             found_in: member.as_ref().map(|member| self.key(member)),
-            collapsed: selection
-                .collapsed
-                .iter()
+            collapsed: (selection.collapsed.iter())
+                .chain(&selection.represented)
                 .filter(|member| member.solution == document)
                 .count() as u64,
         })

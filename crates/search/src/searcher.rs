@@ -6,7 +6,9 @@ use std::sync::{Arc, PoisonError, RwLock};
 use tantivy::schema::{IndexRecordOption, Value};
 use tantivy::{DocAddress, DocSet, IndexReader, ReloadPolicy, TERMINATED, TantivyDocument, Term};
 
+use crate::candidates::Pool;
 use crate::document::PublisherKey;
+use crate::key_terms::KeyTerms;
 use crate::limits::{FILTER_VALUES_MAX, OFFSET_MAX, STORE_CACHE_BLOCKS};
 use crate::query::{Query, SearchError, SearchResults};
 use crate::schema::{Fields, column};
@@ -143,6 +145,22 @@ impl Searcher {
             }
         }
         Ok(found)
+    }
+
+    /// Returns the publisher and slug of the entries that may fit `terms`, pool by pool. Skips
+    /// entries that expired before `now`, in Unix seconds.
+    ///
+    /// # Errors
+    ///
+    /// [`SearchError::Unreadable`].
+    pub fn candidates(
+        &self,
+        terms: &KeyTerms,
+        pools: &[Pool],
+        now: i64,
+        is_admitted: &dyn Fn(&PublisherKey) -> bool,
+    ) -> Result<Vec<(PublisherKey, String)>, SearchError> {
+        Ok(self.snapshot().candidates(terms, pools, now, is_admitted)?)
     }
 
     /// Returns the slugs of a publisher's documents that are still on disk. This includes documents

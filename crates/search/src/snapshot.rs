@@ -1,7 +1,7 @@
 //! A point-in-time view of the index, with lazily built caches.
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, OnceLock};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use tantivy::index::SegmentId;
 use tantivy::schema::IndexRecordOption;
@@ -9,7 +9,7 @@ use tantivy::{DocAddress, DocId, DocSet, SegmentReader, TERMINATED, TantivyDocum
 
 use crate::analysis::ending_filter::EndingFilter;
 use crate::analysis::{Language, words};
-use crate::columns::{self, Row};
+use crate::columns::{self, Row, Table};
 use crate::compound_cache::CompoundCache;
 use crate::facets::FacetTable;
 use crate::families::{self, Member};
@@ -18,6 +18,9 @@ use crate::segment_words::SegmentWords;
 
 /// Vocabulary by segment. Segments are immutable, so each is read only once.
 pub(crate) type WordsBySegment = BTreeMap<SegmentId, Arc<SegmentWords>>;
+
+/// Groups of anchors or documents.
+pub(crate) type Groups<T> = Arc<Vec<Vec<T>>>;
 
 /// The index as of one commit. Documents are numbered consecutively across all segments.
 pub(crate) struct Snapshot {
@@ -28,8 +31,10 @@ pub(crate) struct Snapshot {
     endings: OnceLock<EndingFilter>,
     previous_words: WordsBySegment,
     members: OnceLock<Vec<Member>>,
+    /// The solutions of the latest queries, with their documents.
+    solutions: Mutex<Vec<(Groups<u64>, Groups<usize>)>>,
     facet_table: OnceLock<FacetTable>,
-    rows: OnceLock<Vec<Row>>,
+    table: OnceLock<Table>,
     pub(crate) compound_cache: Mutex<CompoundCache>,
 }
 
@@ -47,8 +52,9 @@ impl Snapshot {
             words: OnceLock::new(),
             endings: OnceLock::new(),
             members: OnceLock::new(),
+            solutions: Mutex::default(),
             facet_table: OnceLock::new(),
-            rows: OnceLock::new(),
+            table: OnceLock::new(),
             previous_words,
             compound_cache: Mutex::default(),
         }
@@ -162,6 +168,26 @@ impl Snapshot {
         .map(Vec::as_slice)
     }
 
+    /// Returns the documents of each solution. Caches two groupings, because the public page has
+    /// its own.
+    pub(crate) fn solutions(&self, groups: &Groups<u64>) -> tantivy::Result<Groups<usize>> {
+        if groups.is_empty() {
+            return Ok(Arc::default());
+        }
+        let mut cache = self
+            .solutions
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
+        if let Some((_, known)) = cache.iter().find(|(key, _)| Arc::ptr_eq(key, groups)) {
+            return Ok(Arc::clone(known));
+        }
+        let segments: Vec<_> = self.segments().collect();
+        let documents = Arc::new(families::solutions(&segments, groups)?);
+        cache.truncate(1);
+        cache.insert(0, (Arc::clone(groups), Arc::clone(&documents)));
+        Ok(documents)
+    }
+
     pub(crate) fn facet_table(&self) -> tantivy::Result<&FacetTable> {
         cached(&self.facet_table, || {
             FacetTable::read(self.searcher.segment_readers())
@@ -169,10 +195,13 @@ impl Snapshot {
     }
 
     pub(crate) fn rows(&self) -> tantivy::Result<&[Row]> {
-        cached(&self.rows, || {
+        Ok(&self.table()?.rows)
+    }
+
+    pub(crate) fn table(&self) -> tantivy::Result<&Table> {
+        cached(&self.table, || {
             columns::read(self.searcher.segment_readers())
         })
-        .map(Vec::as_slice)
     }
 
     fn loaded_words(&self) -> WordsBySegment {

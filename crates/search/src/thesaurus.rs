@@ -75,6 +75,13 @@ pub(crate) fn official_words(word: &Word) -> &'static [&'static str] {
     found.map_or(&[], Vec::as_slice)
 }
 
+/// Returns the stems of the listed everyday words that start with `prefix`.
+pub(crate) fn everyday_with_prefix(prefix: &str) -> impl Iterator<Item = &'static str> {
+    let from = OFFICIAL.range(prefix.to_owned()..);
+    from.map(|(stem, _)| stem.as_str())
+        .take_while(move |stem| stem.starts_with(prefix))
+}
+
 /// Whether `text` is the stem of a listed everyday word. Stems under four letters are excluded,
 /// since they are mostly abbreviations that occur in other words by chance.
 pub(crate) fn is_everyday(text: &str) -> bool {

@@ -86,10 +86,30 @@ impl Snapshot {
                     .map(str::to_owned),
             );
         }
+        if close.is_empty() && language == Language::German {
+            close.extend(self.corrected_first_part(typed)?);
+        }
         Ok(distinct_stems(
             close.into_iter().take(CORRECTIONS_MAX).collect(),
             language,
         ))
+    }
+
+    /// Corrects a long word that occurs only as the start of a compound, so *Bildbearbeitng* finds
+    /// *Bildbearbeitungsprogramm*.
+    fn corrected_first_part(&self, typed: &str) -> tantivy::Result<Option<String>> {
+        let is_long = typed.len() >= 2 * PREFIX_LETTERS;
+        let Some(prefix) = typed.get(..PREFIX_LETTERS).filter(|_| is_long) else {
+            return Ok(None);
+        };
+        let segments = self.words()?.values();
+        let starts = segments
+            .flat_map(|words| words.with_prefix(prefix, Language::German))
+            .flat_map(|line| (typed.len() - 1..=typed.len() + 1).filter_map(|end| line.get(..end)))
+            // A start that differs only in its last letter is cut at the wrong position.
+            .filter(|start| start.chars().last() == typed.chars().last());
+        let close = starts.filter(|start| typos::is_one_edit_apart(start, typed));
+        Ok(close.min().map(str::to_owned))
     }
 
     /// Whether any segment has `hash` in the set selected by `select`. Read errors are ignored here,

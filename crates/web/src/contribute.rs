@@ -138,7 +138,7 @@ fn handle_form(
     let answers = form_request
         .form
         .as_deref()
-        .map_or_else(|| FormValues::suggested(ui), FormValues::parse);
+        .map_or_else(|| FormValues::suggested(ui, about), FormValues::parse);
     let show = |status, errors: &[FieldError], alert: Option<&str>| {
         let page = form::Page {
             ui,

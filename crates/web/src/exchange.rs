@@ -3,7 +3,7 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    ApiResponse, CompareData, CompareRequest, OverviewData, OverviewRequest, PaperData,
+    ApiResponse, CompareData, CompareRequest, Need, OverviewData, OverviewRequest, PaperData,
     PaperRequest, PublisherData, PublisherRequest, SearchData, SearchRequest, ShowData,
     ShowRequest, StatusData, StatusRequest, UntrustedText,
 };
@@ -27,6 +27,8 @@ pub trait Source {
     fn publisher(&self, request: &PublisherRequest) -> Result<ApiResponse<PublisherData>, Failure>;
     /// Equivalent to `kreisnetz status`.
     fn status(&self, request: &StatusRequest) -> Result<ApiResponse<StatusData>, Failure>;
+    /// Returns up to `limit` open support requests, newest first and one per county.
+    fn needs(&self, limit: usize, language: Language) -> Result<Vec<Need>, Failure>;
     /// Returns the file that `kreisnetz proof` writes.
     fn proof(&self, reference: &str) -> Result<Vec<u8>, Failure>;
     /// Returns the title of an entry, if it is stored.

@@ -63,6 +63,7 @@ fn public_route(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, Fail
         | (["entries"], "" | "csv" | "json")
         | (["entries", _, _], "" | "json" | "proof")
         | (["compare" | "map"], "" | "csv")
+        | (["record"], "" | "doc")
         | (["licences"], "txt") => route(ui),
         (["entries", county, slug, "files"], "") => {
             files::public_page(ui, &format!("{county}/{slug}"))
@@ -113,6 +114,8 @@ fn route(ui: &Ui<'_>) -> Result<Response, Failure> {
         (["entries", county, slug], "proof") => entry::proof(ui, &format!("{county}/{slug}")),
         (["compare"], "") => compare::page(ui),
         (["compare"], "csv") => compare::csv(ui),
+        (["record"], "") => paper::record_page(ui),
+        (["record"], "doc") => paper::record_document(ui),
         (["paper"], "") => paper::page(ui),
         (["paper"], "doc") => paper::document(ui),
         (["publishers", county], "") => publisher::page(ui, county),

@@ -2,7 +2,7 @@
 
 use kreisnetz_api::SearchHit;
 use kreisnetz_present::wording::text::line;
-use kreisnetz_present::wording::{costs, labels, notices};
+use kreisnetz_present::wording::{costs, labels, notices, solution};
 
 use crate::rich_text::Span;
 use crate::ui::Ui;
@@ -17,6 +17,8 @@ pub(crate) struct Teaser {
     /// Excerpt with the matched words; empty if it would repeat the summary.
     pub(crate) passage: Vec<Span>,
     pub(crate) why: String,
+    /// The other entries of the solution, and its use in similar counties.
+    pub(crate) notes: Vec<String>,
     pub(crate) facts: Vec<Span>,
     pub(crate) is_comparable: bool,
 }
@@ -33,14 +35,21 @@ impl Teaser {
             ..Span::plain(&text)
         };
         let mut facts = vec![
-            Span::plain(&labels::kind(language, &entry.kind)),
-            Span::plain(entry.publisher.name.as_untrusted()),
+            Span::plain(&solution::kind(language, entry)),
+            match entry.product {
+                Some(_) => Span::plain(&solution::product(language, entry)),
+                None => Span::plain(entry.publisher.name.as_untrusted()),
+            },
         ];
         facts.extend(notices::badges(language, hit).map(strong));
         facts.push(Span::plain(&costs::brief(language, &hit.usage.costs)));
         facts.push(Span::plain(&labels::mirror(language, entry)));
         facts.retain(|fact| !fact.text.is_empty());
+        let peers = hit.peer_uses.iter();
+        let notes = peers.map(|peer| solution::peer_use(language, peer));
+        let notes = notes.chain([solution::other_entries(language, hit)]);
         Self {
+            notes: notes.filter(|note| !note.is_empty()).collect(),
             reference: entry.reference.clone(),
             href: ui.entry_href(&entry.reference),
             lang: entry.lang.clone(),

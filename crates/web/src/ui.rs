@@ -4,12 +4,12 @@ use kreisnetz_api::facets::OTHER_KINDS;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, Language, Value, args, instant, integer, utc_day};
 use kreisnetz_api::{
-    ApiResponse, Entry, Moment, OverviewData, OverviewRequest, Publisher, PublisherKind,
-    SearchRequest, ShowData, ShowRequest,
+    ApiResponse, Entry, Moment, Need, OverviewData, OverviewRequest, Publisher, SearchRequest,
+    ShowData, ShowRequest,
 };
-use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::schema::licence;
 use kreisnetz_entries::schema::{self, Listing};
+pub(crate) use kreisnetz_present::wording::labels::{county_of, full_name};
 use kreisnetz_present::wording::text::line;
 
 use crate::assets;
@@ -206,6 +206,15 @@ impl<'a> Ui<'a> {
         Some(Link::new(line(&title), self.entry_href(reference)))
     }
 
+    /// Returns the link "We need this too", unless this county cannot join the request or already
+    /// has.
+    pub(crate) fn join_link(&self, need: &Need) -> Option<Link> {
+        let href = self.href("/contribute/request", [("ref", need.reference.as_str())]);
+        let own = self.overview.own.as_ref();
+        own.filter(|own| own.ags.is_some() && !need.includes(own))
+            .map(|_| Link::new(self.say("web-need-join"), href))
+    }
+
     /// Explains in plain language what the entry's licence permits.
     pub(crate) fn licence_meaning(&self, entry: &Entry) -> Option<String> {
         let family = licence::family(entry.licence.as_ref()?.as_untrusted());
@@ -363,21 +372,6 @@ impl Ui<'_> {
         );
         self.text("web-foot", &args!["when" => when, "entries" => self.overview.entries, "catalogs" => self.overview.catalogs])
     }
-}
-
-/// Returns the official data of a publisher that is a county.
-pub(crate) fn county_of(publisher: &Publisher) -> Option<&'static County> {
-    let ags = publisher
-        .ags
-        .as_ref()
-        .filter(|_| publisher.kind == PublisherKind::County)?;
-    county::by_ags(ags.parse().ok()?)
-}
-
-/// Returns the full name, such as "Landkreis Uelzen".
-pub(crate) fn full_name(publisher: &Publisher) -> String {
-    let county = county_of(publisher).filter(|_| !publisher.disputed);
-    county.map_or_else(|| line(&publisher.name), County::full_name)
 }
 
 fn build_href<'p>(

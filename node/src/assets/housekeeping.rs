@@ -272,16 +272,34 @@ impl Assets {
         }
         let live: BTreeSet<Digest> = wanted.keys().copied().collect();
         let mut offered = live.clone();
-        let adopted = self.adopted_assets();
-        for asset in &adopted {
+        let mut adopted = Vec::new();
+        for (asset, is_public) in self.adopted_assets() {
             let digest = asset.summary.digest;
             wanted
                 .entry(digest)
                 .or_default()
                 .insert(RetentionReason::Adopted);
-            if membership.is_member_or_own(&asset.subject.0) {
-                offered.insert(digest);
+            // Any peer can ask which files a node has. To hide a private version, the node serves
+            // only the current files, and keeps those even if it runs an older version.
+            if is_public {
+                offered.extend(
+                    membership
+                        .is_member_or_own(&asset.subject.0)
+                        .then_some(digest),
+                );
+            } else if is_steward
+                && kept.contains_key(&digest)
+                && let Some((_, assets)) = known.get(&asset.subject.0)
+                && let Some(current) = assets.iter().find(|it| it.subject == asset.subject)
+                && current.summary.digest != digest
+            {
+                let reasons = wanted.entry(current.summary.digest).or_default();
+                if reasons.is_empty() {
+                    missing.push((current.clone(), RetentionReason::Adopted));
+                }
+                reasons.insert(RetentionReason::Adopted);
             }
+            adopted.push(asset);
         }
         if let Some(trusted) = &trusted {
             let held = kept.iter().filter(|(digest, kept)| {
@@ -435,20 +453,19 @@ impl Assets {
         Some(assets.collect())
     }
 
-    /// Returns the assets that this county has adopted and still uses, at the adopted version.
-    fn adopted_assets(&self) -> Vec<AssetFiles> {
+    /// Returns the assets that this county has adopted and still uses, at the adopted version, and
+    /// whether the county has published that version.
+    fn adopted_assets(&self) -> Vec<(AssetFiles, bool)> {
         let (derived, own) = (self.store_view.derived(), self.store_view.membership().own);
         let live = derived
             .adoptions
             .by_adopter(own)
             .filter(|(_, adoption)| adoption.stage != "ended");
         let files = live.filter_map(|(_, adoption)| {
-            let bytes = self
-                .store_view
-                .reader
-                .entry(&adoption.about_digest)
-                .ok()??;
-            AssetFiles::from_entry(adoption.target.0, &Entry::parse(&bytes).ok()?)
+            let digest = derived.versions.digest(adoption)?;
+            let entry = Entry::parse(&self.store_view.reader.entry(&digest).ok()??).ok()?;
+            let files = AssetFiles::from_entry(adoption.target.0, &entry)?;
+            Some((files, adoption.pin.is_some()))
         });
         files.collect()
     }

@@ -88,7 +88,7 @@ fn evict(store: &BlobStore, digest: &Digest) -> Result<(), WriteError> {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use kreisnetz_blobs::{Limits, Reserve};
+    use kreisnetz_blobs::Limits;
     use kreisnetz_entries::manifest::ManifestFile;
 
     use super::*;
@@ -104,7 +104,7 @@ mod tests {
         let limits = Limits {
             quota_per_publisher: 100_000,
             total: 30_000,
-            free_min: Reserve::Bytes(0),
+            free_min: 0,
         };
         let (store, spare) = (
             BlobStore::open(folder.path(), limits).unwrap(),

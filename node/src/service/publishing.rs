@@ -2,7 +2,7 @@
 
 use kreisnetz_api::{
     AcknowledgeData, AcknowledgeRequest, AdoptData, AdoptRequest, ApiResult, FetchRequest,
-    PublishData, PublishRequest, VouchData, VouchRequest, WithdrawRequest,
+    PublishData, PublishRequest, RecallRequest, VouchData, VouchRequest, WithdrawRequest,
 };
 use kreisnetz_catalog::CATALOG_BYTES_MAX;
 use tokio::sync::watch;
@@ -34,6 +34,13 @@ impl Handler for WithdrawRequest {
     async fn handle(self, node: &Node) -> ApiResult<PublishData> {
         node.home.require_publisher()?;
         node.authoring.withdraw(self).await
+    }
+}
+
+impl Handler for RecallRequest {
+    async fn handle(self, node: &Node) -> ApiResult<PublishData> {
+        node.home.require_publisher()?;
+        node.authoring.recall(self).await
     }
 }
 

@@ -291,7 +291,7 @@ impl Node {
         let (contacts, owners) = read.map_err(Failure::internal)?;
         let mut wanted = Vec::from_iter(self.lookups.0.borrow().iter().copied());
         wanted.extend(membership.register.referenced_publishers());
-        let trustees = AddressBook::dialable_charter_contacts(&membership);
+        let trustees = AddressBook::charter_contacts(&membership.charter);
         let admission = Arc::new(membership.admission.clone());
         let forwarded = async {
             let net = &self.net;

@@ -118,8 +118,8 @@ impl<P: Clone + Ord> Engine<P> {
                 self.want(publisher, rank, peer, self.now.millis + wait, false);
                 self.plan_fallback(publisher, peer, self.now.millis + wait);
             }
-            (Reason::Unadmitted, Some((publisher, _))) => {
-                self.non_member_announced(peer, publisher)
+            (Reason::Unadmitted, Some((publisher, rank))) => {
+                self.non_member_announced(peer, publisher, rank)
             }
             (Reason::UnknownVersion | Reason::Old | Reason::Known, _) => {}
             _ => return Verdict::Reject(reason),

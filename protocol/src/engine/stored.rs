@@ -58,7 +58,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.advance(head);
         // Gossip does not redeliver messages, so neighbours can only learn of this head by
         // reconciling.
-        if self.announced_too_early.remove(&publisher) {
+        if self.announced_too_early.remove(&publisher).is_some() {
             self.greet_all();
         }
     }

@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use kreisnetz_catalog::Rank;
 use kreisnetz_identity::{Digest, Identity, IdentityError, PublisherId};
 
 use super::Engine;
@@ -80,11 +81,12 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Handles a non-member's announcement. Fetches the non-member's inception, but not its
     /// catalog.
-    pub(super) fn non_member_announced(&mut self, peer: &P, publisher: PublisherId) {
+    pub(super) fn non_member_announced(&mut self, peer: &P, publisher: PublisherId, rank: Rank) {
         if self.announced_too_early.len() >= STRANGERS_WANTED_MAX {
             self.announced_too_early.clear();
         }
-        self.announced_too_early.insert(publisher);
+        self.announced_too_early
+            .insert(publisher, (peer.clone(), rank));
         if self.lacks_identity(&publisher)
             && self.sessions.allow_self_announcement(peer, self.now.millis)
         {
@@ -92,8 +94,20 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Handles an inception that a peer has sent unasked. The limits for announcements of
-    /// non-members apply.
+    /// Pulls the catalogs that new members announced before their admission. A greeting is not
+    /// enough: a publisher that only the local policy admits does not list its own head.
+    pub(super) fn want_announced_too_early(&mut self) {
+        let announced = self.announced_too_early.iter();
+        let admitted: Vec<_> = announced
+            .filter(|(id, (peer, _))| self.is_member(id) && self.sessions.is_connected(peer))
+            .map(|(id, (peer, rank))| (*id, peer.clone(), *rank))
+            .collect();
+        for (publisher, peer, rank) in admitted {
+            self.want(publisher, rank, &peer, self.now.millis, false);
+        }
+    }
+
+    /// Handles a submitted inception, under the same limits as a non-member's announcement.
     pub(super) fn introduced(&mut self, peer: &P, inception: &[u8]) -> Response {
         if !self.sessions.allow_self_announcement(peer, self.now.millis) {
             return Response::Busy(SELF_ANNOUNCE_MS_MIN);

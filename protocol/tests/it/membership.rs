@@ -72,3 +72,17 @@ fn greets_peers_after_storing_newcomer() {
     let stored = outputs(&mut engine, Input::Stored { publisher, outcome });
     assert!(matches!(requests(&stored)[..], [(7, Request::Hello(_))]));
 }
+
+#[test]
+fn pulls_catalog_that_was_announced_before_admission() {
+    let (mut engine, coesfeld) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
+    let members = |count| Input::AdmissionChanged {
+        admission: Arc::new(admission(0..count)),
+    };
+    outputs(&mut engine, members(1));
+    connect(&mut engine, COESFELD);
+    gossip(&mut engine, COESFELD, coesfeld.head_at(1).bytes());
+    let sent = requests(&outputs(&mut engine, members(2)));
+    let is_pull = |(_, request): &(usize, Request)| !matches!(request, Request::Hello(_));
+    assert!(sent.iter().any(is_pull), "{sent:?}");
+}

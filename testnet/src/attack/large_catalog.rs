@@ -55,8 +55,20 @@ pub(super) fn entry(number: u64) -> Entry {
 
 /// Announces the head and serves the catalog, reconnecting whenever the node disconnects.
 pub(super) async fn offer(target: Target, member: Publisher, catalog: Catalog, announced: Count) {
+    offer_from(0, target, member, catalog, announced).await;
+}
+
+/// Like [`offer`], starting with the visitor `first`. Members that attack together need different
+/// transport keys.
+pub(super) async fn offer_from(
+    first: u16,
+    target: Target,
+    member: Publisher,
+    catalog: Catalog,
+    announced: Count,
+) {
     let head = member.head(1, None, catalog.summary);
-    for visitor in (0..).map(Visitor::hostile) {
+    for visitor in (first..).map(Visitor::hostile) {
         let offering = async {
             let connection = Connection::open(
                 &target,

@@ -153,7 +153,7 @@ fn folders_match_demo_counties() {
             .collect()
     };
     let mut folders = named(&folder());
-    for step in ["programme", "carry"] {
+    for step in ["programme", "carry", "inventories"] {
         assert!(folders.remove(step), "missing folder of demo step {step}");
         assert!(named(&folder().join(step)).is_subset(&slugs), "{step}");
     }

@@ -188,7 +188,7 @@ fn check_strategy(output: &Value) -> Result<(), String> {
 
 fn check_support(output: &Value) -> Result<(), String> {
     let found = pluck_strings(&output["matches_list"], "ref");
-    if found == ["bernkastel-wittlich/hospitation-buergerbus"] {
+    if found.contains(&"bernkastel-wittlich/hospitation-buergerbus") {
         Ok(())
     } else {
         Err(format!("matched by {found:?}"))

@@ -8,7 +8,7 @@ use kreisnetz_api::failure::Failure;
 
 use kreisnetz_entries::json_schema;
 use kreisnetz_home::config::LoadedConfig;
-use kreisnetz_home::{WITHDRAWN_FOLDER, charter_file, io_failure, is_absent};
+use kreisnetz_home::{VERSIONS_FILE, WITHDRAWN_FOLDER, charter_file, io_failure, is_absent};
 use kreisnetz_replica::index::SYNONYMS_FILE;
 
 /// A file to back up and its name in the archive.
@@ -25,8 +25,8 @@ pub(super) struct Members {
     pub(super) outside: Vec<String>,
 }
 
-/// Lists the settings, synonyms, charter, policy, drafts and conflicts, named by their paths
-/// relative to the home. Symlinks are not followed and are reported in `outside`.
+/// Lists the settings, synonyms, versions in use, charter, policy, drafts and conflicts, named by
+/// their paths relative to the home. Symlinks are not followed and are reported in `outside`.
 ///
 /// # Errors
 ///
@@ -37,6 +37,7 @@ pub(super) fn list_members(loaded: &LoadedConfig) -> Result<Members, Failure> {
     for path in [
         Path::new("config.toml"),
         Path::new(SYNONYMS_FILE),
+        Path::new(VERSIONS_FILE),
         Path::new(charter_file::FILE_NAME),
         &node.policy_file,
     ] {

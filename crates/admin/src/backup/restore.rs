@@ -85,7 +85,7 @@ fn write_member(home: &Home, name: &str, source: &mut dyn Read) -> Result<(), Fa
     if let Some(folder) = path.parent() {
         create_folder(folder, FOLDER_MODE)?;
     }
-    let mode = if name == "config.toml" {
+    let mode = if name == "config.toml" || name == kreisnetz_home::VERSIONS_FILE {
         SECRET_MODE
     } else {
         PLAIN_MODE

@@ -7,7 +7,7 @@ list-summary =
     } in { $catalogs ->
         [one] { $catalogs } Katalog
        *[other] { $catalogs } Katalogen
-    }
+    }, ohne Nutzungsmeldungen, Kreisprofile und Abgelaufenes
 list-topics = Handlungsfelder
 list-most-used = Am häufigsten genutzt
 list-newest = Neueste
@@ -22,7 +22,7 @@ list-column-topic = Handlungsfeld
 list-column-name = Name
 list-column-land = Land
 list-column-distance = km
-list-next-views = kreisnetz liste themen (oder kreise, nachbarn, neueste, meistgenutzt)
+list-next-views = kreisnetz liste alle (oder themen, kreise, ähnliche, neueste, meistgenutzt)
 list-next-topic = kreisnetz liste { $name }
 list-next-show = kreisnetz zeige { $name }
 list-next-profile = kreisnetz zeige { $name }/county
@@ -32,7 +32,7 @@ show-also-entry = „{ $name }“ ist auch ein Eintrag: kreisnetz zeige { $ref }
 
 error-usage-list = Eine Liste „{ $value }“ gibt es nicht
 hint-usage-list =
-    möglich sind themen, kreise, nachbarn, neueste, meistgenutzt, alle oder der Name eines Handlungsfelds, einer Art oder eines Kreises
+    möglich sind themen, kreise, nachbarn, ähnliche, neueste, meistgenutzt, alle oder der Name eines Handlungsfelds, einer Art oder eines Kreises
     danach suchen: kreisnetz suche { $words }
 error-missing_input-neighbours = Dieser Datenordner gehört zu keinem Kreis; für „nachbarn“ fehlt daher der Kreis
 hint-missing_input-neighbours = nennen Sie ihn, etwa: kreisnetz liste nachbarn uelzen
@@ -95,6 +95,8 @@ hint-unknown_command-log =
     das Protokoll des Knotens, mit dem Paket: journalctl -u kreisnetz
 hint-unknown_command-diff =
     zwei Einträge nebeneinander: kreisnetz vergleiche EINTRAG EINTRAG
+    was ein Kreis anbietet und nutzt: kreisnetz zeige KREIS
+    was ähnliche Kreise nutzen: kreisnetz liste ähnliche
     Änderungen seit Ihrer Nachnutzung: kreisnetz zeige EINTRAG --diff
     Ihre unveröffentlichten Änderungen: kreisnetz veröffentlichen --dry-run
 hint-unknown_command-approve =
@@ -119,6 +121,8 @@ help-command-list =
       themen               die Handlungsfelder mit der Zahl ihrer Einträge
       kreise               alle Mitglieder
       nachbarn [KREIS]     die Mitglieder in der Nähe Ihres Kreises oder von KREIS
+      ähnliche [KREIS]     was ähnliche Kreise nutzen, von wem, zu welchem Preis;
+                           weitere Wörter grenzen ein: ähnliche E-Akte
       neueste              zuletzt angelegte oder geänderte Einträge
       meistgenutzt         Einträge, die die meisten Kreise nutzen
       alle                 alle Einträge
@@ -153,6 +157,7 @@ help-topic-all =
       entwurf, draft                 Entwürfe anlegen, bearbeiten und prüfen
       veröffentlichen, publish       Entwürfe signieren und veröffentlichen
       zurückziehen, withdraw         einen Eintrag zurückziehen
+      rückruf, recall                vor Versionen eines Eintrags warnen
     Mitglieder und Nachweise
       einladen, invite               eine Einladung erstellen
       aufnahme, pending              wer auf Aufnahme wartet

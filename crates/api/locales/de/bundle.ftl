@@ -85,7 +85,7 @@ hint-exists-yes = mit --yes ersetzen
 hint-import_invalid-bundle =
     ein anderer Kreis erstellt es mit: kreisnetz export bundle -o DATEI
     eigene Software beschreiben: kreisnetz entwurf neu Dienst NAME
-    eine publiccode.yml einlesen: kreisnetz draft import DATEI
+    eine Tabelle oder publiccode.yml einlesen: kreisnetz draft import DATEI
 hint-import_invalid-download = die Datei mit dem Browser laden, dann: kreisnetz import DATEI
 hint-import_invalid-bundle_newer = das neuere kreisnetz installieren
 hint-network_mismatch-bundle = ein Bündel des eigenen Netzes anfordern

@@ -11,6 +11,24 @@ origin-listed = { $kind }, eingetragen von { $name }
 origin-updated = Stand { $day }
 change-files = Die Dateien haben sich geändert.
 
+heading-operators = Betrieb für andere
+heading-procurement = Beschaffung
+heading-papers = Unterlagen
+heading-notes = Bemerkungen
+sourcing-count =
+    { $name } ({ $count ->
+        [one] 1 Kreis
+       *[other] { $count } Kreise
+    })
+sourcing-offer = Angebot von { $name }
+sourcing-laender = nur für { $names }
+sourcing-provider = Dienstleister: { $name }
+sourcing-until = Vertrag bis { $day }
+sourcing-more = und { $count } weitere
+column-contract-until = Vertrag bis
+column-product = Produkt
+licence-proprietary = proprietär
+paper-sourcing = Beschaffung und Betrieb
 heading-use = Nutzung
 heading-costs = Kosten
 heading-results = Erfahrung
@@ -18,6 +36,7 @@ heading-contact = Kontakt
 heading-topics = Handlungsfeld
 heading-measures = Maßnahmen
 heading-matches = Dazu passt
+heading-fields-of-use = Einsatzgebiete
 heading-similar = Ähnlich sind
 heading-size = Gegenüber uns
 heading-adopter = Nachnutzung in { $name }
@@ -25,6 +44,7 @@ heading-adopter = Nachnutzung in { $name }
 money = { $amount }{"\u00A0"}€
 sureness-settled = abgerechnet
 sureness-offer = laut Angebot
+sureness-projected = hochgerechnet
 sureness-partly-estimated = zum Teil geschätzt
 sureness-estimated = geschätzt
 cost-at-least = mindestens { $amount }
@@ -42,19 +62,29 @@ cost-year = { $amount } im Jahr
 cost-once = { $amount } einmalig
 cost-five-years = { $amount } in fünf Jahren
 cost-with-prices = { $year }, bei { $prices }
+cost-free = kostenlos (freie Lizenz)
+cost-by-publisher = laut Anbieter
+cost-by-adopter = laut einem Kreis
+cost-median = Median aus { $count } Angaben
+cost-median-brief = Median
+cost-without-outliers = ohne { $count } Ausreißer
+cost-outliers = Ausreißer, nicht in der Spanne: { $list }
+cost-disputed = Die Angaben liegen weit auseinander: { $list }
+cost-unconfirmed = Nur einmal genannt, nicht eingerechnet: { $list }
+cost-and-prices = { $year }; genannt sind auch { $prices }
 cost-days =
     { $amount } { $count ->
         [one] Personentag
        *[other] Personentage
     }
 cost-basis = brutto, ohne eigenes Personal
-cost-basis-for = brutto, ohne eigenes Personal, für { $count } Einwohner
-cost-unknown = bisher von niemandem beziffert
+cost-basis-for = brutto, ohne eigenes Personal; nur Preise je Einwohner sind auf { $count } Einwohner umgerechnet
+cost-unknown = im Netz nicht beziffert
 cost-see-asset = für den Dienst nicht beziffert; siehe den Baustein dazu
-cost-compared = Kosten { $basis }. Spannen umfassen die Angaben des Anbieters und aller nachnutzenden Kreise.
+cost-compared = Kosten { $basis }. Jeder Kreis zählt einmal; ab drei Angaben gilt der Median.
 
-use-none = von keinem anderen Kreis nachgenutzt
-use-nobody = keinem anderen Kreis
+use-none = keine Nutzung durch andere Kreise gemeldet
+use-nobody = keine Meldung
 use-running =
     { $count ->
         [one] 1 Kreis nutzt es
@@ -82,19 +112,33 @@ ask-publisher = { $name }: { $office }
 ask-maker = der Hersteller, über { $url }
 ask-office = { $office }
 
-finding-independent = unabhängige Evaluation von { $name }
+finding-independent = externe Evaluation von { $name }
 finding-dependent = Evaluation von { $name }, nicht unabhängig
 finding-pilot = Erprobung in { $name }
+finding-own-pilot = Erprobung in { $name }, nicht unabhängig
 finding-feedback = Rückmeldung aus { $name }
+finding-own-feedback = Rückmeldung aus { $name }, nicht unabhängig
 finding-limits = Grenzen: { $text }
 finding-responses = Beruht auf { $count } Antworten ({ $audience }).
 finding-period = Gilt für die Zeit { $period }.
 finding-score = { $name } { $score } von 5
-finding-none = noch kein Bericht über eine Erprobung oder Evaluation
-finding-unproven = Dass es sich bewährt, sagt bisher nur der Anbieter.
+finding-more =
+    { $count ->
+        [one] Ein weiterer Bericht aus { $name } ist
+       *[other] { $count } weitere Berichte aus { $name } sind
+    } hier nicht aufgeführt.
+finding-none = kein Bericht über eine Erprobung oder Evaluation im Netz
+finding-unproven = Dass es im Einsatz ist, sagt bisher nur der Anbieter.
 
-match-no-offer = noch kein Begleitangebot
-match-no-request = noch kein Hilfegesuch
+match-none = bisher nichts gefunden
+match-solution = Lösung „{ $title }“ ({ $name })
+match-product = Produkt „{ $title }“ (gemeldet von { $name })
+match-offer = Angebot „{ $title }“ ({ $name })
+match-request = Gesuch „{ $title }“ ({ $name })
+match-measure = Vorhaben „{ $title }“ ({ $name })
+need-names = Gesucht von { $names }
+heading-joined = Auch gesucht von
+heading-joins = Gemeinsames Gesuch
 similar-uses = nutzt { $refs }
 ratio-population-less = { $percent }{"\u00A0"}% der Einwohner
 ratio-population-same = fast gleich viele Einwohner
@@ -113,6 +157,7 @@ next-ended = kreisnetz nachnutzer { $ref } --all
 next-compare = kreisnetz vergleiche { $ref } { $other }
 next-paper = kreisnetz vorlage { $ref } -o vorlage.html
 next-adopt = kreisnetz nachnutzen { $ref }
+next-join = kreisnetz entwurf anschließen { $ref }
 
 compared-common = Überall gleich: { $facts }.
 compared-counties =
@@ -130,7 +175,9 @@ compare-like_mine = Uns ähnliche Nutzer
 compare-five_years = In fünf Jahren laut Anbieter
 compare-once = Einmalig laut Anbieter
 compare-year = Kosten im Jahr laut Anbieter
+compare-outliers = Ausreißer
 compare-unit_prices = Preis je Einheit
+compare-free = Kostenlos
 compare-five_years_range = In fünf Jahren
 compare-once_range = Einmalig
 compare-year_range = Kosten im Jahr
@@ -140,12 +187,15 @@ compare-contact = Kontakt
 sheet-year = Kosten im Jahr (€)
 sheet-year-min = Kosten im Jahr, von (€)
 sheet-year-max = Kosten im Jahr, bis (€)
+sheet-year-median = Kosten im Jahr, Median (€)
 sheet-once = Einmalig (€)
 sheet-five-years = In fünf Jahren (€)
 sheet-five-years-min = In fünf Jahren, von (€)
 sheet-five-years-max = In fünf Jahren, bis (€)
+sheet-five-years-median = In fünf Jahren, Median (€)
 sheet-costs = Kosten im Einzelnen
 sheet-sureness = Der Betrag ist
+sheet-year-sureness = Der Jahresbetrag ist
 sheet-days = Personentage
 sheet-users = Nutzende Kreise
 sheet-latest = Neueste Version

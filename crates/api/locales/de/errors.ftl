@@ -46,7 +46,7 @@ error-usage-dash = „-“ ist die Standardausgabe; hier ist der Name einer Date
 error-usage-terminal = Eine Datei wird nicht ans Terminal ausgegeben; leiten Sie sie weiter, oder nennen Sie mit -o eine Datei
 error-usage-offered = Dateien gibt es nur noch zu Version { $offered }, nicht zu { $version }; wechseln Sie mit --update zu dieser Version
 error-usage-costs = Für { $year } stehen die Kosten dieser Nachnutzung einzeln im Eintrag; ändern Sie sie im Entwurf
-error-usage-personal_note = „{ $value }“ in --note sieht nach einem Namen oder einer Telefonnummer aus. Die Notiz ist öffentlich; nennen Sie stattdessen die Stelle
+error-usage-personal_note = „{ $value }“ in { $flag } sieht nach einem Namen oder einer Telefonnummer aus. Die Angabe ist öffentlich; nennen Sie stattdessen die Stelle
 error-usage-row = Eine Zeile { $row } gibt es in der letzten Liste nicht
 error-usage-row_pipe = Zeilennummern gibt es nur am Terminal; nennen Sie den Eintrag
 error-usage-reference = „{ $ref }“ bezeichnet keinen Eintrag; erwartet wird kreis/name, klein geschrieben
@@ -150,6 +150,7 @@ error-files_unconfirmed-ref = Die Dateien von { $ref } sind unbestätigt und wer
 error-declined = Abgebrochen; es wurde nichts geändert
 
 error-draft_invalid = Entwürfe haben Fehler; es wurde nichts gespeichert
+error-draft_invalid-adopt = Die Angaben sind ungültig; es wurde nichts gespeichert
 error-draft_invalid-errors = { $errors } Fehler in den Entwürfen; es wurde nichts gespeichert
 error-draft_invalid-reason = { $reason }; es wurde nichts gespeichert
 error-draft_invalid-file = { $path }: { $why }; nichts wurde signiert

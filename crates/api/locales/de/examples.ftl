@@ -40,7 +40,7 @@ help-examples-search =
 help-examples-list =
     kreisnetz liste themen
     kreisnetz liste neueste --topic Verkehr
-    kreisnetz liste nachbarn uelzen
+    kreisnetz liste ähnliche uelzen
 
 help-examples-show =
     kreisnetz zeige uelzen/kuubu
@@ -50,6 +50,7 @@ help-examples-show =
 help-examples-adopt =
     kreisnetz nachnutzen uelzen/kuubu
     kreisnetz nachnutzen uelzen/kuubu --stage Betrieb --cost-year 1.200
+    kreisnetz nachnutzen https://nextcloud.com --title Nextcloud
 
 help-examples-adoptions =
     kreisnetz nachnutzungen --newer
@@ -63,7 +64,7 @@ help-examples-compare =
 
 help-examples-paper =
     kreisnetz vorlage 1 3 -o vorlage.html
-    kreisnetz vorlage uelzen/kuubu -o vorlage.doc
+    kreisnetz vorlage --search Abfallkalender -o vermerk.doc
 
 help-examples-inbox =
     kreisnetz posteingang

@@ -3,6 +3,7 @@
 label-about = Betrifft
 label-accessibility = Barrierefreiheit
 label-adoption-dates = Verlauf
+label-adoption-provider = Dienstleister
 label-ags = Gebiet
 label-area_km2 = Fläche
 label-asset-costs = Laut Anbieter
@@ -126,6 +127,7 @@ phrase-processing_days =
         [one] innerhalb eines Tages
        *[other] innerhalb von { $value } Tagen
     }
+phrase-product-vendor = von { $value }
 phrase-programmes-programme = in { $value }
 phrase-responses = { $value } Antworten
 phrase-rural_only =
@@ -135,6 +137,7 @@ phrase-rural_only =
     } für ländliche Räume
 phrase-software-platforms = läuft auf der Plattform { $value }
 phrase-software-categories = aus dem Bereich { $value }
+phrase-software-scopes = für { $value }
 phrase-software-languages = auf { $value }
 phrase-software-localisation_ready =
     { $raw ->

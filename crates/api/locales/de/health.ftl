@@ -1,7 +1,7 @@
 # Was dem Knoten fehlt, und der nächste Schritt; die Tabelle der Prüfungen ist crates/api/src/health.rs. Beide Texte bekommen dieselben Werte.
 check-fine = kein Fehler gefunden
 check-stopped = der Knoten läuft nicht
-check-stopped-hint = ohne Server genügt kreisnetz sync; Dauerbetrieb: kreisnetz run, oder als Dienst: sudo systemctl start kreisnetz
+check-stopped-hint = kreisnetz run, oder als Dienst: sudo systemctl start kreisnetz
 check-part_failed = diese Teile des Knotens arbeiten im Moment nicht und werden neu gestartet: { $parts }
 check-part_failed-hint = wenn es so bleibt, steht der Grund im Protokoll: journalctl -u kreisnetz -p warning
 check-disk_full = der Datenträger ist voll; Sie können weder veröffentlichen noch zurückziehen

@@ -106,6 +106,7 @@ help-command-publish =
 
     Ohne NAME bleiben Änderungen durch `nachnutzen` und `zurückziehen` erhalten.
     Läuft kein Knoten, übergibt der Befehl Änderung und Dateien selbst.
+    Neue Version: im Entwurf `version` und `release_notes` (Neuerungen) ändern.
 
 help-command-withdraw =
     kreisnetz zurückziehen NAME: zieht einen Eintrag zurück
@@ -134,9 +135,14 @@ help-command-draft =
       neu, new ART NAME    einen Entwurf anlegen: Dienst, Baustein, Hilfegesuch …
         --title "TEXT"     der Titel; beim Hilfegesuch: was Sie suchen
         --topic FELD       das Handlungsfeld, etwa Ehrenamt oder Verkehr
+      anschließen, join EINTRAG
+                           „Das brauchen wir auch“ zu einem Hilfegesuch
       bearbeiten, edit NAME
-                           in $VISUAL oder $EDITOR öffnen und danach prüfen
+                           in $VISUAL oder $EDITOR öffnen und danach prüfen; für eine
+                           neue Version `version` und `release_notes` ändern
       prüfen, lint [PFAD]  Entwürfe prüfen; nennt Fehler mit Datei und Zeile
+      import TABELLE       Ihre Softwareliste (.xlsx, .ods, .csv), auch erneut
+        --map "SPALTE=FELD"  ordnet eine Überschrift zu, etwa Tool=Name
       import DATEI         eine publiccode.yml (oder - für Standardeingabe)
       import ORDNER --source QUELLE
                            spiegelt alle publiccode.yml eines Ordners oder
@@ -178,8 +184,8 @@ help-command-search =
 help-command-show =
     kreisnetz zeige EINTRAG: ein Eintrag, etwa uelzen/kuubu oder kuubu@2.1.0
 
-    Auf einem Bildschirm: wer ihn nutzt, was er Ihren Kreis kosten würde, ob er
-    sich bewährt hat und wen Sie fragen können. EINTRAG kann auch die Adresse seiner
+    Auf einem Bildschirm: wer ihn nutzt, welche Kosten und Erfahrungen gemeldet
+    sind und wen Sie fragen können. EINTRAG kann auch die Adresse seiner
     Seite sein. Nennen Sie nur einen Kreis, sehen Sie, was er anbietet und nutzt.
 
       --all                alles, auch Verlauf und Kosten in jedem Kreis
@@ -215,17 +221,30 @@ help-command-adopt =
     nur die genannten Angaben und bestätigt den laufenden Betrieb. Eine ältere
     Version geben Sie so an: uelzen/kuubu@2.0.0
 
+    Statt eines Eintrags können Sie die Webseite eines beliebigen Produkts nennen,
+    das Ihr Kreis nutzt. Ohne --stage gilt es als in Betrieb.
+
+      --title NAME         Name des Produkts
+      --vendor NAME        Hersteller; mit ihm darf die Webseite fehlen
+      --summary TEXT       wofür Sie es nutzen; --topic nennt das Handlungsfeld
+      --provider NAME      Dienstleister, der es betreibt oder liefert
+      --procurement ART    Inhouse-Vergabe, Kooperation, Rahmenvertrag,
+                           Direktauftrag, Ausschreibung oder Verhandlungsvergabe
+      --contract-until TAG Ende des Vertrags
+      --document BAUSTEIN  eigener Baustein mit Unterlagen, etwa zur Vergabe
       --stage STUFE        Interesse, Abstimmung, vereinbart, Einführung, Betrieb
                            oder beendet
-      --operating-model M  Eigenbetrieb, "kommunaler IT-Dienstleister", SaaS, EfA,
-                           "beim anbietenden Kreis" oder "kein Betrieb nötig"
+      --operating-model M  Eigenbetrieb, "kommunaler IT-Dienstleister",
+                           "Mitnutzung beim anbietenden Kreis", EfA-Anschluss,
+                           "Betrieb durch Unternehmen" oder "kein Betrieb nötig"
       --ended-reason GRUND Kosten, Technik, Personal, ersetzt, Förderende …
       --note TEXT          öffentliche Bemerkung
       --cost-once BETRAG   einmalige Kosten in Euro, etwa 3.500,00
       --cost-year BETRAG   jährliche Kosten
       --effort-days N      aufgewendete Personentage
       -o, --to ORDNER      die Dateien dort speichern, mit SHA256SUMS
-      --update             zur aktuellen Version wechseln
+      --update             die aktuelle Version als eingesetzt vermerken
+      --publish-version[=nein]  die sonst private Version veröffentlichen
       --despite-recall     trotz eines Rückrufs durch den Anbieter
       --no-files           die Dateien nicht laden
 
@@ -259,7 +278,7 @@ help-command-inbox =
 
     Zu Ihren Nachnutzungen: Rückrufe, neue Versionen, Ende der Wartung und fällige
     Bestätigungen. Zu Ihren Einträgen: Nachnutzer, Evaluationen und Rückmeldungen.
-    Ein Rückruf wird angezeigt, bis die Nachnutzung beendet ist.
+    Ein Rückruf bleibt stehen, solange er Ihre Nachnutzung betrifft.
 
       inbox list           ungelesene Nachrichten
       inbox read ID        diese als gelesen markieren
@@ -470,6 +489,10 @@ help-command-paper =
       -o vorlage.html      für Browser, Word und LibreOffice
       -o vorlage.doc       dasselbe; ein Doppelklick öffnet die Textverarbeitung
       -o vorlage.md        als Markdown; ohne -o auf den Bildschirm
+      --search WORT…       stattdessen ein datierter Vermerk über diese Suche
+                           für die Akte, auch ohne Treffer
+      --kind ART, --topic FELD, --land LAND
+                           grenzen diese Suche ein
 
 help-command-recover =
     kreisnetz recover: veröffentlicht Ihren Katalog mit neuen Schlüsseln
@@ -622,6 +645,7 @@ command-name =
         [publisher-show] anbieter zeigen
         [publish] veröffentlichen
         [withdraw] zurückziehen
+        [recall] rückruf
         [connect] verbinden
         [sync] abgleichen
         [invite] einladen

@@ -50,6 +50,7 @@ hint-recalled =
     trotzdem nachnutzen: --despite-recall
 hint-files_unconfirmed = fragen Sie den Anbieter, ob die Dateien von ihm stammen, bevor Sie eine Kopie verwenden
 hint-declined = den Befehl wiederholen und mit „ja“ bestätigen, oder --yes angeben
+hint-draft_invalid-adopt = korrigieren Sie die genannte Angabe und wiederholen Sie den Befehl
 hint-draft_invalid =
     kreisnetz entwurf prüfen
     nur einen fertigen Entwurf veröffentlichen: kreisnetz veröffentlichen NAME

@@ -5,7 +5,7 @@ mirror-column = Herkunft
 compare-mirrored_from = Gespiegelt aus
 warning-mirrored = Dieser Eintrag ist aus { $where } gespiegelt. Der Hersteller hat ihn nicht signiert.
 warning-mirror_delisted = Diese Software wird bei { $where } nicht mehr geführt.
-warning-mirror_superseded = Ein Mitglied veröffentlicht diese Software inzwischen selbst: kreisnetz zeige { $where }
+warning-mirror_superseded = Ein Mitglied veröffentlicht diese Software unter eigenem Namen; ob es der Hersteller ist, ist nicht geprüft: kreisnetz zeige { $where }
 error-usage-publiccode_mirrored = { $ref } ist nur gespiegelt und hat keine eigene publiccode.yml
 hint-usage-publiccode_mirrored = die Datei des Herstellers finden Sie unter { $repository }
 
@@ -16,7 +16,7 @@ mirror-more = und { $count } mehr (vollständige Liste mit --json)
 mirror-changed = Geändert:
 mirror-kept = Ihre eigenen Angaben bleiben erhalten; nicht übernommen wurde:
 mirror-delisted = Nicht mehr geführt; entfällt nach dem Veröffentlichen in der Suche:
-mirror-superseded = Von einem Mitglied selbst veröffentlicht; die Suche zeigt dessen Eintrag:
+mirror-superseded = Auch von einem Mitglied unter eigenem Namen veröffentlicht:
 mirror-left-out = Ohne diese Angaben übernommen:
 mirror-refused = Abgelehnt:
 mirror-shrinks = { $delisted } von { $listed } Programmen aus { $source } fehlen in diesen Dateien und würden nicht mehr geführt. Jede Übernahme muss alle Dateien der Quelle enthalten.
@@ -69,3 +69,45 @@ error-too_large-collection = { $file } ist zum Spiegeln zu groß oder hat ein zu
 hint-too_large-collection =
     zulässig sind { $files } YAML-Dateien mit zusammen { $yaml } MiB, bei Archiven { $packed } MiB gepackt und { $unpacked } MiB entpackt
     kopieren Sie nur die publiccode.yml-Dateien in einen Ordner und geben Sie diesen an
+
+## Solutions
+
+solution-product = Produkt
+solution-vendor = Hersteller: { $vendor }
+solution-keywords = Zweck, Stichworte
+solution-addresses = Adresse nicht bestätigt: { $addresses }
+solution-address-by = { $url } laut { $names }
+solution-origin = Produkt, Angaben von { $name }
+solution-heading = Dieselbe Lösung
+solution-asset = „{ $title }“ von { $name }
+solution-mirror = „{ $title }“, gespiegelt von { $name }
+solution-used-by = genutzt von { $names }
+solution-uses = als Produkt genutzt von { $names }
+solution-also = Dieselbe Lösung: { $entries }
+solution-more = { $count } weitere Einträge
+solution-column = Produkt: Hersteller und Adresse
+compare-vendor = Hersteller
+compare-address = Adresse
+
+like-similar = Das nutzen Kreise, die { $county } nach Einwohnerzahl und Dichte ähneln: { $names }
+like-closest = Kein Mitglied ähnelt { $county } nach Einwohnerzahl und Dichte. Am nächsten kommen: { $names }
+like-nobody = Hier ist kein Mitglied bekannt, das sich mit { $county } vergleichen lässt und eine Nutzung angegeben hat.
+like-provider = über { $provider }
+like-no-costs = Kosten nicht angegeben
+like-no-hits = Diese Kreise haben dazu nichts angegeben. In allen Katalogen suchen: kreisnetz suche { $words }
+like-no-entries = Diese Kreise haben dazu nichts angegeben. Alle Einträge: kreisnetz liste alle
+like-column = Ähnliche Kreise
+web-like = Was nutzen ähnliche Kreise?
+web-like-label = Kreis oder kreisfreie Stadt
+web-like-button = Anzeigen
+web-like-filter = Kreise wie { $value }
+web-like-own = Kreise wie unserer
+web-stated-by = Angaben von
+web-products = Produkte
+error-missing_input-like = Dieser Datenordner gehört zu keinem Kreis; für „ähnliche“ fehlt daher der Kreis
+hint-missing_input-like = nennen Sie ihn, etwa: kreisnetz liste ähnliche uelzen
+
+inbox-what-move_offer = Wechsel möglich
+notice-move_offer = { $name } veröffentlicht { $ref } unter eigenem Namen und nennt dieselbe Adresse wie eine Lösung, die wir nutzen. Ob { $name } der Hersteller ist, ist nicht geprüft. Unsere Angabe bleibt unverändert, solange wir sie nicht übertragen: kreisnetz nachnutzen { $ref }
+web-news-label-move_offer = Wechsel möglich
+warning-adoption_moved = Unsere bisherige Angabe { $where } wird samt Stufe und Kosten auf diesen Eintrag übertragen

@@ -3,21 +3,27 @@
 paper-letterhead = { $county } · [Fachdienst] · Beschlussvorlage [Nr.] · { $day }
 paper-title = Nachnutzung einer Lösung für [Vorhaben]
 paper-title-one = Nachnutzung von { $name }
+paper-title-product = Beschaffung von { $name }
+paper-title-in-use = Weiterer Einsatz von { $name }
+paper-title-choice = Auswahl einer Lösung für [Vorhaben]
+paper-address-open = Adresse zu klären
 paper-name = „{ $title }“ ({ $publisher })
 paper-occasion = Anlass
 paper-occasion-text = [Welcher Bedarf besteht und warum jetzt zu entscheiden ist.] Die Verwaltung hat geprüft, ob sich dafür eine vorhandene Lösung nachnutzen lässt.
+paper-occasion-product = [Welcher Bedarf besteht und warum jetzt zu entscheiden ist.] Die Verwaltung hat geprüft, was andere Kreise dafür einsetzen.
 paper-solutions =
     Geprüfte { $count ->
         [one] Lösung
        *[other] Lösungen
     } und Kosten
 paper-by-unit = je nach Umfang
+paper-unconfirmed = unbestätigt
 paper-once = Einmalig
 paper-year = Im Jahr
 paper-five-years = In fünf Jahren
-paper-costs-note = Kosten { $basis }; Festpreise sind unverändert übernommen. Fünf Jahre: einmalige und fünfmal jährliche Kosten, gerundet. Spannen umfassen die Angaben des Anbieters und aller Kreise, auch ehemaliger Nutzer.
+paper-costs-note = Kosten { $basis }. Festpreise anderer Kreise sind unverändert übernommen. Fünf Jahre: die genannten einmaligen und fünfmal die jährlichen Kosten, gerundet. Jeder Kreis zählt einmal, auch ehemalige Nutzer; der Anbieter zählt mit, solange weniger als drei Kreise Kosten nennen.
 paper-experience = Erfahrungen anderer Kreise
-paper-no-experience = Zu { $names } liegen keine Berichte anderer Kreise vor.
+paper-no-experience = Zu { $names } liegen im Netz keine Erfahrungsberichte anderer Kreise vor.
 paper-more-ended =
     { $count ->
         [one] Ein weiterer Kreis hat
@@ -26,27 +32,37 @@ paper-more-ended =
 paper-open = Vor der Entscheidung zu klären
 paper-all = Alle Lösungen
 paper-decision = Beschlussvorschlag
-paper-decision-text = Der [Kreistag] beauftragt die Verwaltung, { $name } nach Klärung der offenen Punkte einzuführen. Dafür werden einmalig bis zu { $once } und jährlich bis zu { $year } unter [Produktkonto] bereitgestellt.
-paper-budget = Grundlage ist die höchste gemeldete Summe für fünf Jahre: { $sum } ({ $name }).
-paper-reserve = Einzelne gemeldete Beträge liegen über diesem Ansatz (siehe Tabelle); eine Reserve ist zu erwägen.
+paper-decision-text = Der [Kreistag] beauftragt die Verwaltung, { $name } nach Klärung der offenen Punkte einzuführen. Dafür werden einmalig { $once } und jährlich { $year } unter [Produktkonto] veranschlagt.
+paper-decision-free = Der [Kreistag] beauftragt die Verwaltung, { $name } nach Klärung der offenen Punkte einzuführen. Lizenzkosten fallen nicht an.
+paper-decision-in-use = Der [Kreistag] beauftragt die Verwaltung, { $name } nach Klärung der offenen Punkte weiter einzusetzen. Dafür werden jährlich { $year } unter [Produktkonto] veranschlagt.
+paper-decision-choice = Der [Kreistag] beauftragt die Verwaltung, nach Klärung der offenen Punkte künftig { $name } einzusetzen. Dafür werden einmalig { $once } und jährlich { $year } unter [Produktkonto] veranschlagt.
+paper-in-use = Bei uns bereits im Einsatz: { $names }.
+paper-budget = Der Ansatz folgt den gemeldeten Beträgen (ab drei Angaben dem Median); er ist weder ein Angebot noch eine Obergrenze.
+paper-reserve = Höhere Beträge sind gemeldet von { $list }; eine Reserve ist zu erwägen.
+paper-budget-open = Offen bleibt ein Betrag, wenn die Angaben dazu fehlen, unbestätigt sind oder weit auseinanderliegen.
 paper-amount = [Betrag]
 paper-sources = Quellen
 paper-retrieved = Signierte Einträge in kreisnetz, abgerufen am { $day }: { $sources }.
 paper-version = Version { $version }
 paper-source = { $ref }, signiert von { $name } am { $day }, Prüfsumme { $digest }
+paper-more-sources =
+    { $count ->
+        [one] ein weiterer Eintrag
+       *[other] { $count } weitere Einträge
+    } zu { $name }
 paper-report = { $ref } vom { $day }, Prüfsumme { $digest }
 
-open-none = Aus den Angaben ergeben sich keine offenen Punkte.
-open-recalled = Vom Anbieter zurückgerufen; der Grund ist dort zu erfragen.
+open-none = Aus den Angaben im Netz ergeben sich keine offenen Punkte; sie sind nicht geprüft.
+open-recalled = Vor einem Beschluss ist zu klären, ob der Rückruf die vorgesehene Version betrifft.
 open-discontinued = Der Anbieter führt die Lösung derzeit nicht fort.
 open-mirrored = Die Angaben stammen aus einem öffentlichen Verzeichnis; der Hersteller hat sie nicht signiert.
 open-silent = Vom Anbieter ist seit dem { $day } kein Lebenszeichen im Netz eingegangen; die Wartung ist zu klären.
 open-unchanged = Die Angaben sind seit dem { $day } unverändert und beim Anbieter zu bestätigen.
 open-expired = Die Frist ist abgelaufen.
 open-unfinished = Die Lösung ist noch nicht fertig.
-open-unused = Derzeit bei keinem nachnutzenden Kreis in Betrieb.
+open-unused = Kein anderer Kreis meldet derzeit den Betrieb.
 open-costs-unknown = Die Kosten sind beim Anbieter zu erfragen.
-open-costs-incomplete = Die Kosten sind nicht vollständig beziffert.
+open-costs-incomplete = Die Kosten sind nicht vollständig belegt.
 open-costs-estimated = Die Kosten enthalten Schätzungen; ein Angebot ist einzuholen.
 open-unmaintained = Eine Wartung ist nicht zugesagt.
 open-maintenance-ends = Die Wartung nach dem { $day } ist zu vereinbaren.
@@ -63,3 +79,54 @@ error-usage-paper_kind = { $ref } ({ TERM($kind, of: "kind") }) ist keine Lösun
 hint-usage-paper_kind = Lösungen finden Sie mit: kreisnetz suche --kind Baustein,Dienst
 error-usage-paper_ending = Eine Vorlage wird als .html, .doc oder .md geschrieben, nicht als { $value }
 hint-usage-paper_ending = Nehmen Sie -o vorlage.doc; Word und LibreOffice speichern sie auch als .docx oder PDF
+
+record-letterhead = { $county } · [Fachdienst] · Aktenzeichen [Az.] · { $day }
+record-title = Vermerk über die Suche in kreisnetz am { $day }
+record-occasion = [Für welches Vorhaben geprüft wurde, ob sich eine vorhandene Lösung nachnutzen lässt.]
+record-scope = Umfang der Suche
+record-words = Suchbegriffe: „{ $value }“
+record-no-words = Suchbegriffe: keine
+record-also = Außerdem berücksichtigt: { $value }
+record-filters = Eingegrenzt auf { $value }
+record-no-filters = Die Suche war nicht eingegrenzt.
+record-filter =
+    { $name ->
+        [kind] Art
+        [topic] Handlungsfeld
+        [land] Land
+        [publisher] Anbieter
+        [evidence] Nachweis
+        [operating_model] Betrieb
+        [audience] Zielgruppe
+        [min_adopters] Mindestzahl der Nutzer
+       *[other] { $name }
+    }: { $values }
+record-catalogs =
+    Durchsucht { $count ->
+        [one] wurde ein Katalog
+       *[other] wurden { $count } Kataloge
+    } von Mitgliedern des Netzes.
+record-signed = Stand der Kataloge: zwischen dem { $oldest } und dem { $newest }
+record-signed-on = Stand der Kataloge: { $newest }
+record-missing =
+    Von { $count ->
+        [one] einem weiteren Mitglied
+       *[other] { $count } weiteren Mitgliedern
+    } lag kein Katalog vor.
+record-result = Ergebnis
+record-no-hits = Die Suche ergab in diesen Katalogen keinen Treffer.
+record-hits = Die Suche ergab { $total } Treffer.
+record-no-solution = Eine Lösung, die zu allen Suchbegriffen passt, wurde in diesen Katalogen nicht gefunden.
+record-no-solution-listed = Unter ihnen ist keine Lösung, die zu allen Suchbegriffen passt.
+record-solutions = Lösungen ({ $count }):
+record-partial = Lösungen, die nur teilweise zu den Suchbegriffen passen ({ $count }):
+record-requests = Gesuche von Kreisen, die selbst eine Lösung suchen ({ $count }):
+record-others = Sonstige Einträge ({ $count }):
+record-first = Aufgeführt sind die ersten { $shown }.
+record-expired = Abgelaufene Einträge sind nicht mitgezählt ({ $count }).
+record-source = Quelle
+record-changed = Stand
+record-limits = Aussagekraft
+record-limits-text = Die Kataloge enthalten nur, was die Mitglieder dort veröffentlicht haben. Weitere Lösungen kann es unter anderen Bezeichnungen, bei anderen Stellen oder am Markt geben. Die Suche ersetzt keine Markterkundung.
+record-assessment = Bewertung
+record-assessment-text = [Was daraus für das Vorhaben folgt.] [Datum, Unterschrift]

@@ -56,6 +56,7 @@ form-then-text =
     Erst mit der Unterschrift des Kreises sehen ihn andere.
 form-user = Angemeldet als { $value }. Ihr Name wird für Rückfragen mit dem Vorschlag gespeichert, aber nicht veröffentlicht.
 form-request-summary = Wir suchen Unterstützung zum Thema „{ $title }“.
+form-request-same = Wir haben denselben Bedarf und möchten uns mit anderen Kreisen abstimmen.
 
 form-mistakes =
     { $value ->
@@ -117,3 +118,5 @@ proposal-next = Weiter: { $path } bearbeiten, dann kreisnetz veröffentlichen { 
 error-not_found-proposal = Einen Vorschlag „{ $proposal }“ gibt es nicht
 error-too_large-proposals = Es warten schon { $limit } Vorschläge
 hint-exists-proposal = Wählen Sie einen anderen Namen: kreisnetz entwurf übernehmen { $proposal } --as NAME
+error-usage-join_closed = { $ref } ist kein offenes Hilfegesuch. Die Gesuche nennt: kreisnetz liste --kind Hilfegesuch
+error-usage-join_own = Sie suchen das bereits mit { $ref }. Ändern Sie bei Bedarf diesen Eintrag.

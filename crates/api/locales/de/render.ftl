@@ -6,6 +6,7 @@ sign-good = ok
 sign-warning = Warnung
 sign-error = Fehler
 undo = Rückgängig: { $command }
+undo-each = Rückgängig, einzeln für jeden Eintrag: { $command }
 nothing-written = Es wurde nichts gespeichert. Zum Ausführen lassen Sie --dry-run weg.
 version-change = { $before } → { $after }
 
@@ -74,7 +75,7 @@ search-found-words =
        *[other] { $catalogs } Kataloge
     }, { $ms } ms (gesucht: { $words })
 search-hidden = { $found }. { $count } abgelaufene: --all
-search-not-found = In keinem Eintrag: { $words }
+search-not-found = Nicht gefunden: { $words }
 search-substitute =
     { $relation ->
         [part] { $found } aus „{ $typed }“
@@ -103,6 +104,7 @@ search-next-word = Treffer gibt es mit: kreisnetz suche { $word }
 search-next-request =
     Mit einem Hilfegesuch fragen Sie alle Kreise:
       kreisnetz entwurf neu Hilfegesuch { $slug } --title "{ $words }"
+search-next-record = Vermerk für die Akte: kreisnetz vorlage --search "{ $words }"
 search-why = Hinweis
 
 show-command = kreisnetz zeige { $ref }
@@ -183,6 +185,9 @@ status-state-ready = bereit
 status-state-degraded = eingeschränkt
 status-state-not-ready = nicht bereit
 status-stopped = kreisnetz { $version }, läuft nicht
+status-serverless = kreisnetz { $version }, ohne Server
+status-peers-serverless = verbindet sich beim Veröffentlichen und Abgleichen
+status-technical = { $replica } (technische Einträge nicht mitgezählt: { $count })
 status-up-seconds = kreisnetz { $version }, seit { $count } s
 status-up-minutes = kreisnetz { $version }, seit { $count } min
 status-up-hours = kreisnetz { $version }, seit { $count } h
@@ -289,7 +294,7 @@ adopt-files =
         [one] 1 Datei
        *[other] { $count } Dateien
     }, { $size } geprüft; dieser Knoten hält sie nun auch bereit
-adopt-signed = Nachnutzung signiert, Nr. { $seq }; alle Angaben sind öffentlich, auch Kosten, Aufwand und Bemerkung
+adopt-signed = Nachnutzung signiert, Nr. { $seq }; öffentlich sind auch Kosten, Aufwand und Bemerkung
 warning-erasure_limits = Kein Knoten, der von der Rücknahme erfährt, zeigt den Eintrag noch an; nach 30 Tagen löscht ihn jeder laufende Knoten. Ausgeschaltete oder nicht verbundene Knoten behalten ihn; ihre Frist beginnt erst, wenn sie davon erfahren. Nicht erreicht werden Sicherungen, Nachweisdateien, Exporte und Ordner, in die jemand Dateien gespeichert hat. Der Kurzname und die Versionsnummer bleiben öffentlich.
 warning-draft_set_aside = Der Entwurf und seine Dateien liegen jetzt in { $where } und werden nach 30 Tagen gelöscht. Kopieren Sie vorher heraus, was Sie noch brauchen, und veröffentlichen Sie eine bereinigte Fassung möglichst unter einem neuen Kurznamen.
 warning-draft_not_set_aside = Der Eintrag ist zurückgezogen, aber sein Entwurf ließ sich nicht verschieben. Bitte löschen Sie ihn mit seinen Dateien selbst: { $where }
@@ -318,6 +323,29 @@ adopt-effort = Personentage
 adopt-model = Betriebsmodell
 adopt-offered = Angebot
 adopt-offered-what = Version { $version }; ihre Dateien werden nicht geladen
+adopt-would-product = Vorschau: Nutzung des Produkts „{ $name }“, Stufe „{ $stage }“, Katalog Nr. { $seq }.
+adopt-public-product = Kreis, Produkt, Stufe und alle hier genannten Angaben, als { $ref }
+adopt-address = Adresse
+adopt-vendor = Hersteller
+adopt-summary = Zweck
+warning-product_ignored = { $where } ist ein Eintrag des Netzes; --title und --vendor gelten nur für Produkte ohne Eintrag und wurden nicht übernommen
+error-missing_input-product_title = Für { $ref } fehlt der Name des Produkts
+hint-missing_input-product_title = nennen Sie ihn: kreisnetz nachnutzen { $ref } --title NAME
+error-missing_input-product_source = Der Name allein bestimmt kein Produkt
+hint-missing_input-product_source = nennen Sie seine Webseite oder den Hersteller: kreisnetz nachnutzen ADRESSE --title NAME, oder --vendor HERSTELLER
+error-usage-product_url = „{ $value }“ ist keine Webadresse wie https://hersteller.example/produkt
+warning-product_name_version = Die eingesetzte Version wird nicht öffentlich; das Produkt heißt „{ $where }“
+warning-product_url_shortened = Die Adresse enthielt Parameter, eine Version oder eine Kennung; öffentlich wird nur { $where }
+warning-product_similar = Ihr Kreis hat bereits eine ähnliche Nutzung angegeben: { $where }. Ist dasselbe Produkt gemeint, ändern Sie besser diese: kreisnetz nachnutzen { $where }
+error-usage-product_internal_url = „{ $value }“ sieht nach einer internen Adresse oder Ihrer eigenen Installation aus
+hint-usage-product_internal_url = nennen Sie die Produktseite des Herstellers, oder statt einer Adresse --vendor HERSTELLER; bei einer Eigenentwicklung ist Ihr Kreis der Hersteller
+error-usage-stated_version = „{ $value }“ in { $flag } sieht nach der eingesetzten Version aus. Die Angabe wäre öffentlich; lassen Sie die Version weg
+error-usage-product_drafted = Für dieses oder ein ähnliches Produkt gibt es bereits den unveröffentlichten Entwurf { $slug }
+hint-usage-product_drafted = veröffentlichen Sie ihn zuerst (kreisnetz veröffentlichen { $slug }), oder löschen Sie ihn
+error-usage-product_ambiguous = Ihr Kreis nutzt mehrere Produkte, auf die das zutrifft; nennen Sie eines davon: { $refs }
+error-usage-product_version = Ein Produkt ohne Eintrag hat keine Versionen und keine Dateien; lassen Sie { $flag } weg
+error-usage-contract_until = „{ $value }“ ist kein gültiges Datum für --contract-until; schreiben Sie etwa 31.12.2028
+error-usage-document = „{ $value }“ ist kein veröffentlichter Baustein Ihres Kreises mit Dateien; veröffentlichen Sie die Unterlagen zuerst als Baustein
 adopt-would = Vorschau: Nachnutzung von { $ref }, Stufe „{ $stage }“, Katalog Nr. { $seq }.
 adopt-would-version = Vorschau: Nachnutzung von { $ref } { $version }, Stufe „{ $stage }“, Katalog Nr. { $seq }.
 publisher-id = Kennung
@@ -447,7 +475,7 @@ freshness-recalled = zurückgerufen
 evidence-own-operation = vom Anbieter selbst eingesetzt
 evidence-piloted = erprobt
 evidence-adopted = nachgenutzt
-evidence-evaluated = unabhängig evaluiert
+evidence-evaluated = von Dritten evaluiert
 
 compare-population = Einwohner
 compare-population_date = Stand
@@ -464,12 +492,12 @@ compare-topics = Handlungsfeld
 compare-kind = Art
 compare-type = Bausteinart
 compare-state = Zustand
-compare-evidence = Nachweise
+compare-evidence = Gemeldet als
 compare-licence = Lizenz
 compare-operating_models = Betrieb
 compare-standards = Standards
 compare-updated = Stand vom
-compare-evaluations = Evaluationen
+compare-evaluations = Evaluierende Stellen
 compare-same = Auch von
 compare-feedback = Rückmeldung, 1 bis 5
 compare_equal =
@@ -490,6 +518,11 @@ inbox-count =
        *[other] { $unread } Nachrichten sind ungelesen
     }
 inbox-next = Weiter: { $command }
+inbox-held-back =
+    { $count ->
+        [one] Eine weitere Nachricht aus { $name } ist
+       *[other] { $count } weitere Nachrichten aus { $name } sind
+    } zurückgestellt, bis diese im Posteingang gelesen sind.
 inbox-read = Gelesen: kreisnetz posteingang gelesen { $id }
 inbox-confirm-how = Ist { $ref } bei Ihnen noch in Betrieb? Bestätigen Sie das einmal im Jahr: kreisnetz nachnutzen { $ref }
 inbox-what-recall = RÜCKRUF
@@ -499,7 +532,9 @@ inbox-what-refused = nicht auffindbar
 inbox-what-withdrawn = zurückgezogen
 inbox-what-confirm_due = Bestätigung fällig
 inbox-what-new_version = neue Version
-inbox-what-support = Begleitung
+inbox-what-support = passt zu uns
+inbox-what-same_need = gleicher Bedarf
+inbox-about-own = zu { $ref }
 inbox-what-adoption = Nachnutzung
 inbox-what-evaluation = Evaluation
 inbox-what-pilot = Erprobung
@@ -544,7 +579,7 @@ status-current-on =
 adopt-licence = Lizenz
 adopt-needs = Voraussetzungen
 adopt-public = Öffentlich
-adopt-public-what = Kreis, Version, Stufe, Betriebsmodell, Kosten, Aufwand und Bemerkung, als { $ref }
+adopt-public-what = Kreis, Stufe, Betriebsmodell, Kosten, Aufwand und Bemerkung, als { $ref }
 adopt-undo = Rückgängig
 compare-period = Laufzeit
 compare-approved_by = Beschlossen von

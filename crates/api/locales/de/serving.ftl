@@ -35,4 +35,4 @@ problem-config_wrong_listener = „{ $key }“ ist { $value }; erlaubt: eine IP-
 error-config_invalid-public_links = Für die öffentliche Seite (web.public) fehlt die Einstellung { $key }
 hint-config_invalid-public_links = Tragen Sie die Adressen von Impressum und Datenschutzerklärung ein: kreisnetz config set { $key } URL
 web-refused-address = Diese Seite ist nur aus dem Intranet erreichbar. Für die IT: Weitere Adressbereiche stehen in web.allowed_clients; für das Internet gibt es web.public.
-web-refused-forwarding = Diese Seite ist nur aus dem Intranet erreichbar. Für die IT: Der Webserver muss die Adresse des Browsers im Header X-Forwarded-For weitergeben.
+web-refused-forwarding = Diese Seite ist nur aus dem Intranet erreichbar. Für die IT: Der Webserver muss den Header X-Forwarded-For selbst auf die Adresse des Browsers setzen.

@@ -32,21 +32,24 @@ web-outdated =
 web-start = Was andere Kreise schon gelöst haben
 web-start-examples = Zum Beispiel
 web-start-hint = Auch Orte und ganze Fragen gehen.
-web-start-empty = Noch hat kein Kreis eine Lösung veröffentlicht.
+web-start-empty = Hier liegt noch keine Lösung vor.
 web-start-members =
     { $value ->
         [one] 1 Mitglied
        *[other] { $value } Mitglieder
     } im Netz
-web-start-proven = Bewährt bei Kreisen wie unserem
 web-start-fresh = Zuletzt veröffentlicht
+web-need-open = Was Kreise gerade suchen
+web-need-all = Alle Gesuche
+web-need-question = Suchen Sie dasselbe?
+web-need-join = Das brauchen wir auch
 web-by-topic = Nach Handlungsfeld
 web-all-entries = Alle Einträge
 
 ## Search
 
 web-search-label = Wonach suchen Sie?
-web-search-unknown = Zu { $value } gibt es keinen Eintrag. Sie sehen die Treffer zu den übrigen Wörtern.
+web-search-unknown = Zu { $value } hat die Suche nichts gefunden. Sie sehen die Treffer zu den übrigen Wörtern.
 web-search-expired =
     Auch { $value ->
         [one] einen abgelaufenen Eintrag
@@ -70,7 +73,7 @@ web-narrow = Eingrenzen
 web-remove = entfernen
 web-all-values = Alle { $value }
 web-facet-topic = Handlungsfeld
-web-facet-proven = Bewährt
+web-facet-proven = Nutzung und Berichte
 web-facet-publisher = Kreis
 web-facet-land = Land
 web-facet-model = Betrieb
@@ -81,7 +84,7 @@ web-proven-by =
        *[other] { $value } Kreisen
     } nachgenutzt
 web-proven-piloted = Erprobt
-web-proven-evaluated = Unabhängig bewertet
+web-proven-evaluated = Von Dritten evaluiert
 web-pick = Zum Vergleich
 web-compare-picked = Angekreuzte vergleichen
 web-page-number = Seite { $value }
@@ -89,11 +92,11 @@ web-previous = Vorherige Seite
 web-next = Nächste Seite
 web-csv = Als Tabelle (CSV)
 web-csv-first = Die ersten { $value } als Tabelle (CSV)
-web-nothing = Zu „{ $value }“ hat noch kein Kreis etwas veröffentlicht
+web-nothing = Die Suche nach „{ $value }“ ergab keinen Treffer
 web-nothing-chosen = Für diese Auswahl gibt es keine Treffer
 web-nothing-broader = Allgemeiner suchen
 web-nothing-words = Treffer gibt es zu
-web-nothing-topic = Suchen Sie nach dem Thema statt nach der Leistung, oder stöbern Sie:
+web-nothing-topic = Eine Lösung kann anders heißen oder noch nicht eingetragen sein. Suchen Sie nach dem Thema statt nach der Leistung, oder stöbern Sie:
 web-nothing-ask = Andere Kreise fragen
 web-nothing-request = Ein Hilfegesuch sehen alle Kreise im Netz.
 web-nothing-draft = Gesuch entwerfen
@@ -101,7 +104,7 @@ web-nothing-draft = Gesuch entwerfen
 ## Entry
 
 web-recalled = Vom Anbieter zurückgerufen. Bitte fragen Sie dort nach, bevor Sie ihn weiter verwenden.
-web-superseded = Ein Mitglied veröffentlicht diese Software inzwischen selbst:
+web-superseded = Ein Mitglied veröffentlicht diese Software unter eigenem Namen; ob es der Hersteller ist, ist nicht geprüft:
 web-newer = Seit unserer Nachnutzung ist eine neue Fassung erschienen.
 web-newer-version = Wir nutzen Version { $before }. Inzwischen gibt es Version { $after }.
 web-changes = Was sich geändert hat
@@ -115,30 +118,30 @@ web-days =
     }
 web-figure-counties =
     { $value ->
-        [0] Noch kein Kreis
+        [0] Kein Kreis
         [one] 1 Kreis
        *[other] { $value } Kreise
     }
 web-figure-use =
     { $value ->
-        [0] nutzt
-        [one] nutzt
-       *[other] nutzen
-    } es außer dem Anbieter
-web-figure-costs = Kosten für uns in fünf Jahren
-web-figure-effort = eigene Arbeit, bis es läuft
+        [0] meldet
+        [one] meldet
+       *[other] melden
+    } die Nutzung
+web-figure-costs = Kosten in fünf Jahren
+web-figure-effort = gemeldeter Aufwand für die Einführung
 web-figure-reports =
     { $value ->
         [0] Noch kein Bericht
         [one] 1 Bericht
        *[other] { $value } Berichte
     }
-web-figure-judged = aus Erprobung und Evaluation
+web-figure-judged = aus Erprobung, Evaluation und Rückmeldung; je Kreis zählt einer
 web-figure-independent =
     { $value ->
-        [0] keine unabhängige Bewertung
-        [one] davon einer unabhängig
-       *[other] davon { $value } unabhängig
+        [0] keine externe Evaluation
+        [one] davon eine externe Evaluation
+       *[other] davon { $value } externe Evaluationen
     }
 web-what = Was es ist
 web-needs = Was ein Kreis dafür braucht
@@ -162,26 +165,27 @@ web-stage = Stand
 web-course = Verlauf { $value }
 web-ask = Nachfragen
 web-costs = Was es kostet
-web-costs-caption = Alle Beträge { $value }. Umgerechnet sind nur Preise je Einwohner. Die Summe für fünf Jahre ist aus einmaligen und jährlichen Kosten hochgerechnet.
+web-costs-caption = Alle Beträge { $value }. Festpreise gelten für den Kreis, der sie nennt. Die Summe für fünf Jahre ist aus einmaligen und jährlichen Kosten hochgerechnet.
 web-costs-source = Angabe von
 web-costs-once = Einmalig
 web-costs-year = Im Jahr
 web-costs-effort = Einführung
 web-costs-five = In fünf Jahren
-web-findings = Was andere herausgefunden haben
+web-findings = Was berichtet wird
 web-steps = So übernehmen Sie es
 web-step-talk = Sprechen
-web-step-closest = Nach Größe und Lage ist uns { $value } am ähnlichsten:
+web-step-closest = Von den Nutzern ist uns { $value } nach Größe und Lage am ähnlichsten:
+web-step-adopter = { $value } nutzt es oder führt es ein:
 web-step-paper = Vorlage schreiben
 web-step-paper-text = Kosten, Erfahrungen und offene Fragen stehen schon darin.
 web-step-adopt = Nachnutzen
-web-step-adopt-text = Die IT holt die geprüften Dateien und meldet die Nachnutzung:
+web-step-adopt-text = Die IT meldet die Nachnutzung und holt dabei die Dateien, falls es welche gibt:
 web-step-report = Nutzung im Haus melden
 web-command-adopt = kreisnetz nachnutzen { $value }
 web-command-update = kreisnetz nachnutzen { $value } --update
 web-files-and-proof = Dateien und Prüfung
 web-verify = Wie Sie prüfen, dass das stimmt
-web-signature = { $name } hat den Katalog mit diesem Eintrag am { $day } unterschrieben (Stand Nr. { $seq }). Unser Knoten hat die Unterschrift geprüft. Ob der Inhalt stimmt, sagt die Unterschrift nicht; fragen Sie dazu einen Kreis, der es nutzt.
+web-signature = { $name } hat den Katalog mit diesem Eintrag am { $day } unterschrieben (Stand Nr. { $seq }). Unser Knoten hat die Unterschrift geprüft. Ob der Inhalt stimmt, sagt die Unterschrift nicht.
 web-check-digits = Prüfziffern
 web-check-digits-use = zum Vergleich am Telefon, unter der Nummer von der amtlichen Webseite
 web-proof = Nachweis herunterladen, auch ohne Netz prüfbar
@@ -194,8 +198,8 @@ web-compare = Vergleich
 web-compare-basis = Nach den Angaben der Anbieter und der nachnutzenden Kreise. Kosten { $value }.
 web-compare-caption = Merkmale in Zeilen, Einträge in Spalten
 web-compare-property = Merkmal
-web-compare-proof = Bewährung
-web-compare-costs = Kosten für uns
+web-compare-proof = Nutzung und Berichte
+web-compare-costs = Gemeldete Kosten
 web-compare-operation = Betrieb und Recht
 web-compare-most = die meisten
 web-compare-least = am wenigsten
@@ -205,6 +209,11 @@ web-compare-source = { $ref }, unterschrieben von { $name } am { $day }, Prüfsu
 web-paper = Vorlage für den Kreistag
 web-paper-hint = Ein Entwurf aus den Angaben im Netz. Drucken Sie ihn oder kopieren Sie ihn in Ihr Sitzungsprogramm. Was in eckigen Klammern steht, ergänzen Sie.
 web-paper-download = Für Word oder LibreOffice herunterladen
+web-record = Vermerk für die Akte
+web-record-step = Die Suche festhalten
+web-record-text = Auch eine Suche ohne Treffer lässt sich belegen.
+web-record-hint = Drucken Sie den Vermerk oder legen Sie ihn in der Akte ab. Was in eckigen Klammern steht, ergänzen Sie.
+web-file-record = suchvermerk
 web-file-paper = vorlage
 web-file-comparison = vergleich
 web-file-hits = treffer
@@ -241,7 +250,7 @@ web-map-preparing = In Vorbereitung
 web-map-ended = Beendet
 web-map-own = Unser Kreis
 web-map-member = Im Netz
-web-map-unused = nutzt es nicht
+web-map-unused = keine Nutzung gemeldet
 web-map-nobody = Hier ist noch kein Kreis dabei.
 web-map-zoom = Anderer Ausschnitt:
 web-map-germany = Ganz Deutschland
@@ -258,7 +267,6 @@ web-news-privacy = Diese Seite merkt sich nicht, wer was gelesen hat. Meldungen 
 web-omitted = Weitere, die hier nicht aufgeführt sind: { $value }
 web-news-feed = Als Feed abonnieren
 web-news-label-recall = Rückruf
-web-news-text-recall = { $name } hat zurückgerufen, was wir nachnutzen. Bitte fragen Sie vor der weiteren Nutzung dort nach.
 web-news-label-files_unconfirmed = Dateien unbestätigt
 web-news-text-files_unconfirmed = { $name } hat den Signierschlüssel ersetzt und Dateien, die wir abgerufen oder übernommen haben, seither nicht wieder veröffentlicht. Bitte fragen Sie dort nach, ob sie echt sind.
 web-news-label-refused = Fehlerhaft
@@ -268,9 +276,11 @@ web-news-text-withdrawn = { $name } bietet nicht mehr an, was wir nachnutzen.
 web-news-label-confirm_due = Bestätigung fällig
 web-news-text-confirm_due = Ist es bei uns noch in Betrieb? Das ist einmal im Jahr zu bestätigen.
 web-news-label-new_version = Neue Version
-web-news-text-new_version = { $name } hat überarbeitet, was wir nachnutzen.
+web-news-text-new_version = { $name } bietet eine neue Version dessen an, was wir nachnutzen.
 web-news-label-support = Passt zu uns
 web-news-text-support = Dieser Eintrag von { $name } passt zu unserem Eintrag „{ $about }“.
+web-news-label-same_need = Gleicher Bedarf
+web-news-text-same_need = { $name } hat sich unserem Gesuch „{ $about }“ angeschlossen.
 web-news-label-adoption = Nachnutzung
 web-news-text-adoption = { $name } meldet zu unserer Lösung den Stand „{ $stage }“.
 web-news-label-evaluation = Evaluation
@@ -328,14 +338,14 @@ web-info-text-contribute =
     Schreiben Sie in wenigen Sätzen, worum es geht, was es kostet und welche Stelle Auskunft gibt. Die Stelle, die kreisnetz bei uns betreut, macht daraus einen Eintrag.
 web-info-title-about = So funktioniert kreisnetz
 web-info-text-about =
-    Viele Kreise stehen vor denselben Aufgaben. Hier sehen Sie, was andere schon gelöst haben, ob es sich bewährt hat, was es kostet und wen Sie fragen können.
+    Viele Kreise stehen vor denselben Aufgaben. Hier sehen Sie, was andere schon gelöst haben, wer es nutzt, was es dort kostet und wen Sie fragen können.
     # Was Sie hier finden
     Ein Baustein ist etwas, das unser Kreis übernehmen kann: Software, ein Leitfaden, ein Vertragsmuster. Ein Dienst ist ein Angebot, das ein Kreis vor Ort betreibt. Erprobungen und Evaluationen berichten, wie es gelaufen ist.
     # Woher die Angaben kommen
     Jeder Kreis führt seinen eigenen Katalog und unterschreibt ihn elektronisch. Die Kreise tauschen ihre Kataloge untereinander aus; eine Zentrale gibt es nicht. Wer eine Lösung nutzt oder nicht mehr nutzt, sagt das selbst.
     Die Unterschrift belegt, von wem eine Angabe stammt. Ob sie zutrifft, erfahren Sie am besten von einem Kreis, der die Lösung nutzt.
     # Wie die Kosten gerechnet sind
-    Fünf Jahre sind die einmaligen Kosten und fünfmal die jährlichen, brutto und ohne eigenes Personal. Preise je Einwohner sind auf unseren Kreis umgerechnet.
+    Fünf Jahre sind die einmaligen Kosten und fünfmal die jährlichen, brutto und ohne eigenes Personal. Nur Preise je Einwohner sind auf unseren Kreis umgerechnet. Jeder Kreis zählt einmal. Ab drei Angaben zeigen wir den mittleren Wert (Median) und nennen Ausreißer gesondert.
     # Was über Sie gespeichert wird
     kreisnetz speichert nicht, was Sie suchen oder lesen, und setzt keine Cookies. Ihre Suche verlässt unser Haus nicht.
     # Fragen und Anregungen
@@ -375,7 +385,7 @@ web-info-text-easy =
 ## The public page
 
 web-public-start = Was Kreise schon gelöst haben
-web-start-used = Bei Kreisen bewährt
+web-start-used = Von Kreisen genutzt
 web-public-legal = Impressum
 web-public-privacy = Datenschutz
 web-public-feed = Neue Einträge
@@ -389,13 +399,13 @@ web-public-connect-join = Kreise und Gemeinden, die selbst veröffentlichen möc
 web-public-invitation = Einladung als Text
 web-public-data = Jede Suche gibt es auch als Tabelle, als JSON und als Feed:
 web-public-text-about =
-    Viele Kreise stehen vor denselben Aufgaben. Hier sehen Sie, was sie schon gelöst haben, ob es sich bewährt hat, was es kostet und wen Sie fragen können.
+    Viele Kreise stehen vor denselben Aufgaben. Hier sehen Sie, was sie schon gelöst haben, wer es nutzt, was es dort kostet und wen Sie fragen können.
     # Was Sie hier finden
     Ein Baustein ist etwas, das eine Verwaltung übernehmen kann: Software, ein Leitfaden, ein Vertragsmuster. Ein Dienst ist ein Angebot, das ein Kreis vor Ort betreibt. Erprobungen und Evaluationen berichten, wie es gelaufen ist.
     # Woher die Angaben kommen
     Jedes Mitglied führt seinen eigenen Katalog, unterschreibt ihn elektronisch und verantwortet seinen Inhalt. Wir geben die Kataloge unverändert wieder. Die Unterschrift belegt, von wem eine Angabe stammt, nicht, ob sie zutrifft.
     # Wie die Kosten gerechnet sind
-    Fünf Jahre sind die einmaligen Kosten und fünfmal die jährlichen, brutto und ohne eigenes Personal.
+    Fünf Jahre sind die einmaligen Kosten und fünfmal die jährlichen, brutto und ohne eigenes Personal. Jeder Kreis zählt einmal. Ab drei Angaben zeigen wir den mittleren Wert (Median) und nennen Ausreißer gesondert.
     # Was über Sie gespeichert wird
     kreisnetz speichert nicht, was Sie suchen oder lesen, und setzt keine Cookies. Für unseren Webserver gilt unsere Datenschutzerklärung.
     # Fragen und Hinweise

@@ -7,7 +7,7 @@ list-summary =
     } in { $catalogs ->
         [one] { $catalogs } catalog
        *[other] { $catalogs } catalogs
-    }
+    }, not counting adoptions, county profiles and expired entries
 list-topics = Topics
 list-most-used = Most used
 list-newest = Newest
@@ -22,7 +22,7 @@ list-column-topic = Topic
 list-column-name = Name
 list-column-land = Land
 list-column-distance = km
-list-next-views = kreisnetz list topics (or counties, neighbours, newest, most-used)
+list-next-views = kreisnetz list all (or topics, counties, similar, newest, most-used)
 list-next-topic = kreisnetz list { $name }
 list-next-show = kreisnetz show { $name }
 list-next-profile = kreisnetz show { $name }/county
@@ -32,7 +32,7 @@ show-also-entry = "{ $name }" is also an entry: kreisnetz show { $ref }
 
 error-usage-list = there is no list "{ $value }"
 hint-usage-list =
-    choose topics, counties, neighbours, newest, most-used, all, or name a topic, a kind or a county
+    choose topics, counties, neighbours, similar, newest, most-used, all, or name a topic, a kind or a county
     to search for it: kreisnetz search { $words }
 error-missing_input-neighbours = this data folder belongs to no county, so "neighbours" needs one
 hint-missing_input-neighbours = name the county, for example: kreisnetz list neighbours uelzen
@@ -95,6 +95,8 @@ hint-unknown_command-log =
     the node's log, with the package: journalctl -u kreisnetz
 hint-unknown_command-diff =
     two entries side by side: kreisnetz compare REF REF
+    what a county offers and uses: kreisnetz show COUNTY
+    what similar counties use: kreisnetz list similar
     changes since your adoption: kreisnetz show REF --diff
     your unpublished changes: kreisnetz publish --dry-run
 hint-unknown_command-approve =
@@ -119,6 +121,8 @@ help-command-list =
       topics               topics, with their number of entries
       counties             all members
       neighbours [COUNTY]  the members nearest to your county, or to COUNTY
+      similar [COUNTY]     what similar counties use, from whom, at what price;
+                           further words narrow it down: similar archive
       newest               entries that were added or changed last
       most-used            entries that most counties use
       all                  all entries
@@ -144,6 +148,7 @@ help-topic-all =
     Publish
       init · draft              join with your county · create and edit drafts
       publish · withdraw        sign and publish drafts · withdraw an entry
+      recall                    warn against versions of an entry
     Members and proofs
       invite · pending · vouch  invite · list applicants · vouch for one
       publisher · trust         show an identity · set local policy

@@ -85,7 +85,7 @@ hint-exists-yes = replace it with --yes
 hint-import_invalid-bundle =
     kreisnetz export bundle -o FILE makes one, at another county
     to describe your own software: kreisnetz draft new service NAME
-    to import a publiccode.yml: kreisnetz draft import FILE
+    to import a table or publiccode.yml: kreisnetz draft import FILE
 hint-import_invalid-download = fetch the file with a browser, then: kreisnetz import FILE
 hint-import_invalid-bundle_newer = install the newer kreisnetz
 hint-network_mismatch-bundle = ask for a bundle of your own network

@@ -11,6 +11,24 @@ origin-listed = { $kind }, listed by { $name }
 origin-updated = as of { $day }
 change-files = The files have changed.
 
+heading-operators = Run for others
+heading-procurement = Procurement
+heading-papers = Papers
+heading-notes = Notes
+sourcing-count =
+    { $name } ({ $count ->
+        [one] 1 county
+       *[other] { $count } counties
+    })
+sourcing-offer = offered by { $name }
+sourcing-laender = only for { $names }
+sourcing-provider = provider: { $name }
+sourcing-until = contract until { $day }
+sourcing-more = and { $count } more
+column-contract-until = Contract until
+column-product = Product
+licence-proprietary = proprietary
+paper-sourcing = Procurement and operation
 heading-use = In use
 heading-costs = Costs
 heading-results = Findings
@@ -18,6 +36,7 @@ heading-contact = Contact
 heading-topics = Field of action
 heading-measures = Measures
 heading-matches = Matches
+heading-fields-of-use = Fields of use
 heading-similar = Similar
 heading-size = Compared to us
 heading-adopter = Adoption in { $name }
@@ -25,6 +44,7 @@ heading-adopter = Adoption in { $name }
 money = €{ $amount }
 sureness-settled = settled
 sureness-offer = by offer
+sureness-projected = projected
 sureness-partly-estimated = partly estimated
 sureness-estimated = estimated
 cost-at-least = at least { $amount }
@@ -42,19 +62,33 @@ cost-year = { $amount } a year
 cost-once = { $amount } one-off
 cost-five-years = { $amount } in five years
 cost-with-prices = { $year }, at { $prices }
+cost-free = free of charge (free licence)
+cost-by-publisher = publisher’s figure
+cost-by-adopter = one county’s figure
+cost-median = median of { $count }
+cost-median-brief = median
+cost-without-outliers =
+    without { $count ->
+        [one] 1 outlier
+       *[other] { $count } outliers
+    }
+cost-outliers = Outliers, not in the range: { $list }
+cost-disputed = The figures are far apart: { $list }
+cost-unconfirmed = Stated only once, not included: { $list }
+cost-and-prices = { $year }; also stated: { $prices }
 cost-days =
     { $amount } { $count ->
         [one] person day
        *[other] person days
     }
 cost-basis = gross, without own staff
-cost-basis-for = gross, without own staff, for { $count } inhabitants
-cost-unknown = not stated by anybody yet
+cost-basis-for = gross, without own staff; only prices per inhabitant are scaled to { $count } inhabitants
+cost-unknown = not stated in the network
 cost-see-asset = not stated for the service; see the asset that it runs on
-cost-compared = Costs are { $basis }. Ranges cover the figures of the publisher and all adopters.
+cost-compared = Costs are { $basis }. Each county counts once; for three or more figures, the median is shown.
 
-use-none = not adopted by any other county
-use-nobody = no other county
+use-none = no use reported by other counties
+use-nobody = none reported
 use-running =
     { $count ->
         [one] 1 county uses it
@@ -82,19 +116,33 @@ ask-publisher = { $name }: { $office }
 ask-maker = its maker, through { $url }
 ask-office = { $office }
 
-finding-independent = independent evaluation by { $name }
+finding-independent = external evaluation by { $name }
 finding-dependent = evaluation by { $name }, not independent
 finding-pilot = pilot in { $name }
+finding-own-pilot = pilot in { $name }, not independent
 finding-feedback = feedback from { $name }
+finding-own-feedback = feedback from { $name }, not independent
 finding-limits = Limits: { $text }
 finding-responses = Based on { $count } answers ({ $audience }).
 finding-period = Covers the time { $period }.
 finding-score = { $name } { $score } out of 5
-finding-none = no report of a pilot or evaluation yet
-finding-unproven = So far only its publisher says that it works.
+finding-more =
+    { $count ->
+        [one] One more report from { $name } is
+       *[other] { $count } more reports from { $name } are
+    } not listed here.
+finding-none = no report of a pilot or evaluation in the network
+finding-unproven = So far only its publisher says that it is in use.
 
-match-no-offer = no support offer yet
-match-no-request = no support request yet
+match-none = nothing found so far
+match-solution = Solution “{ $title }” ({ $name })
+match-product = Product “{ $title }” (reported by { $name })
+match-offer = Offer “{ $title }” ({ $name })
+match-request = Request “{ $title }” ({ $name })
+match-measure = Measure “{ $title }” ({ $name })
+need-names = Needed by { $names }
+heading-joined = Also needed by
+heading-joins = Joint request
 similar-uses = uses { $refs }
 ratio-population-less = { $percent }% of the population
 ratio-population-same = almost the same population
@@ -113,6 +161,7 @@ next-ended = kreisnetz adopters { $ref } --all
 next-compare = kreisnetz compare { $ref } { $other }
 next-paper = kreisnetz paper { $ref } -o paper.html
 next-adopt = kreisnetz adopt { $ref }
+next-join = kreisnetz draft join { $ref }
 
 compared-common = The same everywhere: { $facts }.
 compared-counties =
@@ -130,7 +179,9 @@ compare-like_mine = Users similar to us
 compare-five_years = In five years (publisher)
 compare-once = One-off (publisher)
 compare-year = Cost a year (publisher)
+compare-outliers = Outliers
 compare-unit_prices = Price by unit
+compare-free = Free of charge
 compare-five_years_range = In five years
 compare-once_range = One-off
 compare-year_range = Cost a year
@@ -140,12 +191,15 @@ compare-contact = Contact
 sheet-year = Cost a year (€)
 sheet-year-min = Cost a year, from (€)
 sheet-year-max = Cost a year, up to (€)
+sheet-year-median = Cost a year, median (€)
 sheet-once = One-off (€)
 sheet-five-years = In five years (€)
 sheet-five-years-min = In five years, from (€)
 sheet-five-years-max = In five years, up to (€)
+sheet-five-years-median = In five years, median (€)
 sheet-costs = Costs in detail
 sheet-sureness = The amount is
+sheet-year-sureness = The yearly amount is
 sheet-days = Person days
 sheet-users = Counties using it
 sheet-latest = Latest version

@@ -29,7 +29,7 @@ error-usage-dash = "-" means standard output; this needs the name of a file
 error-usage-terminal = a file is not written to a terminal; redirect it, or name a file with -o
 error-usage-offered = files are offered for version { $offered } only, not for { $version }; add --update to adopt that version
 error-usage-costs = the costs of this adoption for { $year } are stated item by item; change them in the draft
-error-usage-personal_note = "{ $value }" in --note looks like a name or a telephone number; the note is public, so name the office instead
+error-usage-personal_note = "{ $value }" in { $flag } looks like a name or a telephone number; the text is public, so name the office instead
 error-usage-row = there is no row { $row } in the last list
 error-usage-row_pipe = row numbers are for terminals; give the reference
 error-usage-reference = "{ $ref }" does not name an entry; write county/name in lower case
@@ -133,6 +133,7 @@ error-files_unconfirmed-ref = the files of { $ref } are unconfirmed and are not 
 error-declined = declined; nothing was done
 
 error-draft_invalid = drafts have errors; nothing was written
+error-draft_invalid-adopt = the values are invalid; nothing was saved
 error-draft_invalid-errors = errors in the drafts: { $errors }; nothing was written
 error-draft_invalid-reason = { $reason }; nothing was written
 error-draft_invalid-file = { $path }: { $why }; nothing was signed

@@ -40,7 +40,7 @@ help-examples-search =
 help-examples-list =
     kreisnetz list topics
     kreisnetz list newest --topic mobility
-    kreisnetz list neighbours uelzen
+    kreisnetz list similar uelzen
 
 help-examples-show =
     kreisnetz show uelzen/kuubu
@@ -50,6 +50,7 @@ help-examples-show =
 help-examples-adopt =
     kreisnetz adopt uelzen/kuubu
     kreisnetz adopt uelzen/kuubu --stage operation --cost-year 1200
+    kreisnetz adopt https://nextcloud.com --title Nextcloud
 
 help-examples-adoptions =
     kreisnetz adoptions --newer
@@ -63,7 +64,7 @@ help-examples-compare =
 
 help-examples-paper =
     kreisnetz paper 1 3 -o paper.html
-    kreisnetz paper uelzen/kuubu -o paper.doc
+    kreisnetz paper --search Abfallkalender -o record.doc
 
 help-examples-inbox =
     kreisnetz inbox

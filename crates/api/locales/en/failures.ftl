@@ -55,7 +55,7 @@ help-slug-terminated = The process received SIGTERM and shut down cleanly.
 
 # What a check of `status` means, where no failure of the same name says so.
 help-check = { $check }: a check of `kreisnetz status`
-help-check-stopped = No node runs on this home. Searching and showing work from its own disk; nothing comes in or goes out until it runs again.
+help-check-stopped = No node runs on this home. Searching and showing work from its own disk; nothing comes in or goes out until it runs again. To work without a server from now on, delete the file run/service in the data folder.
 help-check-no_peers = The node has no connection with another member's node; guests do not count. Reading works from its own disk; what it publishes reaches others later. See kreisnetz help reachability
 help-check-part_failed = The node restarts a failed part within a minute. You only need to act if the check keeps failing; the log gives the reason.
 help-check-files_lost = A running node still works with files that were deleted or replaced underneath it, but its next start would not find them. Put them back, then restart the node.
@@ -67,7 +67,7 @@ help-check-lag = The node compares its catalogs with those of its peers every fe
 help-check-erasure_overdue = To destroy deleted entries, the node copies its database into a new file. This has failed, usually for lack of space. The log gives the reason under erasure_overdue.
 help-check-disk_scarce = The remaining disk space is reserved for this county: it can still publish and withdraw. Catalogs and files of others are fetched once there is space.
 help-check-upgrade_needed = Members use a format that this version does not know. Such entries are missing from searches; such catalogs and the charter stay at their last readable state. After an upgrade the node catches up by itself. If there is no newer version, the software of a member is faulty.
-help-check-disk_low = Nothing stops yet. At 5 % the node takes no more catalogs of others; health.disk_free_min sets the warning threshold.
+help-check-disk_low = Nothing stops yet. With less space, the node first refuses files, and then the catalogs of others; health.disk_free_min sets the warning threshold.
 help-check-index_rebuilding = The search index is built from the stored catalogs, and rebuilt when it is damaged or its format has changed. No data is lost.
 help-check-settings_refused = The running node keeps its previous settings. Correct the file before the next start, which would fail with it.
 help-check-reload_needed = A running node reloads its settings on SIGHUP, which `systemctl reload` sends.

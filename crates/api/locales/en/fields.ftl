@@ -3,6 +3,7 @@
 label-about = About
 label-accessibility = Accessibility
 label-adoption-dates = Course
+label-adoption-provider = Provider
 label-ags = Area
 label-area_km2 = Area
 label-asset-costs = Publisher's prices
@@ -126,6 +127,7 @@ phrase-processing_days =
         [one] within a day
        *[other] within { $value } days
     }
+phrase-product-vendor = by { $value }
 phrase-programmes-programme = in { $value }
 phrase-responses = { $value } answers
 phrase-rural_only =
@@ -135,6 +137,7 @@ phrase-rural_only =
     } to rural areas
 phrase-software-platforms = runs on { $value }
 phrase-software-categories = in the field of { $value }
+phrase-software-scopes = for { $value }
 phrase-software-languages = in { $value }
 phrase-software-localisation_ready =
     { $raw ->

@@ -1,7 +1,7 @@
 # What is wrong with the node, and the next step; the table of checks is crates/api/src/health.rs. Both texts of a check get the same values.
 check-fine = no problems found
 check-stopped = the node is not running
-check-stopped-hint = without a server, kreisnetz sync is enough; to keep it running: kreisnetz run, or as a service: sudo systemctl start kreisnetz
+check-stopped-hint = kreisnetz run, or as a service: sudo systemctl start kreisnetz
 check-part_failed = these parts of the node have failed and are being restarted: { $parts }
 check-part_failed-hint = if this persists, look for the reason in the log: journalctl -u kreisnetz -p warning
 check-disk_full = the disk is full; nothing can be published or withdrawn

@@ -103,6 +103,7 @@ help-command-publish =
 
     Entries since changed by `adopt` or `withdraw` are skipped unless named.
     If no node runs, the command itself hands the change and its files over.
+    To release a new version, change `version` and `release_notes` in the draft.
 
 help-command-withdraw =
     kreisnetz withdraw SLUG: withdraw an entry
@@ -130,8 +131,12 @@ help-command-draft =
       draft new KIND SLUG  create a draft from a template: service, asset, pilot …
         --title "WORDS"    title; for a support-request, what you need
         --topic T          topic, such as community or mobility
-      draft edit SLUG      open a draft in $VISUAL or $EDITOR, then check it
+      draft join REF       add "we need this too" to another county's request
+      draft edit SLUG      open a draft in $VISUAL or $EDITOR, then check it; for a
+                           new release, change `version` and `release_notes`
       draft lint [PATH…]   check drafts and report errors with file and line
+      draft import TABLE   import or update your inventory (.xlsx, .ods, .csv)
+        --map "COL=FIELD"  assign a heading, such as Tool=name
       draft import FILE    import a publiccode.yml (- for stdin)
       draft import FOLDER --source NAME
                            mirror all publiccode.yml files in a folder or archive
@@ -170,7 +175,7 @@ help-command-search =
 help-command-show =
     kreisnetz show REF: show an entry, such as uelzen/kuubu or kuubu@2.1.0
 
-    The overview lists its users, the cost for your county, evaluation results and
+    The overview lists its users, reported costs, evaluation results and
     a contact.
 
     REF can also be the URL of its page. A county in place of REF lists what that
@@ -208,6 +213,17 @@ help-command-adopt =
     The initial stage defaults to interest. Running it again changes only the
     values you give, and confirms that the entry is still in operation.
 
+    Instead of an entry, you can give the website of any product that your county
+    uses. Its stage defaults to operation.
+
+      --title NAME         name of the product
+      --vendor NAME        its maker; with it, the website can be left out
+      --summary T          what you use it for; --topic gives the subject area
+      --provider NAME      who operates or supplies it
+      --procurement P      in-house, cooperation, framework-contract,
+                           direct-award, tender (also a negotiated award)
+      --contract-until DAY end of the contract
+      --document ASSET     your own asset with papers, such as the tender
       --stage interest|alignment|agreed|rollout|operation|ended
       --operating-model M  self-hosted, it-provider, joint, saas, efa, none
       --ended-reason CODE  why the adoption ended
@@ -216,7 +232,8 @@ help-command-adopt =
       --cost-year EUR      annual cost
       --effort-days N      effort in person-days
       -o, --to DIR         save the files there, with a SHA256SUMS file
-      --update             switch to the current version
+      --update             record the current version as the one in use
+      --publish-version[=no]  publish the version, which is otherwise private
       --despite-recall     adopt even though the publisher recalled it
       --no-files           do not download the files
 
@@ -249,7 +266,7 @@ help-command-inbox =
 
     For entries you adopted: recalls, new versions, end of support and due
     confirmations. For your own entries: adopters, evaluations and feedback. A
-    recall stays listed until you end the adoption.
+    recall stays until you update, end the adoption or get the all-clear.
 
       inbox list           list unread messages
       inbox read ID        mark a message as read
@@ -458,6 +475,10 @@ help-command-paper =
       -o paper.html        for browsers, Word and LibreOffice
       -o paper.doc         the same, but opens in a word processor
       -o paper.md          Markdown; printed to stdout without -o
+      --search WORD…       instead, write a dated record of this search for the
+                           file, even without hits
+      --kind K, --topic T, --land L
+                           narrow that search
 
 help-command-recover =
     kreisnetz recover: revoke your keys and publish your catalog under new ones

@@ -50,6 +50,7 @@ hint-recalled =
     to adopt it all the same: --despite-recall
 hint-files_unconfirmed = ask the publisher whether the files were its own before you use a copy
 hint-declined = run it again and answer yes, or use --yes
+hint-draft_invalid-adopt = correct that value and run the command again
 hint-draft_invalid =
     kreisnetz draft lint
     to publish only one draft: kreisnetz publish SLUG

@@ -5,7 +5,7 @@ mirror-column = Origin
 compare-mirrored_from = Mirrored from
 warning-mirrored = This entry is mirrored from { $where }. Its maker did not sign it.
 warning-mirror_delisted = { $where } no longer lists this software.
-warning-mirror_superseded = A member now publishes this software in its own name: kreisnetz show { $where }
+warning-mirror_superseded = A member publishes this software in its own name; nothing proves that it is the maker: kreisnetz show { $where }
 error-usage-publiccode_mirrored = { $ref } is only mirrored and has no publiccode.yml of its own
 hint-usage-publiccode_mirrored = the maker's file is at { $repository }
 
@@ -16,7 +16,7 @@ mirror-more = and { $count } more (--json lists all)
 mirror-changed = Changed:
 mirror-kept = Your own edits were kept; these changes were not applied:
 mirror-delisted = No longer listed; searches leave these out once you publish:
-mirror-superseded = Published by a member in its own name; searches find that entry instead:
+mirror-superseded = Also published by a member in its own name:
 mirror-left-out = Imported without these fields:
 mirror-refused = Refused:
 mirror-shrinks = { $delisted } of { $listed } programs from { $source } are missing from these files and would be delisted. Each import must contain all files of the source.
@@ -69,3 +69,45 @@ error-too_large-collection = { $file } is too large to be mirrored, or its list 
 hint-too_large-collection =
     the limits are { $files } YAML files with { $yaml } MiB in total, and for an archive { $packed } MiB packed and { $unpacked } MiB unpacked
     copy only the publiccode.yml files into a folder and import that
+
+## Solutions
+
+solution-product = product
+solution-vendor = Vendor: { $vendor }
+solution-keywords = Purpose, keywords
+solution-addresses = Address not confirmed: { $addresses }
+solution-address-by = { $url } according to { $names }
+solution-origin = product, as stated by { $name }
+solution-heading = Same solution
+solution-asset = "{ $title }" by { $name }
+solution-mirror = "{ $title }", mirrored by { $name }
+solution-used-by = used by { $names }
+solution-uses = used as a product by { $names }
+solution-also = Same solution: { $entries }
+solution-more = { $count } more entries
+solution-column = Product: vendor and address
+compare-vendor = Vendor
+compare-address = Address
+
+like-similar = Used by counties that resemble { $county } in population and density: { $names }
+like-closest = No member resembles { $county } in population and density. The closest are: { $names }
+like-nobody = No member is known here that is comparable with { $county } and has stated what it uses.
+like-provider = through { $provider }
+like-no-costs = costs not stated
+like-no-hits = These counties have stated nothing that matches. Search all catalogs: kreisnetz search { $words }
+like-no-entries = These counties have stated nothing that matches. All entries: kreisnetz list all
+like-column = Similar counties
+web-like = What do similar counties use?
+web-like-label = County or independent city
+web-like-button = Show
+web-like-filter = counties like { $value }
+web-like-own = counties like ours
+web-stated-by = As stated by
+web-products = Products
+error-missing_input-like = this data folder belongs to no county, so "similar" needs one
+hint-missing_input-like = name the county, for example: kreisnetz list similar uelzen
+
+inbox-what-move_offer = can be moved
+notice-move_offer = { $name } publishes { $ref } in its own name, with the same address as a solution that we use. Nothing proves that { $name } is the maker. Our statement stays as it is unless we move it: kreisnetz adopt { $ref }
+web-news-label-move_offer = Can be moved
+warning-adoption_moved = our earlier statement { $where } moves to this entry, with its stage and costs

@@ -3,21 +3,27 @@
 paper-letterhead = { $county } · [Office] · Council paper [no.] · { $day }
 paper-title = Adoption of a solution for [purpose]
 paper-title-one = Adoption of { $name }
+paper-title-product = Procurement of { $name }
+paper-title-in-use = Continued use of { $name }
+paper-title-choice = Choice of a solution for [purpose]
+paper-address-open = address to be confirmed
 paper-name = “{ $title }” ({ $publisher })
 paper-occasion = Occasion
 paper-occasion-text = [What is needed, and why a decision is due now.] The administration has examined whether an existing solution can be adopted.
+paper-occasion-product = [What is needed, and why a decision is due now.] The administration has examined what other counties use for this purpose.
 paper-solutions =
     { $count ->
         [one] Solution
        *[other] Solutions
     } examined and costs
 paper-by-unit = depends on use
+paper-unconfirmed = unconfirmed
 paper-once = One-off
 paper-year = A year
 paper-five-years = In five years
-paper-costs-note = Costs are { $basis }; fixed prices are taken as stated. Five years: one-off and five times the yearly costs, rounded. Ranges cover the figures of the publisher and all counties, former users included.
+paper-costs-note = Costs are { $basis }. Fixed prices of other counties are taken as stated. Five years: one-off and five times the yearly costs, rounded. Each county counts once, former users included; the publisher counts while fewer than three counties state costs.
 paper-experience = Experience of other counties
-paper-no-experience = No other county has reported on { $names }.
+paper-no-experience = The network has no reports from other counties on { $names }.
 paper-more-ended =
     { $count ->
         [one] One more county has
@@ -26,27 +32,37 @@ paper-more-ended =
 paper-open = To be settled first
 paper-all = All solutions
 paper-decision = Proposed decision
-paper-decision-text = The [county council] instructs the administration to introduce { $name } once the open points are settled. A one-off sum of up to { $once } and up to { $year } a year are provided under [budget item].
-paper-budget = This is based on the highest sum reported for five years: { $sum } ({ $name }).
-paper-reserve = Some of the reported amounts exceed this budget (see the table); consider a reserve.
+paper-decision-text = The [county council] instructs the administration to introduce { $name } once the open points are settled. A one-off sum of { $once } and { $year } a year are budgeted under [budget item].
+paper-decision-free = The [county council] instructs the administration to introduce { $name } once the open points are settled. There are no licence fees.
+paper-decision-in-use = The [county council] instructs the administration to continue using { $name } once the open points are settled. { $year } a year are budgeted under [budget item].
+paper-decision-choice = The [county council] instructs the administration to use { $name } once the open points are settled. A one-off sum of { $once } and { $year } a year are budgeted under [budget item].
+paper-in-use = We already use { $names }.
+paper-budget = The budget follows the reported amounts (their median, if there are three or more); it is neither an offer nor an upper limit.
+paper-reserve = Higher amounts are reported by { $list }; consider a reserve.
+paper-budget-open = An amount is left open if its figures are missing, unconfirmed or far apart.
 paper-amount = [amount]
 paper-sources = Sources
 paper-retrieved = Signed entries in kreisnetz, retrieved on { $day }: { $sources }.
 paper-version = version { $version }
 paper-source = { $ref }, signed by { $name } on { $day }, digest { $digest }
+paper-more-sources =
+    { $count ->
+        [one] one more entry
+       *[other] { $count } more entries
+    } on { $name }
 paper-report = { $ref } of { $day }, digest { $digest }
 
-open-none = The entries leave no point open.
-open-recalled = Recalled by its publisher; ask there for the reason.
+open-none = The entries in the network leave no point open; their content has not been checked.
+open-recalled = Before deciding, find out whether the recall affects the intended version.
 open-discontinued = Its publisher is not continuing it at present.
 open-mirrored = The entry is mirrored from a public directory; its maker did not sign it.
 open-silent = Its publisher has been silent in the network since { $day }; clarify who maintains it.
 open-unchanged = The entry has not changed since { $day }; have its publisher confirm it.
 open-expired = Its deadline has passed.
 open-unfinished = It is not finished yet.
-open-unused = No other adopter runs it at present.
+open-unused = No other county reports running it at present.
 open-costs-unknown = Costs are not stated; ask the publisher.
-open-costs-incomplete = Not all costs are stated.
+open-costs-incomplete = Not all costs are stated and confirmed.
 open-costs-estimated = The costs contain estimates; obtain an offer.
 open-unmaintained = Nobody has promised maintenance.
 open-maintenance-ends = Maintenance after { $day } has to be agreed.
@@ -63,3 +79,53 @@ error-usage-paper_kind = { $ref } ({ TERM($kind, of: "kind") }) is not a solutio
 hint-usage-paper_kind = find solutions with: kreisnetz search --kind asset,service
 error-usage-paper_ending = a paper is written as .html, .doc or .md, not as { $value }
 hint-usage-paper_ending = use -o paper.doc; Word and LibreOffice save it as .docx or PDF
+
+record-letterhead = { $county } · [Department] · File [no.] · { $day }
+record-title = Record of a search in kreisnetz on { $day }
+record-occasion = [The project for which reuse of an existing solution was examined.]
+record-scope = Scope of the search
+record-words = Search words: “{ $value }”
+record-no-words = Search words: none
+record-also = Also considered: { $value }
+record-filters = Limited to { $value }
+record-no-filters = No filter was set.
+record-filter =
+    { $name ->
+        [land] Land
+        [operating_model] operating model
+        [min_adopters] minimum number of users
+       *[other] { $name }
+    }: { $values }
+record-catalogs =
+    { $count ->
+        [one] One catalog of a member of the network was
+       *[other] { $count } catalogs of members of the network were
+    } searched.
+record-signed = Date of the catalogs: between { $oldest } and { $newest }
+record-signed-on = Date of the catalogs: { $newest }
+record-missing =
+    No catalog was available from { $count ->
+        [one] one other member
+       *[other] { $count } other members
+    }.
+record-result = Result
+record-no-hits = The search had no hits in these catalogs.
+record-hits =
+    The search had { $total ->
+        [one] one hit
+       *[other] { $total } hits
+    }.
+record-no-solution = No solution that matches all search words was found in these catalogs.
+record-no-solution-listed = None of them is a solution that matches all search words.
+record-solutions = Solutions ({ $count }):
+record-partial = Solutions that match the search words only in part ({ $count }):
+record-requests = Requests of counties that are looking for a solution themselves ({ $count }):
+record-others = Other entries ({ $count }):
+record-first = The first { $shown } are listed.
+record-expired = Expired entries are not counted ({ $count }).
+record-source = Source
+record-changed = Updated
+record-limits = Limits
+record-limits-text = The catalogs contain only what members have published there. Other solutions may exist under other names, at other bodies or on the market. This search does not replace a market survey.
+record-assessment = Assessment
+record-assessment-text = [What follows for the project.] [Date, signature]

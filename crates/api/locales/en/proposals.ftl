@@ -56,6 +56,7 @@ form-then-text =
     Others see it only once the county has signed it.
 form-user = Signed in as { $value }. Your name is stored with the proposal in case of questions, but not published.
 form-request-summary = We are looking for support with "{ $title }".
+form-request-same = We have the same need and would like to coordinate with other counties.
 
 form-mistakes =
     { $value ->
@@ -117,3 +118,5 @@ proposal-next = Next: edit { $path }, then kreisnetz publish { $slug }
 error-not_found-proposal = there is no proposal "{ $proposal }"
 error-too_large-proposals = { $limit } proposals are already waiting
 hint-exists-proposal = choose another name: kreisnetz draft take { $proposal } --as NAME
+error-usage-join_closed = { $ref } is not an open support request. To list them: kreisnetz list --kind support-request
+error-usage-join_own = you already ask for this in { $ref }; edit that entry instead

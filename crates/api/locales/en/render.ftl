@@ -6,6 +6,7 @@ sign-good = ok
 sign-warning = warning
 sign-error = error
 undo = Undo: { $command }
+undo-each = Undo, one entry at a time: { $command }
 nothing-written = Nothing was written. To do it, run the command without --dry-run.
 version-change = { $before } → { $after }
 
@@ -80,7 +81,7 @@ search-found-words =
        *[other] { $catalogs } catalogs
     }, { $ms } ms (searched: { $words })
 search-hidden = { $found }. { $count } expired hidden: --all
-search-not-found = In no entry: { $words }
+search-not-found = Not found: { $words }
 search-substitute =
     { $relation ->
         [part] { $found } from "{ $typed }"
@@ -109,6 +110,7 @@ search-next-word = This finds something: kreisnetz search { $word }
 search-next-request =
     A support request asks all counties:
       kreisnetz draft new support-request { $slug } --title "{ $words }"
+search-next-record = A record for the file: kreisnetz paper --search "{ $words }"
 search-why = Note
 
 show-command = kreisnetz show { $ref }
@@ -189,6 +191,9 @@ status-state-ready = ready
 status-state-degraded = degraded
 status-state-not-ready = not ready
 status-stopped = kreisnetz { $version }, not running
+status-serverless = kreisnetz { $version }, without a server
+status-peers-serverless = connects when you publish or sync
+status-technical = { $replica } (not counting { $count } technical)
 status-up-seconds = kreisnetz { $version }, up { $count } s
 status-up-minutes = kreisnetz { $version }, up { $count } min
 status-up-hours = kreisnetz { $version }, up { $count } h
@@ -299,7 +304,7 @@ adopt-files =
         [one] 1 file
        *[other] { $count } files
     }, { $size } verified; this node now holds them for others
-adopt-signed = Adoption signed, catalog seq { $seq }; all of it is public, also costs, effort and note
+adopt-signed = Adoption signed, catalog seq { $seq }; it is public, including costs, effort and note
 warning-erasure_limits = once withdrawn, no node that learns of it shows the entry, and every running node deletes it after 30 days. A node that is switched off or has no connection keeps it; its 30 days start when it learns of the withdrawal. This does not reach backups, proof files, exports, or folders that people saved files to. The slug and the version number stay public.
 warning-draft_set_aside = the draft and its files are now in { $where } and will be deleted after 30 days. Copy out what you still need, and publish a cleaned version under a new slug if you can.
 warning-draft_not_set_aside = the entry is withdrawn, but its draft could not be moved; delete it and its files yourself: { $where }
@@ -328,6 +333,29 @@ adopt-effort = Days spent
 adopt-model = Operating model
 adopt-offered = Offered
 adopt-offered-what = version { $version }; its files are not fetched
+adopt-would-product = Would declare the use of the product "{ $name }" at stage "{ $stage }" (seq { $seq }).
+adopt-public-product = county, product, stage and all details shown here, as { $ref }
+adopt-address = Address
+adopt-vendor = Vendor
+adopt-summary = Purpose
+warning-product_ignored = { $where } is an entry of the network; --title and --vendor apply only to products without an entry and were not used
+error-missing_input-product_title = the name of the product at { $ref } is missing
+hint-missing_input-product_title = give it: kreisnetz adopt { $ref } --title NAME
+error-missing_input-product_source = a name alone does not identify a product
+hint-missing_input-product_source = give its website or its vendor: kreisnetz adopt URL --title NAME, or --vendor VENDOR
+error-usage-product_url = "{ $value }" is not a web address such as https://vendor.example/product
+warning-product_name_version = the version in use does not become public; the product is called "{ $where }"
+warning-product_url_shortened = the address contained parameters, a version or an identifier; only { $where } becomes public
+warning-product_similar = your county has already stated a similar use: { $where }. If you mean the same product, change that one instead: kreisnetz adopt { $where }
+error-usage-product_internal_url = "{ $value }" looks like an internal address or your own installation
+hint-usage-product_internal_url = give the vendor's product page, or --vendor VENDOR instead of an address; the vendor of an own development is your county
+error-usage-stated_version = "{ $value }" in { $flag } looks like the version in use. It would be public; leave the version out
+error-usage-product_drafted = the unpublished draft { $slug } already describes this or a similar product
+hint-usage-product_drafted = publish it first (kreisnetz publish { $slug }), or delete it
+error-usage-product_ambiguous = your county uses several products that match; name one of them: { $refs }
+error-usage-product_version = a product without an entry has no versions and no files; leave out { $flag }
+error-usage-contract_until = "{ $value }" is not a valid date for --contract-until; write 2028-12-31, for example
+error-usage-document = "{ $value }" is not a published asset of your county with files; publish the papers as an asset first
 adopt-would = Would adopt { $ref }, stage { $stage }, with catalog seq { $seq }.
 adopt-would-version = Would adopt { $ref } { $version }, stage { $stage }, with catalog seq { $seq }.
 publisher-id = Id
@@ -460,7 +488,7 @@ freshness-recalled = recalled
 evidence-own-operation = in operation at its publisher
 evidence-piloted = piloted
 evidence-adopted = adopted
-evidence-evaluated = evaluated independently
+evidence-evaluated = evaluated by others
 
 compare-population = Population
 compare-population_date = As of
@@ -477,12 +505,12 @@ compare-topics = Field
 compare-kind = Kind
 compare-type = Type
 compare-state = State
-compare-evidence = Evidence
+compare-evidence = Reported as
 compare-licence = Licence
 compare-operating_models = Run by
 compare-standards = Standards
 compare-updated = Updated
-compare-evaluations = Evaluations
+compare-evaluations = Evaluators
 compare-same = Also by
 compare-feedback = Feedback, 1 to 5
 compare_equal =
@@ -503,6 +531,11 @@ inbox-count =
        *[other] { $unread } messages are unread
     }
 inbox-next = Next: { $command }
+inbox-held-back =
+    { $count ->
+        [one] One more message from { $name } is
+       *[other] { $count } more messages from { $name } are
+    } held back until these are read in the inbox.
 inbox-read = Read: kreisnetz inbox read { $id }
 inbox-confirm-how = Is { $ref } still in operation here? Confirm that once a year: kreisnetz adopt { $ref }
 inbox-what-recall = RECALLED
@@ -512,7 +545,9 @@ inbox-what-refused = not searched
 inbox-what-withdrawn = withdrawn
 inbox-what-confirm_due = confirmation due
 inbox-what-new_version = new version
-inbox-what-support = support
+inbox-what-support = match
+inbox-what-same_need = same need
+inbox-about-own = for { $ref }
 inbox-what-adoption = adoption
 inbox-what-evaluation = evaluation
 inbox-what-pilot = pilot
@@ -557,7 +592,7 @@ status-current-on =
 adopt-licence = Licence
 adopt-needs = Needs
 adopt-public = Public
-adopt-public-what = county, version, stage, model, costs, effort and note, as { $ref }
+adopt-public-what = county, stage, model, costs, effort and note, as { $ref }
 adopt-undo = Undo
 compare-period = Period
 compare-approved_by = Approved by

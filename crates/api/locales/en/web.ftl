@@ -32,21 +32,24 @@ web-outdated =
 web-start = What other counties have already solved
 web-start-examples = For example
 web-start-hint = Places and whole questions work too.
-web-start-empty = No county has published a solution yet.
+web-start-empty = No solution has arrived here yet.
 web-start-members =
     { $value ->
         [one] 1 member
        *[other] { $value } members
     } in the network
-web-start-proven = Proven in counties like ours
 web-start-fresh = Recently published
+web-need-open = What counties are looking for
+web-need-all = All requests
+web-need-question = Are you looking for the same?
+web-need-join = We need this too
 web-by-topic = By field of action
 web-all-entries = All entries
 
 ## Search
 
 web-search-label = What are you looking for?
-web-search-unknown = No entry mentions { $value }. These are the hits for the other words.
+web-search-unknown = The search found nothing for { $value }. These are the hits for the other words.
 web-search-expired =
     Also show { $value ->
         [one] one expired entry
@@ -74,7 +77,7 @@ web-narrow = Narrow down
 web-remove = remove
 web-all-values = All { $value }
 web-facet-topic = Field of action
-web-facet-proven = Proven
+web-facet-proven = Use and reports
 web-facet-publisher = County
 web-facet-land = Land
 web-facet-model = Operation
@@ -85,7 +88,7 @@ web-proven-by =
        *[other] { $value } counties
     }
 web-proven-piloted = Piloted
-web-proven-evaluated = Independently evaluated
+web-proven-evaluated = Evaluated by others
 web-pick = Compare
 web-compare-picked = Compare ticked entries
 web-page-number = Page { $value }
@@ -93,11 +96,11 @@ web-previous = Previous page
 web-next = Next page
 web-csv = As a table (CSV)
 web-csv-first = The first { $value } as a table (CSV)
-web-nothing = No county has published anything on “{ $value }” yet
+web-nothing = The search for “{ $value }” found nothing
 web-nothing-chosen = There are no hits for this selection
 web-nothing-broader = Search more broadly
 web-nothing-words = There are hits for
-web-nothing-topic = Search for the subject instead of the service, or browse:
+web-nothing-topic = A solution may have another name, or may not be listed yet. Search for the subject instead of the service, or browse:
 web-nothing-ask = Ask other counties
 web-nothing-request = All counties in the network see a support request.
 web-nothing-draft = Draft a request
@@ -105,7 +108,7 @@ web-nothing-draft = Draft a request
 ## Entry
 
 web-recalled = Recalled by its publisher. Please ask there before you go on using it.
-web-superseded = A member now publishes this software itself:
+web-superseded = A member publishes this software in its own name; nothing proves that it is the maker:
 web-newer = A new version has appeared since we adopted it.
 web-newer-version = We use version { $before }. Version { $after } is available.
 web-changes = What has changed
@@ -119,30 +122,30 @@ web-days =
     }
 web-figure-counties =
     { $value ->
-        [0] No county yet
+        [0] No county
         [one] 1 county
        *[other] { $value } counties
     }
 web-figure-use =
     { $value ->
-        [0] uses
-        [one] uses
-       *[other] use
-    } it besides its publisher
-web-figure-costs = cost to us in five years
-web-figure-effort = our own work until it runs
+        [0] reports
+        [one] reports
+       *[other] report
+    } using it
+web-figure-costs = cost in five years
+web-figure-effort = reported effort for the introduction
 web-figure-reports =
     { $value ->
         [0] No report yet
         [one] 1 report
        *[other] { $value } reports
     }
-web-figure-judged = from pilots and evaluations
+web-figure-judged = from pilots, evaluations and feedback; one counts per county
 web-figure-independent =
     { $value ->
-        [0] no independent assessment
-        [one] one is independent
-       *[other] { $value } are independent
+        [0] no external evaluation
+        [one] one is an external evaluation
+       *[other] { $value } are external evaluations
     }
 web-what = What it is
 web-needs = What a county needs for it
@@ -166,26 +169,27 @@ web-stage = Stage
 web-course = Course { $value }
 web-ask = Whom to ask
 web-costs = What it costs
-web-costs-caption = All amounts are { $value }. Only prices per inhabitant are converted. The sum for five years is projected from one-off and yearly costs.
+web-costs-caption = All amounts are { $value }. Fixed prices apply to the county that states them. The sum for five years is projected from one-off and yearly costs.
 web-costs-source = Stated by
 web-costs-once = One-off
 web-costs-year = A year
 web-costs-effort = Introduction
 web-costs-five = In five years
-web-findings = What others found out
+web-findings = What is reported
 web-steps = How to take it over
 web-step-talk = Talk
-web-step-closest = By size and location, { $value } is most like us:
+web-step-closest = Of its users, { $value } is most like us by size and location:
+web-step-adopter = { $value } uses it or is introducing it:
 web-step-paper = Write the paper
 web-step-paper-text = Costs, experience and open questions are already in it.
 web-step-adopt = Adopt
-web-step-adopt-text = IT fetches the verified files and declares the adoption:
+web-step-adopt-text = IT reports the adoption, which also fetches the files if there are any:
 web-step-report = Report our use in-house
 web-command-adopt = kreisnetz adopt { $value }
 web-command-update = kreisnetz adopt { $value } --update
 web-files-and-proof = Files and verification
 web-verify = How to check that this is true
-web-signature = { $name } signed the catalog with this entry on { $day } (number { $seq }). Our node has verified the signature. A signature does not say whether the content is right; ask a county that uses it.
+web-signature = { $name } signed the catalog with this entry on { $day } (number { $seq }). Our node has verified the signature. A signature does not say whether the content is right.
 web-check-digits = Check digits
 web-check-digits-use = to compare by telephone, at the number on the official website
 web-proof = Download a proof that can be checked offline
@@ -198,8 +202,8 @@ web-compare = Comparison
 web-compare-basis = As stated by publishers and adopters. Costs are { $value }.
 web-compare-caption = Properties in rows, entries in columns
 web-compare-property = Property
-web-compare-proof = Track record
-web-compare-costs = Costs for us
+web-compare-proof = Use and reports
+web-compare-costs = Reported costs
 web-compare-operation = Operation and law
 web-compare-most = the most
 web-compare-least = the least
@@ -209,6 +213,11 @@ web-compare-source = { $ref }, signed by { $name } on { $day }, digest { $digest
 web-paper = Paper for the council
 web-paper-hint = A draft from the data in the network. Print it, or copy it into your council software. Fill in the parts in square brackets.
 web-paper-download = Download for Word or LibreOffice
+web-record = Record for the file
+web-record-step = Keep a record
+web-record-text = A search without hits can be documented too.
+web-record-hint = Print the record or add it to the file. Fill in the parts in square brackets.
+web-file-record = search-record
 web-file-paper = paper
 web-file-comparison = comparison
 web-file-hits = hits
@@ -245,7 +254,7 @@ web-map-preparing = In preparation
 web-map-ended = Ended
 web-map-own = Our county
 web-map-member = In the network
-web-map-unused = does not use it
+web-map-unused = no use reported
 web-map-nobody = No county here takes part yet.
 web-map-zoom = Another area:
 web-map-germany = All of Germany
@@ -262,7 +271,6 @@ web-news-privacy = This page does not remember who has read what. Messages stay 
 web-omitted = More that are not listed here: { $value }
 web-news-feed = Subscribe to the feed
 web-news-label-recall = Recall
-web-news-text-recall = { $name } has recalled something that we adopted. Please ask there before using it further.
 web-news-label-files_unconfirmed = Files unconfirmed
 web-news-text-files_unconfirmed = { $name } has replaced its signing key and has not republished the files that we fetched or adopted. Please ask there whether they are genuine.
 web-news-label-refused = Faulty
@@ -272,9 +280,11 @@ web-news-text-withdrawn = { $name } no longer offers something that we adopted.
 web-news-label-confirm_due = Confirmation due
 web-news-text-confirm_due = Do we still run it? That has to be confirmed once a year.
 web-news-label-new_version = New version
-web-news-text-new_version = { $name } has revised something that we adopted.
+web-news-text-new_version = { $name } offers a new version of something that we adopted.
 web-news-label-support = A match for us
 web-news-text-support = This entry by { $name } matches our entry “{ $about }”.
+web-news-label-same_need = Same need
+web-news-text-same_need = { $name } has joined our request “{ $about }”.
 web-news-label-adoption = Adoption
 web-news-text-adoption = { $name } reports the stage “{ $stage }” for our solution.
 web-news-label-evaluation = Evaluation
@@ -332,7 +342,7 @@ web-info-text-contribute =
     Write in a few sentences what it is, what it costs and which office answers questions. The office that looks after kreisnetz here will make an entry of it.
 web-info-title-about = How kreisnetz works
 web-info-text-about =
-    Many counties face the same tasks. Here you see what others have already solved, whether it has proven itself, what it costs and whom you can ask.
+    Many counties face the same tasks. Here you see what others have already solved, who uses it, what it costs there and whom you can ask.
     # What you find here
     An asset is something that our county can take over: software, a guide, a model contract. A service is something that a county runs locally. Pilots and evaluations report how it went.
     # Where the data come from
@@ -379,7 +389,7 @@ web-info-text-easy =
 ## The public page
 
 web-public-start = What counties have already solved
-web-start-used = Proven in counties
+web-start-used = Used by counties
 web-public-legal = Legal notice
 web-public-privacy = Privacy
 web-public-feed = New entries
@@ -393,7 +403,7 @@ web-public-connect-join = Counties and municipalities that want to publish then 
 web-public-invitation = Invitation as text
 web-public-data = Every search is also available as a table, as JSON and as a feed:
 web-public-text-about =
-    Many counties face the same tasks. Here you see what they have already solved, whether it has proven itself, what it costs and whom you can ask.
+    Many counties face the same tasks. Here you see what they have already solved, who uses it, what it costs there and whom you can ask.
     # What you find here
     An asset is something that an administration can adopt: software, a guide, a model contract. A service is something that a county runs locally. Pilots and evaluations report how it went.
     # Where the data come from

@@ -9,17 +9,24 @@ use crate::{FetchData, File, Publisher, UntrustedText};
 /// An adoption that was signed, or that a dry run would sign.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct AdoptData {
-    /// `county/slug` of the adopted entry.
+    /// `county/slug` of the adopted entry. For a product, that of the adoption.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// The publisher's version string for the entry.
+    /// Name of the product, if the adoption names one instead of an entry.
+    pub product: Option<UntrustedText>,
+    /// The version in use, if known.
     pub version: Option<UntrustedText>,
+    /// Whether the adoption states the version. Otherwise it is recorded only on this machine.
+    #[serde(default)]
+    pub version_public: bool,
+    /// Whether the signed adoption stays as it is.
+    #[serde(default)]
+    pub unchanged: bool,
     /// The publisher's current version, if it differs from the one in use.
     pub offered: Option<UntrustedText>,
-    /// SHA-256 of the adopted entry.
+    /// SHA-256 of the adopted entry; empty if it is not known.
     pub digest: String,
-    /// SHA-256 of the adoption entry. Pass it as `shown` to ensure that exactly this adoption is
-    /// signed.
+    /// Digest of the adoption and the version in use, for use as the request's `shown`.
     pub entry: String,
     /// Stage of the adoption, such as `operation`.
     pub stage: String,

@@ -25,7 +25,7 @@ pub struct AdoptersData {
     /// Cost and effort reported by adopters, if any.
     #[serde(default)]
     pub stated: Option<ReportedCosts>,
-    /// Estimated cost for this county.
+    /// Reported costs.
     #[serde(default)]
     pub costs: CostSummary,
 }

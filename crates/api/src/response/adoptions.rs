@@ -4,7 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
-use crate::{Day, InboxItem, Moment, Publisher, UntrustedText};
+use crate::{Contract, Day, InboxItem, Moment, Publisher, UntrustedText};
 
 /// The entries that this county has adopted.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
@@ -26,15 +26,19 @@ pub struct AdoptionItem {
     pub stage: String,
     /// Day on which this stage began.
     pub since: Option<Day>,
-    /// The publisher's version string for the adopted version.
+    /// The version in use, if known. Not public unless the county published it.
     pub version: Option<UntrustedText>,
     /// The publisher's current version.
     pub latest_version: Option<UntrustedText>,
-    /// Whether the entry has changed since it was adopted. Always false for a discontinued entry.
+    /// Whether another version is offered than the one in use. Always false for a discontinued entry.
     pub newer: bool,
     /// Deadline for confirming that the solution is still in operation.
     pub confirm_by: Option<Day>,
     pub note: Option<UntrustedText>,
+    /// Name of the product, if the adoption names one instead of an entry.
+    pub product: Option<UntrustedText>,
+    #[serde(flatten)]
+    pub contract: Contract,
     pub cost: AdoptionCost,
     /// Bytes of the entry's files that are stored locally.
     pub held_bytes: u64,

@@ -35,9 +35,9 @@ pub struct CompareRow {
     /// from entries are untrusted.
     ///
     /// The rows `five_years`, `once` and `year` contain the publisher's `Amount`.
-    /// `five_years_range`, `once_range` and `year_range` contain a `CostRange` over the publisher
-    /// and all adopters. `unit_prices` contains a list of `UnitPrice`, and `in_use` contains
-    /// `AdoptionCounts`.
+    /// `five_years_range`, `once_range` and `year_range` contain a `CostRange` as in
+    /// `CostSummary`. `unit_prices` contains a list of `UnitPrice`, `outliers` a list of
+    /// `CostRemark`, and `in_use` contains `AdoptionCounts`.
     #[schemars(with = "Vec<Value>")]
     pub cells: Vec<Option<FactValue>>,
     /// Whether the cells differ.
@@ -53,7 +53,9 @@ impl CompareData {
     #[must_use]
     pub fn field(&self, key: &str) -> Option<(Kind, &'static Field)> {
         use Kind::{Asset, County, Programme, Service, Strategy};
-        let kind = match (self.items.first()?.kind.parse().ok()?, key) {
+        let first = self.items.first()?;
+        let kind = (first.product.as_ref()).map_or(first.kind.parse().ok()?, |_| Asset);
+        let kind = match (kind, key) {
             (Asset | Service, "maintenance" | "privacy" | "accessibility") => Asset,
             (Asset | Service | County | Strategy | Programme, _) => return None,
             (kind, _) => kind,
@@ -106,6 +108,9 @@ impl<'de> Deserialize<'de> for CompareData {
 fn decode(key: &str, json: &Value) -> Option<FactValue> {
     fn parse<'a, T: Deserialize<'a>>(json: &'a Value) -> Option<T> {
         T::deserialize(json).ok()
+    }
+    if key == "outliers" {
+        return parse(json).map(FactValue::CostRemarks);
     }
     if let Value::Array(items) = json {
         let items = items.iter().map(|item| decode(key, item));

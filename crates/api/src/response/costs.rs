@@ -1,10 +1,10 @@
-//! Estimated cost of a solution for this county. Amounts are gross and exclude the county's own
-//! staff.
+//! Reported costs of a solution. Amounts are gross and exclude the county's own staff.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::reported::ReportedRange;
+use crate::UntrustedText;
 
 /// Reliability of an amount, from most to least reliable.
 #[derive(
@@ -16,6 +16,10 @@ pub enum CostConfidence {
     Settled,
     /// At least partly based on a quote.
     Offer,
+    /// The source does not say whether the amount is invoiced, quoted or estimated.
+    Unspecified,
+    /// Calculated from invoices or quotes, for five years or for another population.
+    Projected,
     PartlyEstimated,
     Estimated,
 }
@@ -92,10 +96,14 @@ pub struct Costs {
     pub effort_days: Option<u64>,
 }
 
-/// The lowest and the highest of several amounts.
+/// The amounts that several sources state for one component. Each county is one source.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct CostRange {
+    /// The median. For an even number of sources, the higher of the two middle amounts.
+    pub median_cents: u64,
+    /// The lowest amount that is not an outlier.
     pub min_cents: u64,
+    /// The highest amount that is not an outlier.
     pub max_cents: u64,
     /// Reliability of the least reliable amount.
     pub sureness: CostConfidence,
@@ -104,27 +112,91 @@ pub struct CostRange {
     /// The parts that are missing if `at_least` is set.
     #[serde(default)]
     pub missing: MissingCosts,
-    /// Number of amounts, at least 1.
+    /// Number of amounts, including outliers. At least 1.
     pub sources: u64,
+    /// Number of amounts outside the range.
+    pub outliers: u64,
+    /// The role of the source, if there is only one.
+    pub only: Option<CostSource>,
+    /// Whether this is calculated from the one-off and the yearly range. `sources` is then that of
+    /// the component with fewer sources, and 1 if a component is missing.
+    #[serde(default)]
+    pub is_total: bool,
+}
+
+impl CostRange {
+    /// Minimum number of sources for a median that no single source controls.
+    pub const MEDIAN_SOURCES: u64 = 3;
+
+    /// Returns the median, if enough sources state an amount.
+    #[must_use]
+    pub fn median(&self) -> Option<u64> {
+        (self.sources >= Self::MEDIAN_SOURCES).then_some(self.median_cents)
+    }
 }
 
 impl From<Amount> for CostRange {
     fn from(amount: Amount) -> Self {
         Self {
+            median_cents: amount.cents,
             min_cents: amount.cents,
             max_cents: amount.cents,
             sureness: amount.sureness,
             at_least: amount.at_least,
             missing: amount.missing,
             sources: 1,
+            outliers: 0,
+            only: None,
+            is_total: false,
         }
     }
 }
 
-/// Costs according to the publisher and all adopters, including former ones.
+/// The role of a source of costs.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum CostSource {
+    Publisher,
+    Adopter,
+}
+
+/// The reason why a figure is listed separately.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum CostDoubt {
+    /// It is more than three times the median, or less than a third of it. Ranges exclude it.
+    Outlier,
+    /// There are only two figures, and one is more than three times the other.
+    Disputed,
+    /// Other sources state costs, but not this component. Ranges exclude it.
+    Unconfirmed,
+}
+
+/// A figure that other sources do not support.
+#[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+pub struct CostRemark {
+    /// Name of the source.
+    pub name: UntrustedText,
+    /// A cost basis such as `per-year`, or `person-days`.
+    pub basis: String,
+    /// Cents or person-days.
+    pub value: u64,
+    pub doubt: CostDoubt,
+}
+
+/// The amounts that a council paper proposes. An amount is `null` if the reports do not support
+/// one. It is not an upper limit.
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+pub struct ProposedBudget {
+    pub once_cents: Option<u64>,
+    pub year_cents: Option<u64>,
+}
+
+/// Costs according to all adopters, including former ones. The publisher's own figures count only
+/// while fewer than three adopters report costs, or if the adopters leave a component open.
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct CostSummary {
-    /// Population used to scale prices per inhabitant, if known.
+    /// The population by which prices per inhabitant were multiplied; `null` if none was.
     pub population: Option<u64>,
     /// The figures of the publisher alone.
     pub publisher: Costs,
@@ -132,10 +204,15 @@ pub struct CostSummary {
     pub once: Option<CostRange>,
     /// Yearly cost.
     pub year: Option<CostRange>,
-    /// Five-year cost. If any source states a yearly cost, only such sources are used.
+    /// `once` plus five times `year`, using the median of each if it has three or more sources.
     pub five_years: Option<CostRange>,
-    /// The publisher's unit prices, or else those of the first adopter that states any.
+    /// The median price for each kind of unit.
     pub unit_prices: Vec<UnitPrice>,
-    /// Rollout effort in person-days.
+    /// Rollout effort in person-days, without outliers.
     pub effort_days: Option<ReportedRange>,
+    /// Outliers and other unsupported figures, with their sources.
+    pub remarks: Vec<CostRemark>,
+    /// Whether the entry is a document or data under a free licence, and has no known costs.
+    pub is_free: bool,
+    pub budget: ProposedBudget,
 }

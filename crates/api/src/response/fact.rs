@@ -4,7 +4,7 @@ use kreisnetz_entries::vocabulary::Vocabulary;
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
-use super::costs::{Amount, CostRange, UnitPrice};
+use super::costs::{Amount, CostRange, CostRemark, UnitPrice};
 use super::reported::ReportedRange;
 use crate::{AdoptionCounts, Day, Moment, UntrustedText};
 
@@ -34,6 +34,8 @@ pub enum FactValue {
     Evidence(String),
     Amount(Amount),
     CostRange(CostRange),
+    /// Figures with the names of their sources.
+    CostRemarks(Vec<CostRemark>),
     UnitPrice(UnitPrice),
     /// A range of person-days.
     Effort(ReportedRange),
@@ -81,6 +83,7 @@ impl FactValue {
             }
             Self::Amount(amount) => json!(amount),
             Self::CostRange(range) => json!(range),
+            Self::CostRemarks(remarks) => json!(remarks),
             Self::UnitPrice(price) => json!(price),
             Self::Effort(range) => json!(range),
             Self::Adoptions(counts) => json!(counts),

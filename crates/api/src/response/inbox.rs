@@ -35,10 +35,15 @@ pub struct InboxItem {
     pub at: Moment,
     /// Title of the entry.
     pub title: Option<UntrustedText>,
-    /// The version that this county adopted.
+    /// The version that this county adopted. Not public unless the county published it.
     pub version_before: Option<UntrustedText>,
     /// The version that its publisher offers now.
     pub version_after: Option<UntrustedText>,
+    /// What is new in `version_after`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub release_notes: Option<UntrustedText>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub recall: Option<crate::RecallInfo>,
     /// Stage of an adoption.
     pub stage: Option<String>,
     /// A detail whose meaning depends on `what`. It is one of:
@@ -57,6 +62,10 @@ pub struct InboxItem {
     /// Validation errors of a local entry.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub problems: Vec<Problem>,
+    /// Number of further messages from the same county that are held back. They appear when the
+    /// listed ones have been read.
+    #[serde(default)]
+    pub more: u64,
     pub read: bool,
     /// Suggested next command.
     pub next: String,
@@ -68,13 +77,15 @@ pub struct InboxItem {
 )]
 #[serde(rename_all = "snake_case")]
 pub enum InboxKind {
-    /// An adopted entry was recalled.
+    /// An entry in use was recalled, and the version in use is affected or unknown.
     Recall,
     /// The charter or the local policy blocks an adopted entry or its publisher.
     Blocked,
     /// Files that this county fetched or adopted may be forged: their publisher replaced its key
     /// and has not reconfirmed them since.
     FilesUnconfirmed,
+    /// The files of an adopted entry changed, but its version did not.
+    FilesChanged,
     /// A local entry is invalid, so no node indexes it.
     Refused,
     /// An adopted entry was withdrawn for a reason other than a recall.
@@ -93,15 +104,26 @@ pub enum InboxKind {
     Continued,
     /// The county that publishes an adopted entry has a new identity.
     NewIdentity,
+    /// A recall names other versions than the one recorded as in use.
+    RecallOther,
+    /// A recall of an entry in use was lifted.
+    AllClear,
     /// An adoption in operation is due for confirmation.
     ConfirmDue,
     /// An adopted entry has a new version.
     NewVersion,
-    /// An adopted entry changed without a new version number.
+    /// A member recalled its entry for a product that this county uses without having adopted that
+    /// entry. Nothing proves that the member is the maker.
+    RecallClaimed,
+    /// An adopted entry changed in more than its wording, without a new version number.
     Revised,
-    /// A non-member asks for this county's vouch. The name that it gives is unverified.
+    /// A member publishes, in its own name, software that this county uses as a mirror or product.
+    MoveOffer,
+    /// A non-member asks for this county's vouch. Its name is only a claim.
     VouchRequest,
-    /// Another publisher has a matching offer or need, or has accepted this county's offer.
+    /// Another county has joined this county's support request.
+    SameNeed,
+    /// An entry matches this county's request or offer, or a request has accepted the offer.
     Support,
     /// Another publisher adopted a local entry or updated its adoption.
     Adoption,
@@ -133,6 +155,10 @@ impl InboxKind {
     pub const fn name(self) -> &'static str {
         match self {
             Self::Recall => "recall",
+            Self::RecallOther => "recall_other",
+            Self::RecallClaimed => "recall_claimed",
+            Self::AllClear => "all_clear",
+            Self::FilesChanged => "files_changed",
             Self::Blocked => "blocked",
             Self::FilesUnconfirmed => "files_unconfirmed",
             Self::Refused => "refused",
@@ -147,7 +173,9 @@ impl InboxKind {
             Self::Revised => "revised",
             Self::ConfirmDue => "confirm_due",
             Self::NewVersion => "new_version",
+            Self::MoveOffer => "move_offer",
             Self::VouchRequest => "vouch_request",
+            Self::SameNeed => "same_need",
             Self::Support => "support",
             Self::Adoption => "adoption",
             Self::Evaluation => "evaluation",

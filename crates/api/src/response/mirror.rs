@@ -16,6 +16,8 @@ pub struct MirrorsData {
     pub mirrors: BTreeMap<String, Mirror>,
     /// All slugs in use, including withdrawn ones. A new mirror must not reuse them.
     pub taken: BTreeSet<String>,
+    /// The slugs of withdrawn entries.
+    pub withdrawn: BTreeSet<String>,
 }
 
 /// The report of importing a folder or an archive.

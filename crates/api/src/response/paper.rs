@@ -32,7 +32,7 @@ pub struct PaperItem {
 )]
 #[serde(rename_all = "snake_case", tag = "what", content = "day")]
 pub enum OpenPoint {
-    /// Its publisher recalled it.
+    /// A recall is in force for it, or for software that it runs. See `recalls`.
     Recalled,
     /// Its publisher discontinued or suspended it.
     Discontinued,
@@ -50,7 +50,7 @@ pub enum OpenPoint {
     Unused,
     /// No costs are stated.
     CostsUnknown,
-    /// No source states all cost components.
+    /// The one-off or the yearly cost is missing, incomplete or unconfirmed.
     CostsIncomplete,
     /// Costs are estimated, at least in part.
     CostsEstimated,

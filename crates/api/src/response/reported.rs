@@ -23,7 +23,7 @@ pub struct ReportedCosts {
     pub year_cents_range: Option<ReportedRange>,
 }
 
-/// The lowest and the highest value that several counties state.
+/// The lowest and the highest value that several counties state, without outliers.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct ReportedRange {
     pub min: u64,

@@ -10,6 +10,7 @@ use serde_json::Value;
 use super::Document;
 use crate::i18n::{Language, args};
 use crate::{Entry, Equivalence, RefInfo, ReportedCosts, UntrustedText, Usage, terminal};
+use crate::{PeerGroup, PeerUse, Solution};
 
 /// The result of a search.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
@@ -35,9 +36,16 @@ pub struct SearchData {
     pub hidden_expired: u64,
     /// Number of catalogs searched.
     pub catalogs: u64,
+    /// Signing time of the oldest catalog searched.
+    pub oldest_catalog: Option<crate::Moment>,
+    /// Signing time of the newest catalog searched.
+    pub newest_catalog: Option<crate::Moment>,
     pub took_ms: u64,
     /// Number of hits for each value of each facet.
     pub facets: BTreeMap<String, Vec<FacetValue>>,
+    /// The counties that `like` selected; `null` without that filter.
+    #[serde(default)]
+    pub like: Option<PeerGroup>,
     /// The requested page of hits, best first.
     pub items: Vec<SearchHit>,
 }
@@ -72,6 +80,12 @@ pub struct SearchHit {
     /// have the same repository, or if both declare the equivalence.
     #[serde(default)]
     pub same_list: Vec<Equivalence>,
+    /// All entries that describe the same product; `null` if this is the only one.
+    #[serde(default)]
+    pub solution: Option<Solution>,
+    /// With `like`: how the selected counties use the solution, the most similar county first.
+    #[serde(default)]
+    pub peer_uses: Vec<PeerUse>,
 }
 
 /// How a hit relates to the words of the query.

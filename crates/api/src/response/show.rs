@@ -6,8 +6,8 @@ use serde_json::{Map, Value};
 
 use super::Document;
 use crate::{
-    Admission, CostSummary, Costs, Day, Entry, File, Moment, Publisher, ReportedCosts,
-    UntrustedText,
+    Admission, Contract, CostSummary, Costs, Day, Entry, File, Moment, Publisher, ReportedCosts,
+    Sourcing, UntrustedText,
 };
 
 /// One entry in full.
@@ -33,13 +33,17 @@ pub struct ShowData {
     /// The counties that stopped using it.
     #[serde(default)]
     pub ended_list: Vec<Adopter>,
-    /// Estimated cost for this county.
+    /// Reported costs.
     #[serde(default)]
     pub costs: CostSummary,
+    /// Offers to operate the solution, and papers about it.
+    #[serde(flatten)]
+    pub sourcing: Sourcing,
     /// `county/slug` of another entry that is worth comparing with this one.
     pub alternative: Option<String>,
     pub evaluations_list: Vec<EvaluationInfo>,
-    /// Evaluations, pilots and feedback about the entry, newest first.
+    /// Evaluations, pilots and feedback about the entry, newest first. Lists up to five for each
+    /// county.
     pub judgements_list: Vec<JudgementInfo>,
     /// For an asset, judgements of the services that use it. Only covers services run by the
     /// asset's publisher or by an adopter.
@@ -55,11 +59,21 @@ pub struct ShowData {
     pub size: Option<CountySize>,
     /// For a strategy, its measures and the entries that implement them.
     pub measures_list: Vec<MeasureInfo>,
-    /// Matching requests for a support offer, or matching offers for a request.
-    pub matches_list: Vec<MatchInfo>,
-    /// For an asset, the equivalent entries and URLs. Limited to one entry per publisher, and to 20
-    /// entries per reason (see `Equivalence::why`).
+    /// The entries that match an open support request, or the requests that match an open offer.
+    pub matches_list: Vec<crate::MatchInfo>,
+    /// For an open support request, the counties that have this need. If the request joins another
+    /// one, this describes the other.
+    pub need: Option<crate::Need>,
+    /// For an asset, equivalent entries and URLs. Lists up to 20 entries for each reason of
+    /// equivalence (see `Equivalence::why`), and one entry per publisher.
     pub same_list: Vec<Equivalence>,
+    /// All entries that describe the same product; `null` if this is the only one.
+    #[serde(default)]
+    pub solution: Option<crate::Solution>,
+    /// Recalls of the entry and, for a service, of the software that it runs. Those in force come
+    /// first. An all-clear is listed for 90 days. A use or mirror also lists unverified ones.
+    #[serde(default)]
+    pub recalls: Vec<crate::RecallInfo>,
     /// Changes since the version that this county adopted; `null` unless requested.
     pub diff: Option<Vec<Difference>>,
     /// Versions seen by this node, newest first.
@@ -85,32 +99,46 @@ impl ShowData {
             .min_by(|a, b| distance(a).total_cmp(&distance(b)))
     }
 
-    /// Returns all judgements in this order:
-    ///
-    /// 1. failed pilots
-    /// 2. independent evaluations
-    /// 3. other results of evaluations and pilots
-    /// 4. everything else
+    /// Returns the most significant judgement of each county, most significant first: failed
+    /// pilots, independent evaluations, other results of evaluations and pilots, then the rest.
+    /// Other judgements by the publisher's own county come last.
     #[must_use]
     pub fn findings(&self) -> Vec<&JudgementInfo> {
-        let mut notes: Vec<_> = self
-            .judgements_list
-            .iter()
-            .chain(&self.service_judgements_list)
-            .collect();
-        notes.sort_by_key(|note| {
+        self.partition_findings().0
+    }
+
+    /// Returns the judgements that [`Self::findings`] leaves out.
+    #[must_use]
+    pub fn further_findings(&self) -> Vec<&JudgementInfo> {
+        self.partition_findings().1
+    }
+
+    fn partition_findings(&self) -> (Vec<&JudgementInfo>, Vec<&JudgementInfo>) {
+        let significance = |note: &&JudgementInfo| {
             let state = note.state.as_deref();
             let has_failed =
                 state == Some("aborted") || note.recommendation.as_deref() == Some("stop");
             (
                 !has_failed,
+                note.independent == Some(false),
                 note.independent != Some(true),
                 note.text.is_none(),
                 note.kind == "feedback",
                 state != Some("final"),
             )
+        };
+        let all = self.judgements_list.iter();
+        let mut notes: Vec<_> = all.chain(&self.service_judgements_list).collect();
+        // A municipality speaks for its county only if the county has published no judgement.
+        notes.sort_by_key(|note| {
+            let is_municipality = note.publisher.kind == crate::PublisherKind::Municipality;
+            (is_municipality, significance(note))
         });
-        notes
+        let mut voices = std::collections::BTreeSet::new();
+        let (mut first, further): (Vec<&JudgementInfo>, _) =
+            (notes.into_iter()).partition(|&note| voices.insert(note.publisher.voice()));
+        first.sort_by_key(significance);
+        (first, further)
     }
 }
 
@@ -118,7 +146,7 @@ impl ShowData {
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 #[serde(default)]
 pub struct Usage {
-    /// Estimated cost for this county.
+    /// Reported costs.
     pub costs: CostSummary,
     /// Names of the counties that have it in operation, sorted.
     pub used_by: Vec<UntrustedText>,
@@ -154,24 +182,6 @@ pub struct RefInfo {
     pub kind: Option<String>,
     pub title: Option<UntrustedText>,
     pub state: Option<String>,
-}
-
-/// An offer that matches a request, or a request that matches an offer.
-#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
-pub struct MatchInfo {
-    /// Reference of the entry, `county/slug`.
-    #[serde(rename = "ref")]
-    pub reference: String,
-    pub title: UntrustedText,
-    pub publisher: Publisher,
-    /// Forms of support common to both.
-    pub forms: Vec<String>,
-    /// Topics common to both.
-    pub topics: Vec<String>,
-    /// Number of entries that both refer to.
-    pub about: u64,
-    /// Last day on which the offer or request is valid.
-    pub until: Option<Day>,
 }
 
 /// The office to contact. It is never a person.
@@ -259,7 +269,7 @@ pub struct Adopter {
     pub since: Option<Day>,
     /// The publisher's version string for the version in use.
     pub version: Option<UntrustedText>,
-    /// How much the adopter differs from this node's county, if known. Never negative.
+    /// How much the adopter differs from this node's county; `null` unless the two are similar.
     pub distance: Option<f64>,
     #[serde(flatten)]
     pub experience: Experience,
@@ -279,7 +289,11 @@ pub struct Experience {
     pub stages: Vec<StageDate>,
     /// Operating model, such as `it-provider`.
     pub operating_model: Option<String>,
-    /// The adopter's costs, scaled to this node's county.
+    #[serde(flatten)]
+    pub contract: Contract,
+    /// The adopter's public note, in Markdown.
+    pub note: Option<UntrustedText>,
+    /// The adopter's costs. Only prices per inhabitant are scaled to this node's county.
     pub costs: Costs,
     pub contact: Option<ContactInfo>,
     /// Lessons learned, in Markdown.
@@ -323,8 +337,9 @@ pub struct JudgementInfo {
     pub state: Option<String>,
     /// Time of the last signed change.
     pub at: Moment,
-    /// For an evaluation, whether it is independent. False if the publisher of the evaluated entry
-    /// wrote or commissioned it.
+    /// `false` if the author or its client is the publisher of the judged entry, or is in the same
+    /// county. Otherwise `true` for an evaluation, and `null` for other kinds. Other interests of
+    /// the author are unknown.
     pub independent: Option<bool>,
     /// For a pilot, its recommendation.
     pub recommendation: Option<String>,
@@ -347,6 +362,10 @@ pub struct JudgementInfo {
     pub digest: String,
     /// Replies by the publisher of the judged entry.
     pub replies: Vec<ReplyInfo>,
+    /// Number of further judgements from the same county that are not listed. Set on only one of
+    /// the county's judgements.
+    #[serde(default)]
+    pub more: u64,
 }
 
 /// A reply to a judgement.

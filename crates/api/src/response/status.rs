@@ -125,7 +125,10 @@ pub struct Replica {
     pub publishers: u64,
     /// Number of live entries in all catalogs.
     pub entries: u64,
-    /// Size of these entries in bytes.
+    /// Number of these that describe nodes and admission. `sync` and the pages do not count them.
+    #[serde(default)]
+    pub technical: u64,
+    /// Size of all live entries in bytes.
     pub bytes: u64,
     /// Last time the stored catalog versions were compared with a peer's.
     pub reconciled_at: Option<Moment>,
@@ -258,6 +261,15 @@ pub struct Check {
     pub message: String,
     /// Suggested command or action, in the requested language.
     pub hint: Option<String>,
+}
+
+impl StatusData {
+    /// Whether a permanent node should be running but is not.
+    #[must_use]
+    pub fn is_stopped(&self) -> bool {
+        let id = crate::health::CheckId::Stopped.as_str();
+        (self.checks.iter()).any(|check| check.id == id && check.level != Level::Ok)
+    }
 }
 
 impl Document for StatusData {

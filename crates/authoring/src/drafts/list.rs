@@ -80,7 +80,8 @@ fn item(file: &DraftFile, context: Option<&DraftContext>, errors: u64, warnings:
     let title = draft
         .as_ref()
         .and_then(Draft::title)
-        .map(UntrustedText::from);
+        .map(UntrustedText::from)
+        .or_else(|| product_name(&file.text));
     DraftItem {
         slug: draft.as_ref().map_or_else(
             || name.trim_end_matches(".toml").to_owned(),
@@ -102,4 +103,10 @@ fn item(file: &DraftFile, context: Option<&DraftContext>, errors: u64, warnings:
         errors,
         warnings,
     }
+}
+
+/// Returns the name of the product that a draft states the use of. Such a draft has no title.
+fn product_name(draft: &str) -> Option<UntrustedText> {
+    let values: toml::Table = draft.parse().ok()?;
+    Some(values.get("product")?.get("name")?.as_str()?.into())
 }

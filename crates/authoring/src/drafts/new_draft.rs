@@ -124,6 +124,12 @@ fn fill_template(kind: Kind, request: &DraftNewRequest, today: Date) -> Result<T
     if title.chars().count() < TITLE_MIN {
         template = template.with_text("title", &format!("Gesucht: {title}"));
     }
+    if let Some(original) = &request.joins {
+        template = template.with(
+            "about",
+            &toml::Value::from(vec![original.as_str()]).to_string(),
+        );
+    }
     Ok(template
         .with_text(
             "summary",

@@ -18,7 +18,7 @@ use kreisnetz_home::config::{Sources, load};
 const PUBLICCODE: &str = "publiccodeYmlVersion: '0.5'\nname: Kuubu Portal\nlegal: {license: EUPL-1.2}\nlogo: logo.svg\nmaintenance:\n  \
                           type: internal\n  contacts:\n  - {name: Erika Muster, email: erika.muster@uelzen.example}\n";
 
-struct County {
+pub(super) struct County {
     folder: TempDir,
     loaded: LoadedConfig,
 }
@@ -27,7 +27,7 @@ fn clock() -> Clock {
     Clock::fixed("2026-11-23T13:00:00Z").unwrap()
 }
 
-fn uelzen() -> County {
+pub(super) fn uelzen() -> County {
     let folder = TempDir::new().unwrap();
     test_home(folder.path(), "03360", None);
     let place = kreisnetz_home::config::HomeLocation {
@@ -44,14 +44,14 @@ fn uelzen() -> County {
 }
 
 impl County {
-    fn workspace(&self) -> DraftsFolder<'_> {
+    pub(super) fn workspace(&self) -> DraftsFolder<'_> {
         DraftsFolder {
             loaded: &self.loaded,
             clock: clock(),
         }
     }
 
-    fn home(&self) -> PathBuf {
+    pub(super) fn home(&self) -> PathBuf {
         self.folder.path().join("home")
     }
 }
@@ -491,9 +491,7 @@ fn new_service(county: &County) -> DraftData {
     let request = DraftNewRequest {
         kind: "service".to_owned(),
         slug: "rufbus".to_owned(),
-        title: None,
-        topics: Vec::new(),
-        dry_run: false,
+        ..DraftNewRequest::default()
     };
     create(&county.workspace(), &request).unwrap().data
 }

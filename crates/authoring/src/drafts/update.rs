@@ -1,4 +1,4 @@
-//! Three-way merge of a re-imported publiccode.yml into its draft. Manual edits are preserved.
+//! Three-way merge of a re-imported file into its draft. Manual edits are preserved.
 
 use kreisnetz_api::Difference;
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -113,12 +113,38 @@ pub(super) fn merge(
     } else {
         text
     };
-    let changes = Difference::between(&draft_values, &parse_values(&text)?);
+    let changes = differences(draft_values, parse_values(&text)?);
     Ok(MergeResult {
         text,
         changes,
-        kept: Difference::between(&ours, &theirs),
+        kept: differences(ours, theirs),
     })
+}
+
+/// Compares the values of two drafts. Amounts are reported in cents, as in entries.
+///
+/// If the sums of the costs differ, only they are reported, as fields such as `costs.per-year`.
+fn differences(mut before: Map<String, Value>, mut after: Map<String, Value>) -> Vec<Difference> {
+    let sums = [&mut before, &mut after].map(|values| {
+        let costs = values.get_mut("costs").and_then(Value::as_array_mut);
+        let mut sums = Map::new();
+        for cost in costs.into_iter().flatten() {
+            let Some(cents) = cost["eur"].as_f64().map(|eur| (eur * 100.0).round() as u64) else {
+                continue;
+            };
+            cost["eur"] = cents.into();
+            let basis = cost["basis"].as_str().unwrap_or_default();
+            let sum = sums.entry(basis).or_insert(Value::Null);
+            *sum = cents.saturating_add(sum.as_u64().unwrap_or(0)).into();
+        }
+        sums
+    });
+    if sums[0] != sums[1] {
+        for (values, sums) in [&mut before, &mut after].into_iter().zip(sums) {
+            values.insert("costs".to_owned(), Value::Object(sums));
+        }
+    }
+    Difference::between(&before, &after)
 }
 
 /// Removes the `# missing` placeholder lines for keys that the new import provides.
@@ -137,7 +163,7 @@ fn remove_filled_placeholders(draft: &str, imported: &Imported) -> String {
         .collect()
 }
 
-fn parse_values(text: &str) -> Result<Map<String, Value>, Failure> {
+pub(super) fn parse_values(text: &str) -> Result<Map<String, Value>, Failure> {
     let table: toml::Table = text.parse().map_err(Failure::internal)?;
     Ok(table
         .into_iter()

@@ -24,16 +24,8 @@ pub struct Limits {
     pub quota_per_publisher: u64,
     /// Maximum bytes across all publishers.
     pub total: u64,
-    /// Disk space to keep free.
-    pub free_min: Reserve,
-}
-
-/// An amount of disk space.
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub enum Reserve {
-    /// Percentage of the disk's capacity.
-    Percent(u8),
-    Bytes(u64),
+    /// Bytes to keep free on the disk.
+    pub free_min: u64,
 }
 
 impl Default for Limits {
@@ -41,7 +33,7 @@ impl Default for Limits {
         Self {
             quota_per_publisher: 2 << 30,
             total: 64 << 30,
-            free_min: Reserve::Percent(5),
+            free_min: 1 << 30,
         }
     }
 }
@@ -208,14 +200,8 @@ impl BlobStore {
     /// [`WriteError::DiskFull`] if free space would drop below the reserve.
     pub fn require_free_space(&self, bytes: u64) -> Result<(), WriteError> {
         let disk = statvfs(&self.folder).map_err(|error| WriteError::at(&self.folder, error))?;
-        let reserve = match self.limits.free_min {
-            Reserve::Percent(percent) => {
-                disk.f_blocks.saturating_mul(disk.f_frsize) / 100 * u64::from(percent)
-            }
-            Reserve::Bytes(bytes) => bytes,
-        };
         let free = disk.f_bavail.saturating_mul(disk.f_frsize);
-        if free < bytes.saturating_add(reserve) {
+        if free < bytes.saturating_add(self.limits.free_min) {
             Err(WriteError::DiskFull)
         } else {
             Ok(())

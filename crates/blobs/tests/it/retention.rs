@@ -2,7 +2,7 @@
 
 use std::time::{Duration, SystemTime};
 
-use kreisnetz_blobs::{BlobStore, Limits, Reserve, RetainError, RetentionReason, WriteError};
+use kreisnetz_blobs::{BlobStore, Limits, RetainError, RetentionReason, WriteError};
 use kreisnetz_identity::PublisherId;
 
 use crate::support::{LIMITS, TestStore, blob, content, manifest};
@@ -196,7 +196,7 @@ fn free_space_check_respects_reserve() {
     let store = BlobStore::open(
         folder.path(),
         Limits {
-            free_min: Reserve::Bytes(u64::MAX / 2),
+            free_min: u64::MAX / 2,
             ..LIMITS
         },
     )

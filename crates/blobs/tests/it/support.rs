@@ -1,6 +1,6 @@
 //! Test fixtures.
 
-use kreisnetz_blobs::{Blob, BlobStore, Limits, Reserve};
+use kreisnetz_blobs::{Blob, BlobStore, Limits};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use sha2::Digest as _;
 use tempfile::TempDir;
@@ -14,7 +14,7 @@ pub(crate) struct TestStore {
 pub(crate) const LIMITS: Limits = Limits {
     quota_per_publisher: 10_000_000,
     total: 20_000_000,
-    free_min: Reserve::Bytes(0),
+    free_min: 0,
 };
 
 impl TestStore {

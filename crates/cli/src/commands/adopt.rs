@@ -1,4 +1,4 @@
-//! `adopt`: declares that this county uses an entry, and fetches its files.
+//! `adopt`: declares that this county uses an entry or a product, and fetches the entry's files.
 
 use std::path::{Path, PathBuf};
 
@@ -7,22 +7,39 @@ use kreisnetz_api::i18n::{Args, args, size};
 use kreisnetz_api::{
     AdoptData, AdoptRequest, ApiResponse, FetchData, FetchRequest, Freshness, ShowRequest, terminal,
 };
-use kreisnetz_entries::vocabulary::{ENDED_REASON, OPERATING_MODEL, STAGE};
+use kreisnetz_entries::vocabulary::{ENDED_REASON, OPERATING_MODEL, PROCUREMENT, STAGE};
 use kreisnetz_present::wording::labels;
 
 use crate::args::{Choice, parse_number};
 use crate::asset_files::{export, fetch};
 use crate::client::Client;
 use crate::handover;
-use crate::render::layout::{Fact, facts, marked_line, message_line, next_hint, undo};
+use crate::page_url;
+use crate::render::layout::{Fact, facts, hanging, marked_line, message_line, next_hint, undo};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "adopt", alias = "nachnutzen")]
 pub(super) struct AdoptArgs {
-    #[arg(value_name = "REF")]
-    reference: String,
+    #[arg(value_name = "REF", required_unless_present = "title")]
+    reference: Option<String>,
+    #[arg(long, value_name = "NAME")]
+    title: Option<String>,
+    #[arg(long, value_name = "NAME")]
+    vendor: Option<String>,
+    #[arg(long, value_name = "T")]
+    summary: Option<String>,
+    #[arg(long)]
+    topic: Vec<String>,
+    #[arg(long, value_name = "NAME")]
+    provider: Option<String>,
+    #[arg(long, value_name = "P", value_parser = Choice(&PROCUREMENT))]
+    procurement: Option<String>,
+    #[arg(long, value_name = "DAY")]
+    contract_until: Option<String>,
+    #[arg(long, value_name = "ASSET")]
+    document: Vec<String>,
     #[arg(long, value_parser = Choice(&STAGE))]
     stage: Option<String>,
     #[arg(long, value_name = "M", value_parser = Choice(&OPERATING_MODEL))]
@@ -43,6 +60,9 @@ pub(super) struct AdoptArgs {
     no_files: bool,
     #[arg(long)]
     update: bool,
+    #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true,
+        default_missing_value = "yes", value_parser = parse_bool)]
+    publish_version: Option<bool>,
     #[arg(long)]
     despite_recall: bool,
 }
@@ -50,7 +70,21 @@ pub(super) struct AdoptArgs {
 pub(super) async fn run(session: &mut Session<'_>, args: AdoptArgs) -> Result<u8, Failure> {
     session.start("adopt")?;
     let mut request = AdoptRequest {
-        reference: session.reference(&args.reference)?,
+        reference: match args.reference.as_deref() {
+            None => String::new(),
+            Some(text) => match page_url::outside(text) {
+                Some(url) => url.to_owned(),
+                None => session.reference(text)?,
+            },
+        },
+        title: args.title,
+        vendor: args.vendor,
+        summary: args.summary,
+        topics: args.topic,
+        provider: args.provider,
+        procurement: args.procurement,
+        contract_until: args.contract_until,
+        documents: args.document,
         stage: args.stage,
         operating_model: args.operating_model,
         ended_reason: args.ended_reason,
@@ -59,6 +93,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: AdoptArgs) -> Result<u8
         cost_year: args.cost_year,
         effort_days: args.effort_days,
         update: args.update,
+        publish_version: args.publish_version,
         despite_recall: args.despite_recall,
         no_files: args.no_files,
         shown: None,
@@ -75,6 +110,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: AdoptArgs) -> Result<u8
     } else {
         fetch_files(session, &client, &request, args.to.as_deref()).await?
     };
+    let disclosures = render_disclosures(&request, session.screen);
     let entry = fetched.as_ref().map(|(entry, _)| entry.clone());
     let mut response = client
         .call(&AdoptRequest {
@@ -89,12 +125,28 @@ pub(super) async fn run(session: &mut Session<'_>, args: AdoptArgs) -> Result<u8
             .map(|to| to.display().to_string());
         response.data.merge_fetch(fetched);
     }
-    if handover::is_temporary(session, &client) {
-        // Without a server, the files are not available to others.
-        return handover::print(session, client, response, render_without_server).await;
+    let is_temporary = handover::is_temporary(session, &client);
+    let render_result = |response: &ApiResponse<AdoptData>, screen: &Screen| {
+        if response.data.product.is_some() && response.data.head.is_none() {
+            render_plan(&response.data, screen)
+                + &disclosures
+                + &message_line(screen, "nothing-written", &Args::default())
+        } else if is_temporary {
+            // Without a server, the files are not available to others.
+            render_without_server(response, screen)
+        } else {
+            render(response, screen)
+        }
+    };
+    if is_temporary {
+        return handover::print(session, client, response, render_result).await;
     }
-    session.print(&response, render)?;
+    session.print(&response, render_result)?;
     Ok(0)
+}
+
+fn parse_bool(text: &str) -> Result<bool, &'static str> {
+    kreisnetz_entries::lenient::boolean(text).ok_or("yes, no")
 }
 
 /// Shows what the adoption would make public and asks for confirmation. Returns the plan's digest.
@@ -108,9 +160,14 @@ async fn confirm(
         no_files: true,
         ..request.clone()
     };
-    let planned = client.call(&preview).await?.data;
-    let summary =
-        render_plan(&planned, session.screen) + &render_disclosures(request, session.screen);
+    let response = client.call(&preview).await?;
+    let (planned, screen) = (response.data, session.screen);
+    let mut summary = render_plan(&planned, screen) + &render_disclosures(request, screen);
+    // The user must see a shortened address or a possible duplicate before signing.
+    for warning in (response.warnings.iter()).filter(|_| planned.product.is_some()) {
+        let text = terminal::line(&warning.text(screen.language));
+        summary += &hanging(screen, "", 0, &text, None);
+    }
     session.confirm_plan(&summary, "adopt-go-on")?;
     Ok(planned.entry)
 }
@@ -132,6 +189,11 @@ async fn fetch_files(
         })
         .await?
         .data;
+    if plan.product.is_some() && to.is_some() {
+        return Err(Failure::new(ErrorCode::Usage)
+            .detail("product_version")
+            .with("flag", "--to"));
+    }
     if let (Some(offered), Some(to)) = (&plan.offered, to) {
         let failure = Failure::new(ErrorCode::Usage)
             .detail("offered")
@@ -147,6 +209,11 @@ async fn fetch_files(
     }
     if to.is_some() && plan.total_bytes == 0 {
         reject_withdrawn(client, &plan.reference).await?;
+        if plan.digest.is_empty() {
+            return Err(Failure::new(ErrorCode::NotFound)
+                .detail("unknown_version")
+                .with("ref", &plan.reference));
+        }
     }
     if adoption.no_files || plan.total_bytes == 0 {
         return Ok(None);
@@ -197,13 +264,12 @@ fn render_with(data: &AdoptData, files_key: &str, screen: &Screen) -> String {
             args!["count" => data.files.len(), "size" => size(screen.language, data.total_bytes)];
         out.push_str(&marked_line(screen, Mark::Success, files_key, &msg_args));
     }
-    let msg_args = args!["seq" => data.seq.to_string()];
-    out.push_str(&marked_line(
-        screen,
-        Mark::Success,
-        "adopt-signed",
-        &msg_args,
-    ));
+    let private = data.version.as_ref().filter(|_| !data.version_public);
+    let (key, msg_args) = match private.filter(|_| data.unchanged) {
+        Some(version) => ("adopt-recorded", args!["version" => version]),
+        None => ("adopt-signed", args!["seq" => data.seq.to_string()]),
+    };
+    out.push_str(&marked_line(screen, Mark::Success, key, &msg_args));
     out.push_str(&undo(screen, data.undo.as_deref()));
     out + &next_hint(screen, "adopt-next", &Args::default())
 }
@@ -211,7 +277,18 @@ fn render_with(data: &AdoptData, files_key: &str, screen: &Screen) -> String {
 /// Renders the optional details that the adoption will make public, such as note and costs.
 fn render_disclosures(request: &AdoptRequest, screen: &Screen) -> String {
     let days = request.effort_days.map(|days| days.to_string());
+    let procurement = (request.procurement.as_deref())
+        .map(|procedure| labels::term(&PROCUREMENT, screen.language, procedure));
     let details = [
+        (
+            "adopt-address",
+            page_url::outside(&request.reference).map(kreisnetz_authoring::public_url),
+        ),
+        ("adopt-vendor", request.vendor.clone()),
+        ("adopt-summary", request.summary.clone()),
+        ("label-adoption-provider", request.provider.clone()),
+        ("heading-procurement", procurement),
+        ("column-contract-until", request.contract_until.clone()),
         ("adopt-note", request.note.clone()),
         ("adopt-cost-once", request.cost_once.clone()),
         ("adopt-cost-year", request.cost_year.clone()),
@@ -244,12 +321,24 @@ fn render_plan(data: &AdoptData, screen: &Screen) -> String {
         }
         None => "adopt-would",
     };
+    let key = data.product.as_ref().map_or(key, |name| {
+        msg_args.set("name", name);
+        "adopt-would-product"
+    });
     let mut text = message_line(screen, key, &msg_args);
     let is_fetched = !data.files.is_empty();
     if is_fetched {
         text.push_str(&render_planned_files(data, screen));
     }
     let mut rows = Vec::new();
+    if data.version.is_some() {
+        let text = screen.language.say(if data.version_public {
+            "adopt-version-public"
+        } else {
+            "adopt-version-private"
+        });
+        rows.push(Fact::new(screen, "adopt-version", text));
+    }
     if let Some(offered) = &data.offered {
         rows.push(Fact::new(
             screen,
@@ -272,12 +361,16 @@ fn render_plan(data: &AdoptData, screen: &Screen) -> String {
             size(screen.language, data.total_bytes),
         ));
     }
+    let public = match data.product {
+        Some(_) => "adopt-public-product",
+        None => "adopt-public-what",
+    };
     rows.push(Fact::new(
         screen,
         "adopt-public",
         screen
             .language
-            .text("adopt-public-what", &args!["ref" => &data.adoption_ref]),
+            .text(public, &args!["ref" => &data.adoption_ref]),
     ));
     if let Some(undo) = &data.undo {
         rows.push(Fact::new(screen, "adopt-undo", undo));

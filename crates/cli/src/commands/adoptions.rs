@@ -119,17 +119,22 @@ fn row(number: usize, item: &AdoptionItem, screen: &Screen) -> Vec<Cell> {
     let revised = (latest.as_ref() == Some(&version)).then(|| language.say("inbox-what-revised"));
     let state = notices::provider_state(language, item).or(revised);
     let marks = join_nonempty([state, notices::silence_badge(language, item)], ", ");
-    let versions = match latest.filter(|latest| *latest != version) {
-        Some(latest) => language.text(
-            "version-change",
-            &args!["before" => &version, "after" => latest],
-        ),
-        None => version.clone(),
+    let mark = |text: &str| match marks.as_str() {
+        "" => text.to_owned(),
+        marks => format!("{text} ({marks})").trim_start().to_owned(),
     };
-    let version_text = if marks.is_empty() {
-        versions
-    } else {
-        format!("{versions} ({marks})").trim_start().to_owned()
+    let change = |before: &str, after: String| {
+        language.text(
+            "version-change",
+            &args!["before" => before, "after" => after],
+        )
+    };
+    // A recall concerns the version in use; the other marks concern the offer.
+    let is_recalled = item.provider_state.as_deref() == Some("recalled");
+    let version_text = match latest.filter(|latest| *latest != version) {
+        Some(latest) if is_recalled => change(&mark(&version), latest),
+        Some(latest) => mark(&change(&version, latest)),
+        None => mark(&version),
     };
     vec![
         Cell::literal(number.to_string()),

@@ -29,7 +29,7 @@ const WIDE_ROWS: [&str; 3] = ["publisher", "used_by", "contact"];
 const PAPER_ENTRIES_MAX: usize = 4;
 
 /// Rows to keep when comparing solutions in a short terminal, most important first.
-const ROW_PRIORITY: [&str; 13] = [
+const ROW_PRIORITY: [&str; 14] = [
     "mirrored_from",
     "title",
     "in_use",
@@ -37,6 +37,7 @@ const ROW_PRIORITY: [&str; 13] = [
     "once_range",
     "unit_prices",
     "five_years_range",
+    "outliers",
     "state",
     "effort_days_range",
     "licence",

@@ -2,8 +2,10 @@
 //! node needs no access to them.
 
 mod edit;
+mod join;
 mod mirror;
 mod proposal;
+mod table;
 
 use std::path::{Path, PathBuf};
 
@@ -52,6 +54,13 @@ enum DraftAction {
         #[arg(long, value_delimiter = ',')]
         topic: Vec<String>,
     },
+    #[command(alias = "anschliessen")]
+    Join {
+        #[arg(value_name = "REF")]
+        reference: String,
+        #[arg(long = "as", alias = "als", value_name = "NAME")]
+        name: Option<String>,
+    },
     #[command(alias = "bearbeiten")]
     Edit {
         #[arg(value_name = "SLUG")]
@@ -67,6 +76,8 @@ enum DraftAction {
         file: PathBuf,
         #[arg(long, value_name = "NAME")]
         source: Option<String>,
+        #[arg(long, value_name = "COL=FIELD", conflicts_with = "source")]
+        map: Vec<String>,
     },
     #[command(alias = "uebernehmen")]
     Take {
@@ -103,6 +114,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: DraftArgs) -> Result<u8
                 slug,
                 title,
                 topics: topic,
+                joins: None,
                 dry_run,
             };
             let response = drafts::create(&session.drafts()?, &request)?;
@@ -111,8 +123,19 @@ pub(super) async fn run(session: &mut Session<'_>, args: DraftArgs) -> Result<u8
         DraftAction::Import {
             file,
             source: Some(source),
+            ..
         } => mirror::run(session, &file, &source).await?,
-        DraftAction::Import { file, source: None } => import(session, &file)?,
+        DraftAction::Import { file, map, .. }
+            if drafts::table::is_table(&file) || !map.is_empty() =>
+        {
+            return table::run(session, &file, &map).await;
+        }
+        DraftAction::Import { file, .. } => import(session, &file)?,
+        DraftAction::Join { reference, name } => {
+            let request = join::request(session, &reference, name).await?;
+            let response = drafts::create(&session.drafts()?, &request)?;
+            print_draft(session, response)?;
+        }
         DraftAction::Take { slug, name } => {
             let mut response = drafts::accept(&session.drafts()?, &slug, name.as_deref(), dry_run)?;
             paths.expand_proposal(&mut response.data);

@@ -6,7 +6,7 @@ use kreisnetz_api::{
     ApiResponse, InboxData, InboxItem, InboxKind, InboxRequest, ReadRequest, UntrustedText,
     terminal,
 };
-use kreisnetz_present::wording::{labels, notices};
+use kreisnetz_present::wording::{labels, notices, recalls};
 
 use crate::connect::{node_or_embedded, open};
 use crate::render::command_names::translate;
@@ -133,9 +133,12 @@ pub(super) fn render_notices(items: &[InboxItem], screen: &Screen) -> String {
                 "digits" => item.reason.as_deref().unwrap_or_default(),
             ],
         )),
+        InboxKind::NewVersion => recalls::release_notes(screen.language, item),
         _ => notices::text(screen.language, item),
     });
+    let held_back = (items.iter()).filter_map(|item| notices::held_back(screen.language, item));
     texts
+        .chain(held_back)
         .map(|text| hanging(screen, &screen.mark(Mark::Warning), 2, &text, None))
         .collect()
 }
@@ -165,6 +168,10 @@ fn detail(item: &InboxItem, screen: &Screen) -> String {
     let language = screen.language;
     if item.what == InboxKind::VouchRequest || notices::text(language, item).is_some() {
         return String::new();
+    }
+    if let (InboxKind::Support | InboxKind::SameNeed, None) = (item.what, &item.stage) {
+        let own = item.about.as_deref().unwrap_or_default();
+        return language.text("inbox-about-own", &args!["ref" => own]);
     }
     if let Some(problem) = item.problems.first() {
         return format!(

@@ -3,8 +3,9 @@
 
 pub(super) mod county;
 mod members;
+mod similar;
 
-use kreisnetz_api::facets::Facet;
+use kreisnetz_api::facets::{Facet, PRODUCTS, names_products};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, Language, ago, args, integer};
 use kreisnetz_api::{ApiResponse, Document, FacetValue, SearchData, SearchHit, SearchRequest};
@@ -12,7 +13,7 @@ use kreisnetz_entries::lenient;
 use kreisnetz_entries::schema::{self, Listing, Schema};
 use kreisnetz_entries::text::slugify;
 use kreisnetz_present::wording::text::{join_nonempty, line};
-use kreisnetz_present::wording::{labels, notices};
+use kreisnetz_present::wording::{labels, notices, solution};
 use serde::Serialize;
 
 use super::search::{self, Query, Sort};
@@ -40,6 +41,7 @@ pub(crate) enum View {
     Topics,
     Counties,
     Neighbours,
+    Similar,
     Newest,
     MostUsed,
     All,
@@ -52,6 +54,7 @@ pub(super) const VIEWS: &[(View, &[&str])] = &[
     (View::Topics, &["topics", "themen", "handlungsfelder", "categories", "kategorien", "tags"]),
     (View::Counties, &["counties", "kreise", "landkreise", "members", "mitglieder", "publishers", "anbieter", "districts", "catalogs", "kataloge"]),
     (View::Neighbours, &["neighbours", "nachbarn", "neighbors", "nearby", "nachbarkreise"]),
+    (View::Similar, &["similar", "aehnliche", "aehnlich", "like", "vergleichbare"]),
     (View::Newest, &["newest", "neueste", "new", "latest", "recent", "neu", "neuste"]),
     (View::MostUsed, &["most-used", "meistgenutzt", "meistgenutzte", "popular", "top", "beliebt", "beliebteste"]),
     (View::All, &["all", "alle", "alles", "entries", "eintraege", "solutions", "loesungen", "angebote", "software", "apps", "projects", "projekte"]),
@@ -101,7 +104,7 @@ pub(super) async fn browse(session: &mut Session<'_>, mut query: Query) -> Resul
     let words = std::mem::take(&mut query.words);
     let name = words.join(" ");
     let has_flags = query != Query::default();
-    // Further words name a county after `neighbours`, and otherwise a topic or a kind.
+    // Further words begin with a county after `neighbours` or `similar`, and otherwise a topic or a kind.
     let (view, rest) = match words.split_first() {
         None if !has_flags => return overview(session).await,
         None => (View::All, String::new()),
@@ -111,7 +114,8 @@ pub(super) async fn browse(session: &mut Session<'_>, mut query: Query) -> Resul
             (None, None) => (View::All, name.clone()),
         },
     };
-    if view != View::Neighbours && !rest.is_empty() && !add_filter(&mut query, &rest) {
+    let names_county = matches!(view, View::Neighbours | View::Similar);
+    if !names_county && !rest.is_empty() && !add_filter(&mut query, &rest) {
         let backend = open(session).await?;
         let publisher = (county::find(&backend, &rest).await).map_err(|failure| {
             if county::is_official(&rest) || failure.code() != ErrorCode::NotFound {
@@ -131,6 +135,7 @@ pub(super) async fn browse(session: &mut Session<'_>, mut query: Query) -> Resul
         View::Topics => topics(session, query).await,
         View::Counties => members::all(session, query).await,
         View::Neighbours => members::neighbours(session, query, &rest).await,
+        View::Similar => similar::run(session, query, &rest).await,
         View::Newest => entries(session, &name, query, Sort::Fresh).await,
         View::All => entries(session, &name, query, Sort::Adopters).await,
         View::MostUsed => {
@@ -157,6 +162,8 @@ fn add_filter(query: &mut Query, name: &str) -> bool {
     };
     if let Some(schema) = schema::all().find(is_named) {
         query.kind.push(schema.name.to_owned());
+    } else if names_products(name) {
+        query.kind.push(PRODUCTS.to_owned());
     } else if let Some(topic) = Facet::by_name("topic").and_then(|facet| facet.value(name)) {
         query.topic.push(topic);
     } else if let Some(land) = lenient::land(name).filter(|_| !county::is_official(name)) {
@@ -184,7 +191,18 @@ fn offers(mut query: Query) -> Query {
     query
 }
 
-/// Wraps `data` in a response that has the metadata of `from`.
+/// Like [`offers`], but also lists the products that counties use, unless `query` asks what a
+/// publisher offers.
+fn offers_and_products(query: Query) -> Query {
+    let adds_products = query.kind.is_empty() && query.publisher.is_empty();
+    let mut query = offers(query);
+    if adds_products && !query.kind.is_empty() {
+        query.kind.push(PRODUCTS.to_owned());
+    }
+    query
+}
+
+/// Wraps `data` in the envelope of the response that it was derived from.
 fn derived<T: Document, U>(data: T, from: ApiResponse<U>) -> ApiResponse<T> {
     let mut response = ApiResponse::new(data, from.as_of, from.source);
     response.warnings = from.warnings;
@@ -200,7 +218,7 @@ async fn overview(session: &mut Session<'_>) -> Result<u8, Failure> {
             limit: Some(OVERVIEW_ROWS),
             ..Query::default()
         };
-        search::request(session, offers(query))
+        search::request(session, offers_and_products(query))
     };
     let most_used = backend.call(&request(Sort::Adopters, Some(1))).await?;
     let mut newest = backend.call(&request(Sort::Fresh, None)).await?;
@@ -260,7 +278,7 @@ async fn entries(
     sort: Sort,
 ) -> Result<u8, Failure> {
     query.sort.get_or_insert(sort);
-    let query = offers(query);
+    let query = offers_and_products(query);
     if query.file.is_some() {
         return search::table::run(session, query).await;
     }
@@ -310,13 +328,14 @@ fn render_hits(hits: &[SearchHit], first_row: usize, screen: &Screen) -> String 
         let cells = vec![
             Cell::literal(number.to_string()),
             Cell::literal(&entry.reference),
-            Cell::literal(labels::kind(language, &entry.kind)),
+            Cell::literal(solution::kind(language, entry)),
             Cell::literal(ago(language, entry.updated, screen.now)),
         ];
         let disputed = (entry.publisher.disputed).then(|| language.say("admission-disputed"));
         let badges = disputed.into_iter().chain(notices::badges(language, hit));
         let notes = join_nonempty(badges.chain([labels::mirror(language, entry)]), " · ");
-        table.row_with_details(cells, &line(&entry.title), &[notes]);
+        let details = [notes, solution::other_entries(language, hit)];
+        table.row_with_details(cells, &line(&entry.title), &details);
     }
     table.render()
 }
@@ -359,10 +378,14 @@ async fn count(
     for (flag, is_set) in flags {
         crate::args::reject(is_set, flag, &format!("list {view}"))?;
     }
+    let query = match view {
+        "topics" => offers_and_products(query.clone()),
+        _ => offers(query.clone()),
+    };
     let request = SearchRequest {
         limit: Some(0),
         offset: 0,
-        ..search::request(session, offers(query.clone()))
+        ..search::request(session, query)
     };
     backend.call(&request).await
 }

@@ -1,11 +1,12 @@
-//! `paper`: writes a paper for the council.
+//! `paper`: writes a paper for the council, or the record of a search.
 
 use std::path::{Path, PathBuf};
 
-use kreisnetz_api::PaperRequest;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{ApiResponse, Document, OverviewRequest, PaperRequest, SearchRequest};
 use kreisnetz_home::DASH;
-use kreisnetz_present::paper::Paper;
+use kreisnetz_present::paper::{Paper, RECORD_HITS_MAX};
+use serde::Serialize;
 
 use crate::connect::open;
 use crate::output_file;
@@ -14,8 +15,26 @@ use crate::session::Session;
 #[derive(clap::Parser, Debug)]
 #[command(name = "paper", alias = "vorlage")]
 pub(super) struct PaperArgs {
-    #[arg(value_name = "REF", required = true)]
+    #[arg(value_name = "REF", required_unless_present = "search")]
     references: Vec<String>,
+    #[arg(long, alias = "suche", value_name = "WORD", num_args = 1.., conflicts_with = "references")]
+    search: Vec<String>,
+    #[arg(
+        long,
+        alias = "art",
+        value_delimiter = ',',
+        conflicts_with = "references"
+    )]
+    kind: Vec<String>,
+    #[arg(
+        long,
+        alias = "thema",
+        value_delimiter = ',',
+        conflicts_with = "references"
+    )]
+    topic: Vec<String>,
+    #[arg(long, value_delimiter = ',', conflicts_with = "references")]
+    land: Vec<String>,
     #[arg(short = 'o', value_name = "FILE")]
     file: Option<PathBuf>,
 }
@@ -24,14 +43,39 @@ pub(super) async fn run(session: &mut Session<'_>, args: PaperArgs) -> Result<u8
     let file = args.file.filter(|file| file != Path::new(DASH));
     let is_html = file.as_deref().map_or(Ok(false), is_html)?;
     session.start("paper")?;
-    let references = session.references(&args.references)?;
-    let request = PaperRequest {
-        references,
-        lang: session.lang(),
+    let (language, lang) = (session.output.language, session.lang());
+    if args.search.is_empty() {
+        let references = session.references(&args.references)?;
+        let request = PaperRequest { references, lang };
+        let response = open(session).await?.call(&request).await?;
+        let paper = Paper::new(&response.data, language);
+        return write(session, response, &paper, file, is_html);
+    }
+    let request = SearchRequest {
+        q: args.search.join(" "),
+        kind: args.kind,
+        topic: args.topic,
+        land: args.land,
+        limit: Some(RECORD_HITS_MAX),
+        lang: lang.clone(),
+        ..SearchRequest::default()
     };
-    let response = open(session).await?.call(&request).await?;
+    let backend = open(session).await?;
+    let response = backend.call(&request).await?;
+    let overview = backend.call(&OverviewRequest { lang }).await?;
+    let paper = Paper::search_record(&response, &overview.data, language);
+    write(session, response, &paper, file, is_html)
+}
+
+/// Writes `paper` to `file`, or prints it.
+fn write<T: Document + Serialize>(
+    session: &mut Session<'_>,
+    response: ApiResponse<T>,
+    paper: &Paper,
+    file: Option<PathBuf>,
+    is_html: bool,
+) -> Result<u8, Failure> {
     let language = session.output.language;
-    let paper = Paper::new(&response.data, language);
     if file.is_none() {
         let hint = if session.output.is_terminal {
             format!("\n{}", language.say("paper-as-file"))

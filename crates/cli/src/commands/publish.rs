@@ -40,6 +40,9 @@ const IMPORT_TIMEOUT: Duration = Duration::from_secs(6 * 60 * 60);
 /// Maximum number of files listed per asset in a plan. The rest are only counted.
 const FILES_SHOWN_MAX: usize = 20;
 
+/// Maximum number of slugs in a suggested command.
+const SLUGS_SHOWN_MAX: usize = 50;
+
 /// Unlisted files are grouped by folder, using this many leading path components.
 const FOLDER_DEPTH: usize = 2;
 
@@ -490,9 +493,11 @@ fn render_apply_command(data: &PublishData, screen: &Screen) -> String {
             )
         }
         changes => {
-            // List the slugs explicitly, so that no other draft is published by accident.
+            // List the slugs explicitly, so that no other draft is published by accident. Nobody
+            // copies a very long list, and the command asks for confirmation anyway.
             let slugs = changes
                 .iter()
+                .filter(|_| changes.len() <= SLUGS_SHOWN_MAX)
                 .filter_map(|change| change.reference.rsplit('/').next());
             let slugs: String = slugs.map(|slug| format!("{slug} ")).collect();
             command(

@@ -13,7 +13,7 @@ use kreisnetz_api::{
 };
 use kreisnetz_entries::text::slugify;
 use kreisnetz_present::wording::text::{join_nonempty, line};
-use kreisnetz_present::wording::{adopters, labels, notices};
+use kreisnetz_present::wording::{adopters, labels, notices, solution};
 
 use crate::args::{parse_number, value_name};
 use crate::connect::open;
@@ -55,6 +55,9 @@ pub(crate) struct Query {
     pub(super) publisher: Vec<String>,
     #[arg(long)]
     pub(super) adopted_by: Option<String>,
+    /// Set by `list similar`.
+    #[arg(skip)]
+    pub(super) like: Option<String>,
     #[arg(long, value_name = "N", value_parser = parse_number)]
     pub(super) min_adopters: Option<u64>,
     #[arg(long, value_delimiter = ',', ignore_case = true)]
@@ -150,6 +153,7 @@ pub(super) fn request(session: &Session<'_>, args: Query) -> SearchRequest {
         licence: args.licence,
         publisher: args.publisher,
         adopted_by: args.adopted_by,
+        like: args.like,
         min_adopters: args.min_adopters,
         has: args.has.into_iter().map(value_name).collect(),
         facet: args.facet,
@@ -230,6 +234,7 @@ fn render_empty(data: &SearchData, screen: &Screen) -> String {
             "search-next-request",
             &args!["slug" => slug.trim_end_matches('-'), "words" => &words],
         );
+        text += &command(screen, "search-next-record", &args!["words" => &words]);
     }
     text
 }
@@ -248,7 +253,7 @@ fn render_hit(number: usize, hit: &SearchHit, screen: &Screen) -> String {
     let (entry, language) = (&hit.entry, screen.language);
     let mut facts = vec![
         terminal::line(&entry.reference),
-        labels::kind(language, &entry.kind),
+        solution::kind(language, entry),
     ];
     facts.extend((entry.publisher.disputed).then(|| language.say("admission-disputed")));
     facts.extend(notices::badges(language, hit));
@@ -260,9 +265,10 @@ fn render_hit(number: usize, hit: &SearchHit, screen: &Screen) -> String {
             .as_ref()
             .map(|summary| truncate(&line(summary), width))
             .unwrap_or_default(),
+        solution::product(language, entry),
         join_nonempty(facts, " · "),
         labels::mirror(language, entry),
-        other_publishers(&hit.same_list, screen),
+        same_solution(hit, screen),
         hit.why.text(language),
     ];
     let mut text = format!(
@@ -361,12 +367,14 @@ fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
     let in_use = entry.adopters.confirmed;
     let standing = match entry.freshness {
         _ if entry.publisher.disputed && !entry.recalled => language.say("admission-disputed"),
-        Freshness::Current => labels::admission(language, entry.publisher.admission),
+        Freshness::Current if !entry.recalled => {
+            labels::admission(language, entry.publisher.admission)
+        }
         _ => labels::freshness(language, entry),
     };
     vec![
         Cell::literal(&entry.reference),
-        Cell::new(labels::kind(language, &entry.kind), &entry.kind),
+        Cell::new(solution::kind(language, entry), &entry.kind),
         Cell::new(
             adopters::usage_summary(language, entry.adopters, &[]),
             in_use.to_string(),
@@ -378,6 +386,7 @@ fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
         Cell::new(
             standing,
             match entry.freshness {
+                _ if entry.recalled => "recalled",
                 Freshness::Withdrawn => "recalled",
                 _ if entry.publisher.disputed => "disputed",
                 Freshness::Expired => "expired",
@@ -390,7 +399,7 @@ fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
         ),
         Cell::literal(entry.title.as_untrusted()),
         Cell::literal(costs(hit, screen)),
-        Cell::literal(other_publishers(&hit.same_list, screen)),
+        Cell::literal(same_solution(hit, screen)),
         Cell::literal(labels::mirror(language, entry)),
         Cell::literal(hit.why.text(language)),
     ]
@@ -432,8 +441,15 @@ fn not_found_note(data: &SearchData, screen: &Screen) -> String {
     message_line(screen, "search-not-found", &args!["words" => words])
 }
 
-/// Formats the other publishers of equivalent entries: the first by name, the rest as a count.
-/// Empty if there are none.
+/// Names the other entries of the solution, or else the declared equivalents.
+fn same_solution(hit: &SearchHit, screen: &Screen) -> String {
+    match hit.solution {
+        Some(_) => solution::other_entries(screen.language, hit),
+        None => other_publishers(&hit.same_list, screen),
+    }
+}
+
+/// Names the first other publisher and counts the rest. Empty if there are none.
 fn other_publishers(notes: &[Equivalence], screen: &Screen) -> String {
     let names: Vec<String> = notes
         .iter()

@@ -6,7 +6,10 @@ use std::path::PathBuf;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args, size, utc_day};
-use kreisnetz_api::{Admission, ApiResponse, FetchRequest, File, ShowData, ShowRequest, terminal};
+use kreisnetz_api::{
+    Admission, AdoptionItem, AdoptionsRequest, ApiResponse, FetchRequest, File, ShowData,
+    ShowRequest, terminal,
+};
 use kreisnetz_present::wording::text::{join_nonempty, line, truncate_words};
 use kreisnetz_present::wording::{self, adopters, difference, entry};
 use unicode_width::UnicodeWidthStr;
@@ -18,6 +21,7 @@ use crate::connect::{Backend, node_or_embedded, open};
 use crate::page_url;
 use crate::render::layout::{Fact, facts, hanging, message_line, next_hints, paragraphs, sources};
 use crate::render::screen::{Layout, Mark, Screen};
+use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
 use crate::shell::shell_quote;
 
@@ -93,6 +97,11 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
             .output
             .note(&session.screen.language.text("show-also-county", &note));
     }
+    let ours = if args.versions {
+        own_adoption(&backend, &response.data.entry.reference).await?
+    } else {
+        None
+    };
     drop(backend);
     let mut exit = 0;
     let has_files = response
@@ -122,7 +131,9 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
         } else {
             render(&response, screen)
         };
-        entry + &details(&response.data, screen, args.files, args.versions)
+        let files = args.files.then(|| file_lines(&response.data, screen));
+        let versions = (args.versions).then(|| versions(&response.data, ours.as_ref(), screen));
+        entry + &files.unwrap_or_default() + &versions.unwrap_or_default()
     })?;
     Ok(exit)
 }
@@ -242,12 +253,12 @@ fn fit_overview(
         return untruncated;
     }
     let mut facts = overview(1);
-    let costs = screen.language.say("heading-costs");
+    let complete = ["heading-use", "heading-costs"].map(|key| screen.language.say(key));
     for limit in FACT_CHARS.rev().step_by(10) {
-        // Don't truncate a solution's costs, because that could cut off their confidence level.
+        // Truncating a solution's use or costs could cut off former users or a confidence level.
         for fact in facts
             .iter_mut()
-            .filter(|fact| !data.entry.is_solution() || fact.name != costs)
+            .filter(|fact| !data.entry.is_solution() || !complete.contains(&fact.name))
         {
             fact.text = truncate_words(&fact.text, limit);
         }
@@ -401,6 +412,9 @@ fn next_steps(data: &ShowData, screen: &Screen, is_overview: bool) -> String {
         let value = data.body.get(*field)?;
         value.get(0).unwrap_or(value).get("ref")?.as_str()
     });
+    let is_joinable = data.need.as_ref().is_some_and(|need| {
+        (need.needed_by.iter()).all(|one| one.publisher.admission != Admission::Own)
+    });
     let steps = [
         ("next-all", is_overview),
         (
@@ -408,6 +422,7 @@ fn next_steps(data: &ShowData, screen: &Screen, is_overview: bool) -> String {
             !is_overview && entry.files.is_some_and(|files| files.count > 0),
         ),
         ("next-subject", subject.is_some()),
+        ("next-join", is_joinable),
         (
             "next-adopters",
             is_own && data.all_adopters().next().is_some(),
@@ -431,44 +446,82 @@ fn next_steps(data: &ShowData, screen: &Screen, is_overview: bool) -> String {
     next_hints(screen, &keys, &args)
 }
 
-/// Renders one line per file or version.
-fn details(data: &ShowData, screen: &Screen, files: bool, versions: bool) -> String {
+fn file_lines(data: &ShowData, screen: &Screen) -> String {
     let mut text = String::new();
-    if files {
-        for file in &data.files {
-            let bytes = if screen.is_terminal {
-                size(screen.language, file.size_bytes)
-            } else {
-                file.size_bytes.to_string()
-            };
-            text.push_str(&detail_line(
-                screen,
-                &[
-                    &file.sha256,
-                    &bytes,
-                    &terminal::line(file.path.as_untrusted()),
-                ],
-            ));
-        }
-    }
-    if versions {
-        for version in &data.versions {
-            let name = version
-                .version
-                .as_ref()
-                .map(|version| terminal::line(version.as_untrusted()))
-                .unwrap_or_default();
-            let at = match version.at {
-                Some(at) if screen.is_terminal => utc_day(screen.language, at),
-                at => at.map(|at| at.to_string()).unwrap_or_default(),
-            };
-            text.push_str(&detail_line(
-                screen,
-                &[&name, &version.seq.to_string(), &at],
-            ));
-        }
+    for file in &data.files {
+        let bytes = if screen.is_terminal {
+            size(screen.language, file.size_bytes)
+        } else {
+            file.size_bytes.to_string()
+        };
+        let path = terminal::line(file.path.as_untrusted());
+        text.push_str(&detail_line(screen, &[&file.sha256, &bytes, &path]));
     }
     text
+}
+
+/// Returns our running adoption of an entry. Its version is private, so `show` does not carry it.
+async fn own_adoption(backend: &Backend, reference: &str) -> Result<Option<AdoptionItem>, Failure> {
+    let request = AdoptionsRequest {
+        newer: false,
+        stage: None,
+    };
+    let items = match backend.call(&request).await {
+        Ok(response) => response.data.items,
+        // A reader has no adoptions.
+        Err(failure) if failure.code() == ErrorCode::NotInitialised => Vec::new(),
+        Err(failure) => return Err(failure),
+    };
+    Ok((items.into_iter()).find(|item| item.reference == reference && item.stage != "ended"))
+}
+
+/// Renders the version on offer, and the one that we use.
+fn versions(data: &ShowData, ours: Option<&AdoptionItem>, screen: &Screen) -> String {
+    let language = screen.language;
+    let columns = vec![
+        Column::text(screen, "column-version"),
+        Column::number(screen, "column-seq"),
+        Column::text(screen, "column-updated"),
+        Column::text(screen, "column-state"),
+    ];
+    let state = |is_current: bool, is_ours: bool, is_recalled: bool| {
+        let marks = [
+            (is_current, "show-version-current", "current"),
+            (is_ours, "show-version-ours", "in_use"),
+            (is_recalled, "freshness-recalled", "recalled"),
+        ];
+        let texts = marks.map(|(is_set, key, _)| is_set.then(|| language.say(key)));
+        let codes = marks.map(|(is_set, _, code)| is_set.then(|| code.to_owned()));
+        Cell::new(join_nonempty(texts, ", "), join_nonempty(codes, ","))
+    };
+    let in_use = ours.and_then(|item| item.version.as_ref());
+    let mut table = Table::new(screen, columns);
+    for version in &data.versions {
+        let name = version.version.as_ref();
+        let day = version.at.map(|at| utc_day(language, at));
+        let moment = version.at.map(|at| at.to_string());
+        table.row(vec![
+            Cell::literal(name.map(line).unwrap_or_default()),
+            Cell::literal(version.seq.to_string()),
+            Cell::new(day.unwrap_or_default(), moment.unwrap_or_default()),
+            state(true, name.is_some() && name == in_use, data.entry.recalled),
+        ]);
+    }
+    if let Some((item, name)) = ours.zip(in_use)
+        && !(data.versions.iter()).any(|it| it.version.as_ref() == in_use)
+    {
+        let is_recalled = item.provider_state.as_deref() == Some("recalled");
+        table.row(vec![
+            Cell::literal(line(name)),
+            Cell::literal(""),
+            Cell::literal(""),
+            state(false, true, is_recalled),
+        ]);
+    }
+    if screen.layout() == Layout::Pipe {
+        return table.render();
+    }
+    table.render() + &message_line(screen, "show-versions-note", &Args::default())
 }
 
 fn detail_line(screen: &Screen, cells: &[&str]) -> String {

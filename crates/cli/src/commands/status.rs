@@ -103,8 +103,11 @@ async fn run(session: &mut Session<'_>, args: StatusArgs) -> Result<u8, Failure>
             open(session).await?.call(&request).await
         }
     };
-    let result = result.await;
+    let mut result = result.await;
     if let Some(monitor) = args.monitor() {
+        if let Ok(response) = &mut result {
+            monitoring::require_node(&mut response.data, session.output.language);
+        }
         let status = result.as_ref().map(|response| &response.data);
         let service = service_name(Instance::of_home(session.loaded.home()).as_ref());
         let (line, exit) = monitoring::line(monitor, &service, status, session.output.language);
@@ -184,8 +187,8 @@ pub(super) fn render(response: &ApiResponse<StatusData>, screen: &Screen) -> Str
         None => all_facts(response, screen),
     };
     out.push_str(&facts(screen, &rows));
-    // A stopped reader lists only failed checks.
-    if data.checks.is_empty() && data.reader.is_some() {
+    // Without a running node, only failed checks are listed.
+    if data.checks.is_empty() {
         return out;
     }
     out.push_str(&foreign_heads(&data.keys.foreign_heads, screen));
@@ -236,7 +239,8 @@ fn program(data: &StatusData, screen: &Screen) -> String {
     let Some(seconds) = data.uptime_s else {
         let key = match data.reader {
             Some(_) => "status-reader-program",
-            None => "status-stopped",
+            None if data.state == NodeState::NotReady => "status-stopped",
+            None => "status-serverless",
         };
         return screen.language.text(key, &args);
     };
@@ -260,8 +264,7 @@ fn reader_facts(
         || language.say("status-synced-never"),
         |at| ago(language, at, screen.now),
     );
-    let replica = args!["entries" => data.replica.entries, "publishers" => data.replica.publishers];
-    let replica = language.text("status-replica-reader", &replica);
+    let replica = replica(data, screen, "status-replica-reader");
     let publishing = language.say("status-publishing-reader");
     vec![
         Fact::new(screen, "status-network", terminal::line(&data.network.name)),
@@ -286,23 +289,15 @@ fn all_facts(response: &ApiResponse<StatusData>, screen: &Screen) -> Vec<Fact> {
             language.text("status-current-on", &args!["count" => held_by]),
         ));
     }
-    let mut replica =
-        args!["entries" => data.replica.entries, "publishers" => data.replica.publishers];
     let is_stopped = response.source == Source::Store;
     let key = match data.replica.reconciled_at {
         // Only commands record their syncs, so a missing time does not mean that there was none.
         _ if is_stopped => "status-replica-reader",
-        Some(at) => {
-            replica.set("ago", ago(language, at, screen.now));
-            "status-replica-reconciled"
-        }
+        Some(_) => "status-replica-reconciled",
         None => "status-replica-never",
     };
-    facts.push(Fact::new(
-        screen,
-        "status-replica",
-        language.text(key, &replica),
-    ));
+    let replica = replica(data, screen, key);
+    facts.push(Fact::new(screen, "status-replica", replica));
     if let Some(at) = data.replica.reconciled_at.filter(|_| is_stopped) {
         let when = args!["ago" => ago(language, at, screen.now)];
         let synced = language.text("status-synced-command", &when);
@@ -339,8 +334,30 @@ fn all_facts(response: &ApiResponse<StatusData>, screen: &Screen) -> Vec<Fact> {
     facts
 }
 
+/// Fills the message `key` with the same number of entries that `sync` reports.
+fn replica(data: &StatusData, screen: &Screen, key: &str) -> String {
+    let (replica, language) = (&data.replica, screen.language);
+    let entries = replica.entries.saturating_sub(replica.technical);
+    let mut args = args!["entries" => entries, "publishers" => replica.publishers];
+    if let Some(at) = replica.reconciled_at {
+        args.set("ago", ago(language, at, screen.now));
+    }
+    let text = language.text(key, &args);
+    match replica.technical {
+        0 => text,
+        count => language.text(
+            "status-technical",
+            &args!["replica" => text, "count" => count],
+        ),
+    }
+}
+
 fn network(response: &ApiResponse<StatusData>, screen: &Screen) -> Fact {
     let (data, language) = (&response.data, screen.language);
+    if response.source == Source::Store && data.state != NodeState::NotReady {
+        let text = language.say("status-peers-serverless");
+        return Fact::new(screen, "status-network", text).with_hint("kreisnetz sync");
+    }
     if response.source == Source::Store {
         return Fact::new(
             screen,

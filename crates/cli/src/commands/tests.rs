@@ -70,6 +70,7 @@ fn entry(publisher: Publisher, slug: &str, kind: &str, in_use: u64, updated: &st
         silent_since: None,
         recalled: false,
         mirror: None,
+        product: None,
         updated: moment(updated),
         licence: Some("EUPL-1.2".into()),
         topics: vec!["community".into()],

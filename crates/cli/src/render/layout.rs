@@ -193,11 +193,18 @@ pub(crate) fn sources(screen: &Screen) -> String {
         .concat()
 }
 
-/// Renders the undo command, if any.
+/// Renders the undo command, if any. Of a long chain, only the first command is shown.
 pub(crate) fn undo(screen: &Screen, undo: Option<&str>) -> String {
-    undo.map(|undo| translate(screen.language, undo))
-        .map(|undo| command(screen, "undo", &args!["command" => undo]))
-        .unwrap_or_default()
+    const COMMANDS_MAX: usize = 2;
+    let Some(undo) = undo else {
+        return String::new();
+    };
+    let (key, line) = match undo.split_once(" && ") {
+        Some((first, _)) if undo.split(" && ").count() > COMMANDS_MAX => ("undo-each", first),
+        _ => ("undo", undo),
+    };
+    let line = translate(screen.language, line);
+    command(screen, key, &args!["command" => line])
 }
 
 /// Pads `text` with spaces to `width` columns.

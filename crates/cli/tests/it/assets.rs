@@ -307,7 +307,7 @@ fn stewards_fetch_files_automatically() {
 fn full_disk_or_quota_prevents_adoption() {
     let mut town = town(2, "none");
     town.nodes[1]
-        .run(&["config", "set", "assets.free_min", "100%"])
+        .run(&["config", "set", "assets.free_min", "1000TiB"])
         .ok();
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);
@@ -318,7 +318,7 @@ fn full_disk_or_quota_prevents_adoption() {
     assert!(!has_adopted(&town.nodes[1]));
 
     for (key, value, slug) in [
-        ("assets.free_min", "1%", ""),
+        ("assets.free_min", "128KiB", ""),
         ("assets.quota_per_publisher", "1MiB", "quota"),
         ("assets.quota_per_publisher", "2GiB", ""),
     ] {
@@ -350,7 +350,7 @@ fn full_disk_or_quota_prevents_adoption() {
 fn download_resumes_after_disk_full() {
     let mut town = town(2, "2MiB");
     town.nodes[1]
-        .run(&["config", "set", "assets.free_min", "1%"])
+        .run(&["config", "set", "assets.free_min", "128KiB"])
         .ok();
     town.nodes[0].start();
     town.nodes[1].mount_tmpfs(Some("blobs"), 16);

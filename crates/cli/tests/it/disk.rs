@@ -34,6 +34,9 @@ fn full_disk_allows_withdrawal_and_recovers() {
     for slug in ["kuubu", "lotse"] {
         town.nodes[0].write_draft(slug, &service(slug));
     }
+    for key in ["assets.free_min", "health.disk_free_min"] {
+        town.nodes[0].run(&["config", "set", key, "16MiB"]).ok();
+    }
     town.nodes[0].mount_tmpfs(None, 320);
     town.nodes[0].start_with(&[RESERVE]);
     town.nodes[1].start();

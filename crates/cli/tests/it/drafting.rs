@@ -40,7 +40,13 @@ fn search_without_hits_suggests_a_working_command() {
             .run(&["search", "--lang", language, "--", query])
             .ok();
         assert_eq!(searched.stdout, "");
-        let (_, advice) = searched.stderr.rsplit_once("kreisnetz ").unwrap();
+        // The last command writes a record of the search.
+        let mut commands = searched.stderr.lines().rev();
+        assert!(
+            commands.next().unwrap().contains("--search"),
+            "{searched:?}"
+        );
+        let (_, advice) = commands.next().unwrap().split_once("kreisnetz ").unwrap();
         let script = format!("\"$@\" {advice}");
         let mut pasted = wrap_command(
             &["sh", "-c", &script, "sh"],

@@ -36,6 +36,8 @@ fn output_is_usable_from_any_folder() {
     let again = from_elsewhere(&["draft", "lint", path, "--json"]);
     assert_eq!(again.json()["data"]["drafts"], 1, "{path}: {again:?}");
 
+    std::fs::create_dir_all(uelzen.home.join("run")).unwrap();
+    std::fs::write(uelzen.home.join("run/service"), "").unwrap();
     let quiet = uelzen.run(&["status", "--quiet"]);
     assert!(
         quiet.stdout.contains("stopped") && !quiet.stdout.contains("Catalog"),

@@ -177,7 +177,7 @@ fn warnings_are_reported_consistently() {
         }
         for (key, _) in *settings {
             let default = if *key == "health.disk_free_min" {
-                "\"10%\""
+                "\"2GiB\""
             } else {
                 "\"1d\""
             };

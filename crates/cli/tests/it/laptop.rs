@@ -77,6 +77,10 @@ fn municipality_publishes_files_without_a_server() {
 
     let status = laptop.run(&["status"]).stdout;
     assert!(status.contains("Last sync"), "{status}");
+    assert!(status.contains("without a server"), "{status}");
+    let (_, counts) = synced.split_once(" catalogs with ").unwrap();
+    let (entries, _) = counts.split_once(' ').unwrap();
+    assert!(status.contains(&format!("entries: {entries},")), "{status}");
 
     // A change made offline is kept, and `sync` hands it over with its files.
     fs::create_dir_all(laptop.home.join("drafts/karte/daten")).unwrap();

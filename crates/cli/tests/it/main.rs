@@ -69,6 +69,7 @@ mod suggestions;
 mod syncing;
 mod synthetic;
 mod systemd;
+mod tables;
 mod terminal;
 mod terminal_size;
 mod town;

@@ -103,7 +103,7 @@ fn wait_assets(node: &Node, count: usize) {
 }
 
 #[test]
-fn mirror_is_marked_and_then_superseded_by_makers_entry() {
+fn mirror_is_marked_and_its_user_can_move_to_the_maker() {
     let mut town = Town::started(3);
     let directory = Directory::with(&town, &["Rufbus", "Kitaplatz"]);
     let [uelzen, maker, reader] = &mut town.nodes[..] else {
@@ -144,61 +144,47 @@ fn mirror_is_marked_and_then_superseded_by_makers_entry() {
         "{accessible:?}"
     );
 
+    let operated = ["--stage", "operation", "--operating-model", "self-hosted"];
+    let adopt = ["adopt", MIRROR, "--cost-year", "4800", "--yes"];
+    reader.run(&[&adopt[..], &operated].concat()).ok();
     let original = format!("{}/bus", maker.slug);
     maker.write_draft("bus", ORIGINAL);
     maker.publish();
-    wait_search_results(reader, "Rufbus", &[&original]);
-    wait_search_results(uelzen, "Rufbus", &[&original]);
-    assert!(
-        directory
-            .report(uelzen, &["openCode"])
-            .contains(&format!("rufbus: {original}"))
-    );
-    assert!(
-        !reader
-            .run(&["export", "dcat", "--publisher", "uelzen"])
-            .ok()
-            .stdout
-            .contains("heide/Rufbus")
-    );
-    reader.kill();
-    reader.start();
-    reader.wait_ready();
-    assert!(
-        reader
-            .run(&["show", MIRROR])
-            .ok()
-            .stderr
-            .contains(&original)
-    );
+    wait_for("the offer to move", || {
+        let inbox = reader.run(&["inbox"]).ok().stdout;
+        inbox.contains("move_offer") && inbox.contains(&original)
+    });
+    for node in [&*reader, &*uelzen] {
+        wait_for("the mirror beside the maker", || {
+            let hits = node.search("Rufbus");
+            hits.contains(&original) && hits.iter().any(|hit| hit == MIRROR)
+        });
+    }
+    wait_for("the maker in the report", || {
+        let report = directory.report(uelzen, &["openCode"]);
+        report.contains(&format!("rufbus: {original}"))
+    });
+    let shown = reader.run(&["show", MIRROR]).ok();
+    assert!(shown.stderr.contains(&original), "{shown:?}");
 
+    reader.run(&["adopt", &original, "--yes"]).ok();
+    wait_search_results(uelzen, "Rufbus", &[&original]);
+    let adoptions = reader.run(&["adoptions", "--json"]).ok().json();
+    assert_eq!(adoptions["data"]["items"].as_array().unwrap().len(), 1);
+    let used = uelzen.run(&["list", "similar", "Gifhorn"]).ok().stdout;
+    assert!(used.contains(&original) && used.contains("4,800"), "{used}");
+    let similar = |word| uelzen.run(&["list", "similar", "Gifhorn", word]).ok();
+    assert!(similar("Rufbus").stdout.contains(&original));
+    let none = similar("Kitaplatz");
+    assert!(none.stderr.contains("search Kitaplatz"), "{none:?}");
+
+    let is_mirror_back = |node: &Node| node.search("Rufbus").iter().any(|hit| hit == MIRROR);
     reader.run(&["trust", maker.slug, "--block", "--yes"]).ok();
-    wait_search_results(reader, "Rufbus", &[MIRROR]);
+    wait_for("the mirror after a block", || is_mirror_back(reader));
     maker
         .run(&["withdraw", "bus", "--reason", "mistake", "--yes"])
         .ok();
-    wait_search_results(uelzen, "Rufbus", &[MIRROR]);
-}
-
-#[test]
-fn mirror_reappears_when_its_maker_goes_silent() {
-    let mut town = Town::started(2);
-    town.nodes[1].write_draft("bus", ORIGINAL);
-    town.nodes[1].publish();
-    let original = format!("{}/bus", town.nodes[1].slug);
-    Directory::with(&town, &["Rufbus"]).import(&town.nodes[0]);
-    town.nodes[0].publish();
-    wait_search_results(&town.nodes[0], "Rufbus", &[&original]);
-    for node in &mut town.nodes {
-        node.stop();
-    }
-    town.advance_days(32);
-    town.nodes[0].start();
-    town.nodes[0].wait_ready();
-    crate::town::wait_for("both entries", || town.nodes[0].search("Rufbus").len() == 2);
-
-    town.nodes[1].start();
-    wait_search_results(&town.nodes[0], "Rufbus", &[&original]);
+    wait_for("the mirror after a withdrawal", || is_mirror_back(uelzen));
 }
 
 #[test]

@@ -35,9 +35,14 @@ pub(crate) fn js_client() -> PathBuf {
 
 /// Returns the folder of real publiccode.yml files.
 pub(crate) fn publiccode_files() -> PathBuf {
+    test_data("publiccode")
+}
+
+/// Returns a folder of the test data.
+pub(crate) fn test_data(name: &str) -> PathBuf {
     let data = std::env::var_os("TEST_DATA_DIR")
         .map_or_else(|| in_checkout("../shared/data"), PathBuf::from);
-    let folder = data.join("publiccode");
+    let folder = data.join(name);
     assert!(
         folder.is_dir(),
         "{} is missing; set TEST_DATA_DIR",

@@ -194,6 +194,60 @@ fn proposed_adoption_and_request_can_be_published_unedited() {
 }
 
 #[test]
+fn counties_join_a_request_by_form_and_by_command() {
+    let town = town_with_forms(3);
+    let [by_form, author, by_command] = &town.nodes[..] else {
+        unreachable!()
+    };
+    let title = "Abfallkalender als App";
+    let new = [
+        "draft",
+        "new",
+        "support-request",
+        "kalender",
+        "--title",
+        title,
+    ];
+    author
+        .run(&[&new[..], &["--topic", "environment"]].concat())
+        .ok();
+    author.publish();
+    let original = "luechow-dannenberg/kalender";
+    by_form.wait_title(original, title);
+    by_command.wait_title(original, title);
+
+    let form = format!("request?ref={original}");
+    assert!(get(by_form, &form).contains(&format!("value=\"{title}\"")));
+    let deadline = data(author, &["show", original])["body"]["deadline"].take();
+    let deadline = deadline.as_str().unwrap();
+    let body = format!(
+        "title={title}&need=Dasselbe&forms=advice&topics=environment&deadline={deadline}&{CONTACT}"
+    );
+    post(by_form, &form, &body, 303);
+    by_form
+        .run(&["draft", "take", "abfallkalender-als-app"])
+        .ok();
+    by_form.publish();
+    by_command.run(&["entwurf", "anschließen", original]).ok();
+    by_command.publish();
+    (by_command.run(&["draft", "join", original, "--json"])).fails(2, "usage");
+
+    wait_for("both counties to join", || {
+        data(author, &["show", original])["need"]["needed_by"][2].is_object()
+    });
+    let inbox = data(author, &["inbox"]);
+    let items = inbox["items"].as_array().unwrap().iter();
+    assert_eq!(
+        Vec::from_iter(items.map(|item| &item["what"])),
+        ["same_need"; 2]
+    );
+
+    let search = ["paper", "--search", "Abfallkalender", "--topic", "mobility"];
+    let record = author.run(&search).ok().stdout;
+    assert!(record.contains("no hits in these catalogs"), "{record}");
+}
+
+#[test]
 fn form_keeps_input_and_marks_errors() {
     let town = town_with_forms(1);
     let county = &town.nodes[0];

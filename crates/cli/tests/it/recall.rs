@@ -1,5 +1,8 @@
 //! Recalls between real nodes: existing adopters are notified and new adoptions are refused.
 
+use serde_json::Value;
+
+use crate::assets::{DRAFT, write_asset};
 use crate::town::{Node, Town, service, wait_for};
 
 const REF: &str = "uelzen/landraeume";
@@ -141,4 +144,122 @@ fn withdrawn_entry_can_still_be_recalled() {
     wait_for("the recall", || {
         messages(adopter).contains(&"recall".into())
     });
+}
+
+#[test]
+fn bundle_hides_who_runs_a_recalled_version() {
+    const KUUBU: &str = "uelzen/kuubu";
+    let mut town = Town::started(3);
+    let json = |node: &Node, words: &[&str]| {
+        node.run(&[words, &["--yes", "--json"]].concat())
+            .ok()
+            .json()["data"]
+            .clone()
+    };
+    let wait_message = |node: &Node, what: &str| {
+        let mut found = Value::Null;
+        wait_for(&format!("{what} at {}", node.slug), || {
+            let inbox = json(node, &["inbox"]);
+            let mut items = inbox["items"].as_array().unwrap().iter();
+            let item = items.find(|item| item["ref"] == KUUBU && item["what"] == what);
+            found = item.cloned().unwrap_or_default();
+            item.is_some()
+        });
+        found
+    };
+    let [maker, behind, updated] = &town.nodes[..] else {
+        panic!("three nodes")
+    };
+    write_asset(maker, 4, 4_000);
+    maker.publish();
+    let old_digest = json(maker, &["show", KUUBU])["digest"].clone();
+    for node in [behind, updated] {
+        node.wait_title(KUUBU, "kuubu");
+        let model = "--operating-model=self-hosted";
+        json(node, &["adopt", KUUBU, "--stage=operation", model]);
+    }
+
+    std::fs::write(maker.home.join("drafts/kuubu/daten/eins.txt"), "2").unwrap();
+    let problems = maker.publish().to_string();
+    assert!(problems.contains("files_same_version"), "{problems}");
+    wait_message(behind, "files_changed");
+    let release = DRAFT.replace("2.1.0", "2.2.0") + "release_notes = \"Anmeldung berichtigt.\"\n";
+    maker.write_draft("kuubu", &release);
+    maker.publish();
+    let news = wait_message(updated, "new_version");
+    assert_eq!(news["version_before"], "2.1.0");
+    assert_eq!(news["release_notes"], "Anmeldung berichtigt.");
+    let diff = json(updated, &["show", KUUBU, "--diff"]);
+    assert_eq!(diff["diff"][0]["field"], "version");
+    assert_eq!(
+        json(updated, &["adopt", KUUBU, "--update"])["unchanged"],
+        true
+    );
+
+    let reason = "Die Anmeldung lässt sich umgehen.";
+    json(
+        maker,
+        &["recall", "kuubu", "--versions=2.1.x", "--reason", reason],
+    );
+    assert_eq!(wait_message(behind, "recall")["recall"]["reason"], reason);
+    assert_eq!(
+        wait_message(updated, "recall_other")["version_before"],
+        "2.2.0"
+    );
+    assert!(behind.failing_checks().contains(&"recalled".to_owned()));
+    assert!(!updated.failing_checks().contains(&"recalled".to_owned()));
+    let shown = json(maker, &["show", KUUBU]);
+    assert_eq!(shown["recalled"], false, "the fixed version stays on offer");
+
+    // Both counties signed the same bytes, and even the affected county's own bundle adds nothing.
+    let adoption = |node: &Node| format!("{}/nachnutzung-kuubu", node.slug);
+    wait_for("both adoptions", || {
+        behind.run(&["show", &adoption(updated)]).code == 0
+    });
+    let [first, second] = [behind, updated].map(|node| json(behind, &["show", &adoption(node)]));
+    assert_eq!(first["digest"], second["digest"]);
+    let file = town.folder().join("all.bundle");
+    behind
+        .run(&["export", "bundle", "-o", file.to_str().unwrap()])
+        .ok();
+    let bundle = std::fs::read(file).unwrap();
+    let count = |part: &[u8]| bundle.windows(part.len()).filter(|it| *it == part).count();
+    let digests = [&old_digest, &shown["digest"]];
+    let digests = digests.map(|digest| count(&hex::decode(digest.as_str().unwrap()).unwrap()));
+    assert_eq!(digests, [0, 1], "only the maker's leaf has a digest");
+    assert_eq!([count(b"2.1.0"), count(b"2.2.0")], [0, 1]);
+    let adopters = json(behind, &["adopters", KUUBU]);
+    assert!(!adopters.to_string().contains("2.1.0"), "{adopters}");
+
+    // Without the record, the recall applies. A backup brings the record back.
+    let folder = town.folder().to_str().unwrap();
+    let backup = json(updated, &["backup", "create", folder])["file"].clone();
+    let spare = town.visitor("spare");
+    json(&spare, &["backup", "restore", backup.as_str().unwrap()]);
+    let record = |node: &Node| node.home.join(kreisnetz_home::VERSIONS_FILE);
+    town.nodes[2].stop();
+    let [maker, behind, updated] = &town.nodes[..] else {
+        panic!("three nodes")
+    };
+    std::fs::remove_file(record(updated)).unwrap();
+    assert!(wait_message(updated, "recall")["version_before"].is_null());
+    std::fs::copy(record(&spare), record(updated)).unwrap();
+    wait_message(updated, "recall_other");
+
+    json(maker, &["recall", "kuubu", "--all-clear", "Fehlalarm."]);
+    let lifted = wait_message(behind, "all_clear");
+    assert_eq!(lifted["recall"]["all_clear"]["text"], "Fehlalarm.");
+    assert!(!behind.failing_checks().contains(&"recalled".to_owned()));
+
+    json(behind, &["adopt", KUUBU, "--publish-version"]);
+    assert_eq!(
+        json(behind, &["show", &adoption(behind)])["body"]["version"],
+        "2.1.0"
+    );
+    json(behind, &["adopt", KUUBU, "--publish-version=no"]);
+    assert_eq!(
+        json(behind, &["show", &adoption(behind)])["digest"],
+        first["digest"]
+    );
+    json(behind, &["show", KUUBU, "--diff"]);
 }

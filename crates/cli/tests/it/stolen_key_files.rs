@@ -102,6 +102,11 @@ fn files_published_by_a_thief_are_reported_and_withheld() {
     wait_version(&town.nodes[reader], &copy, "6.6.6");
     town.nodes[copier].stop();
     let try_adopt = |town: &Town| adopt(&town.nodes[reader], &copy, &["--dry-run"]).code;
+    // The files of a replaced version are served only if its use is public.
+    wait_for("the private version to be withheld", || {
+        try_adopt(&town) == 30
+    });
+    adopt(&town.nodes[adopter], FORGED, &["--publish-version"]).ok();
     wait_for("the adopter to serve the files", || try_adopt(&town) == 0);
     assert!(unconfirmed_reports(&town.nodes[adopter]).is_empty());
 

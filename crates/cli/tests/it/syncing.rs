@@ -33,8 +33,10 @@ fn reader_follows_vouches_and_blocks() {
     let mut town = Town::started(3);
     town.join("07231", STRANGER);
     town.nodes[3].publish_service("landraeume", "Moselwein");
+    let stranger = town.nodes[3].publisher("self");
+    let id = stranger["publisher"]["id"].as_str().unwrap();
     for node in &town.nodes[..3] {
-        let vouch = ["vouch", STRANGER, "--yes", "--no-input"];
+        let vouch = ["vouch", id, "--yes", "--no-input"];
         wait_for("the vouch", || node.run(&vouch).code == 0);
     }
     let reference = format!("{STRANGER}/landraeume");

@@ -9,9 +9,7 @@ use super::source::{RawValue, Source};
 use crate::entry::EntryRef;
 use crate::reference::Reference;
 use crate::schema::value::{ORGANISATION, SCORE, type_name};
-use crate::schema::{
-    Field, Issue, Path, PathStep, Presence, Schema, SetBy, Shape, envelope, licence, slug,
-};
+use crate::schema::{Field, Issue, Path, Presence, Schema, SetBy, Shape, envelope, licence, slug};
 use crate::tree::{Tree, TreeMap};
 use crate::vocabulary::Vocabulary;
 use crate::{lenient, text};
@@ -27,7 +25,6 @@ pub(super) struct Lowering<'r> {
     strict: bool,
     issues: Vec<Issue>,
     failed: Vec<Path>,
-    unpinned: Vec<Path>,
 }
 
 /// The result of converting a draft.
@@ -38,8 +35,6 @@ pub(super) struct Lowered {
     pub(super) issues: Vec<Issue>,
     /// Paths of the values that failed to convert.
     pub(super) failed: Vec<Path>,
-    /// Paths of unpinned references in the encoded entry.
-    pub(super) unpinned: Vec<Path>,
 }
 
 /// The result of converting one value.
@@ -58,7 +53,6 @@ impl<'r> Lowering<'r> {
             strict,
             issues: Vec::new(),
             failed: Vec::new(),
-            unpinned: Vec::new(),
         }
     }
 
@@ -84,16 +78,10 @@ impl<'r> Lowering<'r> {
         if !body.is_empty() {
             root.insert("body", Tree::Map(body));
         }
-        let unpinned = self
-            .unpinned
-            .iter()
-            .map(|path| encoded_path(path, schema))
-            .collect();
         Lowered {
             root,
             issues: self.issues,
             failed: self.failed,
-            unpinned,
         }
     }
 
@@ -336,11 +324,9 @@ impl<'r> Lowering<'r> {
         let Ok(reference) = actual.parse::<Reference>() else {
             return self.fail(path, slug::BAD_REF, [("actual", actual)]);
         };
-        if reference.pin().is_none() {
-            self.unpinned.push(path.clone());
-        }
         match (self.resolve)(path, &reference, kinds) {
-            Ok(found) => Converted::Tree(found.to_tree()),
+            Ok(found) if reference.pin().is_some() => Converted::Tree(found.to_tree()),
+            Ok(found) => Converted::Tree(found.with_pin(None).to_tree()),
             Err(error) => self.unresolved(path, actual, kinds, error),
         }
     }
@@ -447,38 +433,4 @@ fn map_value(map: TreeMap) -> Converted {
     } else {
         Converted::Tree(Tree::Map(map))
     }
-}
-
-/// Maps a path in the draft to the corresponding path in the encoded entry.
-fn encoded_path(path: &Path, schema: &Schema) -> Path {
-    let first = path.steps().first();
-    let own = matches!(first, Some(PathStep::Key(key)) if schema.body.iter().any(|field| field.name == key));
-    let start = if own {
-        Path::from_key("body")
-    } else {
-        Path::default()
-    };
-    path.steps().iter().fold(start, |path, step| match step {
-        PathStep::Key(key) => path.key(key),
-        PathStep::Index(index) => path.index(*index),
-    })
-}
-
-/// Returns the value at `path`.
-pub(super) fn get_path<'t>(tree: &'t Tree, path: &Path) -> Option<&'t Tree> {
-    path.steps().iter().try_fold(tree, |tree, step| match step {
-        PathStep::Key(key) => tree.as_map()?.get(key),
-        PathStep::Index(index) => tree.items().get(*index),
-    })
-}
-
-/// Returns a mutable reference to the value at `path`.
-pub(super) fn get_path_mut<'t>(tree: &'t mut Tree, path: &Path) -> Option<&'t mut Tree> {
-    path.steps()
-        .iter()
-        .try_fold(tree, |tree, step| match (step, tree) {
-            (PathStep::Key(key), Tree::Map(map)) => map.get_mut(key),
-            (PathStep::Index(index), Tree::List(items)) => items.get_mut(*index),
-            _ => None,
-        })
 }

@@ -343,6 +343,8 @@ impl<'a> AssetView<'a> {
         costs: costs;
         /// Returns the category of personal data processed (vocabulary `privacy`).
         privacy: text;
+        /// Returns what is new in this version.
+        release_notes: lang;
         /// Returns the rollout effort in person-days.
         effort_days: uint;
         /// Returns the entries that describe the same asset. For URLs, see
@@ -448,23 +450,49 @@ impl ManifestSummary {
     }
 }
 
-/// A publisher's statement that it uses another publisher's entry.
+/// A product that has no entry, as an adopter describes it.
+#[derive(Clone, Copy, Debug)]
+pub struct ProductView<'a>(&'a TreeMap);
+
+impl<'a> ProductView<'a> {
+    fn from_map(map: &'a TreeMap) -> Option<Self> {
+        map.text("name").map(|_| Self(map))
+    }
+
+    #[must_use]
+    pub fn name(&self) -> &'a str {
+        self.0.text("name").unwrap_or_default()
+    }
+
+    getters! {
+        /// Returns the URL of the product page or repository. The node never fetches it.
+        url: text;
+        /// Returns the name of the maker.
+        vendor: text;
+    }
+}
+
+/// A publisher's statement that it uses another publisher's entry or an outside product.
 #[derive(Clone, Debug)]
-pub struct AdoptionView<'a>(&'a TreeMap, EntryRef, &'a str);
+pub struct AdoptionView<'a>(&'a TreeMap, Option<EntryRef>, &'a str);
 
 impl<'a> AdoptionView<'a> {
     pub(super) fn from_body(body: &'a TreeMap) -> Option<Self> {
-        Some(Self(
-            body,
-            EntryRef::from_map(body.map("about")?)?,
-            body.text("stage")?,
-        ))
+        let about = body.map("about").and_then(EntryRef::from_map);
+        let view = Self(body, about, body.text("stage")?);
+        (view.about().is_some() != view.product().is_some()).then_some(view)
     }
 
-    /// Returns the adopted entry, pinned to the adopted version.
+    /// Returns the adopted entry. `None` for the use of a product.
     #[must_use]
-    pub const fn about(&self) -> &EntryRef {
-        &self.1
+    pub const fn about(&self) -> Option<&EntryRef> {
+        self.1.as_ref()
+    }
+
+    /// Returns the product in use. `None` for the adoption of an entry.
+    #[must_use]
+    pub fn product(&self) -> Option<ProductView<'a>> {
+        ProductView::from_map(self.0.map("product")?)
     }
 
     /// Returns the current stage (vocabulary `stage`).
@@ -482,12 +510,20 @@ impl<'a> AdoptionView<'a> {
     }
 
     getters! {
-        /// Returns the version in use, which may differ from the one pinned by [`Self::about`].
+        /// Returns the version in use, if the adopter chose to publish it.
         version: text;
         /// Returns the date of the last confirmation.
         confirmed_on: date;
         /// Returns the operating model (vocabulary `operating-model`).
         operating_model: text;
+        /// Returns the name of the organisation that operates or supplies the solution.
+        provider: text;
+        /// Returns the procurement procedure (vocabulary `procurement`).
+        procurement: text;
+        /// Returns the last day of the contract.
+        contract_until: date;
+        /// Returns the assets that contain the adopter's papers, such as its tender.
+        documents: refs;
         /// Returns the type of integration with existing software (vocabulary `connection`).
         connection: text;
         /// Returns the reason the adoption ended (vocabulary `ended-reason`).

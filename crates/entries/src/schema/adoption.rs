@@ -1,18 +1,23 @@
-//! `adoption`: a publisher's statement that it uses another publisher's entry.
+//! `adoption`: a publisher's statement that it uses another publisher's entry or an outside
+//! product.
 //!
 //! The author is always the adopter; no field can name a third party. An adoption has no title. A
 //! title would quote the adopted entry, and the quote would remain after that entry is erased.
 //! Readers derive a title for display.
+//!
+//! The use of a product needs no start date and no operating model, because inventories rarely
+//! record them.
 
 use super::check::Check;
 use super::envelope::COSTS_8;
 use super::{
-    Facet, Field, Label, Listing, Origin, Path, Presence, Schema, Shape, Targets, WITH_AGS, slug,
+    Facet, Field, Kind, Label, Listing, Origin, Path, Presence, Schema, Shape, Targets, WITH_AGS,
+    slug,
 };
 use crate::lifecycle;
-use crate::vocabulary::{CONNECTION, ENDED_REASON, OPERATING_MODEL, STAGE};
+use crate::vocabulary::{CONNECTION, ENDED_REASON, OPERATING_MODEL, PROCUREMENT, STAGE};
 
-/// Stages that require an operating model.
+/// Stages in which the adoption of an entry requires an operating model.
 const AGREED_STAGES: &[&str] = &["agreed", "rollout", "operation"];
 
 pub(super) const ADOPTION: Schema = Schema {
@@ -35,26 +40,38 @@ pub(super) const ADOPTION: Schema = Schema {
     ],
     overview: &[
         "about",
+        "product",
         "dates",
         "ended_reason",
         "replaced_by",
         "operating_model",
+        "provider",
+        "procurement",
+        "contract_until",
         "costs",
         "effort_days",
+        "note",
         "lessons",
+        "documents",
     ],
     body: &[
-        Field::required(
+        Field::optional(
             "about",
             Shape::Ref(Targets::Adoptable),
             "nachgenutzte Lösung",
             "adopted entry",
         ),
         Field::optional(
+            "product",
+            PRODUCT,
+            "Produkt, wenn es dafür keinen Eintrag gibt",
+            "product, if it has no entry",
+        ),
+        Field::optional(
             "version",
             Shape::Version,
-            "Version im Einsatz",
-            "version in use",
+            "Version im Einsatz; wird öffentlich, besser weglassen",
+            "version in use; becomes public, better left out",
         ),
         Field::required(
             "stage",
@@ -62,7 +79,7 @@ pub(super) const ADOPTION: Schema = Schema {
             "Stufe",
             "stage",
         ),
-        Field::required(
+        Field::optional(
             "dates",
             Shape::DateOf(&STAGE),
             "Beginn, je Stufe",
@@ -80,8 +97,25 @@ pub(super) const ADOPTION: Schema = Schema {
             Shape::Term(&OPERATING_MODEL),
             "Betriebsmodell",
             "operating model",
-        )
-        .with_presence(Presence::required_when("stage", AGREED_STAGES)),
+        ),
+        Field::optional(
+            "provider",
+            Shape::Line { max: 100 },
+            "Dienstleister, der die Lösung betreibt oder liefert",
+            "provider, who operates or supplies the solution",
+        ),
+        Field::optional(
+            "procurement",
+            Shape::Term(&PROCUREMENT),
+            "Beschaffung",
+            "procurement",
+        ),
+        Field::optional(
+            "contract_until",
+            Shape::Date,
+            "Vertrag bis",
+            "contract until",
+        ),
         Field::optional(
             "connection",
             Shape::Term(&CONNECTION),
@@ -127,12 +161,25 @@ pub(super) const ADOPTION: Schema = Schema {
             "Erfahrungen",
             "lessons",
         ),
+        Field::optional(
+            "documents",
+            Shape::list(&Shape::Ref(Targets::Only(&[Kind::Asset])), 8),
+            "Unterlagen, etwa zur Vergabe oder zum Datenschutz",
+            "documents, such as a tender or an impact assessment",
+        ),
     ],
     rules,
     ..Schema::DEFAULT
 };
 
+const PRODUCT: Shape = Shape::Table(&[
+    Field::required("name", Shape::Line { max: 100 }, "Name", "name"),
+    Field::optional("url", Shape::Url, "Adresse", "address"),
+    Field::optional("vendor", Shape::Line { max: 100 }, "Hersteller", "vendor"),
+]);
+
 fn rules(check: &mut Check<'_>) {
+    check_subject(check);
     if check.is_author("about.publisher") {
         check.report_at(Path::from_key("about"), slug::OWN_ENTRY, []);
     }
@@ -143,13 +190,32 @@ fn rules(check: &mut Check<'_>) {
     else {
         return;
     };
-    check_stage_date(check, stage);
     check_date_order(check, stage);
-    check_ended_operating_model(check, stage);
+    if check.body().get("about").is_some() {
+        check_stage_date(check, stage);
+        check_operating_model(check, stage);
+    }
+}
+
+/// Requires either an entry or a product. A name alone does not identify a product.
+fn check_subject(check: &mut Check<'_>) {
+    let body = check.body();
+    if body.get("about").is_some() == body.get("product").is_some() {
+        let allowed = ("allowed", "about, product".to_owned());
+        check.report_at(Path::from_key("product"), slug::ONE_OF, [allowed]);
+    } else if let Some(product) = body.map("product")
+        && product.get("url").is_none()
+        && product.get("vendor").is_none()
+    {
+        check.report_at(Path::from_key("product"), slug::NO_PRODUCT_SOURCE, []);
+    }
 }
 
 fn check_stage_date(check: &mut Check<'_>, stage: &str) {
-    if check
+    if check.body().get("dates").is_none() {
+        let args = [("when", "stage".to_owned()), ("value", stage.to_owned())];
+        check.report_at(Path::from_key("dates"), slug::MISSING_WHEN, args);
+    } else if check
         .body()
         .map("dates")
         .is_some_and(|dates| dates.get(stage).is_none())
@@ -213,18 +279,18 @@ fn check_date_order(check: &mut Check<'_>, stage: &str) {
     }
 }
 
-/// Checks that an ended adoption states its operating model. Only applies if the adoption got as
-/// far as the `agreed` stage.
-fn check_ended_operating_model(check: &mut Check<'_>, stage: &str) {
-    let agreed = check
+/// Requires the operating model from the `agreed` stage on, and also after such an adoption ended.
+fn check_operating_model(check: &mut Check<'_>, stage: &str) {
+    let was_agreed = check
         .body()
         .map("dates")
         .is_some_and(|dates| AGREED_STAGES.iter().any(|stage| dates.get(stage).is_some()));
-    if stage == "ended" && agreed && check.body().get("operating_model").is_none() {
+    let is_required = AGREED_STAGES.contains(&stage) || stage == "ended" && was_agreed;
+    if is_required && check.body().get("operating_model").is_none() {
         check.report_at(
             Path::from_key("operating_model"),
             slug::MISSING_WHEN,
-            [("when", "stage".to_owned()), ("value", "ended".to_owned())],
+            [("when", "stage".to_owned()), ("value", stage.to_owned())],
         );
     }
 }

@@ -3,10 +3,12 @@
 use super::check::Check;
 use super::envelope::COSTS_8;
 use super::{
-    Facet, Field, Kind, Label, Listing, Path, Presence, Schema, Shape, Targets, mirror, slug,
+    Facet, Field, Issue, Kind, Label, Listing, Path, Presence, Schema, Shape, Targets, licence,
+    mirror, slug,
 };
 use crate::lifecycle;
 use crate::manifest::{ASSET_BYTES_MAX, FILES_MAX};
+use crate::tree::TreeMap;
 use crate::vocabulary::{
     ACCESSIBILITY, ASSET_TYPE, FILE_ROLE, MAINTENANCE, OPERATING_MODEL, PRIVACY, SOFTWARE_TYPE,
 };
@@ -29,7 +31,7 @@ pub(super) const ASSET: Schema = Schema {
         Facet::field("standard", "standards"),
         Facet::field("leika", "leika"),
     ],
-    overview: &["successor"],
+    overview: &["release_notes", "successor"],
     body: &[
         Field::required(
             "type",
@@ -40,8 +42,8 @@ pub(super) const ASSET: Schema = Schema {
         Field::required(
             "licence",
             Shape::Spdx,
-            "Lizenz als SPDX-Ausdruck",
-            "licence as SPDX expression",
+            "Lizenz, als SPDX-Ausdruck oder „proprietär“",
+            "licence, an SPDX expression or “proprietary”",
         ),
         Field::optional(
             "copyright",
@@ -52,6 +54,12 @@ pub(super) const ASSET: Schema = Schema {
         Field::optional("version", Shape::Version, "Version", "version")
             .with_presence(Presence::required_when("state", &["piloted", "operation"])),
         Field::optional("released", Shape::PastDate, "erschienen am", "released on"),
+        Field::optional(
+            "release_notes",
+            Shape::LangText { min: 1, max: 2000 },
+            "Neuerungen, in dieser Version",
+            "release notes, for this version",
+        ),
         Field::required(
             "operating_models",
             Shape::list(&Shape::Term(&OPERATING_MODEL), 6),
@@ -150,6 +158,7 @@ pub(super) const ASSET: Schema = Schema {
         mirror::FIELD,
     ],
     rules,
+    change_rules: check_release,
     ..Schema::DEFAULT
 };
 
@@ -222,6 +231,12 @@ const SOFTWARE: Shape = Shape::Table(&[
         "Kategorien",
         "categories",
     ),
+    Field::optional(
+        "scopes",
+        Shape::list(&Shape::Line { max: 40 }, 24),
+        "Aufgabenbereiche",
+        "sectors",
+    ),
     Field::required(
         "languages",
         Shape::list(&Shape::Line { max: 20 }, 30),
@@ -242,9 +257,30 @@ const SOFTWARE: Shape = Shape::Table(&[
     ),
 ]);
 
+/// Warns if the files changed without the version, or the version without its notes.
+fn check_release(body: &TreeMap, before: &TreeMap) -> Vec<Issue> {
+    let Some((version, previous)) = body.text("version").zip(before.text("version")) else {
+        return Vec::new();
+    };
+    let is_same = |key| (body.get(key).zip(before.get(key))).map(|(now, then)| now == then);
+    if version == previous && is_same("manifest") == Some(false) {
+        let args = [("actual", version.to_owned())];
+        let path = Path::from_key("version");
+        vec![Issue::new(path, slug::FILES_SAME_VERSION, args)]
+    } else if version != previous && is_same("release_notes") == Some(true) {
+        let args = [("before", previous.to_owned())];
+        let path = Path::from_key("release_notes");
+        vec![Issue::new(path, slug::NOTES_UNCHANGED, args)]
+    } else {
+        Vec::new()
+    }
+}
+
 fn rules(check: &mut Check<'_>) {
     let has = |check: &Check<'_>, key: &str| check.body().get(key).is_some();
+    let terms = check.body().text("licence").unwrap_or_default();
     if check.root().text("state") == Some("operation")
+        && !licence::is_proprietary(terms)
         && !has(check, "files")
         && !has(check, "repository")
     {
@@ -259,11 +295,8 @@ fn rules(check: &mut Check<'_>) {
         .iter()
         .filter_map(|file| file.as_map()?.text("role"))
         .collect();
-    let custom_licence = check
-        .body()
-        .text("licence")
-        .is_some_and(|licence| licence.contains("LicenseRef-"));
-    if custom_licence && !roles.contains(&"licence") {
+    // Files must come with the terms for using them.
+    if licence::has_custom_licence(terms) && !roles.is_empty() && !roles.contains(&"licence") {
         check.report_at(Path::from_key("licence"), slug::NO_LICENCE_FILE, []);
     }
 }

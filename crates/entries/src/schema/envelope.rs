@@ -3,7 +3,7 @@
 //! In an encoded entry they are at the top level, and kind-specific fields are under `body`. In a
 //! draft, all fields are at the top level.
 
-use super::{Field, Kind, Schema, SetBy, Shape, Targets};
+use super::{Field, Kind, Presence, Schema, SetBy, Shape, Targets};
 use crate::vocabulary::{COST_BASIS, COST_CONFIDENCE, REL, TOPIC};
 
 /// Current version of the entry format.
@@ -53,7 +53,7 @@ const COST: Shape = Shape::Table(&[
     ),
     Field::required("eur", Shape::Euro, "Euro brutto", "euros, gross"),
     Field::required("year", Shape::Uint { min: 0, max: 2099 }, "Jahr", "year"),
-    Field::required(
+    Field::optional(
         "confidence",
         Shape::Term(&COST_CONFIDENCE),
         "Grundlage des Betrags",
@@ -68,6 +68,11 @@ pub(super) const COSTS_6: Shape = Shape::list(&COST, 6);
 /// Returns the envelope fields for a kind in display order, excluding `body`.
 #[must_use]
 pub fn envelope(schema: &Schema) -> Vec<Field> {
+    // An optional summary can be a single word, such as the purpose of a product.
+    let summary_min = match schema.summary {
+        Presence::Optional => 1,
+        _ => 20,
+    };
     let mut fields = vec![
         Field::required(
             "v",
@@ -95,7 +100,10 @@ pub fn envelope(schema: &Schema) -> Vec<Field> {
         ),
         Field::required(
             "summary",
-            Shape::LangLine { min: 20, max: 150 },
+            Shape::LangLine {
+                min: summary_min,
+                max: 150,
+            },
             "Kurzbeschreibung, in einem Satz",
             "summary, in one sentence",
         )

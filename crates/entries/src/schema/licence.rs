@@ -5,6 +5,11 @@ use spdx::{Expression, ParseMode, identifiers};
 /// Maximum length of an expression in bytes.
 pub const LICENCE_BYTES_MAX: usize = 300;
 
+/// The licence of a product that its vendor sells. It is not an SPDX id and stands alone.
+pub const PROPRIETARY: &str = "proprietary";
+/// Slugs of the words that authors write for [`PROPRIETARY`].
+const PROPRIETARY_NAMES: [&str; 4] = [PROPRIETARY, "proprietaer", "commercial", "kommerziell"];
+
 /// A coarse licence category, used as a search facet.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Family {
@@ -49,7 +54,7 @@ const MODE: ParseMode = ParseMode {
     ..ParseMode::STRICT
 };
 
-/// Normalises the case and spacing of an SPDX expression.
+/// Normalises the case and spacing of an SPDX expression, or the name of [`PROPRIETARY`].
 ///
 /// # Errors
 ///
@@ -60,6 +65,10 @@ pub fn canonical(text: &str) -> Result<String, LicenceError> {
     };
     if text.is_empty() || text.len() > LICENCE_BYTES_MAX {
         return Err(error());
+    }
+    let slug = crate::text::slugify(text);
+    if PROPRIETARY_NAMES.contains(&slug.strip_prefix("licenseref-").unwrap_or(&slug)) {
+        return Ok(PROPRIETARY.to_owned());
     }
     let spaced = text.replace('(', " ( ").replace(')', " ) ");
     let words: Vec<String> = spaced.split_whitespace().map(canonical_word).collect();
@@ -111,6 +120,22 @@ pub fn has_custom_licence(expression: &str) -> bool {
     expression.contains("LicenseRef-")
 }
 
+/// Whether the terms are the vendor's own: [`PROPRIETARY`] or a custom licence.
+#[must_use]
+pub fn is_proprietary(expression: &str) -> bool {
+    expression == PROPRIETARY
+        || has_custom_licence(expression) && family(expression) == Family::NotOpen
+}
+
+/// Returns the licence in a form that SPDX tools accept.
+#[must_use]
+pub fn to_spdx(expression: &str) -> &str {
+    match expression {
+        PROPRIETARY => "LicenseRef-proprietary",
+        other => other,
+    }
+}
+
 /// Classifies an expression, taking the strictest operand of `AND` and the most permissive operand
 /// of `OR`.
 ///
@@ -135,7 +160,7 @@ pub fn family(expression: &str) -> Family {
 /// Whether this version knows every licence of an expression.
 #[must_use]
 pub fn is_known(expression: &str) -> bool {
-    Expression::parse_mode(expression, MODE).is_ok()
+    expression == PROPRIETARY || Expression::parse_mode(expression, MODE).is_ok()
 }
 
 const fn strictness(family: Family) -> u8 {
@@ -184,6 +209,8 @@ mod tests {
                 "GPL-2.0-or-later WITH Classpath-exception-2.0",
             ),
             ("LicenseRef-Kreis", "LicenseRef-Kreis"),
+            ("Proprietär", "proprietary"),
+            ("LicenseRef-proprietaer", "proprietary"),
             ("dl-de-by-2.0", "DL-DE-BY-2.0"),
         ] {
             assert_eq!(canonical(input).as_deref(), Ok(canonical_form));

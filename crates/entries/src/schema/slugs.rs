@@ -147,7 +147,7 @@ problems! {
     AGS_LENGTH = "ags_length" ["expected"] "An AGS with the wrong number of digits for the level.";
     SHORT_NAME = "short_name" ["expected"] "The short name does not match the official list.";
     RURAL_SCHEME = "rural_scheme" ["allowed"] "A type of another scheme.";
-    NO_SOURCE = "no_source" [] "An asset in operation needs a file or a repository.";
+    NO_SOURCE = "no_source" [] "An asset in operation needs a file or a repository, unless it is proprietary.";
     NO_LICENCE_FILE = "no_licence_file" [] "A custom licence needs a licence file.";
     IMAGE_TOO_LARGE = "image_too_large" ["path", "limit", "actual"] "An image exceeds the size limit.";
     FILE_MISSING = "file_missing" ["path"] "No such file or folder.";
@@ -170,6 +170,7 @@ problems! {
     NOT_IN_REPLY = "not_in_reply" [] "A field that a reply does not have.";
     OWN_FEEDBACK = "own_feedback" [] "Feedback on the author's own entry.";
     OWN_ENTRY = "own_entry" [] "An adoption of one's own entry.";
+    NO_PRODUCT_SOURCE = "no_product_source" [] "A product with neither an address nor a vendor.";
     NO_PART = "no_part" [] "A reference that does not name the file of an asset, or the measure of a strategy.";
     UNKNOWN_GOAL = "unknown_goal" ["allowed", "actual"] "A goal that the strategy does not have.";
     ID_TWICE = "id_twice" ["actual"] "Two goals or measures with one id.";
@@ -179,6 +180,13 @@ problems! {
     DATE_PASSED = "date_passed" ["limit", "actual"] "An expiry date in the past.";
     OWN_ACTOR = "own_actor" [] "An actor that is the publisher itself.";
     FUNDER_NOT_PARTNER = "funder_not_partner" [] "Only a partner can publish a programme as its funder.";
+    #[Warning]
+    VERSION_PUBLIC = "version_public" [] "The draft publishes the version in use.";
+    #[Warning]
+    FILES_SAME_VERSION = "files_same_version" ["actual"] "The files changed, but the version did not.";
+    #[Warning]
+    NOTES_UNCHANGED = "notes_unchanged" ["before"] "The release notes are those of the previous version.";
+    FOREIGN_RECALL = "foreign_recall" [] "A recall of another publisher's entry.";
     NO_STAGE_DATE = "no_stage_date" ["expected"] "The current stage has no date.";
 }
 

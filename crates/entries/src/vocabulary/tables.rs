@@ -153,6 +153,42 @@ pub const FILE_ROLE: Vocabulary = Vocabulary {
         term("sbom", "Stückliste", "SBOM"),
         term("licence", "Lizenztext", "licence text"),
         term("report", "Bericht", "report"),
+        term(
+            "impact-assessment",
+            "Datenschutz-Folgenabschätzung",
+            "data protection impact assessment",
+        ),
+        term("tender", "Vergabeunterlagen", "tender documents"),
+        term("contract", "Vertrag", "contract"),
+        term(
+            "accessibility-report",
+            "Prüfbericht zur Barrierefreiheit",
+            "accessibility report",
+        ),
+    ],
+};
+
+/// The file roles of papers that another county can copy for its own procurement.
+pub const PAPER_ROLES: &[&str] = &[
+    "impact-assessment",
+    "tender",
+    "contract",
+    "accessibility-report",
+];
+
+/// Procedures by which a county obtained a solution.
+pub const PROCUREMENT: Vocabulary = Vocabulary {
+    name: "procurement",
+    terms: &[
+        term("in-house", "Inhouse-Vergabe", "in-house award"),
+        term("cooperation", "Kooperation", "cooperation"),
+        term("framework-contract", "Rahmenvertrag", "framework contract"),
+        term("direct-award", "Direktauftrag", "direct award"),
+        term(
+            "tender",
+            "Ausschreibung oder Verhandlungsvergabe",
+            "tender or negotiated award",
+        ),
     ],
 };
 
@@ -636,6 +672,7 @@ pub const ALL: &[&Vocabulary] = &[
     &FILE_ROLE,
     &REL,
     &OPERATING_MODEL,
+    &PROCUREMENT,
     &CONNECTION,
     &COST_BASIS,
     &COST_CONFIDENCE,

@@ -1,65 +1,31 @@
-//! Maps topics to the vocabularies of other catalogs.
+//! Maps topics to the EU data themes (authority table `data-theme`).
 
-/// The equivalents of a topic among the EU data themes and in `publiccode.yml`.
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub struct TopicMapping {
-    /// The value of the vocabulary `topic`.
-    pub topic: &'static str,
-    /// The code of the EU data theme (authority table `data-theme`).
-    pub theme: &'static str,
-    /// The scopes of `intendedAudience` in `publiccode.yml` that are imported as this topic.
-    pub scopes: &'static [&'static str],
-}
-
-/// Returns the mapping of a topic.
+/// Returns the code of a topic's EU data theme.
 #[must_use]
-pub fn mapping(topic: &str) -> Option<&'static TopicMapping> {
-    MAPPINGS.iter().find(|mapping| mapping.topic == topic)
+pub fn theme(topic: &str) -> Option<&'static str> {
+    let found = THEMES.iter().find(|(known, _)| *known == topic);
+    found.map(|(_, theme)| *theme)
 }
 
-const fn map(
-    topic: &'static str,
-    theme: &'static str,
-    scopes: &'static [&'static str],
-) -> TopicMapping {
-    TopicMapping {
-        topic,
-        theme,
-        scopes,
-    }
-}
-
-const MAPPINGS: &[TopicMapping] = &[
-    map("education-work", "EDUC", &["education", "employment"]),
-    map("community", "SOCI", &["society", "sport"]),
-    map("health-care", "HEAL", &["healthcare"]),
-    map("mobility", "TRAN", &["transportation"]),
-    map(
-        "administration",
-        "GOVE",
-        &["government", "local-authorities"],
-    ),
-    map(
-        "local-economy",
-        "ECON",
-        &["finance-and-economic-development", "manufacturing"],
-    ),
-    map("family-youth", "SOCI", &[]),
-    map("culture-tourism", "EDUC", &["culture", "tourism"]),
-    map("environment", "ENVI", &["environment"]),
-    map(
-        "safety",
-        "JUST",
-        &["emergency-services", "security", "justice"],
-    ),
-    map("data-geo", "REGI", &["science-and-technology", "research"]),
-    map("inclusion", "GOVE", &[]),
-    map("social", "SOCI", &["welfare"]),
-    map("housing-planning", "REGI", &[]),
-    map("energy-climate", "ENER", &["energy"]),
-    map("agriculture", "AGRI", &["agriculture"]),
-    map("infrastructure", "TECH", &["infrastructures"]),
-    map("cross-cutting", "GOVE", &[]),
+const THEMES: &[(&str, &str)] = &[
+    ("education-work", "EDUC"),
+    ("community", "SOCI"),
+    ("health-care", "HEAL"),
+    ("mobility", "TRAN"),
+    ("administration", "GOVE"),
+    ("local-economy", "ECON"),
+    ("family-youth", "SOCI"),
+    ("culture-tourism", "EDUC"),
+    ("environment", "ENVI"),
+    ("safety", "JUST"),
+    ("data-geo", "REGI"),
+    ("inclusion", "GOVE"),
+    ("social", "SOCI"),
+    ("housing-planning", "REGI"),
+    ("energy-climate", "ENER"),
+    ("agriculture", "AGRI"),
+    ("infrastructure", "TECH"),
+    ("cross-cutting", "GOVE"),
 ];
 
 #[cfg(test)]
@@ -68,17 +34,9 @@ mod tests {
     use crate::vocabulary::TOPIC;
 
     #[test]
-    fn mappings_are_complete_and_unambiguous() {
-        let topics: Vec<_> = MAPPINGS.iter().map(|mapping| mapping.topic).collect();
+    fn every_topic_has_a_theme() {
+        let topics: Vec<_> = THEMES.iter().map(|(topic, _)| *topic).collect();
         assert_eq!(topics, TOPIC.values().collect::<Vec<_>>());
-        let mut scopes: Vec<_> = MAPPINGS.iter().flat_map(|mapping| mapping.scopes).collect();
-        let all = scopes.len();
-        scopes.sort_unstable();
-        scopes.dedup();
-        assert_eq!(scopes.len(), all);
-        assert_eq!(
-            mapping("mobility").map(|mapping| mapping.theme),
-            Some("TRAN")
-        );
+        assert_eq!(theme("mobility"), Some("TRAN"));
     }
 }

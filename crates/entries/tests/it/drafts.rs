@@ -170,9 +170,9 @@ fn unchanged_draft_yields_the_same_bytes() {
         (first.issued(), Some(date(2026, 12, 24)))
     );
     assert_eq!(
-        changed.entry().asset().unwrap().same_as()[0].seq(),
-        99,
-        "a change updates unpinned references"
+        changed.entry().asset().unwrap().same_as()[0].pin(),
+        None,
+        "a reference names no version unless the draft does"
     );
     uelzen.file_size = 1001;
     assert!(
@@ -503,6 +503,29 @@ fn reports_missing_and_oversized_files() {
 }
 
 #[test]
+fn bought_software_needs_no_file() {
+    let uelzen = county("uelzen");
+    let bare = edit(&edit(ASSET, "files", None), "repository", None);
+    uelzen.assert_problem("kuubu", &bare, "no_source", "state");
+    for licence in ["proprietär", "LicenseRef-proprietaer", "LicenseRef-EULA"] {
+        let bought = edit(&bare, "licence", Some(&format!("\"{licence}\"")));
+        assert_eq!(uelzen.problems("kuubu", &bought), [], "{licence}");
+    }
+}
+
+#[test]
+fn adoption_names_an_entry_or_a_product() {
+    let (luechow, slug) = (county("luechow-dannenberg"), "nutzung");
+    let bare = "kind = \"adoption\"\nstage = \"rollout\"\n";
+    let product = "product = { name = \"Akte\", vendor = \"Beispiel GmbH\" }";
+    assert_eq!(luechow.problems(slug, &add(bare, product)), []);
+    luechow.assert_problem(slug, bare, "one_of", "product");
+    luechow.assert_problem(slug, &add(ADOPTION, product), "one_of", "product");
+    let unplaced = add(bare, "product = { name = \"Akte\" }");
+    luechow.assert_problem(slug, &unplaced, "no_product_source", "product");
+}
+
+#[test]
 fn enforces_cross_field_rules_for_adoptions() {
     let luechow = county("luechow-dannenberg");
     let slug = "nachnutzung-kuubu";
@@ -774,6 +797,7 @@ fn empty_template_reports_required_fields() {
             "not_positive",
             "empty",
             "no_number",
+            "one_of",
         ];
         assert!(
             problems
@@ -924,4 +948,17 @@ fn evaluation_must_have_its_required_fields() {
     let reported = add(&last, "report = \"bericht#bericht.pdf\"");
     coesfeld.assert_problem(slug, &reported, "missing_when", "scores");
     coesfeld.publish(slug, &add(&scored, "report = \"bericht#bericht.pdf\""));
+}
+
+#[test]
+fn warns_if_a_draft_publishes_the_version_in_use() {
+    for about in [
+        "\"uelzen/kuubu@2.1.0\"",
+        "\"uelzen/kuubu\"\nversion = \"2.0\"",
+    ] {
+        let draft = ADOPTION.replace("\"uelzen/kuubu\"", about);
+        let resolved = county("coesfeld").publish("nutzung", &draft);
+        let slugs: Vec<_> = resolved.warnings().iter().map(|it| it.slug).collect();
+        assert_eq!(slugs, ["version_public"], "{about}");
+    }
 }

@@ -69,7 +69,7 @@ software = { platforms = ["web"], type = "standalone/web", languages = ["de"], l
 /// The draft `luechow-dannenberg/nachnutzung-kuubu`.
 pub(crate) const ADOPTION: &str = r#"kind = "adoption"
 summary = "Einführung mit dem Freiwilligenverband, Betrieb beim kommunalen IT-Dienstleister."
-about = "uelzen/kuubu@2.1.0"
+about = "uelzen/kuubu"
 stage = "operation"
 dates = { interest = 2026-04-02, agreed = 2026-05-20, rollout = 2026-06-01, operation = 2026-09-01 }
 confirmed_on = 2026-11-20
@@ -266,14 +266,7 @@ fn examples() -> [(&'static str, &'static str, Author, &'static [&'static str]);
             "nachnutzung-kuubu",
             ADOPTION,
             county("luechow-dannenberg"),
-            &[
-                "kind",
-                "about",
-                "stage",
-                "dates",
-                "confirmed_on",
-                "operating_model",
-            ],
+            &["kind", "stage", "dates", "confirmed_on", "operating_model"],
         ),
         (
             "rueckmeldung-kuubu",
@@ -476,6 +469,7 @@ fn reports_missing_required_field() {
 
 /// Nested keys that the examples may omit.
 const OPTIONAL_NESTED_KEYS: &[&str] = &[
+    "confidence",
     "url",
     "until",
     "interest",
@@ -629,8 +623,11 @@ fn views_match_drafts() {
         ("operation", Some("operation"), Some("it-provider"))
     );
     assert_eq!(
-        (view.about().publisher(), view.about().seq()),
-        (crate::support::id_of("uelzen"), 3)
+        (
+            view.about().unwrap().publisher(),
+            view.about().unwrap().pin()
+        ),
+        (crate::support::id_of("uelzen"), None)
     );
     assert_eq!(
         view.dates().map(|(stage, _)| stage).collect::<Vec<_>>(),
@@ -655,7 +652,7 @@ fn assessment_views_match_drafts() {
     let view = entry.feedback().unwrap();
     assert_eq!(
         (
-            view.about().unwrap().seq(),
+            view.about().unwrap().pin().unwrap().0,
             view.audience(),
             view.responses()
         ),

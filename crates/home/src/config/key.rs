@@ -10,7 +10,7 @@ use libp2p::Multiaddr;
 use libp2p::multiaddr::Protocol;
 use toml::Value;
 
-use super::units::{Rate, Share, Size, Span};
+use super::units::{Rate, Size, Span};
 
 /// Defines `Config`, a struct for each of its sections, and the table `SECTIONS`.
 macro_rules! settings {
@@ -114,9 +114,6 @@ pub(super) const NON_EMPTY: Format = Format::new("config_wrong_text", |text| !te
 pub(super) const SIZE: Format =
     Format::new("config_wrong_size", |text| text.parse::<Size>().is_ok())
         .pattern("^[0-9]+(B|KiB|MiB|GiB|TiB)$");
-pub(super) const SHARE: Format =
-    Format::new("config_wrong_share", |text| text.parse::<Share>().is_ok())
-        .pattern("^[0-9]+(B|KiB|MiB|GiB|TiB)$|^[0-9]{1,3}%$");
 pub(super) const RATE: Format =
     Format::new("config_wrong_rate", |text| text.parse::<Rate>().is_ok())
         .pattern("^[0-9]+(B|KiB|MiB|GiB|TiB)$|^none$");

@@ -12,10 +12,10 @@ use serde::Deserialize;
 use super::key::Kind::{Bool, Choice, Count, Duration, List, Text};
 use super::key::{
     ADDRESS, ANY, BASE_PATH, HOST_PORT, IP_PORT_OR_SOCKET, Key, LISTEN_ADDRESS, MAILBOX, NON_EMPTY,
-    OPTIONAL_IP_PORT, ORIGIN, PEER, PROXY, RANGE, RATE, SHARE, SITE, SIZE, Section, URL, settings,
+    OPTIONAL_IP_PORT, ORIGIN, PEER, PROXY, RANGE, RATE, SITE, SIZE, Section, URL, settings,
     split_url,
 };
-use super::units::{Rate, Share, Size, Span};
+use super::units::{Rate, Size, Span};
 use crate::Home;
 
 settings! {
@@ -93,8 +93,8 @@ settings! {
         steward: bool = true, Bool, Restart;
         /// Upload limit per second, such as "2MiB".
         upload_rate: Rate = "none", Text(RATE), Restart;
-        /// Disk space to keep free, as a percentage or a size.
-        free_min: Share = "5%", Text(SHARE), Restart;
+        /// Disk space to keep free.
+        free_min: Size = "1GiB", Text(SIZE), Restart;
     }
 
     /// The control API. Access is governed by the file mode of each socket.
@@ -160,8 +160,8 @@ settings! {
         no_peers_after: Span = "2min", Duration("0s", "365d"), Reload;
         /// Warn after this long without a reconciliation.
         lag_max: Span = "24h", Duration("1s", "365d"), Reload;
-        /// Warn if less disk space is free, as a percentage or a size.
-        disk_free_min: Share = "10%", Text(SHARE), Reload;
+        /// Warn if less disk space is free.
+        disk_free_min: Size = "2GiB", Text(SIZE), Reload;
         /// Warn if the newest backup in `backup.dir` is older.
         backup_max_age: Span = "7d", Duration("1s", "3650d"), Reload;
     }

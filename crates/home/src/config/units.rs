@@ -21,14 +21,6 @@ pub struct Span(Duration);
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Size(u64);
 
-/// Disk space, as a percentage such as `5%` or as a size.
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub enum Share {
-    /// 0 to 100.
-    Percent(u8),
-    Bytes(Size),
-}
-
 /// A limit in bytes per second, such as `2MiB`, or `none`.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Rate(Option<Size>);
@@ -79,17 +71,6 @@ impl FromStr for Size {
     }
 }
 
-impl FromStr for Share {
-    type Err = UnitError;
-
-    fn from_str(text: &str) -> Result<Self, UnitError> {
-        match text.strip_suffix('%').map(str::parse) {
-            Some(Ok(percent @ 0..=100)) => Ok(Self::Percent(percent)),
-            _ => text.parse().map(Self::Bytes),
-        }
-    }
-}
-
 impl FromStr for Rate {
     type Err = UnitError;
 
@@ -107,7 +88,7 @@ macro_rules! deserialize_from_str {
         }
     )+};
 }
-deserialize_from_str!(Span Size Share Rate);
+deserialize_from_str!(Span Size Rate);
 
 #[cfg(test)]
 mod tests {
@@ -138,9 +119,6 @@ mod tests {
         for text in ["2", "2G", "2Mb", "-1B", "GiB", "", "99999999999TiB"] {
             assert_eq!(text.parse::<Size>(), Err(UnitError), "{text}");
         }
-        assert_eq!("5%".parse(), Ok(Share::Percent(5)));
-        assert_eq!("1KiB".parse(), Ok(Share::Bytes(Size(1024))));
-        assert_eq!("101%".parse::<Share>(), Err(UnitError));
         assert_eq!("none".parse(), Ok(Rate(None)));
     }
 }

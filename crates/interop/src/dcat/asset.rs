@@ -152,11 +152,7 @@ fn add_dataset(
         None => add_contact_and_area(graph, catalog, &iri, entry),
     }
     add_keywords(graph, &iri, entry);
-    let themes: BTreeSet<&str> = entry
-        .topics()
-        .filter_map(topic::mapping)
-        .map(|mapping| mapping.theme)
-        .collect();
+    let themes: BTreeSet<&str> = entry.topics().filter_map(topic::theme).collect();
     for theme in themes {
         graph.link(&iri, dcat::THEME, &authority("data-theme", theme));
     }

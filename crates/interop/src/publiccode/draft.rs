@@ -54,6 +54,7 @@ pub(crate) struct Software {
     pub(crate) platforms: Vec<String>,
     pub(crate) kind: Option<&'static str>,
     pub(crate) categories: Vec<String>,
+    pub(crate) scopes: Vec<String>,
     pub(crate) languages: Vec<String>,
     pub(crate) localisation_ready: Option<bool>,
     pub(crate) depends_on: Vec<String>,

@@ -10,6 +10,8 @@
 use std::collections::BTreeMap;
 
 use kreisnetz_entries::entry::{Contact, Entry, Link};
+use kreisnetz_entries::schema::licence;
+use kreisnetz_entries::vocabulary::publiccode;
 use kreisnetz_identity::{Ags, PublisherId};
 use serde::Serialize;
 
@@ -198,7 +200,11 @@ fn file<'a>(entry: &'a Entry, context: &ExportContext<'a>) -> Result<File<'a>, E
     if languages.is_empty() {
         return Err(ExportError::NoLanguage);
     }
-    let scope: Vec<&'static str> = entry.topics().filter_map(categories::scope).collect();
+    let stated = software.texts("scopes").filter_map(publiccode::scope);
+    let mut scope: Vec<&'static str> = stated.map(|known| known.term.value).collect();
+    if scope.is_empty() {
+        scope.extend(entry.topics().filter_map(categories::scope));
+    }
     Ok(File {
         publiccode_yml_version: VERSION,
         name,
@@ -229,7 +235,7 @@ fn file<'a>(entry: &'a Entry, context: &ExportContext<'a>) -> Result<File<'a>, E
         intended_audience: (!scope.is_empty()).then_some(Audience { scope }),
         description: descriptions(entry, name),
         legal: Legal {
-            license: asset.licence().unwrap_or_default(),
+            license: licence::to_spdx(asset.licence().unwrap_or_default()),
             main_copyright_owner: asset.copyright(),
         },
         maintenance: maintenance(entry, context)?,

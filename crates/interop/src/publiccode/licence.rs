@@ -80,6 +80,13 @@ pub(crate) fn parse(text: &str) -> Licence {
 
 fn expression(text: &str) -> Option<Licence> {
     let canonical = licence::canonical(text).ok()?;
+    if canonical == licence::PROPRIETARY {
+        return Some(if licence::has_custom_licence(text) {
+            Licence::Spdx(canonical)
+        } else {
+            Licence::Alias(canonical)
+        });
+    }
     Some(if licence::has_custom_licence(&canonical) {
         Licence::Custom(canonical)
     } else if spdx::Expression::parse(&canonical).is_ok() {
@@ -150,14 +157,7 @@ mod tests {
             parse("LicenseRef-Kreis"),
             Licence::Custom("LicenseRef-Kreis".to_owned())
         );
-        for text in [
-            "",
-            "other",
-            "proprietary",
-            "MIT OR",
-            "(((",
-            &"MIT OR ".repeat(100),
-        ] {
+        for text in ["", "other", "MIT OR", "(((", &"MIT OR ".repeat(100)] {
             assert_eq!(parse(text), Licence::Unknown, "{text}");
         }
     }

@@ -112,7 +112,7 @@ pub(crate) fn map(
             "softwareType" => draft.software.kind = software::software_type(reader, entry),
             "localisation" => software::localisation(reader, &mut draft.software, entry),
             "dependsOn" => software::depends_on(reader, &mut draft.software, entry),
-            "intendedAudience" => draft.topics = audience::topics(reader, entry),
+            "intendedAudience" => audience::scopes(reader, &mut draft, entry),
             "description" => description::read(reader, &mut draft, entry, origin),
             "legal" => legal::read(reader, &mut draft, entry),
             "maintenance" => draft.maintenance = maintenance::read(reader, entry),

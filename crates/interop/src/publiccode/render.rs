@@ -270,6 +270,7 @@ fn fields(software: &Software) -> Vec<(&'static str, Value)> {
         ("platforms", list(&software.platforms)),
         ("type", software.kind.map(Value::from)),
         ("categories", list(&software.categories)),
+        ("scopes", list(&software.scopes)),
         ("languages", list(&software.languages)),
         (
             "localisation_ready",

@@ -157,6 +157,11 @@ fn exported_file_passes_lint_and_survives_round_trip() {
         .as_table_mut()
         .unwrap()
         .remove("depends_on");
+    // The scopes are derived from the topics.
+    original["software"].as_table_mut().unwrap().insert(
+        "scopes".to_owned(),
+        vec!["education", "finance-and-economic-development"].into(),
+    );
     for key in [
         "title",
         "summary",

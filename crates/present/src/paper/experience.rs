@@ -1,22 +1,33 @@
 //! Selects the quotations from other counties for a paper.
 
+use std::collections::BTreeSet;
+
 use crate::wording::text::{capitalize, format_list, join_nonempty, line, quoted};
 use crate::wording::{adopters, findings};
 use kreisnetz_api::i18n::{Language, args, utc_day};
-use kreisnetz_api::{Admission, Adopter, Moment, ShowData};
+use kreisnetz_api::{Admission, Adopter, Contract, Costs, Moment, ShowData};
 
 /// Maximum number of quoted findings and lessons across all solutions.
 const QUOTES_MAX: usize = 4;
+/// Each solution may exceed `QUOTES_MAX` to get this many, so that no county is quoted alone.
+const QUOTES_MIN: usize = 2;
 /// Maximum length of a quotation.
 const QUOTE_CHARS_MAX: usize = 200;
 /// Maximum number of former adopters named per solution. The rest are only counted.
 const ENDED_MAX: usize = 3;
 
+/// Maximum number of entries cited for their costs or contracts, across all solutions. The rest are
+/// only counted.
+const FIGURE_SOURCES_MAX: usize = 12;
+
 /// The section's bullet points and their sources.
 #[derive(Default)]
 pub(super) struct Quotations {
     pub(super) points: Vec<String>,
+    /// Sources of the quotations and figures, apart from the solutions' own entries.
     pub(super) sources: Vec<String>,
+    /// References of all cited entries.
+    cited: BTreeSet<String>,
 }
 
 pub(super) fn collect_quotations(
@@ -24,9 +35,18 @@ pub(super) fn collect_quotations(
     solutions: &[(&str, &ShowData)],
 ) -> Quotations {
     let mut all = Quotations::default();
+    let entries = solutions.iter().map(|(_, it)| it.entry.reference.clone());
+    all.cited.extend(entries);
     let mut unreported = Vec::new();
     for (name, solution) in solutions {
-        let points = all.points_for(language, solution, QUOTES_MAX / solutions.len());
+        let quotes = (QUOTES_MAX / solutions.len()).max(QUOTES_MIN);
+        let points = all.points_for(language, solution, quotes);
+        all.cite_figures(
+            language,
+            name,
+            solution,
+            FIGURE_SOURCES_MAX / solutions.len(),
+        );
         if points.is_empty() {
             unreported.push((*name).to_owned());
         } else if solutions.len() == 1 {
@@ -52,7 +72,9 @@ impl Quotations {
         quotes: usize,
     ) -> Vec<String> {
         let mut points = Vec::new();
+        let mut quoted_voices = BTreeSet::new();
         for note in solution.findings().into_iter().take(quotes) {
+            quoted_voices.insert(note.publisher.voice());
             let parts = [
                 Some(findings::finding(language, note, QUOTE_CHARS_MAX)),
                 findings::scope(language, note, QUOTE_CHARS_MAX),
@@ -67,8 +89,9 @@ impl Quotations {
             .adopters_list
             .iter()
             .filter(|adopter| adopter.publisher.admission != Admission::Own)
+            .filter(|adopter| !quoted_voices.contains(adopter.publisher.voice()))
+            .filter(|adopter| adopter.experience.lessons.is_some())
             .collect();
-        others.sort_by_key(|adopter| adopter.experience.lessons.is_none());
         others.truncate(quotes - points.len());
         // Former adopters are limited separately, so that positive reports cannot crowd them out.
         for adopter in others
@@ -85,6 +108,7 @@ impl Quotations {
                 .lessons
                 .as_ref()
                 .filter(|_| points.len() <= quotes)
+                .filter(|_| !quoted_voices.contains(adopter.publisher.voice()))
                 .map(|text| quoted(language, text, QUOTE_CHARS_MAX));
             points.push(sentence(&join_nonempty(
                 [Some(join_nonempty(status, ", ")), lessons],
@@ -100,15 +124,35 @@ impl Quotations {
         points
     }
 
+    /// Cites up to `max` further adoptions that state costs, a contract or a note.
+    fn cite_figures(&mut self, language: Language, name: &str, solution: &ShowData, max: usize) {
+        let mut reports: Vec<_> = solution.all_adopters().map(|it| &it.experience).collect();
+        reports.retain(|it| {
+            let is_used = it.costs != Costs::default()
+                || it.contract != Contract::default()
+                || it.note.is_some();
+            is_used && !self.cited.contains(&it.adoption_ref)
+        });
+        for report in reports.iter().take(max) {
+            if let Some(at) = report.updated {
+                self.cite(language, &report.adoption_ref, at, &report.digest);
+            }
+        }
+        if let more @ 1.. = reports.len().saturating_sub(max) {
+            let args = args!["count" => more, "name" => name];
+            self.sources
+                .push(language.text("paper-more-sources", &args));
+        }
+    }
+
     fn cite(&mut self, language: Language, reference: &str, at: Moment, digest: &str) {
         let args = args![
             "ref" => reference,
             "day" => utc_day(language, at),
             "digest" => short_digest(digest),
         ];
-        let source = language.text("paper-report", &args);
-        if !self.sources.contains(&source) {
-            self.sources.push(source);
+        if self.cited.insert(reference.to_owned()) {
+            self.sources.push(language.text("paper-report", &args));
         }
     }
 }

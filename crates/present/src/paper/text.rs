@@ -4,11 +4,9 @@ use std::collections::BTreeMap;
 
 use super::experience;
 use crate::wording::text::{format_list, join_nonempty, line, truncate_words};
-use crate::wording::{adopters, costs, labels};
+use crate::wording::{adopters, costs, labels, sourcing};
 use kreisnetz_api::i18n::{Language, args, day, utc_day};
-use kreisnetz_api::{
-    Amount, CostRange, Costs, Entry, OpenPoint, PaperData, ShowData, UntrustedText,
-};
+use kreisnetz_api::{Admission, CostRange, Entry, OpenPoint, PaperData, ShowData, UntrustedText};
 
 /// Maximum length of a solution's short name.
 const NAME_CHARS_MAX: usize = 40;
@@ -20,8 +18,7 @@ pub struct Paper {
     /// County, office and date.
     pub letterhead: String,
     pub title: String,
-    /// The sections, in this order: occasion, solutions, experience, open points, proposed
-    /// decision, sources.
+    /// Occasion, solutions, procurement, experience, open points, proposed decision, sources.
     pub sections: Vec<Section>,
 }
 
@@ -72,16 +69,28 @@ impl Paper {
             "paper-retrieved",
             &args!["day" => day(language, data.day), "sources" => sources.join("; ")],
         );
+        let occasion = match has_product(&solutions) {
+            true => "paper-occasion-product",
+            false => "paper-occasion-text",
+        };
         let sections = [
             (
                 "paper-occasion",
-                vec![Block::Paragraph(language.say("paper-occasion-text"))],
+                vec![Block::Paragraph(language.say(occasion))],
             ),
             ("paper-solutions", overview(language, &solutions)),
+            ("paper-sourcing", procurement(language, &solutions)),
             ("paper-experience", vec![Block::List(experience.points)]),
             (
                 "paper-open",
-                vec![Block::List(open_points(language, data, &names))],
+                vec![Block::List(
+                    [
+                        recalls(language, data),
+                        unconfirmed_addresses(language, &solutions),
+                        open_points(language, data, &names),
+                    ]
+                    .concat(),
+                )],
             ),
             ("paper-decision", decision),
             ("paper-sources", vec![Block::Note(sources)]),
@@ -100,11 +109,13 @@ impl Paper {
             ),
             title,
             sections: sections
+                .into_iter()
+                .filter(|(_, blocks)| !blocks.is_empty())
                 .map(|(key, blocks)| Section {
                     heading: language.text(key, &args!["count" => names.len()]),
                     blocks,
                 })
-                .into(),
+                .collect(),
         }
     }
 }
@@ -143,6 +154,13 @@ fn short_names(data: &PaperData) -> Vec<String> {
 /// directory and says that the publisher only mirrors it.
 fn origin(language: Language, entry: &Entry) -> UntrustedText {
     let name = &entry.publisher.name;
+    if let Some(product) = &entry.product {
+        let maker = product.vendor.as_ref().or(product.url.as_ref());
+        return match maker {
+            Some(maker) => maker.clone(),
+            None => language.say("paper-address-open").into(),
+        };
+    }
     entry.mirror.as_ref().map_or_else(
         || name.clone(),
         |mirror| {
@@ -152,70 +170,86 @@ fn origin(language: Language, entry: &Entry) -> UntrustedText {
     )
 }
 
-/// Finds the publisher or adopter that reports the highest five-year cost. Returns its name and its
-/// costs.
-///
-/// Figures from different sources are not mixed, because their sum could exceed the total in the
-/// paper's table.
-fn most_expensive(language: Language, solution: &ShowData) -> Option<(UntrustedText, &Costs)> {
-    let highest = solution.costs.five_years?.max_cents;
-    solution
+/// Explains the proposed amounts, and names the sources that report more.
+fn budget_notes(language: Language, solution: &ShowData) -> Vec<Block> {
+    let (summary, budget) = (&solution.costs, solution.costs.budget);
+    let sources = solution
         .all_adopters()
-        .map(|adopter| (adopter.publisher.name.clone(), &adopter.experience.costs))
-        .chain([(origin(language, &solution.entry), &solution.costs.publisher)])
-        .filter(|(_, costs)| costs.five_years.is_some_and(|sum| sum.cents == highest))
-        .min_by_key(|(_, costs)| costs.five_years.map(|sum| sum.at_least))
+        .map(|adopter| (line(&adopter.publisher.name), &adopter.experience.costs))
+        .chain([(line(&origin(language, &solution.entry)), &summary.publisher)]);
+    let higher = sources.flat_map(|(name, stated)| {
+        let parts = [
+            ("one-off", stated.once, budget.once_cents, summary.once),
+            ("per-year", stated.year, budget.year_cents, summary.year),
+        ];
+        parts.map(|(basis, amount, proposed, range)| {
+            let cents = amount?.cents;
+            // Outliers are named below the table.
+            (proposed? < cents && cents <= range?.max_cents)
+                .then(|| (name.clone(), costs::figure(language, basis, cents)))
+        })
+    });
+    let higher = costs::by_source(language, higher.flatten());
+    let amounts = [budget.once_cents, budget.year_cents];
+    let notes = [
+        (amounts != [None; 2]).then(|| language.say("paper-budget")),
+        (!higher.is_empty()).then(|| language.text("paper-reserve", &args!["list" => higher])),
+        (amounts.contains(&None) && summary.five_years.is_some())
+            .then(|| language.say("paper-budget-open")),
+    ];
+    let text = join_nonempty(notes, " ");
+    Vec::from_iter((!text.is_empty()).then_some(Block::Note(text)))
+}
+
+fn has_product(solutions: &[(&str, &ShowData)]) -> bool {
+    solutions.iter().any(|(_, it)| it.entry.product.is_some())
+}
+
+/// Whether the county that issues the paper already operates the solution.
+fn is_in_use(solution: &ShowData) -> bool {
+    let mut adopters = solution.adopters_list.iter();
+    adopters.any(|it| it.stage == "operation" && it.publisher.admission == Admission::Own)
 }
 
 fn title_and_decision(language: Language, solutions: &[(&str, &ShowData)]) -> (String, Vec<Block>) {
-    let (title, name, budget) = if let [(_, solution)] = solutions {
+    let in_use = solutions.iter().filter(|(_, it)| is_in_use(it));
+    let in_use: Vec<String> = in_use.map(|(name, _)| (*name).to_owned()).collect();
+    let (name, only) = if let [(_, solution)] = solutions {
         let name = language.text(
             "paper-name",
             &args!["title" => &solution.entry.title, "publisher" => &origin(language, &solution.entry)],
         );
-        (
-            language.text("paper-title-one", &args!["name" => &name]),
-            name,
-            most_expensive(language, solution),
-        )
+        (name, Some(*solution))
     } else {
         let names: Vec<&str> = solutions.iter().map(|(name, _)| *name).collect();
-        (
-            language.say("paper-title"),
-            format!("[{}]", names.join(" / ")),
-            None,
-        )
+        (format!("[{}]", names.join(" / ")), None)
     };
-    // Incomplete amounts cannot be budgeted, so use a placeholder.
-    let format_amount = |amount: Option<Amount>| match amount {
-        Some(amount) if !amount.at_least => labels::euros(language, amount.cents),
-        _ => language.say("paper-amount"),
+    let title = match (only, has_product(solutions)) {
+        (Some(_), _) if !in_use.is_empty() => "paper-title-in-use",
+        (Some(_), true) => "paper-title-product",
+        (Some(_), false) => "paper-title-one",
+        (None, true) => "paper-title-choice",
+        (None, false) => "paper-title",
     };
-    let (once, year) = budget
-        .as_ref()
-        .map_or((None, None), |(_, costs)| (costs.once, costs.year));
-    let mut blocks = vec![Block::Paragraph(language.text(
-        "paper-decision-text",
-        &args!["name" => name, "once" => format_amount(once), "year" => format_amount(year)],
-    ))];
-    if let Some((source, figures)) = budget
-        && let Some(sum) = figures.five_years
-    {
-        blocks.push(Block::Note(language.text(
-            "paper-budget",
-            &args!["name" => &source, "sum" => costs::money(language, sum)],
-        )));
+    let title = language.text(title, &args!["name" => &name]);
+    let budget = only.map(|it| it.costs.budget).unwrap_or_default();
+    let [once, year] = [budget.once_cents, budget.year_cents].map(|cents| match cents {
+        Some(cents) => labels::euros(language, cents),
+        None => language.say("paper-amount"),
+    });
+    let key = match only {
+        Some(solution) if solution.costs.is_free => "paper-decision-free",
+        _ if in_use.is_empty() => "paper-decision-text",
+        Some(_) => "paper-decision-in-use",
+        None => "paper-decision-choice",
+    };
+    let args = args!["name" => name, "once" => once, "year" => year];
+    let mut blocks = vec![Block::Paragraph(language.text(key, &args))];
+    if only.is_none() && !in_use.is_empty() {
+        let names = args!["names" => format_list(language, in_use, usize::MAX)];
+        blocks.push(Block::Note(language.text("paper-in-use", &names)));
     }
-    if let [(_, solution)] = solutions {
-        let budgeted = [once.zip(solution.costs.once), year.zip(solution.costs.year)];
-        if budgeted
-            .iter()
-            .flatten()
-            .any(|(amount, range)| amount.cents < range.max_cents)
-        {
-            blocks.push(Block::Note(language.say("paper-reserve")));
-        }
-    }
+    blocks.extend(only.into_iter().flat_map(|it| budget_notes(language, it)));
     (title, blocks)
 }
 
@@ -240,24 +274,60 @@ fn overview(language: Language, solutions: &[(&str, &ShowData)]) -> Vec<Block> {
         .iter()
         .map(|(name, solution)| row(language, name, solution));
     let population = solutions
-        .first()
-        .and_then(|(_, solution)| solution.costs.population);
-    vec![
+        .iter()
+        .find_map(|(_, solution)| solution.costs.population);
+    let remarks = solutions.iter().flat_map(|(name, solution)| {
+        let remarks = costs::remarks(language, &solution.costs).into_iter();
+        remarks.map(move |remark| Block::Note(format!("{name}: {remark}.")))
+    });
+    let mut blocks = vec![
         Block::List(summaries.collect()),
         Block::Table(headings.map(|key| language.say(key)).into(), rows.collect()),
         Block::Note(language.text(
             "paper-costs-note",
             &args!["basis" => costs::basis(language, population)],
         )),
-    ]
+    ];
+    blocks.extend(remarks);
+    blocks
+}
+
+/// Lists providers, procurement, offers, papers and notes. Empty if none of them is known.
+fn procurement(language: Language, solutions: &[(&str, &ShowData)]) -> Vec<Block> {
+    const NOTE_CHARS_MAX: usize = 200;
+    let max = if solutions.len() == 1 { 2 } else { 1 };
+    let mut points = Vec::new();
+    for (name, solution) in solutions {
+        let mut facts = sourcing::facts(language, solution, max);
+        let note_chars = NOTE_CHARS_MAX / solutions.len();
+        facts.extend(sourcing::notes(language, solution, max, note_chars));
+        let groups = facts.chunk_by(|a, b| a.name == b.name).map(|group| {
+            let texts = group
+                .iter()
+                .map(|fact| join_nonempty([Some(fact.text.clone()), fact.see.clone()], " → "));
+            format!("{}: {}", group[0].name, join_nonempty(texts, "; "))
+        });
+        if solutions.len() == 1 {
+            points.extend(groups);
+        } else if !facts.is_empty() {
+            points.push(format!("{name} – {}", join_nonempty(groups, ". ")));
+        }
+    }
+    Vec::from_iter((!points.is_empty()).then_some(Block::List(points)))
 }
 
 fn row(language: Language, name: &str, solution: &ShowData) -> Vec<TableCell> {
     let (entry, summary) = (&solution.entry, &solution.costs);
-    let missing_key = if summary.unit_prices.is_empty() {
-        "not-stated"
-    } else {
-        "paper-by-unit"
+    let missing_key = |basis: &str| {
+        if summary.is_free {
+            "cost-free"
+        } else if basis != "one-off" && !summary.unit_prices.is_empty() {
+            "paper-by-unit"
+        } else if summary.remarks.iter().any(|remark| remark.basis == basis) {
+            "paper-unconfirmed"
+        } else {
+            "not-stated"
+        }
     };
     let money = |missing, range: Option<CostRange>, more: Option<String>| TableCell {
         text: range.map_or_else(
@@ -275,7 +345,7 @@ fn row(language: Language, name: &str, solution: &ShowData) -> Vec<TableCell> {
             note: join_nonempty(
                 [
                     Some(line(&origin(language, entry))),
-                    entry.licence.as_ref().map(line),
+                    (entry.licence.as_ref()).map(|it| labels::licence(language, it.as_untrusted())),
                 ],
                 ", ",
             ),
@@ -285,17 +355,31 @@ fn row(language: Language, name: &str, solution: &ShowData) -> Vec<TableCell> {
             note: adopters::usage_summary(language, entry.adopters, &[]),
         },
         money(
-            "not-stated",
+            missing_key("one-off"),
             summary.once,
             summary.effort_days.map(|days| costs::days(language, days)),
         ),
         money(
-            missing_key,
+            missing_key("per-year"),
             summary.year,
             Some(costs::unit_prices(language, &summary.unit_prices)),
         ),
-        money(missing_key, summary.five_years, None),
+        money(missing_key("per-year"), summary.five_years, None),
     ]
+}
+
+fn recalls(language: Language, data: &PaperData) -> Vec<String> {
+    let items = data.items.iter();
+    let recalls = items.flat_map(|item| crate::wording::recalls::of_entry(language, &item.shown));
+    recalls.map(|(text, _)| text).collect()
+}
+
+fn unconfirmed_addresses(language: Language, solutions: &[(&str, &ShowData)]) -> Vec<String> {
+    let points = solutions.iter().filter_map(|(name, solution)| {
+        let addresses = crate::wording::solution::addresses(language, &solution.entry)?;
+        Some(format!("{name} – {addresses}"))
+    });
+    points.collect()
 }
 
 /// Lists each open point once, grouping points that apply to the same solutions.

@@ -1,7 +1,7 @@
 //! Table of an entry's adopters.
 
 use super::{Cell, Sheet};
-use crate::wording::{adopters, costs, labels};
+use crate::wording::{adopters, costs, labels, sourcing};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{AdoptersData, Amount};
 
@@ -33,6 +33,10 @@ pub fn sheet(data: &AdoptersData, language: Language) -> Sheet {
                         .map(|sum| costs::caveat(language, sum)),
                 )
             }),
+            ("sheet-year-sureness", &|item| {
+                let year = item.experience.costs.year;
+                Cell::optional(year.map(|amount| costs::caveat(language, amount)))
+            }),
             ("sheet-days", &|item| {
                 item.experience
                     .costs
@@ -55,6 +59,16 @@ pub fn sheet(data: &AdoptersData, language: Language) -> Sheet {
                 ))
             }),
             ("column-version", &|item| Cell::foreign(&item.version)),
+            ("label-adoption-provider", &|item| {
+                Cell::foreign(&item.experience.contract.provider)
+            }),
+            ("heading-procurement", &|item| {
+                Cell::optional(sourcing::procurement(language, &item.experience.contract))
+            }),
+            ("column-contract-until", &|item| {
+                (item.experience.contract.contract_until).map_or(Cell::Empty, Cell::Day)
+            }),
+            ("adopt-note", &|item| Cell::foreign(&item.experience.note)),
         ],
     )
 }

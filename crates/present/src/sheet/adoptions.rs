@@ -2,7 +2,7 @@
 
 use super::{Cell, Sheet};
 use crate::wording::text::{join_nonempty, line};
-use crate::wording::{labels, notices};
+use crate::wording::{labels, notices, sourcing};
 use kreisnetz_api::AdoptionsData;
 use kreisnetz_api::i18n::Language;
 
@@ -36,6 +36,17 @@ pub fn sheet(data: &AdoptionsData, language: Language) -> Sheet {
             ("column-confirm-by", &|item| {
                 item.confirm_by.map_or(Cell::Empty, Cell::Day)
             }),
+            ("column-product", &|item| Cell::foreign(&item.product)),
+            ("label-adoption-provider", &|item| {
+                Cell::foreign(&item.contract.provider)
+            }),
+            ("heading-procurement", &|item| {
+                Cell::optional(sourcing::procurement(language, &item.contract))
+            }),
+            ("column-contract-until", &|item| {
+                (item.contract.contract_until).map_or(Cell::Empty, Cell::Day)
+            }),
+            ("adopt-note", &|item| Cell::foreign(&item.note)),
         ],
     )
 }

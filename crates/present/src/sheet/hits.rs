@@ -6,18 +6,18 @@ use serde_json::{Value, json};
 
 use super::{Cell, Sheet, csv};
 use crate::wording::text::{join_nonempty, line};
-use crate::wording::{costs, labels};
+use crate::wording::{costs, labels, solution};
 
 /// Returns the machine-readable columns of a hit, named after the JSON fields. Without a hit, all
 /// values are null.
-fn record(hit: Option<&SearchHit>) -> [(&'static str, Value); 30] {
+fn record(hit: Option<&SearchHit>) -> [(&'static str, Value); 31] {
     let entry = hit.map(|hit| &hit.entry);
     let usage = hit.map(|hit| &hit.usage);
     let stated = hit.and_then(|hit| hit.stated);
     let year = stated.and_then(|stated| stated.year_cents_range);
     let once = stated.and_then(|stated| stated.once_cents_range);
     let effort = stated.and_then(|stated| stated.effort_days_range);
-    let our_year = usage.and_then(|usage| usage.costs.year);
+    let all_year = usage.and_then(|usage| usage.costs.year);
     let contact = usage.and_then(|usage| usage.contact.as_ref());
     [
         ("ref", json!(entry.map(|it| &it.reference))),
@@ -48,11 +48,12 @@ fn record(hit: Option<&SearchHit>) -> [(&'static str, Value); 30] {
         ("effort_days_counties", json!(effort.map(|it| it.counties))),
         ("same", json!(hit.map(equivalents))),
         ("mirrored_from", json!(hit.and_then(mirrored_from))),
-        ("our_year_cents_min", json!(our_year.map(|it| it.min_cents))),
-        ("our_year_cents_max", json!(our_year.map(|it| it.max_cents))),
+        ("all_year_cents_min", json!(all_year.map(|it| it.min_cents))),
+        ("all_year_cents_max", json!(all_year.map(|it| it.max_cents))),
         ("used_by", json!(usage.map(|it| &it.used_by))),
         ("contact", json!(contact.map(|it| &it.email))),
         ("silent_since", json!(entry.map(|it| it.silent_since))),
+        ("recalled", json!(entry.map(|it| it.recalled))),
     ]
 }
 
@@ -71,13 +72,15 @@ pub fn csv(hits: &[SearchHit]) -> String {
 pub fn sheet(hits: &[SearchHit], language: Language) -> Sheet {
     let min = |range: Option<CostRange>| Cell::cents(range.map(|range| range.min_cents));
     let max = |range: Option<CostRange>| Cell::cents(range.map(|range| range.max_cents));
+    let median = |range: Option<CostRange>| Cell::cents(range.and_then(|range| range.median()));
     Sheet::from_items(
         language,
         hits,
         &[
             ("compare-title", &|hit| Cell::foreign(&hit.entry.title)),
             ("column-county", &|hit| {
-                Cell::foreign(&hit.entry.publisher.name)
+                let is_offered = hit.entry.product.is_none();
+                Cell::foreign(is_offered.then_some(&hit.entry.publisher.name))
             }),
             ("compare-topics", &|hit| {
                 Cell::text(labels::topics(language, &hit.entry, "; "))
@@ -96,6 +99,10 @@ pub fn sheet(hits: &[SearchHit], language: Language) -> Sheet {
             ("sheet-five-years-max", &|hit| {
                 max(hit.usage.costs.five_years)
             }),
+            ("sheet-year-median", &|hit| median(hit.usage.costs.year)),
+            ("sheet-five-years-median", &|hit| {
+                median(hit.usage.costs.five_years)
+            }),
             ("sheet-costs", &|hit| {
                 Cell::text(costs::summary(language, &hit.usage.costs).join("; "))
             }),
@@ -104,7 +111,7 @@ pub fn sheet(hits: &[SearchHit], language: Language) -> Sheet {
             }),
             ("column-summary", &|hit| Cell::foreign(&hit.entry.summary)),
             ("column-kind", &|hit| {
-                Cell::text(labels::kind(language, &hit.entry.kind))
+                Cell::text(solution::kind(language, &hit.entry))
             }),
             ("column-state", &|hit| {
                 let state = hit.entry.state.as_ref();
@@ -124,12 +131,26 @@ pub fn sheet(hits: &[SearchHit], language: Language) -> Sheet {
             ("compare-mirrored_from", &|hit| {
                 Cell::foreign(mirrored_from(hit))
             }),
+            ("solution-column", &|hit| {
+                Cell::text(solution::product(language, &hit.entry))
+            }),
+            ("solution-heading", &|hit| Cell::text(joined(hit))),
+            ("like-column", &|hit| {
+                Cell::text(solution::peer_uses(language, hit))
+            }),
         ],
     )
 }
 
 fn equivalents(hit: &SearchHit) -> String {
     join_nonempty(hit.same_list.iter().map(|it| it.reference.clone()), "; ")
+}
+
+/// Lists the other entries of the hit's solution.
+fn joined(hit: &SearchHit) -> String {
+    let entries = hit.solution.iter().flat_map(|it| &it.entries);
+    let others = entries.filter(|it| it.reference != hit.entry.reference);
+    join_nonempty(others.map(|it| it.reference.clone()), "; ")
 }
 
 fn mirrored_from(hit: &SearchHit) -> Option<&UntrustedText> {

@@ -3,7 +3,7 @@
 use kreisnetz_entries::vocabulary::{ENDED_REASON, OPERATING_MODEL};
 
 use super::text::{format_list, join_nonempty, line, quoted};
-use super::{costs, labels};
+use super::{costs, labels, sourcing};
 use kreisnetz_api::i18n::{Language, args, day};
 use kreisnetz_api::{AdoptionCounts, Day, Experience, UntrustedText};
 
@@ -115,7 +115,8 @@ pub fn operating_model(language: Language, experience: &Experience) -> Option<St
     ))
 }
 
-/// Returns an adopter's full report as lines: stages, operating model, costs, lessons and contact.
+/// Returns an adopter's full report as lines: stages, operating model, contract, costs, note,
+/// lessons and contact.
 #[must_use]
 pub fn report(language: Language, experience: &Experience) -> Vec<String> {
     let mut lines = vec![join_nonempty(
@@ -125,11 +126,10 @@ pub fn report(language: Language, experience: &Experience) -> Vec<String> {
         ],
         "; ",
     )];
+    lines.push(sourcing::contract(language, &experience.contract));
     lines.extend(costs::single_source(language, &experience.costs));
     lines.extend(
-        experience
-            .lessons
-            .iter()
+        (experience.note.iter().chain(&experience.lessons))
             .map(|text| quoted(language, text, usize::MAX)),
     );
     lines.extend(experience.contact.iter().map(labels::format_contact));

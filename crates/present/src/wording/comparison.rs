@@ -57,9 +57,18 @@ impl<'a> Row<'a> {
             (None, Some(topic)) => topic.label(language.tag()).to_owned(),
             (None, None) => language.say(&format!("compare-{key}")),
         };
+        let is_cost = ["once", "year", "five_years"].contains(&key.trim_end_matches("_range"));
+        let is_free = |entry: &Entry| {
+            let free = data.rows.iter().filter(|row| row.key == "free");
+            let mut cells = free.flat_map(|row| row.cells.iter().zip(&data.items));
+            cells.any(|(cell, item)| cell.is_some() && item.reference == entry.reference)
+        };
         let text = |(cell, entry): (&Option<FactValue>, &Entry)| match (cell, field) {
+            (None, _) if matches!(key, "free" | "outliers") => "–".to_owned(),
             (None, _) if key == "used_by" => language.say("use-nobody"),
+            (None, _) if is_cost && is_free(entry) => language.say("cost-free"),
             (None, _) => language.say("not-stated"),
+            (Some(_), _) if key == "free" => language.say("yes"),
             (Some(FactValue::Json(json)), Some((_, field))) if key == "maintenance" => {
                 fields::phrase(language, key, field, &fields::maintenance(entry, json))
             }
@@ -90,15 +99,18 @@ impl<'a> Row<'a> {
     /// Returns the best column in this row, and the message key of its badge. The best column has
     /// the most adopters or the lowest five-year cost.
     ///
-    /// Returns `None` if a figure is missing or estimated, or if there is no clear winner. The gap
-    /// to the runner-up must exceed 10% of the highest value.
+    /// Returns `None` if a figure is missing, estimated or from a single source, or if there is no
+    /// clear winner. The gap to the runner-up must exceed 10% of the highest value.
     #[must_use]
     pub fn best(&self) -> Option<(usize, &'static str)> {
         let bounds = |cell: &Option<FactValue>| match (self.key, cell.as_ref()?) {
             (_, FactValue::Adoptions(counts)) => Some([counts.running(); 2]),
             ("five_years_range", FactValue::CostRange(sum)) => {
-                let is_reliable = sum.sureness <= CostConfidence::Offer && !sum.at_least;
-                is_reliable.then_some([sum.min_cents, sum.max_cents])
+                let is_reliable = sum.sureness <= CostConfidence::Projected && !sum.at_least;
+                let bounds = sum
+                    .median()
+                    .map_or([sum.min_cents, sum.max_cents], |it| [it; 2]);
+                (is_reliable && sum.sources > 1).then_some(bounds)
             }
             _ => None,
         };
@@ -130,6 +142,10 @@ mod tests {
     fn best_column_requires_a_clear_lead_and_reliable_costs() {
         let range = |min_cents, max_cents, sureness| {
             Some(FactValue::CostRange(CostRange {
+                median_cents: max_cents,
+                outliers: 0,
+                only: None,
+                is_total: true,
                 min_cents,
                 max_cents,
                 sureness,

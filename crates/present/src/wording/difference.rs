@@ -5,6 +5,7 @@ use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{Difference, terminal};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::{self, Shape};
+use kreisnetz_entries::vocabulary::COST_BASIS;
 use serde_json::Value;
 
 use super::text::join_nonempty;
@@ -55,6 +56,10 @@ fn resolve(language: Language, kind: &str, path: &str) -> Option<(String, Shape)
     for step in steps {
         let term = |vocabulary| format!(", {}", labels::term(vocabulary, language, step));
         let (suffix, inner) = match shape {
+            // An import reports the sum of the costs for each basis.
+            Shape::List { .. } if first == "costs" && !step.ends_with(']') => {
+                (term(&COST_BASIS), Shape::Euro)
+            }
             Shape::List { element: of, .. } => {
                 let index: u16 = step.strip_suffix(']')?.parse().ok()?;
                 (format!(" {}", u32::from(index) + 1), *of)
@@ -156,6 +161,12 @@ mod tests {
                 "480000",
                 "520000",
                 ": 4\u{a0}800\u{a0}€ → 5\u{a0}200\u{a0}€",
+            ),
+            (
+                "costs.per-year",
+                "480000",
+                "520000",
+                ", je Jahr: 4\u{a0}800\u{a0}€ → 5\u{a0}200\u{a0}€",
             ),
             ("costs[0].year", "2025", "2026", ": 2025 → 2026"),
             (

@@ -4,7 +4,7 @@ use kreisnetz_entries::schema;
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, STAGE, STATE};
 
 use super::text::{format_list, join_nonempty, line, quoted};
-use super::{Fact, adopters, costs, fields, findings, labels, related};
+use super::{Fact, adopters, costs, fields, findings, labels, related, solution, sourcing};
 use kreisnetz_api::i18n::{Language, args, size, utc_day};
 use kreisnetz_api::{AdoptionCounts, Freshness, ShowData, terminal};
 
@@ -15,7 +15,9 @@ pub fn byline(language: Language, data: &ShowData) -> String {
     let asset_type = asset_type(language, data).map(|label| format!("({label})"));
     let kind = join_nonempty([Some(labels::kind(language, &entry.kind)), asset_type], " ");
     let schema = schema::by_name(&entry.kind);
-    let key = if entry.mirror.is_some() || schema.is_some_and(|schema| schema.third_party) {
+    let key = if entry.product.is_some() {
+        "solution-origin"
+    } else if entry.mirror.is_some() || schema.is_some_and(|schema| schema.third_party) {
         "origin-listed"
     } else {
         "origin-by"
@@ -57,6 +59,7 @@ pub fn warnings(language: Language, data: &ShowData) -> Vec<String> {
     let altered = is_altered(data).then(|| language.say("show-altered"));
     withdrawn
         .into_iter()
+        .chain(super::recalls::beside_entry(language, data).map(|(text, _)| text))
         .chain(age_warnings(language, &data.entry))
         .chain(altered)
         .collect()
@@ -112,11 +115,21 @@ fn copies(language: Language, data: &ShowData) -> String {
 pub fn overview(language: Language, data: &ShowData, items: usize) -> Vec<Fact> {
     let kind = &data.entry.kind;
     let names = schema::by_name(kind).map_or(&[][..], |schema| schema.overview);
-    let mut facts = fields::selected(language, kind, &data.body, names);
+    let mut facts = fields::selected(language, kind, &fields::body(data), names);
+    facts.extend(fields::fields_of_use(language, &data.body));
+    facts.extend(solution::product_facts(language, &data.entry));
     facts.extend(usage_and_costs(language, data));
+    facts.extend(sourcing::facts(language, data, items));
+    let mut same = solution::facts(language, data);
+    let omitted = same.len().saturating_sub(items + 1);
+    same.truncate(items + 1);
+    append_count_to_headings(&mut same, items + 1, omitted);
+    facts.extend(same);
     facts.extend(results(language, data, Some(items)));
+    facts.extend(sourcing::notes(language, data, items, usize::MAX));
     for mut list in [
         related::measures(language, data, false),
+        related::requesters(language, data),
         related::matches(language, data),
     ] {
         let omitted = list.len().saturating_sub(items);
@@ -169,6 +182,8 @@ pub fn contacts(language: Language, data: &ShowData) -> Vec<Fact> {
     let publisher = data
         .contact
         .as_ref()
+        // The publisher of a product's use is just one of the adopters.
+        .filter(|_| data.entry.product.is_none() || adopter.is_none())
         .map(|contact| (key, &data.entry.publisher, contact));
     adopter
         .into_iter()
@@ -194,7 +209,9 @@ pub fn contacts(language: Language, data: &ShowData) -> Vec<Fact> {
 pub fn all_facts(language: Language, data: &ShowData) -> Vec<Fact> {
     let entry = &data.entry;
     let fact = |key, text| Fact::new(language, key, text);
-    let mut facts = usage_and_costs(language, data);
+    let mut facts = solution::product_facts(language, entry);
+    facts.extend(usage_and_costs(language, data));
+    facts.extend(sourcing::facts(language, data, usize::MAX));
     facts.extend(results(language, data, None));
     facts.extend(contacts(language, data));
     facts.extend(
@@ -215,7 +232,9 @@ pub fn all_facts(language: Language, data: &ShowData) -> Vec<Fact> {
         ));
     }
     facts.extend(related::measures(language, data, true));
+    facts.extend(related::requesters(language, data));
     facts.extend(related::matches(language, data));
+    facts.extend(solution::facts(language, data));
     facts.extend(related::equivalents(language, data));
     facts.extend(relative_size(language, data));
     facts.extend(related::similar(language, data));
@@ -251,7 +270,7 @@ fn usage_and_costs(language: Language, data: &ShowData) -> Vec<Fact> {
     let mut lines = costs::summary(language, &data.costs);
     if data.costs.five_years.is_some() {
         lines.push(costs::basis(language, data.costs.population));
-    } else if data.costs.unit_prices.is_empty() {
+    } else if data.costs.unit_prices.is_empty() && !data.costs.is_free {
         let key = if data.body.contains_key("uses") {
             "cost-see-asset"
         } else {
@@ -272,16 +291,18 @@ fn usage_and_costs(language: Language, data: &ShowData) -> Vec<Fact> {
     facts
 }
 
-/// Returns up to `max` findings, each followed by its limitations.
+/// Returns the findings of up to `max` counties, each followed by its limitations.
 fn results(language: Language, data: &ShowData, max: Option<usize>) -> Vec<Fact> {
     let in_full = max.is_none();
     let fact = |text| Fact::new(language, "heading-results", text);
     let notes = data.findings();
     let mut facts = Vec::new();
-    if notes.is_empty() && data.entry.is_solution() {
+    if notes.is_empty() && data.entry.is_solution() && data.entry.product.is_none() {
         facts.push(fact(language.say("finding-none")));
     }
-    for note in notes.iter().take(max.unwrap_or(usize::MAX)) {
+    let further = data.further_findings().into_iter().filter(|_| in_full);
+    let first = notes.iter().copied().take(max.unwrap_or(usize::MAX));
+    for note in first.chain(further) {
         facts.push(Fact {
             see: in_full.then(|| note.reference.clone()),
             ..fact(findings::finding(language, note, usize::MAX))
@@ -289,10 +310,14 @@ fn results(language: Language, data: &ShowData, max: Option<usize>) -> Vec<Fact>
         facts.extend(findings::scope(language, note, usize::MAX).map(fact));
         if in_full {
             facts.extend(findings::replies(language, note).map(fact));
+            facts.extend(findings::omitted(language, note).map(fact));
         }
     }
-    if notes.is_empty() && !in_full {
-        facts.extend(data.all_adopters().find_map(|adopter| {
+    // A single judgement must not hide the experience of the adopters.
+    if notes.len() < 2 && !in_full {
+        let voice = notes.first().map(|note| note.publisher.voice());
+        let mut others = (data.all_adopters()).filter(|it| Some(it.publisher.voice()) != voice);
+        facts.extend(others.find_map(|adopter| {
             let lessons = quoted(language, adopter.experience.lessons.as_ref()?, usize::MAX);
             Some(fact(format!(
                 "{}: {lessons}",

@@ -7,6 +7,7 @@
 use kreisnetz_entries::county;
 use kreisnetz_entries::schema::{self, Field, Shape};
 use kreisnetz_entries::vocabulary::MAINTENANCE;
+use kreisnetz_entries::vocabulary::publiccode::{self, FieldOfUse};
 use serde_json::{Map, Value};
 
 use super::text::{capitalize, join_nonempty};
@@ -87,6 +88,11 @@ pub(super) fn maintenance(entry: &Entry, raw: &Value) -> Value {
 #[must_use]
 pub fn body(data: &ShowData) -> Map<String, Value> {
     let mut body = data.body.clone();
+    // Costs, contract and note of one user must not pass for those of the product. They appear in
+    // that user's report.
+    if data.entry.product.is_some() {
+        body.retain(|key, _| ["product", "connection", "adaptations"].contains(&key.as_str()));
+    }
     body.entry("maintenance")
         .and_modify(|raw| *raw = maintenance(&data.entry, raw));
     body
@@ -164,6 +170,7 @@ pub(super) fn value(language: Language, name: &str, shape: &Shape, raw: &Value) 
         (Shape::Term(vocabulary), Value::String(word)) => {
             labels::inline(vocabulary, language, word)
         }
+        (Shape::Spdx, Value::String(licence)) => labels::licence(language, licence),
         (Shape::Land, Value::String(code)) => labels::land(code),
         (Shape::Ags, Value::String(key)) => key
             .parse()
@@ -209,9 +216,35 @@ pub(super) fn value(language: Language, name: &str, shape: &Shape, raw: &Value) 
         (_, Value::String(tag)) if name == "languages" => {
             language.text("language-name", &args!["tag" => tag])
         }
+        (_, Value::String(word)) if name == "categories" => {
+            field_of_use(language, publiccode::category(word), word)
+        }
+        (_, Value::String(word)) if name == "scopes" => {
+            field_of_use(language, publiccode::scope(word), word)
+        }
         (_, Value::String(words)) => terminal::line(words),
         (_, other) => terminal::line(&other.to_string()),
     }
+}
+
+/// Returns the name of a category or scope, or `word` if it is unknown.
+fn field_of_use(language: Language, known: Option<&FieldOfUse>, word: &str) -> String {
+    known.map_or_else(
+        || terminal::line(word),
+        |known| known.term.label(language.tag()).to_owned(),
+    )
+}
+
+/// Returns the categories and scopes of software. They tell the reader what an entry in a foreign
+/// language is about.
+pub(super) fn fields_of_use(language: Language, body: &Map<String, Value>) -> Option<Fact> {
+    let software = body.get("software")?;
+    let names = ["categories", "scopes"].into_iter().flat_map(|name| {
+        let words = software[name].as_array().into_iter().flatten();
+        words.map(move |word| value(language, name, &Shape::Line { max: 0 }, word))
+    });
+    let text = join_nonempty(names, ", ");
+    (!text.is_empty()).then(|| Fact::new(language, "heading-fields-of-use", text))
 }
 
 fn table(language: Language, name: &str, fields: &[Field], map: &Map<String, Value>) -> String {

@@ -14,7 +14,9 @@ pub fn finding(language: Language, note: &JudgementInfo, max: usize) -> String {
     let key = match (note.kind.as_str(), note.independent) {
         ("evaluation", Some(true)) => "finding-independent",
         ("evaluation", _) => "finding-dependent",
+        ("pilot", Some(false)) => "finding-own-pilot",
         ("pilot", _) => "finding-pilot",
+        (_, Some(false)) => "finding-own-feedback",
         _ => "finding-feedback",
     };
     let source = [
@@ -63,6 +65,13 @@ pub fn replies(language: Language, note: &JudgementInfo) -> impl Iterator<Item =
         let args = args!["publisher" => &reply.publisher.name, "text" => &reply.text];
         language.text("show-reply", &args)
     })
+}
+
+/// Reports how many judgements from the same county are not listed.
+#[must_use]
+pub fn omitted(language: Language, note: &JudgementInfo) -> Option<String> {
+    let args = args!["count" => note.more, "name" => &note.publisher.name];
+    (note.more > 0).then(|| language.text("finding-more", &args))
 }
 
 /// Formats scores, such as "Wirkung 4 von 5, Aufwand 3 von 5".

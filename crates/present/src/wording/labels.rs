@@ -1,9 +1,12 @@
 //! Localised labels for vocabulary terms and publishers.
 
 use kreisnetz_api::i18n::{Args, Language, args, day, integer, utc_day, with_fraction};
-use kreisnetz_api::{Admission, ContactInfo, Day, Entry, Freshness, Link, Publisher, terminal};
-use kreisnetz_entries::county;
+use kreisnetz_api::{
+    Admission, ContactInfo, Day, Entry, Freshness, Link, Publisher, PublisherKind, terminal,
+};
+use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema::licence::PROPRIETARY;
 use kreisnetz_entries::vocabulary::{
     REL, STAGE, STATE, TOPIC, VOUCH_METHOD, Vocabulary, WITHDRAW_REASON,
 };
@@ -13,10 +16,22 @@ use super::text::{join_nonempty, line};
 /// Returns the label of an entry kind. Unknown kinds are returned as is.
 #[must_use]
 pub fn kind(language: Language, value: &str) -> String {
+    if value == kreisnetz_api::facets::PRODUCTS {
+        return language.say("solution-product");
+    }
     value.parse::<Kind>().map_or_else(
         |_| terminal::line(value),
         |kind| kind.label(language.tag()).to_owned(),
     )
+}
+
+/// Returns an SPDX expression as it is, and translates `proprietary`.
+#[must_use]
+pub fn licence(language: Language, value: &str) -> String {
+    match value {
+        PROPRIETARY => language.say("licence-proprietary"),
+        _ => terminal::line(value),
+    }
 }
 
 /// Returns the label of a topic.
@@ -69,17 +84,34 @@ pub const fn admission_json_name(admission: Admission) -> &'static str {
 pub fn freshness(language: Language, entry: &Entry) -> String {
     let dated = |key, at| language.text(key, &args!["day" => utc_day(language, at)]);
     let state = match entry.freshness {
+        _ if entry.recalled => Some(language.say("freshness-recalled")),
         Freshness::Current => Some(language.say("freshness-current")),
         Freshness::Unchanged => Some(dated("freshness-unchanged", entry.updated)),
         Freshness::Silent => None,
         Freshness::Expired => Some(language.say("freshness-expired")),
-        Freshness::Withdrawn if entry.recalled => Some(language.say("freshness-recalled")),
         Freshness::Withdrawn => Some(language.say("freshness-withdrawn")),
     };
     let silence = entry
         .silent_since
         .map(|since| dated("freshness-silent", since));
     join_nonempty([state, silence], ", ")
+}
+
+/// Returns the official data of a publisher that is a county.
+#[must_use]
+pub fn county_of(publisher: &Publisher) -> Option<&'static County> {
+    let ags = publisher
+        .ags
+        .as_ref()
+        .filter(|_| publisher.kind == PublisherKind::County)?;
+    county::by_ags(ags.parse().ok()?)
+}
+
+/// Returns the full name, such as "Landkreis Uelzen".
+#[must_use]
+pub fn full_name(publisher: &Publisher) -> String {
+    let county = county_of(publisher).filter(|_| !publisher.disputed);
+    county.map_or_else(|| line(&publisher.name), County::full_name)
 }
 
 /// Returns the publisher's name and AGS.

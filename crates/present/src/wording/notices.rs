@@ -10,16 +10,22 @@ use kreisnetz_api::{
 /// Maximum number of email addresses in a notice. `adopters` lists all of them.
 const ADDRESSES_MAX: usize = 20;
 
-/// Formats an erasure, support or succession notice. Returns `None` for other inbox items.
+/// Formats a recall, erasure, support or succession notice. Returns `None` for other items.
 #[must_use]
 pub fn text(language: Language, item: &InboxItem) -> Option<String> {
+    if let Some(text) = super::recalls::message(language, item) {
+        return Some(text);
+    }
     let reason = item.reason.as_deref().unwrap_or_default();
     if item.what == InboxKind::Withdrawn && matches!(reason, "personal-data" | "legal") {
         let values =
             args!["ref" => &item.reference, "reason" => labels::withdrawal(language, reason)];
         return Some(language.text("notice-erased", &values));
     }
-    let is_succession = matches!(item.what, InboxKind::Continued | InboxKind::NewIdentity);
+    let is_succession = matches!(
+        item.what,
+        InboxKind::Continued | InboxKind::NewIdentity | InboxKind::MoveOffer
+    );
     if !is_succession && !item.what.is_loss_of_support() {
         return None;
     }
@@ -49,12 +55,21 @@ pub fn text(language: Language, item: &InboxItem) -> Option<String> {
     Some(format!("{sentence} {users}"))
 }
 
+/// Reports how many further messages from the same county are held back.
+#[must_use]
+pub fn held_back(language: Language, item: &InboxItem) -> Option<String> {
+    let publisher = item.publisher.as_ref().filter(|_| item.more > 0)?;
+    let args = args!["count" => item.more, "name" => &publisher.name];
+    Some(language.text("inbox-held-back", &args))
+}
+
 /// Returns the badges of a search hit: its age, the end of its support, and its adopters.
 pub fn badges(language: Language, hit: &SearchHit) -> impl Iterator<Item = String> {
     let entry = &hit.entry;
     let is_adopted = entry.adopters != AdoptionCounts::default();
     let badges = [
-        (entry.freshness != Freshness::Current).then(|| labels::freshness(language, entry)),
+        (entry.freshness != Freshness::Current || entry.recalled)
+            .then(|| labels::freshness(language, entry)),
         unsupported_badge(language, hit),
         is_adopted.then(|| adopters::usage_summary(language, entry.adopters, &[])),
     ];

@@ -2,10 +2,13 @@
 
 use kreisnetz_entries::vocabulary::{MEASURE_STATE, SUPPORT_FORM};
 
-use super::text::{join_nonempty, line};
+use super::text::{format_list, join_nonempty, line};
 use super::{Fact, labels};
 use kreisnetz_api::i18n::{Language, args, decimal};
-use kreisnetz_api::{CountySize, ShowData, UntrustedText};
+use kreisnetz_api::{CountySize, Freshness, MatchKind, Need, ShowData, UntrustedText};
+
+/// Maximum number of counties named in one line.
+const NAMES_MAX: usize = 4;
 
 /// Returns a strategy's measures. If `refs` is set, each is followed by the entries that implement
 /// it.
@@ -44,26 +47,55 @@ pub fn measures(language: Language, data: &ShowData, refs: bool) -> Vec<Fact> {
     facts
 }
 
-/// Returns the offers that match a request, or the requests that match an offer.
+/// Formats the counties that have a need, such as "Gesucht von Uelzen und Coesfeld".
+#[must_use]
+pub fn needed_by(language: Language, need: &Need) -> String {
+    let names = need.needed_by.iter().map(|one| line(&one.publisher.name));
+    let names = format_list(language, names, NAMES_MAX);
+    language.text("need-names", &args!["names" => names])
+}
+
+/// Returns the counties that have joined a request, or the request that it has joined itself.
+#[must_use]
+pub fn requesters(language: Language, data: &ShowData) -> Vec<Fact> {
+    let Some(need) = &data.need else {
+        return Vec::new();
+    };
+    if need.reference != data.entry.reference {
+        let text = needed_by(language, need);
+        return vec![Fact::new(language, "heading-joins", text).see(&need.reference)];
+    }
+    let joiners = need.needed_by.iter().skip(1);
+    joiners
+        .map(|one| {
+            Fact::new(language, "heading-joined", line(&one.publisher.name)).see(&one.reference)
+        })
+        .collect()
+}
+
+/// Returns the entries that match a request, or the requests that match an offer.
 #[must_use]
 pub fn matches(language: Language, data: &ShowData) -> Vec<Fact> {
-    let empty_key = match data.entry.kind.as_str() {
-        "support-request" => "match-no-offer",
-        "support-offer" => "match-no-request",
-        _ => return Vec::new(),
-    };
     let fact = |text| Fact::new(language, "heading-matches", text);
-    if data.matches_list.is_empty() {
-        return vec![fact(language.say(empty_key))];
+    let entry = &data.entry;
+    let is_open_offer = entry.kind == "support-offer"
+        && entry.state.as_deref() == Some("open")
+        && entry.freshness != Freshness::Expired;
+    if data.matches_list.is_empty() && (is_open_offer || data.need.is_some()) {
+        return vec![fact(language.say("match-none"))];
     }
     data.matches_list
         .iter()
         .map(|item| {
-            let mut parts = vec![format!(
-                "{} ({})",
-                line(&item.title),
-                line(&item.publisher.name)
-            )];
+            let key = match item.what {
+                MatchKind::Solution => "match-solution",
+                MatchKind::Product => "match-product",
+                MatchKind::Offer => "match-offer",
+                MatchKind::Request => "match-request",
+                MatchKind::Measure => "match-measure",
+            };
+            let names = args!["title" => line(&item.title), "name" => line(&item.publisher.name)];
+            let mut parts = vec![language.text(key, &names)];
             parts.extend(
                 item.forms
                     .iter()
@@ -78,8 +110,14 @@ pub fn matches(language: Language, data: &ShowData) -> Vec<Fact> {
 /// Returns equivalent entries and URLs, each with the reason.
 #[must_use]
 pub fn equivalents(language: Language, data: &ShowData) -> Vec<Fact> {
+    // The entries of the solution have their own facts.
+    let listed = |reference: &String| {
+        let mut entries = data.solution.iter().flat_map(|it| &it.entries);
+        entries.any(|entry| entry.reference == *reference)
+    };
     data.same_list
         .iter()
+        .filter(|note| note.said_by.is_some() || !note.reference.as_ref().is_some_and(listed))
         .map(|note| {
             let target = note
                 .reference

@@ -22,6 +22,7 @@ pub(super) fn text(language: Language, value: &FactValue) -> String {
         FactValue::Evidence(name) => labels::evidence(language, name),
         FactValue::Amount(amount) => costs::with_reliability(language, *amount),
         FactValue::CostRange(range) => costs::with_reliability(language, *range),
+        FactValue::CostRemarks(remarks) => costs::named(language, remarks.iter()),
         FactValue::UnitPrice(price) => costs::unit_prices(language, std::slice::from_ref(price)),
         FactValue::Effort(range) => costs::days(language, *range),
         FactValue::Adoptions(counts) => adopters::usage_summary(language, *counts, &[]),

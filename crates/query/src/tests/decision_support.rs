@@ -132,11 +132,11 @@ fn computes_five_year_costs() {
         ),
         (
             "A one-off 480000 2026 actual, B per-year 560000 2026 actual",
-            "€32,800 (settled)",
+            "€32,800 (projected)",
         ),
         (
             "A one-off 250000 2026 actual, B per-inhabitant-year 14 2026 offer",
-            "€36,400 (by offer)",
+            "€36,400 (projected)",
         ),
         (
             "A one-off 1400000 2026 estimate, B per-year 260000 2026 estimate",
@@ -144,18 +144,21 @@ fn computes_five_year_costs() {
         ),
         (
             "B per-year 510000 2026 actual",
-            "at least €25,500 (settled)",
+            "at least €25,500 (projected)",
         ),
-        ("A one-off 14999 2026 actual", "at least €100 (settled)"),
-        ("A one-off 15000 2026 actual", "at least €200 (settled)"),
+        (
+            "A one-off 15000 2026 actual, B per-year 0 2026 actual",
+            "€200 (projected)",
+        ),
+        ("A one-off 19999 2026 actual", "at least €100 (projected)"),
         (
             "A one-off 3000 2026 actual, B per-year 0 2026 actual",
-            "€30 (settled)",
+            "€30 (projected)",
         ),
         ("B per-site-year 90000 2026 offer", ""),
         (
             "A one-off 0 2026 actual, B per-year 100000 2026 actual, C per-user-year 500 2026 actual",
-            "at least €5,000 (settled)",
+            "at least €5,000 (projected)",
         ),
         // Different items add up. For the same item, actual costs and the latest year take
         // precedence.
@@ -165,17 +168,21 @@ fn computes_five_year_costs() {
         ),
         (
             "A one-off 450000 2025 offer, A one-off 400000 2026 actual",
-            "at least €4,000 (settled)",
+            "at least €4,000 (projected)",
         ),
         (
             "B2025 per-year 100000 2025 actual, B2026 per-year 120000 2026 actual",
-            "at least €6,000 (settled)",
+            "at least €6,000 (projected)",
         ),
     ];
     let mut world = World::new(LUECHOW, &[UELZEN, LUECHOW]);
     for (lines, expected) in examples {
         world.publish(UELZEN, vec![with_costs(kuubu("1"), lines)]);
-        let sum = shown(&world, "uelzen/kuubu", false).data.costs.five_years;
+        let sum = shown(&world, "uelzen/kuubu", false)
+            .data
+            .costs
+            .publisher
+            .five_years;
         let text = sum.map(|sum| costs::with_reliability(Language::English, sum));
         assert_eq!(text.unwrap_or_default(), expected, "{lines}");
     }
@@ -220,8 +227,8 @@ fn summary_fits_one_screen() {
             "2 Kreise nutzen es",
             "1 Kreis hat aufgehört",
             "3 900–7 200 € im Jahr (abgerechnet)",
-            "23 500–36 000 € in fünf Jahren (zum Teil geschätzt, Einmalkosten fehlen teils)",
-            "Erfahrung 1/4",
+            "mindestens 20 500 € in fünf Jahren (hochgerechnet, Einmalkosten und laufende Kosten fehlen teils)",
+            "Erfahrung 1/2",
             "Grenzen: Zwei Kreise.",
             "Waldnaab (uns am ähnlichsten)",
             "vergleiche uelzen/kuubu uelzen/hilfe",
@@ -233,7 +240,7 @@ fn summary_fits_one_screen() {
         &show::render_full(&response, &screen(Language::German)),
         &[
             "Lörrach Betrieb ab 01.01.2025, beendet am 01.01.2026, aus Kostengründen; beim kommunalen IT-Dienstleister",
-            "15 Personentage mindestens 36 000 € in fünf Jahren (abgerechnet) Stabsstelle",
+            "15 Personentage mindestens 36 000 € in fünf Jahren (hochgerechnet)",
         ],
     );
 }
@@ -300,26 +307,26 @@ fn comparison_fits_screen_and_shows_costs() {
 }
 
 #[test]
-fn proposed_budget_matches_highest_total() {
+fn proposed_budget_names_higher_amounts() {
     let mut world = world();
     let text = |world: &World| {
         Paper::new(&paper(world, &["uelzen/kuubu"]).unwrap(), Language::German).markdown()
     };
+    // The two one-off costs are far apart. Coesfeld states no yearly cost.
     assert_contains(
         &text(&world),
         &[
-            "[Betrag] und jährlich bis zu 7 200 €",
-            "mindestens 36 000 € (Lörrach)",
+            "einmalig [Betrag] und jährlich 3 900 €",
+            "gemeldet von Lörrach (7 200 € im Jahr) und Uelzen (4 800 € im Jahr); eine Reserve",
         ],
     );
+    // With only two counties left, the publisher's figures count.
     world.withdraw(LOERRACH, "nutzung", "mistake");
     assert_contains(
         &text(&world),
         &[
-            "23 500–27 500 €",
-            "3 500 € und jährlich bis zu 4 800 €",
-            "27 500 € (Uelzen)",
-            "eine Reserve ist zu erwägen",
+            "einmalig 3 500 € und jährlich 3 900 €",
+            "Waldnaab (4 000 € einmalig) und Uelzen (4 800 € im Jahr)",
         ],
     );
 }
@@ -388,11 +395,11 @@ fn paper_lists_dropouts_open_points_and_sources() {
             &text,
             &[
                 "Landkreis Lüchow-Dannenberg",
-                "23 500–36 000 €",
+                "mindestens 20 500 €",
                 "Grenzen: Zwei Kreise.",
                 "Lörrach, beendet am 01.01.2026, aus Kostengründen.",
-                "kuubu: Die Kosten enthalten Schätzungen",
-                "Hilfe im Alltag: Derzeit bei keinem",
+                "kuubu: Die Kosten sind nicht vollständig belegt",
+                "Hilfe im Alltag: Kein anderer Kreis meldet",
                 "Alle Lösungen: Zur vorgeschriebenen Barrierefreiheit",
                 "personenbezogene Daten",
                 "[kuubu / Hilfe im Alltag]",

@@ -113,7 +113,7 @@ fn entries_with_the_same_repository_are_linked() {
     };
     let text = commands::search::render(&search(&catalogs, "kuubu"), &screen);
     assert!(
-        text.contains("auch veröffentlicht von Lüchow-Dannenberg (nennt denselben Quelltext)\n"),
+        text.contains("Dieselbe Lösung: „kuubu für Lüchow-Dannenberg“ von Lüchow-Dannenberg"),
         "{text}"
     );
     assert!(

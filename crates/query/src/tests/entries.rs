@@ -23,10 +23,10 @@ pub(super) fn asset(slug: &str, title: &str, version: &str) -> Change {
         "description": { "de": description.trim() },
         "topics": ["community"],
         "state": "operation",
-        "links": [{ "rel": "homepage", "url": "https://kuubu.example" }],
+        "links": [{ "rel": "homepage", "url": format!("https://{slug}.example") }],
         "body": {
             "type": "software", "licence": "EUPL-1.2", "version": version, "operating_models": ["it-provider"], "privacy": "personal",
-            "maintenance": { "type": "community" }, "repository": "https://code.example/kuubu",
+            "maintenance": { "type": "community" }, "repository": format!("https://code.example/{slug}"),
             "software": { "platforms": ["web"], "type": "standalone/web", "languages": ["de"], "localisation_ready": true },
         },
     });

@@ -175,8 +175,8 @@ fn recall_stays_in_the_inbox_until_the_adoption_ends() {
     let about = kreisnetz_entries::entry::EntryRef::new(
         world.id(UELZEN),
         "kuubu".parse().unwrap(),
-        held.about_seq,
-        held.about_digest,
+        held.pin.unwrap().0,
+        held.pin.unwrap().1,
     );
     world.publish(COESFELD, vec![adoption("nutzung", &about, "ended")]);
     assert!(inbox(&world, 3).is_empty());
@@ -417,7 +417,7 @@ fn recall_is_mentioned_in_lists() {
 fn entry_digest_must_belong_to_the_publisher() {
     let mut world = adopted();
     world.publish(LUECHOW, vec![kuubu("0.6")]);
-    let digest = world.entry_ref(LUECHOW, "kuubu").digest();
+    let digest = world.entry_ref(LUECHOW, "kuubu").pin().unwrap().1;
     let catalogs = world.view(3);
     catalogs
         .asset("luechow-dannenberg/kuubu", Some(digest))

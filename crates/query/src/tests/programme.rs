@@ -41,7 +41,7 @@ fn base(kind: &str, title: &str, state: &str, body: Value) -> Value {
 fn offer(until: &str, forms: &[&str]) -> Value {
     base(
         "support-offer",
-        "Hospitation",
+        "Hospitation: Bürgerbusse planen",
         "open",
         json!({ "forms": forms, "cost": "free", "valid_until": until }),
     )
@@ -50,7 +50,12 @@ fn offer(until: &str, forms: &[&str]) -> Value {
 fn request(until: &str) -> Value {
     let body =
         json!({ "forms": ["shadowing"], "need": { "de": "Ein Tag vor Ort." }, "deadline": until });
-    base("support-request", "Gesucht: Erfahrung", "open", body)
+    base(
+        "support-request",
+        "Gesucht: Erfahrung mit Bürgerbussen",
+        "open",
+        body,
+    )
 }
 
 fn programme(title: &str, terms: Value) -> Value {
@@ -145,7 +150,7 @@ fn matches_offers_and_requests() {
     let mut elsewhere = offer("2027-06-30", &["shadowing"]);
     elsewhere["body"]["laender"] = json!(["05"]);
     let mut other_field = offer("2027-06-30", &["shadowing"]);
-    other_field["topics"] = json!(["agriculture"]);
+    other_field["title"] = json!({ "de": "Hospitation: Radwege planen" });
     let mut paused = offer("2027-06-30", &["shadowing"]);
     paused["state"] = json!("paused");
     world.publish(
@@ -154,7 +159,7 @@ fn matches_offers_and_requests() {
             put("passt", &offer("2027-06-30", &["shadowing", "mentoring"])),
             put("andere-form", &offer("2027-06-30", &["training"])),
             put("anderes-land", &elsewhere),
-            put("anderes-feld", &other_field),
+            put("anderes-thema", &other_field),
             put("pausiert", &paused),
         ],
     );
@@ -194,7 +199,12 @@ fn inbox_lists_matching_entries_and_accepted_offers() {
         let support = items
             .into_iter()
             .filter(|item| item.what == InboxKind::Support);
+        // The two requests also match each other.
         support
+            .filter(|item| {
+                item.reference != "luechow-dannenberg/suche"
+                    || item.about.as_deref() != Some("coesfeld/gesucht")
+            })
             .map(|item| {
                 (
                     item.reference,
@@ -221,7 +231,7 @@ fn inbox_lists_matching_entries_and_accepted_offers() {
         [message(
             "luechow-dannenberg/suche",
             "coesfeld/hospitation",
-            "open"
+            ""
         )]
     );
     world.publish(
@@ -233,11 +243,11 @@ fn inbox_lists_matching_entries_and_accepted_offers() {
     );
     let mut both = messages(&world);
     both.sort();
-    let from_uelzen = message("uelzen/angebot", "coesfeld/gesucht", "open");
+    let from_uelzen = message("uelzen/angebot", "coesfeld/gesucht", "");
     assert_eq!(
         both,
         [
-            message("luechow-dannenberg/suche", "coesfeld/hospitation", "open"),
+            message("luechow-dannenberg/suche", "coesfeld/hospitation", ""),
             from_uelzen.clone()
         ]
     );

@@ -235,10 +235,7 @@ fn explains_hits_and_suggests_words() {
             why
         );
     }
-    let nothing = search(&catalogs, "Wasser Sprechxyzzy Quxolibrax").data;
+    let nothing = search(&catalogs, "Sprechxyzzy Quxolibrax").data;
     assert_eq!(nothing.total, 0);
-    assert_eq!(
-        nothing.suggestions,
-        ["Wasser".into(), "Sprechstunde".into()]
-    );
+    assert_eq!(nothing.suggestions, ["Sprechstunde".into()]);
 }

@@ -17,7 +17,7 @@ use libp2p::PeerId;
 use super::world::{COESFELD, DAY, START, UELZEN, World, at, references, search};
 use crate::StoppedNode;
 use crate::{ChangedSettings, QueryView, RuntimeStatus, StatusContext, Thresholds, open_stopped};
-use kreisnetz_home::config::{Config, Share};
+use kreisnetz_home::config::Config;
 use kreisnetz_home::{Home, HomeLock, SpaceLevel};
 
 /// A healthy node with two connected members.
@@ -54,7 +54,7 @@ pub(super) fn status(
     node: Option<&RuntimeStatus>,
 ) -> StatusData {
     let thresholds = Thresholds {
-        disk_free_min: Share::Percent(0),
+        disk_free_min: "0B".parse().unwrap(),
         ..Thresholds::from(&Config::default().health)
     };
     let store = world.home().store();
@@ -264,6 +264,17 @@ fn stopped_node_reads_from_store() {
         (NodeState::NotReady, vec!["stopped"])
     );
     assert_eq!((stopped.uptime_s, stopped.replica.lag_s), (None, None));
+}
+
+#[test]
+fn publisher_without_a_server_is_ready() {
+    let world = World::with_kuubu();
+    std::fs::remove_file(world.home().service_marker()).unwrap();
+    let laptop = status(&world, &world.view(0), None);
+    assert_eq!(
+        (laptop.state, warnings(&laptop)),
+        (NodeState::Ready, vec![])
+    );
 }
 
 #[test]

@@ -85,11 +85,9 @@ fn assert_notice_everywhere(world: &World, day: u64, what: InboxKind, words: &st
     }
 }
 
-fn is_listed_as_proven(world: &World, day: u64) -> bool {
+fn is_listed_as_used(world: &World, day: u64) -> bool {
     let start = page(world, day, "/");
-    let (_, lists) = start
-        .split_once("Proven in counties like ours")
-        .unwrap_or_default();
+    let (_, lists) = start.split_once("Used by counties").unwrap_or_default();
     lists.contains("/uelzen/kuubu")
 }
 
@@ -140,17 +138,17 @@ fn reports_silent_publisher_unless_this_node_was_offline() {
 }
 
 #[test]
-fn unsupported_entry_is_not_proven() {
+fn start_page_omits_unsupported_entry() {
     let mut world = adopted(COESFELD, maintained_for_200_days());
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(LUECHOW, vec![adoption("nutzung", &about, "operation")]);
-    assert!(is_listed_as_proven(&world, 200));
-    assert!(!is_listed_as_proven(&world, 201));
+    assert!(is_listed_as_used(&world, 200));
+    assert!(!is_listed_as_used(&world, 201));
     world.publish(
         UELZEN,
         vec![with_envelope(kuubu("1.4.0"), "state", "discontinued")],
     );
-    assert!(!is_listed_as_proven(&world, 3));
+    assert!(!is_listed_as_used(&world, 3));
 }
 
 #[test]

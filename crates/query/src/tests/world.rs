@@ -74,6 +74,8 @@ impl World {
         std::fs::create_dir_all(home.keys()).unwrap();
         home.write_signer(&publishers[own]).unwrap();
         std::fs::write(home.charter(), charter.encode()).unwrap();
+        std::fs::create_dir_all(home.run_dir()).unwrap();
+        std::fs::write(home.service_marker(), "").unwrap();
         Self {
             folder,
             store,
@@ -130,7 +132,12 @@ impl World {
         LeafTree::new(&self.store.reader().leaves(&self.id(ags)).unwrap())
     }
 
-    fn sign_next(&self, ags: &str, changes: Vec<Change>, issued: Timestamp) -> VerifiedUpdate {
+    pub(super) fn sign_next(
+        &self,
+        ags: &str,
+        changes: Vec<Change>,
+        issued: Timestamp,
+    ) -> VerifiedUpdate {
         let revision = Revision::next(self.head(ags).as_ref(), &self.leaves(ags), changes, 0);
         self.sign(ags, revision.unwrap(), issued)
     }
@@ -146,7 +153,10 @@ impl World {
     /// Simulates key theft. The node receives a head for its own catalog, signed on another machine
     /// with the current key.
     pub(super) fn receive_foreign_head(&mut self, changes: Vec<Change>, issued: Timestamp) {
-        let update = self.sign_next(self.own, changes, issued);
+        self.merge_own(&self.sign_next(self.own, changes, issued));
+    }
+
+    pub(super) fn merge_own(&mut self, update: &VerifiedUpdate) {
         let delta = Delta {
             head: update.head().clone(),
             since: Since::Start,
@@ -172,11 +182,7 @@ impl World {
     /// Pins the adopted versions in the store, as the storage thread does.
     fn pin_adopted(&mut self) {
         let derived = derive(self.store.reader()).unwrap();
-        let adopted = derived
-            .adoptions
-            .by_adopter(self.id(self.own))
-            .map(|(_, it)| (it.target.0, it.target.1.clone(), it.about_digest))
-            .collect();
+        let adopted = kreisnetz_replica::storage::pinned_versions(&derived, self.id(self.own));
         self.store.set_pinned(&adopted).unwrap();
     }
 
@@ -264,6 +270,8 @@ impl World {
         std::fs::copy(self.home().store(), home.store()).unwrap();
         home.write_signer(&self.publishers[self.own]).unwrap();
         std::fs::write(home.charter(), self.charter.encode()).unwrap();
+        std::fs::create_dir_all(home.run_dir()).unwrap();
+        std::fs::write(home.service_marker(), "").unwrap();
         (folder, home)
     }
 }

@@ -3,17 +3,15 @@
 //! Every valid adoption is kept, regardless of its publisher. Whether and how it counts is computed
 //! for a given day and membership view.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::ToSpan;
 use jiff::civil::Date;
-use kreisnetz_catalog::Position;
 use kreisnetz_entries::Slug;
-use kreisnetz_entries::entry::Entry;
-use kreisnetz_identity::{Ags, Digest, PublisherId, Timestamp};
+use kreisnetz_entries::entry::{Entry, EntryRef};
+use kreisnetz_identity::{Ags, Digest, PublisherId};
 
 use super::Effort;
-use kreisnetz_home::system::clock::day_of;
 
 /// An `operation` adoption counts as unconfirmed this many months after its last confirmation.
 const CONFIRMED_MONTHS: i32 = 12;
@@ -37,11 +35,9 @@ pub struct Adoption {
     pub target: Subject,
     /// The AGS given in the reference.
     pub target_ags: Option<Ags>,
-    /// Sequence number of the provider's head that contained the adopted entry.
-    pub about_seq: u64,
-    /// Digest of the adopted entry.
-    pub about_digest: Digest,
-    /// The version in use, if stated.
+    /// Sequence number and digest of the adopted entry, if the adopter published them.
+    pub pin: Option<(u64, Digest)>,
+    /// The version in use, if the adopter published it.
     pub version: Option<String>,
     /// Stage of the adoption, such as `operation`.
     pub stage: String,
@@ -72,9 +68,13 @@ impl Adoption {
     pub fn from_entry(adopter: PublisherId, rev: u64, entry: &Entry) -> Option<(Subject, Self)> {
         let view = entry.adoption()?;
         let about = view.about();
-        if about.publisher() == adopter {
+        if about.is_some_and(|about| about.publisher() == adopter) {
             return None;
         }
+        let target = match about {
+            Some(about) => (about.publisher(), about.slug().clone()),
+            None => (adopter, entry.slug().clone()),
+        };
         let since = view
             .dates()
             .find(|(stage, _)| *stage == view.stage())
@@ -84,33 +84,22 @@ impl Adoption {
             slug: entry.slug().clone(),
             rev,
             modified: entry.modified(),
-            target: (about.publisher(), about.slug().clone()),
-            target_ags: about.ags(),
-            about_seq: about.seq(),
-            about_digest: about.digest(),
+            target: target.clone(),
+            target_ags: about.and_then(EntryRef::ags),
+            pin: about.and_then(EntryRef::pin),
             version: view.version().map(str::to_owned),
             stage: view.stage().to_owned(),
             since,
             confirmed_on: view.confirmed_on(),
             effort: Effort::from_adoption(&view),
         };
-        Some(((about.publisher(), about.slug().clone()), adoption))
+        Some((target, adoption))
     }
 
-    /// Returns a key that sorts adoptions from the oldest to the newest adopted version. `recall`
-    /// is the position at which the entry was recalled.
-    ///
-    /// Sequence numbers restart with each epoch, and an adoption does not name its epoch. An
-    /// adoption is therefore sorted into an earlier epoch than the recall if either holds:
-    ///
-    /// - It was last modified before the recall's epoch began. (An epoch's number is its start
-    ///   time.)
-    /// - Its sequence number is at or above the recall's.
+    /// Whether the adoption names a product. Such a use is its own target.
     #[must_use]
-    pub fn version_order(&self, recall: Position) -> (bool, u64, Digest) {
-        let epoch_start = day_of(Timestamp::from_seconds(recall.epoch));
-        let may_be_current = self.about_seq < recall.seq && self.modified >= Some(epoch_start);
-        (may_be_current, self.about_seq, self.about_digest)
+    pub fn is_product(&self) -> bool {
+        self.target.0 == self.adopter
     }
 
     /// Classifies the adoption as of `today`.
@@ -200,6 +189,12 @@ impl AdoptionIndex {
         self.by_entry.contains_key(entry)
     }
 
+    /// Returns the publishers that have an adoption.
+    #[must_use]
+    pub fn adopters(&self) -> BTreeSet<PublisherId> {
+        self.by_entry.keys().map(|(adopter, _)| *adopter).collect()
+    }
+
     /// Returns all adopted entries.
     pub fn subjects(&self) -> impl Iterator<Item = &Subject> {
         self.by_subject.keys()
@@ -244,37 +239,12 @@ mod tests {
             version: None,
             target: kuubu(),
             target_ags: None,
-            about_seq: 1,
-            about_digest: Digest::default(),
+            pin: None,
             stage: stage.to_owned(),
             since: None,
             confirmed_on: Some(date(2025, 11, 23)),
             effort: Effort::default(),
         }
-    }
-
-    #[test]
-    fn versions_from_the_current_epoch_are_sorted_last() {
-        // Recovered on 23 November 2026.
-        let recall = Position {
-            epoch: 1_795_438_800,
-            seq: 5,
-        };
-        let order = |about_seq, month| {
-            let modified = Some(date(2026, month, 1));
-            Adoption {
-                modified,
-                about_seq,
-                ..adoption("a", 1, "rollout")
-            }
-            .version_order(recall)
-        };
-        assert!(order(2, 12) > order(4, 10), "adopted before the recovery");
-        assert!(
-            order(2, 12) > order(40, 12),
-            "an old version, confirmed since"
-        );
-        assert!(order(3, 12) > order(2, 12));
     }
 
     #[test]

@@ -47,14 +47,14 @@ impl Effort {
     }
 
     /// Computes an adopter's costs. Recurring costs are ignored if they predate the latest year
-    /// that has an invoice.
+    /// with an amount that is neither a quote nor an estimate.
     #[must_use]
     pub fn from_adoption(adoption: &AdoptionView<'_>) -> Self {
         let mut costs = adoption.costs();
         let is_yearly = |cost: &Cost<'_>| cost.basis() != Some(ONE_OFF);
         let billed = costs
             .iter()
-            .filter(|cost| is_yearly(cost) && cost.confidence() == Some("actual"))
+            .filter(|cost| is_yearly(cost) && matches!(cost.confidence(), None | Some("actual")))
             .filter_map(Cost::year)
             .max();
         costs.retain(|cost| !is_yearly(cost) || cost.year() >= billed);
@@ -82,17 +82,14 @@ impl Effort {
         let [per_inhabitant, per_user, per_site] = self.per_unit;
         let scaled = per_inhabitant
             .zip(population)
-            .map(|(price, people)| rounded(times(price, people), EURO));
+            .map(|(price, people)| rounded(projected(times(price, people)), EURO));
         let missing_units =
             per_user.or(per_site).is_some() || (per_inhabitant.is_some() && population.is_none());
-        let mut missing = MissingCosts {
+        let missing = MissingCosts {
             units: missing_units,
             ..MissingCosts::default()
         };
         let year = sum([self.year, scaled], missing);
-        missing.once = self.once.is_none();
-        missing.year = year.is_none() && !missing_units;
-        let five_years = sum([self.once, year.map(|year| times(year, 5))], missing);
         let unit_prices = PER_UNIT
             .into_iter()
             .zip(self.per_unit)
@@ -105,10 +102,28 @@ impl Effort {
         Costs {
             once: self.once,
             year,
-            five_years: five_years.map(|sum| rounded(sum, 100 * EURO)),
+            five_years: Self::five_years(self.once, year, missing_units),
             unit_prices: unit_prices.collect(),
             effort_days: self.days,
         }
+    }
+
+    /// Returns `once` plus five times `year`, rounded. `missing_units` is set if a price per unit
+    /// is not included in `year`.
+    #[must_use]
+    pub fn five_years(
+        once: Option<Amount>,
+        year: Option<Amount>,
+        missing_units: bool,
+    ) -> Option<Amount> {
+        let missing = MissingCosts {
+            once: once.is_none(),
+            year: year.is_none() && !missing_units,
+            units: missing_units,
+        };
+        let parts = [once, year.map(|year| times(year, 5))];
+        let missing = (parts.iter().flatten()).fold(missing, |all, it| all.union(it.missing));
+        sum(parts, missing).map(|sum| rounded(projected(sum), 100 * EURO))
     }
 }
 
@@ -124,10 +139,11 @@ struct CostLine<'a> {
 impl<'a> CostLine<'a> {
     fn from_cost(cost: &Cost<'a>) -> Option<Self> {
         let (basis, year) = (cost.basis()?, cost.year()?);
-        let sureness = match cost.confidence()? {
-            "actual" => CostConfidence::Settled,
-            "offer" => CostConfidence::Offer,
-            _ => CostConfidence::Estimated,
+        let sureness = match cost.confidence() {
+            None => CostConfidence::Unspecified,
+            Some("actual") => CostConfidence::Settled,
+            Some("offer") => CostConfidence::Offer,
+            Some(_) => CostConfidence::Estimated,
         };
         let (_, what) = cost.what()?.best("de")?;
         Some(Self {
@@ -144,7 +160,14 @@ impl<'a> CostLine<'a> {
     }
 
     fn replaces(&self, other: &Self) -> bool {
-        let rank = |line: &Self| (line.amount.sureness, Reverse(line.year));
+        // A plain amount supersedes an older invoice.
+        let rank = |line: &Self| {
+            let certainty = match line.amount.sureness {
+                CostConfidence::Unspecified => CostConfidence::Settled,
+                other => other,
+            };
+            (certainty, Reverse(line.year), line.amount.sureness)
+        };
         self.item == other.item
             && self.year.is_some() == other.year.is_some()
             && rank(self) < rank(other)
@@ -174,11 +197,20 @@ fn times(amount: Amount, factor: u64) -> Amount {
     }
 }
 
-/// Rounds to a multiple of `step` cents. Amounts below `step` are left unchanged, so that they are
-/// not rounded down to zero.
+/// Marks an amount as calculated. Nobody has invoiced or quoted it.
+fn projected(amount: Amount) -> Amount {
+    Amount {
+        sureness: amount.sureness.max(CostConfidence::Projected),
+        ..amount
+    }
+}
+
+/// Rounds to a multiple of `step` cents. A lower bound is rounded down. Amounts below `step` are
+/// left unchanged, so that they do not become zero.
 fn rounded(mut amount: Amount, step: u64) -> Amount {
     if amount.cents > step {
-        amount.cents = amount.cents.saturating_add(step / 2) / step * step;
+        let half = if amount.at_least { 0 } else { step / 2 };
+        amount.cents = amount.cents.saturating_add(half) / step * step;
     }
     amount
 }

@@ -13,7 +13,7 @@ use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::entry::{Entry, Writer};
 use kreisnetz_entries::naming::{Claim, short_id};
 use kreisnetz_entries::text;
-use kreisnetz_identity::{Ags, Class, FIRST_EPOCH, Identity, Timestamp, Verified};
+use kreisnetz_identity::{Ags, Class, FIRST_EPOCH, Identity, PublisherId, Timestamp, Verified};
 
 use super::{ArrivalTimes, Postdated};
 use kreisnetz_home::system::clock::day_of;
@@ -31,6 +31,14 @@ const OFFICES: [&str; 7] = [
     "stadt",
     "stadtverwaltung",
 ];
+
+/// The unit in which statements are counted. A county shares its voice with its municipalities and
+/// with any other identity that has its AGS.
+#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
+pub enum Voice {
+    County(Ags),
+    Partner(PublisherId),
+}
 
 /// This node's state for one publisher.
 #[derive(Clone, Debug)]
@@ -69,6 +77,14 @@ impl KnownPublisher {
             conflict: None,
             rural_type: None,
             confirmed_on: None,
+        }
+    }
+
+    #[must_use]
+    pub fn voice(&self) -> Voice {
+        match self.identity.ags() {
+            Some(ags) => Voice::County(ags.county()),
+            None => Voice::Partner(self.identity.publisher()),
         }
     }
 

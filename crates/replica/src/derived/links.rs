@@ -1,10 +1,34 @@
 //! Link keys that identify related entries, such as two assets with the same source repository or
 //! an explicit reference.
 
-use kreisnetz_entries::entry::AssetView;
+use kreisnetz_entries::Slug;
+use kreisnetz_entries::entry::{AssetView, Entry, EntryRef};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_interop::publiccode::normalise_url;
 
 use super::Subject;
+
+/// The role in which a document of the search index is referenced.
+#[derive(Clone, Copy)]
+pub(crate) enum AnchorRole {
+    Entry,
+    /// A service is grouped with the software it runs on, but not with templates it uses.
+    Software,
+    /// Teaching material is grouped with the training that lists it.
+    Material,
+}
+
+/// Returns the number by which the search index refers to an entry.
+pub(crate) fn anchor(role: AnchorRole, publisher: PublisherId, slug: &Slug) -> u64 {
+    let parts = [
+        &[role as u8][..],
+        publisher.as_bytes(),
+        slug.as_str().as_bytes(),
+    ];
+    let digest = Digest::of(&parts.concat());
+    u64::from_be_bytes(std::array::from_fn(|at| digest.as_bytes()[at]))
+}
 
 /// Returns all link keys of an asset.
 pub fn asset_keys(asset: &AssetView<'_>) -> Vec<String> {
@@ -30,6 +54,48 @@ pub fn source_key(url: &str) -> Option<String> {
 /// Returns the key shared by assets that claim to be identical to this entry.
 pub fn same_as_key((publisher, slug): &Subject) -> String {
     format!("same {publisher}/{slug}")
+}
+
+/// Returns the keys under which an entry appears beside the solutions that it refers to. They exist
+/// for open offers of operation, for documents, and for services.
+pub(crate) fn sourcing_keys(entry: &Entry, resolve: impl Fn(&EntryRef) -> Subject) -> Vec<String> {
+    if let Some(service) = entry.service() {
+        let used = service.uses().into_iter();
+        return used.map(|to| uses_key(&resolve(&to))).collect();
+    }
+    if let Some(asset) = entry.asset() {
+        // Software that is based on a solution is a fork, not a document about it.
+        if asset.manifest().is_none() || asset.asset_type() == Some("software") {
+            return Vec::new();
+        }
+        let named = asset.based_on().into_iter();
+        let addresses = asset.based_on_urls().into_iter().map(about_url_key);
+        return (named.map(|to| about_key(&resolve(&to))).chain(addresses)).collect();
+    }
+    let is_open_offer = entry.kind() == Some(Kind::SupportOffer) && entry.state() == Some("open");
+    let offer = entry.body().filter(|_| is_open_offer);
+    offer
+        .filter(|body| body.texts("forms").any(|form| form == "operation"))
+        .into_iter()
+        .flat_map(|body| body.items("about"))
+        .filter_map(|to| EntryRef::from_map(to.as_map()?))
+        .map(|to| about_key(&resolve(&to)))
+        .collect()
+}
+
+/// Returns the key for offers of operation and documents that refer to this entry.
+pub fn about_key((publisher, slug): &Subject) -> String {
+    format!("about {publisher}/{slug}")
+}
+
+/// Returns the key for documents about the product at `url`.
+pub fn about_url_key(url: &str) -> String {
+    format!("about {}", normalise_url(url).trim_start_matches("www."))
+}
+
+/// Returns the key for services that run on this asset.
+pub fn uses_key((publisher, slug): &Subject) -> String {
+    format!("uses {publisher}/{slug}")
 }
 
 /// Returns the key for entries funded by this programme.

@@ -43,7 +43,10 @@ pub fn recalled(
     if !matches!(leaf.content(), Content::Withdrawn { reason } if reason == RECALL) {
         return Ok(None);
     }
-    let bytes = reader.entry(&adoption.about_digest).map_err(read_failure)?;
+    let Some(digest) = derived.versions.digest(adoption) else {
+        return Ok(None);
+    };
+    let bytes = reader.entry(&digest).map_err(read_failure)?;
     Ok(bytes
         .and_then(|bytes| Entry::parse(&bytes).ok())
         .map(|entry| (leaf, entry)))

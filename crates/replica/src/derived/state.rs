@@ -1,17 +1,21 @@
 //! Snapshot of all state derived from the stored catalogs.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use jiff::civil::Date;
+use kreisnetz_api::SolutionRole;
 use kreisnetz_catalog::{FrontierItem, Head};
+use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_identity::{Ags, Class, PublisherId, Timestamp, Verified};
 
+use super::solutions::Standing;
 use super::succession::Resolver;
 use super::{
-    Adoption, AdoptionClass, AdoptionIndex, Client, Judgement, Judgements, KnownPublisher,
-    MembershipView, Repositories, Subject, Succession, Vouches,
+    Adoption, AdoptionClass, AdoptionIndex, Client, Effort, Judgement, Judgements, KnownPublisher,
+    MembershipView, PrivateVersions, Recall, Recalls, Solutions, Subject, Succession, Vouches,
 };
 
 /// Age at which a head counts as stale. Active members sign a new head every week.
@@ -26,12 +30,13 @@ pub struct Derived {
     pub adoptions: AdoptionIndex,
     /// All live judgements.
     pub judgements: Judgements,
+    pub recalls: Recalls,
+    /// Loaded from the home, not derived from the store.
+    pub versions: Arc<PrivateVersions>,
     /// All live vouches.
     pub vouches: Vouches,
-    /// All live mirrored assets.
-    pub mirrors: Repositories,
-    /// All other live assets that have a repository, including invalid ones.
-    pub originals: Repositories,
+    /// The assets, mirrors and uses that describe the same product.
+    pub solutions: Solutions,
     /// Live entries that need a newer version of the program.
     pub unsupported: BTreeSet<Subject>,
     /// Predecessors, successors and `continues`.
@@ -75,10 +80,17 @@ impl Derived {
             .filter_map(|(_, known)| known.frontier_item())
     }
 
-    /// Returns the mirrors that `original` may supersede.
-    pub(crate) fn mirrors_of(&self, original: &Subject) -> impl Iterator<Item = Subject> {
-        let repository = self.originals.get(original).into_iter();
-        repository.flat_map(|repository| self.mirrors.entries_for(repository))
+    /// Whether `subject` is an adoption that names a product.
+    #[must_use]
+    pub fn is_product_use(&self, subject: &Subject) -> bool {
+        self.solutions.role(subject) == Some(SolutionRole::Use)
+    }
+
+    /// Groups the entries of the members of `membership` into solutions. Returns the entries to
+    /// reindex.
+    pub fn regroup(&mut self, membership: &MembershipView) -> Vec<Subject> {
+        let grouping = self.solutions.group(&(&*self, membership));
+        self.solutions.replace(grouping)
     }
 
     /// Returns every AGS that is declared as a predecessor.
@@ -136,6 +148,7 @@ impl Derived {
     /// Re-resolves all references after a membership change. Returns the entries to reindex.
     pub(crate) fn redirect(&mut self, membership: &MembershipView) -> Vec<Subject> {
         self.succession.set_membership(membership);
+        self.solutions.is_stale = true;
         self.relink()
     }
 
@@ -157,6 +170,7 @@ impl Derived {
         }
         touched.append(&mut about);
         self.continued = continued;
+        self.recalls = self.recalls.linked(|about| self.resolve(about));
 
         let resolver = self.resolver();
         let adoptions = self.adoptions.all().filter_map(|(indexed, adoption)| {
@@ -182,16 +196,30 @@ impl Derived {
             touched.push(judgement.entry());
             touched.extend(self.judgements.insert(judgement));
         }
+        if (self.solutions.is_stale || !touched.is_empty())
+            && let Some(membership) = self.succession.membership()
+        {
+            touched.extend(self.regroup(&membership));
+        }
         touched
     }
 
-    /// Returns the adoptions of `subject` that count on `today`, one per county.
+    /// Returns the newest adoption of each publisher for each entry that counts for `subject`. See
+    /// [`Solutions::pooled`].
+    #[must_use]
+    pub fn solution_adoptions(&self, subject: &Subject) -> Vec<&Adoption> {
+        let entries = self.solutions.pooled(subject).into_iter();
+        let adoptions = entries.flat_map(|entry| self.adoptions.for_subject(entry));
+        adoptions.collect()
+    }
+
+    /// Returns the adoptions that count for `subject` on `today`, one per county. See
+    /// [`Solutions::pooled`].
     ///
-    /// - The adopter must be a member or this node's own county, and must not be the entry's
-    ///   provider.
-    /// - A municipality's adoption counts for its county.
-    /// - If a county has several adoptions, the strongest class wins. On a tie, the county beats
-    ///   its municipalities.
+    /// Only adoptions by members and by this node's own county count. An adoption by the entry's
+    /// provider never counts. A municipality counts towards its county. Within a county, the
+    /// strongest class wins; on a tie, the county's own adoption beats a municipality's, and then
+    /// one with costs beats one without.
     #[must_use]
     pub fn counted_adoptions(
         &self,
@@ -199,36 +227,76 @@ impl Derived {
         membership: &MembershipView,
         today: Date,
     ) -> Vec<(&KnownPublisher, &Adoption, AdoptionClass)> {
-        let area = |known: &KnownPublisher| known.identity.ags().map(|ags| ags.county());
-        let provider = self.publisher(&subject.0).and_then(area);
+        self.count(subject, &self.solutions.pooled(subject), membership, today)
+    }
+
+    /// Like [`Self::counted_adoptions`], but without those of other entries of the solution.
+    #[must_use]
+    pub fn direct_adoptions(
+        &self,
+        subject: &Subject,
+        membership: &MembershipView,
+        today: Date,
+    ) -> Vec<(&KnownPublisher, &Adoption, AdoptionClass)> {
+        self.count(subject, &[subject], membership, today)
+    }
+
+    fn count(
+        &self,
+        subject: &Subject,
+        entries: &[&Subject],
+        membership: &MembershipView,
+        today: Date,
+    ) -> Vec<(&KnownPublisher, &Adoption, AdoptionClass)> {
+        let is_maker = self.solutions.role(subject) == Some(SolutionRole::Asset);
+        let maker = self.county(&subject.0).filter(|_| is_maker);
+        let adoptions = entries.iter().flat_map(|entry| {
+            let adoptions = self.adoptions.for_subject(entry).into_iter();
+            adoptions.map(move |adoption| (entry.0, adoption))
+        });
         let mut best: BTreeMap<Ags, (&KnownPublisher, &Adoption, AdoptionClass)> = BTreeMap::new();
-        for adoption in self.adoptions.for_subject(subject) {
-            if !membership.is_member_or_own(&adoption.adopter)
-                || self.is_continued(&(adoption.adopter, adoption.slug.clone()))
-            {
-                continue;
-            }
+        for (provider, adoption) in adoptions {
             let Some(known) = self.publisher(&adoption.adopter) else {
                 continue;
             };
-            let original_provider = self.publisher(&adoption.target.0).and_then(area);
-            let is_other = |county: &Ags| ![provider, original_provider].contains(&Some(*county));
-            let Some(county) = area(known).filter(is_other) else {
+            let is_provider = |county: Ags| {
+                let mut providers = [provider, adoption.target.0].into_iter();
+                !adoption.is_product() && providers.any(|id| self.county(&id) == Some(county))
+            };
+            let county = known.identity.ags().map(|ags| ags.county());
+            let Some(county) = county.filter(|it| Some(*it) != maker && !is_provider(*it)) else {
                 continue;
             };
-            let class = adoption.class(today);
-            let current = best.entry(county).or_insert((known, adoption, class));
-            let rank =
-                |known: &KnownPublisher, class| (class, known.identity.class() != Class::County);
-            if rank(known, class) < rank(current.0, current.2) {
-                *current = (known, adoption, class);
+            if !self.is_current(adoption, membership) {
+                continue;
+            }
+            let candidate = (known, adoption, adoption.class(today));
+            let current = best.entry(county).or_insert(candidate);
+            let rank = |(known, adoption, class): (&KnownPublisher, &Adoption, AdoptionClass)| {
+                let is_municipality = known.identity.class() != Class::County;
+                (class, is_municipality, adoption.effort == Effort::default())
+            };
+            if rank(candidate) < rank(*current) {
+                *current = candidate;
             }
         }
         best.into_values().collect()
     }
 
-    /// Returns the judgements about `subject` by members and by this node's own county, with their
-    /// authors. Excludes services and superseded judgements.
+    /// Whether an adoption is a member's or our own, and no successor has replaced it.
+    fn is_current(&self, adoption: &Adoption, membership: &MembershipView) -> bool {
+        membership.is_member_or_own(&adoption.adopter)
+            && (self.continued.is_empty()
+                || !self.is_continued(&(adoption.adopter, adoption.slug.clone())))
+    }
+
+    /// Returns the county that a publisher counts towards.
+    fn county(&self, publisher: &PublisherId) -> Option<Ags> {
+        Some(self.publisher(publisher)?.identity.ags()?.county())
+    }
+
+    /// Returns the judgements that count for `subject`, by members and by this node's own county,
+    /// with their authors. Excludes services and superseded judgements.
     #[must_use]
     pub fn counted_judgements(
         &self,
@@ -243,11 +311,42 @@ impl Derived {
                 && judgement.state.as_deref() != Some("superseded"))
             .then_some(known)
         };
-        self.judgements
-            .for_subject(subject)
-            .into_iter()
+        // A judgement may refer to several entries of one solution.
+        let mut seen = BTreeSet::new();
+        (self.solutions.pooled(subject).into_iter())
+            .flat_map(|entry| self.judgements.for_subject(entry))
+            .filter(|judgement| seen.insert(judgement.entry()))
             .filter_map(|judgement| Some((counts(&judgement)?, judgement)))
             .collect()
+    }
+
+    /// Returns the recalls of `subject`, lifted ones included. A predecessor's recall counts while
+    /// the predecessor is a member, unless the successor has copied that recall.
+    pub fn recalls_of<'a>(
+        &'a self,
+        subject: &Subject,
+        membership: &'a MembershipView,
+    ) -> impl Iterator<Item = &'a Recall> + use<'a> {
+        let (publisher, recalls) = (subject.0, self.recalls.for_subject(subject));
+        recalls.iter().map(Arc::as_ref).filter(move |recall| {
+            let entry = &recall.entry;
+            !membership.blocks(entry)
+                && (entry.0 == publisher
+                    || (membership.is_member_or_own(&entry.0) && !self.is_continued(entry)))
+        })
+    }
+
+    /// Returns the other entries that claim to be the product of `subject` and may have a recall.
+    /// They include withdrawn ones.
+    #[must_use]
+    pub fn recall_candidates<'a>(&'a self, subject: &'a Subject) -> Vec<&'a Subject> {
+        let mut found = self.solutions.entries(subject);
+        let keys = found.iter().flat_map(|entry| self.solutions.keys(entry));
+        let keys: BTreeSet<u64> = keys.collect();
+        let named = keys.into_iter().map(|key| self.recalls.for_product(key));
+        found.extend(named.flatten());
+        found.retain(|other| *other != subject && !self.recalls.for_subject(other).is_empty());
+        found
     }
 
     /// Whether an asset's publisher operates a service based on it.
@@ -289,5 +388,37 @@ impl Derived {
         !named
             .chain(resolved)
             .any(|publisher| is_involved(&publisher))
+    }
+}
+
+impl Standing for (&Derived, &MembershipView) {
+    fn is_member(&self, publisher: &PublisherId) -> bool {
+        self.1.is_member_or_own(publisher)
+    }
+
+    fn is_continued(&self, publisher: PublisherId, slug: &Slug) -> bool {
+        !self.0.continued.is_empty() && self.0.is_continued(&(publisher, slug.clone()))
+    }
+
+    fn county(&self, publisher: &PublisherId) -> Option<Ags> {
+        self.0.county(publisher)
+    }
+
+    fn is_adopted(&self, subject: &Subject) -> bool {
+        let mut adoptions = self.0.adoptions.for_subject(subject).into_iter();
+        adoptions.any(|it| it.stage != "ended" && self.0.is_current(it, self.1))
+    }
+
+    fn operators(&self, subject: &Subject) -> BTreeSet<Ags> {
+        let adoptions = self.0.adoptions.for_subject(subject).into_iter();
+        adoptions
+            .filter(|it| it.stage == "operation" && self.0.is_current(it, self.1))
+            .filter_map(|it| self.0.county(&it.adopter))
+            .collect()
+    }
+
+    fn is_recalled(&self, subject: &Subject, version: Option<&str>) -> bool {
+        let mut recalls = self.0.recalls_of(subject, self.1);
+        recalls.any(|recall| recall.affects(version))
     }
 }

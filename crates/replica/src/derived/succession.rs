@@ -52,6 +52,15 @@ impl Succession {
         self.membership = Some(Arc::new(membership.clone()));
     }
 
+    pub(super) fn membership(&self) -> Option<Arc<MembershipView>> {
+        self.membership.clone()
+    }
+
+    /// Whether no publisher declares a predecessor or successor.
+    pub(super) fn is_empty(&self) -> bool {
+        self.lineages.is_empty()
+    }
+
     /// Returns whether the lineage changed.
     pub(super) fn set_lineage(&mut self, publisher: PublisherId, lineage: Lineage) -> bool {
         let before = if lineage == Lineage::default() {

@@ -18,8 +18,9 @@ use kreisnetz_store::Reader;
 use memchr::memmem::Finder;
 
 use super::known_publisher::ISSUED_MAX;
+use super::solutions::Claim;
 use super::succession::Lineage;
-use super::{Adoption, Derived, Judgement, KnownPublisher, Postdated, Repository, Subject};
+use super::{Adoption, Derived, Judgement, KnownPublisher, Postdated, Recall, Subject};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::panics::catch_silently;
 
@@ -28,7 +29,16 @@ const THREADS_MAX: usize = 4;
 /// Minimum number of publishers for which a thread is worthwhile.
 const PUBLISHERS_PER_THREAD_MIN: usize = 32;
 
-static REPOSITORY_KEY: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new("repository"));
+/// Whether an asset may be software with an address. Parsing an entry is slower than storing it, so
+/// the raw bytes are checked first.
+fn may_have_address(bytes: &[u8]) -> bool {
+    static WORDS: LazyLock<[Finder<'_>; 3]> =
+        LazyLock::new(|| ["repository", "homepage", "software"].map(Finder::new));
+
+    let has = |word: &Finder<'_>| word.find(bytes).is_some();
+    let [repository, homepage, software] = &*WORDS;
+    has(repository) || (has(homepage) && has(software))
+}
 
 /// Builds the derived state from the entire store.
 pub fn derive(reader: &Reader) -> Result<Derived, Failure> {
@@ -45,7 +55,7 @@ pub fn derive(reader: &Reader) -> Result<Derived, Failure> {
             if affects_derived(leaf.kind()) {
                 update_statements(&subject, &mut derived, reader)?;
             }
-            update_repository(
+            update_claim(
                 &subject,
                 Some(&leaf),
                 &BTreeMap::new(),
@@ -64,7 +74,7 @@ type Scanned = (KnownPublisher, Vec<Leaf>);
 /// stopped.
 fn scan_in_parallel(reader: &Reader) -> Result<Vec<Scanned>, Failure> {
     let publishers = reader.publishers().map_err(read_failure)?;
-    let is_relevant = |bytes: &[u8]| needs_upgrade(bytes) || REPOSITORY_KEY.find(bytes).is_some();
+    let is_relevant = |bytes: &[u8]| needs_upgrade(bytes) || may_have_address(bytes);
     let relevant = reader.find_entries(is_relevant).map_err(read_failure)?;
     let next = AtomicUsize::new(0);
     let work = || -> Result<Vec<Scanned>, Failure> {
@@ -138,6 +148,7 @@ fn affects_derived(kind: &str) -> bool {
             | Kind::Evaluation
             | Kind::Pilot
             | Kind::Feedback
+            | Kind::Recall
             | Kind::Service
             | Kind::Vouch)
     )
@@ -148,6 +159,7 @@ fn affects_derived(kind: &str) -> bool {
 pub(crate) fn needs_update(subject: &Subject, kind: Option<&str>, derived: &Derived) -> bool {
     let is_indexed =
         derived.adoptions.contains(subject) || derived.judgements.by_entry(subject).is_some();
+    let is_indexed = is_indexed || derived.recalls.contains(subject);
     let is_indexed = is_indexed || derived.vouches.by_entry(subject).is_some();
     let is_indexed = is_indexed || derived.succession.predecessors(&subject.0).next().is_some();
     kind.is_none_or(affects_derived) || subject.1.as_str() == Kind::County.name() || is_indexed
@@ -189,20 +201,36 @@ pub(crate) fn update_statements(
         _ => live_entry(subject, reader)?.and_then(|(_, entry)| Vouch::from_entry(&entry)),
     };
     derived.vouches.set(subject, vouch);
+    let recall = (found.as_ref()).and_then(|(_, entry)| Recall::from_entry(subject.0, entry));
+    // A recalled entry does not lead its solution.
+    derived.solutions.is_stale |= recall.is_some() || derived.recalls.contains(subject);
+    derived.recalls.set(subject, recall);
     let is_indexed = found
         .as_ref()
         .and_then(|(leaf, entry)| Adoption::from_entry(subject.0, leaf.rev(), entry));
+    let is_product = is_indexed.as_ref().is_some_and(|(_, it)| it.is_product());
+    if let Some((_, entry)) = found.as_ref().filter(|_| is_product) {
+        (derived.solutions).set(subject, Claim::from_entry(subject.0, entry));
+    } else if derived.is_product_use(subject) {
+        derived.solutions.set(subject, None);
+    }
     let mut changed: Vec<Subject> = match is_indexed {
         Some((about, adoption)) => derived.adoptions.insert(about, adoption),
         None => derived.adoptions.remove(subject).into_iter().collect(),
     };
+    // Adopters decide which entry leads a solution.
+    let has_claim = |about: &Subject| derived.solutions.role(about).is_some();
+    let may_change_lead = changed.iter().any(has_claim) || !derived.succession.is_empty();
+    derived.solutions.is_stale |= may_change_lead;
     changed.extend(
         match found.and_then(|(leaf, entry)| Judgement::from_entry(subject.0, leaf.rev(), &entry)) {
             Some(judgement) => derived.judgements.insert(judgement),
             None => derived.judgements.remove(subject),
         },
     );
-    Ok(changed)
+    let leads = changed.iter().map(|about| derived.solutions.lead(about));
+    let affected = leads.chain(&changed).filter(|other| *other != subject);
+    Ok(BTreeSet::from_iter(affected).into_iter().cloned().collect())
 }
 
 /// Records an entry's `continues` field. Skips the entry if its publisher declares no predecessor,
@@ -222,18 +250,17 @@ fn update_continues(
     Ok(())
 }
 
-/// Records an entry's repository, and whether the entry needs a newer program version. Returns the
-/// mirrors that the entry's previous version may have superseded.
+/// Records which product an asset describes, and whether an entry needs a newer program version.
 ///
-/// The entry is taken from `received`, or else from the store. It is not validated here.
-pub(crate) fn update_repository(
+/// The entry is read from the store unless it is in `received`. It is not validated: an invalid
+/// asset has no document in the index and no place in any list.
+pub(crate) fn update_claim(
     subject: &Subject,
     leaf: Option<&Leaf>,
     received: &BTreeMap<Digest, Vec<u8>>,
     derived: &mut Derived,
     reader: &Reader,
-) -> Result<Vec<Subject>, Failure> {
-    let released = derived.mirrors_of(subject).collect();
+) -> Result<(), Failure> {
     let is_kind = |kind: Kind| leaf.is_some_and(|leaf| leaf.kind() == kind.name());
     let bytes = match leaf.and_then(Leaf::entry) {
         Some((digest, _)) => match received.get(&digest) {
@@ -248,17 +275,14 @@ pub(crate) fn update_repository(
     } else {
         derived.unsupported.remove(subject);
     }
-    // Check the raw bytes for `repository` before parsing. Only software has a repository, and
-    // parsing an entry is slower than storing it.
-    let bytes = bytes.filter(|bytes| is_kind(Kind::Asset) && REPOSITORY_KEY.find(bytes).is_some());
-    let (mirrored, original) = match bytes.and_then(|bytes| Entry::parse(&bytes).ok()) {
-        Some(entry) if entry.mirror().is_some() => (Repository::from_entry(&entry), None),
-        Some(entry) => (None, Repository::from_entry(&entry)),
-        None => (None, None),
-    };
-    derived.mirrors.set(subject, mirrored);
-    derived.originals.set(subject, original);
-    Ok(released)
+    // `update_statements` records the claim of a product use.
+    if !is_kind(Kind::Adoption) || !derived.is_product_use(subject) {
+        let bytes = bytes.filter(|bytes| is_kind(Kind::Asset) && may_have_address(bytes));
+        let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
+        let claim = entry.and_then(|entry| Claim::from_entry(subject.0, &entry));
+        derived.solutions.set(subject, claim);
+    }
+    Ok(())
 }
 
 /// Whether the entry needs a newer program version. Avoids parsing in the common case, where the

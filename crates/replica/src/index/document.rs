@@ -6,13 +6,14 @@ mod labels;
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::tz::TimeZone;
-use kreisnetz_api::facets::{MIN_ADOPTERS, OTHER_KINDS};
+use kreisnetz_api::facets::{MIN_ADOPTERS, OTHER_KINDS, PRODUCTS};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::county::CountyType;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::language::LangMap;
 use kreisnetz_entries::schema::{Schema, licence};
+use kreisnetz_entries::vocabulary::publiccode;
 use kreisnetz_identity::{Class, Timestamp};
 use kreisnetz_search::{Document, LocalText};
 
@@ -51,6 +52,8 @@ pub(crate) struct AdoptionSummary {
     pub has_unconfirmed: bool,
     /// Slugs of all adopters whose adoption has not ended.
     pub slugs: Vec<String>,
+    /// Whether a product use states costs.
+    pub has_costs: bool,
     /// Whether the entry has been evaluated.
     pub evaluated: bool,
     /// Names of the `Evidence` values that apply to the entry.
@@ -71,6 +74,17 @@ pub(crate) fn document(
     derived: &Derived,
 ) -> Document {
     let mut facets = facets(publisher, entry);
+    let subject = (publisher.identity.publisher(), leaf.slug().clone());
+    for topic in derived.solutions.topics(&subject) {
+        let topics = facets.entry("topic".to_owned()).or_default();
+        topics.push(topic.to_owned());
+    }
+    if entry.adoption().is_some_and(|it| it.product().is_some()) {
+        facets.insert("kind".to_owned(), vec![PRODUCTS.to_owned()]);
+    }
+    if adopters.has_costs {
+        facets.insert(hidden::HAS[1].1.to_owned(), vec![hidden::YES.to_owned()]);
+    }
     let reached = (1..=adopters.confirmed.min(MIN_ADOPTERS_MAX)).map(|number| number.to_string());
     facets.insert(MIN_ADOPTERS.to_owned(), reached.collect());
     facets.insert(hidden::ADOPTED_BY.to_owned(), adopters.slugs.clone());
@@ -101,17 +115,25 @@ pub(crate) fn document(
         labels: labels::build(publisher, entry, programmes),
         family: family::build(publisher.identity.publisher(), entry, derived),
         kind: entry.kind().map_or(OTHER_KINDS, Kind::name).to_owned(),
-        texts: texts(publisher, entry),
+        texts: texts(publisher, entry)
+            .into_iter()
+            .chain(fields_of_use(entry))
+            .collect(),
         facets,
         links: entry
             .asset()
             .iter()
             .flat_map(links::asset_keys)
+            .chain(links::sourcing_keys(entry, |to| derived.resolve(to)))
             .chain(funding(entry).iter().map(links::funding_key))
+            .chain(crate::derived::needs::keys(entry))
             .collect(),
         expires: expires(entry),
         updated: i64::try_from(updated.as_seconds()).unwrap_or(i64::MAX),
         adopters_confirmed: adopters.confirmed,
+        is_author_counted: entry
+            .adoption()
+            .is_some_and(|adoption| adoption.product().is_some()),
         has_unconfirmed_use: adopters.has_unconfirmed,
         is_evaluated: adopters.evidence.contains(&EVALUATED),
     }
@@ -248,9 +270,12 @@ fn texts(publisher: &KnownPublisher, entry: &Entry) -> Vec<LocalText> {
     };
     // Build an adoption's title from the slug of the adopted entry, not from that entry's text.
     // This way, the adoption's document need not change when the adopted entry is erased.
-    let adoption_title = entry.adoption().map(|adoption| {
-        let slug = adoption.about().slug().as_str().replace('-', " ");
-        format!("{slug} in {}", publisher.claim().name())
+    let adoption_title = entry.adoption().and_then(|adoption| {
+        if let Some(product) = adoption.product() {
+            return Some(product.name().to_owned());
+        }
+        let slug = adoption.about()?.slug().as_str().replace('-', " ");
+        Some(format!("{slug} in {}", publisher.claim().name()))
     });
     let languages = languages(entry);
     let first = languages.get("de").or(languages.first()).copied();
@@ -286,6 +311,25 @@ fn texts(publisher: &KnownPublisher, entry: &Entry) -> Vec<LocalText> {
         .collect()
 }
 
+/// Returns the German names and synonyms of the categories and scopes of software.
+fn fields_of_use(entry: &Entry) -> Option<LocalText> {
+    let software = entry.asset()?.software()?;
+    let categories = software
+        .texts("categories")
+        .filter_map(publiccode::category);
+    let scopes = software.texts("scopes").filter_map(publiccode::scope);
+    let words: BTreeSet<&str> = categories
+        .chain(scopes)
+        .flat_map(|known| [known.term.de, known.synonyms])
+        .flat_map(str::split_whitespace)
+        .collect();
+    (!words.is_empty()).then(|| LocalText {
+        lang: "de".to_owned(),
+        other: Vec::from_iter(words).join(" "),
+        ..LocalText::default()
+    })
+}
+
 /// Returns the description plus kind-specific text, such as a request's need, a survey's question
 /// or a strategy's goals.
 fn description_text(entry: &Entry, language: &str) -> String {
@@ -297,7 +341,16 @@ fn description_text(entry: &Entry, language: &str) -> String {
 }
 
 fn neutral_terms(entry: &Entry) -> Vec<String> {
-    let slug = entry.slug().as_str().replace('-', " ");
+    let adoption = entry.adoption();
+    let product = adoption.as_ref().and_then(|adoption| adoption.product());
+    // The slug of a product use only repeats the name.
+    let slug = product
+        .is_none()
+        .then(|| entry.slug().as_str().replace('-', " "));
+    let suppliers = [
+        product.and_then(|product| product.vendor()),
+        adoption.and_then(|adoption| adoption.provider()),
+    ];
     let keywords = entry.keywords().map(str::to_owned);
     let asset_terms = entry
         .asset()
@@ -308,7 +361,8 @@ fn neutral_terms(entry: &Entry) -> Vec<String> {
         .map(|service| [service.leika(), service.ozg()].concat())
         .unwrap_or_default();
     let names = entry.body_names().into_iter().map(str::to_owned);
-    std::iter::once(slug)
+    slug.into_iter()
+        .chain(suppliers.into_iter().flatten().map(str::to_owned))
         .chain(keywords)
         .chain(names)
         .chain(

@@ -208,9 +208,7 @@ impl Indexer {
             self.with_context(|context| updater.step(upto, context))?;
         }
         self.with_context(|context| {
-            for subject in touched {
-                updater.reindex_with_related(subject, context)?;
-            }
+            updater.reindex_with_related(touched, context)?;
             if recount {
                 updater.recount(context)
             } else {

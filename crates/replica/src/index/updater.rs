@@ -24,7 +24,7 @@ use crate::derived::links::funding_key;
 use crate::derived::mirrors::is_retired;
 use crate::derived::recalls::recalled;
 use crate::derived::update::readable_entry;
-use crate::derived::{AdoptionClass, Derived, KnownPublisher, MembershipView, Subject};
+use crate::derived::{AdoptionClass, Derived, Effort, KnownPublisher, MembershipView, Subject};
 use crate::index::folder::clear;
 use kreisnetz_home::failpoint::Failpoint;
 use kreisnetz_home::store::read_failure;
@@ -269,6 +269,7 @@ impl IndexUpdater {
                 Ok(true)
             }
             Changes::Since(changes) => {
+                let (mut changed, mut seen) = (Vec::new(), self.seen);
                 // Changes after `upto` are stored, but not yet included in the derived state.
                 for change in changes
                     .into_iter()
@@ -277,9 +278,11 @@ impl IndexUpdater {
                     if change.withdrawn.as_deref().is_some_and(is_deletion) {
                         self.writer.request_purge();
                     }
-                    self.reindex_with_related(&(change.publisher, change.slug), context)?;
-                    self.seen = change.sequence;
+                    changed.push((change.publisher, change.slug));
+                    seen = change.sequence;
                 }
+                self.reindex_with_related(&changed, context)?;
+                self.seen = seen;
                 Ok(self.seen < upto)
             }
         }
@@ -316,18 +319,18 @@ impl IndexUpdater {
         Ok(true)
     }
 
-    /// Reindexes all adopted, judged and mirrored entries after the date or the membership has
-    /// changed.
+    /// Reindexes all adopted and judged entries after the date or the membership has changed. Of
+    /// the uses of a product, only the lead carries the figures.
     pub(crate) fn recount(&mut self, context: &IndexContext<'_>) -> Result<(), IndexError> {
-        for mirror in context.derived.mirrors.subjects() {
-            self.index_subject(&mirror, context)?;
-        }
+        let solutions = &context.derived.solutions;
         let judged = context.derived.judgements.subjects();
         for subject in context
             .derived
             .adoptions
             .subjects()
             .chain(judged)
+            .filter(|subject| !is_represented_use(subject, context.derived))
+            .flat_map(|subject| [subject, solutions.lead(subject)])
             .collect::<BTreeSet<_>>()
         {
             self.index_subject(subject, context)?;
@@ -335,32 +338,22 @@ impl IndexUpdater {
         Ok(())
     }
 
-    /// Reindexes a changed entry, its mirrors, and the entries that it adopts or judges.
-    pub(crate) fn reindex_with_related(
+    /// Reindexes changed entries and the entries that they adopt or judge. Each is indexed once,
+    /// because counting an entry's judgements again for each of them would be quadratic.
+    pub(crate) fn reindex_with_related<'a>(
         &mut self,
-        subject: &Subject,
+        subjects: impl IntoIterator<Item = &'a Subject>,
         context: &IndexContext<'_>,
     ) -> Result<(), IndexError> {
-        self.index_subject(subject, context)?;
-        for mirror in context.derived.mirrors_of(subject) {
-            self.index_subject(&mirror, context)?;
+        let derived = context.derived;
+        let mut all = BTreeSet::new();
+        for subject in subjects {
+            all.insert(subject);
+            all.extend(derived.adoptions.subject_of(subject));
+            let judgement = derived.judgements.by_entry(subject).into_iter();
+            all.extend(judgement.flat_map(|judgement| &judgement.about));
         }
-        let judged = context
-            .derived
-            .judgements
-            .by_entry(subject)
-            .into_iter()
-            .flat_map(|judgement| &judgement.about);
-        for about in context
-            .derived
-            .adoptions
-            .subject_of(subject)
-            .into_iter()
-            .chain(judged)
-        {
-            self.index_subject(about, context)?;
-        }
-        Ok(())
+        (all.into_iter()).try_for_each(|subject| self.index_subject(subject, context))
     }
 
     /// Updates or removes the document of an entry.
@@ -478,7 +471,7 @@ impl IndexUpdater {
             for slug in slugs.iter().filter_map(|slug| slug.parse().ok()) {
                 is_found = true;
                 self.writer.request_purge();
-                self.reindex_with_related(&(*publisher, slug), context)?;
+                self.reindex_with_related([&(*publisher, slug)], context)?;
             }
         }
         Ok(is_found)
@@ -565,13 +558,7 @@ fn indexable_entry(
     }
     match readable_entry(known, subject, context.reader)? {
         Some((leaf, entry)) => {
-            let is_retired = is_retired(
-                &entry,
-                context.reader,
-                context.derived,
-                context.membership,
-                context.today,
-            )?;
+            let is_retired = is_retired(subject, &entry, context.derived);
             Ok((!is_retired).then_some((leaf, entry)))
         }
         None => recalled(
@@ -583,6 +570,11 @@ fn indexable_entry(
     }
 }
 
+/// Whether `subject` is a product use whose solution has another lead.
+fn is_represented_use(subject: &Subject, derived: &Derived) -> bool {
+    derived.solutions.lead(subject) != subject && derived.is_product_use(subject)
+}
+
 fn adopters(subject: &Subject, context: &IndexContext<'_>) -> AdoptionSummary {
     let mut adopters = AdoptionSummary::default();
     let judgement = context
@@ -591,21 +583,27 @@ fn adopters(subject: &Subject, context: &IndexContext<'_>) -> AdoptionSummary {
         .by_entry(subject)
         .filter(|judgement| judgement.kind == Kind::Evaluation);
     adopters.independent = judgement.map(|judgement| context.derived.is_independent(judgement));
-    adopters.evaluated = context
-        .derived
-        .counted_judgements(subject, context.membership)
-        .iter()
-        .any(|(_, judgement)| judgement.kind == Kind::Evaluation);
-    let counted = context
-        .derived
-        .counted_adoptions(subject, context.membership, context.today);
-    for (known, _, class) in counted {
+    let (derived, membership) = (context.derived, context.membership);
+    // Counting the whole solution for each of its uses would be quadratic.
+    let is_represented = is_represented_use(subject, derived);
+    let counted = if is_represented {
+        derived.direct_adoptions(subject, membership, context.today)
+    } else {
+        derived.counted_adoptions(subject, membership, context.today)
+    };
+    for (known, adoption, class) in counted {
+        adopters.has_costs |= adoption.is_product() && adoption.effort != Effort::default();
         adopters.confirmed += u64::from(class == AdoptionClass::Confirmed);
         adopters.has_unconfirmed |= class == AdoptionClass::Unconfirmed;
         if class != AdoptionClass::Ended {
             adopters.slugs.push(known.stable_slug());
         }
     }
+    if is_represented {
+        return adopters;
+    }
+    let judged = derived.counted_judgements(subject, membership);
+    adopters.evaluated = judged.iter().any(|(_, it)| it.kind == Kind::Evaluation);
     adopters.evidence = evidence(
         context.derived,
         context.membership,

@@ -7,7 +7,7 @@ use std::sync::{Arc, LazyLock, OnceLock};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::PublisherId;
-use kreisnetz_search::{PublisherKey, Query, SearchError, SearchResults, Searcher};
+use kreisnetz_search::{KeyTerms, Pool, PublisherKey, Query, SearchError, SearchResults, Searcher};
 
 use super::backlog::Backlog;
 use super::updater::{IndexUpdater, panic_message};
@@ -163,9 +163,50 @@ impl IndexView {
         filter: impl Fn(&PublisherId) -> bool,
     ) -> Result<Vec<Subject>, SearchError> {
         let mut seen = BTreeSet::new();
-        let mut is_wanted =
-            |key: &PublisherKey| filter(&PublisherId::from_bytes(*key)) && seen.insert(*key);
-        let found = self.with_searcher(|searcher| searcher.linked(link, limit, &mut is_wanted))?;
+        self.all_linked([link], limit, |id| filter(id) && seen.insert(*id))
+    }
+
+    /// Returns up to `limit` entries for each of `links`. `filter` is called once per entry, so it
+    /// can limit the share of a publisher.
+    ///
+    /// # Errors
+    ///
+    /// See [`Searcher::linked`].
+    pub fn all_linked(
+        &self,
+        links: impl IntoIterator<Item = impl AsRef<str>>,
+        limit: usize,
+        mut filter: impl FnMut(&PublisherId) -> bool,
+    ) -> Result<Vec<Subject>, SearchError> {
+        let mut is_wanted = |key: &PublisherKey| filter(&PublisherId::from_bytes(*key));
+        let found = self.with_searcher(|searcher| {
+            let mut found = Vec::new();
+            for link in links {
+                found.extend(searcher.linked(link.as_ref(), limit, &mut is_wanted)?);
+            }
+            Ok(found)
+        })?;
+        Ok(found
+            .into_iter()
+            .filter_map(|(key, slug)| Some((PublisherId::from_bytes(key), slug.parse().ok()?)))
+            .collect())
+    }
+
+    /// Returns the entries that may fit `terms`, from the publishers that pass `filter`.
+    ///
+    /// # Errors
+    ///
+    /// See [`Searcher::candidates`].
+    pub fn candidates(
+        &self,
+        terms: &KeyTerms,
+        pools: &[Pool],
+        now: i64,
+        filter: impl Fn(&PublisherId) -> bool,
+    ) -> Result<Vec<Subject>, SearchError> {
+        let is_wanted = |key: &PublisherKey| filter(&PublisherId::from_bytes(*key));
+        let found =
+            self.with_searcher(|searcher| searcher.candidates(terms, pools, now, &is_wanted))?;
         Ok(found
             .into_iter()
             .filter_map(|(key, slug)| Some((PublisherId::from_bytes(key), slug.parse().ok()?)))

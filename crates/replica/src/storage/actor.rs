@@ -203,6 +203,12 @@ impl Storage {
                     Err(error) => respond_and_stop(reply, store::storage_failure(&error)),
                 }
             }
+            Exclusive::RecordVersion {
+                slug,
+                about,
+                name,
+                reply,
+            } => respond_or_stop(self.record_version(slug, &about, name), reply),
             Exclusive::PutWitness { bytes, reply } => {
                 let (derived, membership) = (
                     self.derived.borrow().clone(),
@@ -239,6 +245,7 @@ impl Storage {
             | Exclusive::ForgetLost { .. }
             | Exclusive::Examine { .. }
             | Exclusive::PutRecord { .. }
+            | Exclusive::RecordVersion { .. }
             | Exclusive::PutWitness { .. }
             | Exclusive::ForgetIdentity { .. }
             | Exclusive::Admit { .. } => self.disk_space.can_write(),

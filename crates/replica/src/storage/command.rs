@@ -5,6 +5,8 @@ use std::sync::Arc;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::{Conflict, Delta, Head, Leaf, Position, VerifiedUpdate};
+use kreisnetz_entries::Slug;
+use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_protocol::StoreOutcome;
 use kreisnetz_store::HeadInspection;
@@ -94,6 +96,12 @@ pub(crate) enum Exclusive {
         bytes: Vec<u8>,
         reply: oneshot::Sender<Result<(), Failure>>,
     },
+    RecordVersion {
+        slug: Slug,
+        about: EntryRef,
+        name: Option<String>,
+        reply: oneshot::Sender<Result<(), Failure>>,
+    },
     PutWitness {
         bytes: Vec<u8>,
         reply: oneshot::Sender<Result<WitnessResult, Failure>>,
@@ -130,6 +138,7 @@ impl Exclusive {
             Self::Import { reply, .. } => send_error(reply, failure),
             Self::NextPosition { reply } => send_error(reply, failure),
             Self::PutRecord { reply, .. } => send_error(reply, failure),
+            Self::RecordVersion { reply, .. } => send_error(reply, failure),
             Self::PutWitness { reply, .. } => send_error(reply, failure),
             Self::Sweep { reply, .. } => send_error(reply, failure),
             Self::Admit { reply, .. } => send_error(reply, failure),

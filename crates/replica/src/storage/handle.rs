@@ -6,6 +6,8 @@ use std::time::Duration;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::{Conflict, Delta, Head, Leaf, Position};
+use kreisnetz_entries::Slug;
+use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_protocol::StoreOutcome;
 use kreisnetz_store::{HeadInspection, Reader};
@@ -265,6 +267,26 @@ impl StorageHandle {
         let name = name.to_owned();
         self.call_exclusive(|reply| Exclusive::PutRecord { name, bytes, reply })
             .await?
+    }
+
+    /// Durably records the version in use for our adoption `slug`, without publishing it.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the disk is full or failing, or the thread has exited.
+    pub async fn record_version(
+        &self,
+        slug: Slug,
+        about: EntryRef,
+        name: Option<String>,
+    ) -> Result<(), Failure> {
+        self.call_exclusive(|reply| Exclusive::RecordVersion {
+            slug,
+            about,
+            name,
+            reply,
+        })
+        .await?
     }
 
     /// Verifies a witness statement received from a peer, and stores it if it adds information.

@@ -13,7 +13,7 @@ use super::erasure_state::ErasureState;
 use super::open_files::OpenFiles;
 use super::{Storage, StoreView};
 use crate::derived::update::derive;
-use crate::derived::{NOBODY, Subject};
+use crate::derived::{NOBODY, PrivateVersions, Subject};
 use crate::index::IndexView;
 use crate::index::backlog::Backlog;
 use crate::index::indexer::Indexer;
@@ -67,6 +67,7 @@ pub fn open_with_lag(
     };
     let own = signer.as_ref().map_or(NOBODY, Signer::publisher);
     let mut derived = derive(store.reader())?;
+    derived.versions = Arc::new(PrivateVersions::load(&home.versions_in_use()));
     let admission = AdmissionTracker::new(charter, policy, &derived);
     let membership = Arc::new(admission.view(own));
     derived.mark_disputes(&membership.admission);
@@ -123,6 +124,7 @@ pub fn open_with_lag(
         disk_space: DiskSpace::new(home),
         erasure: ErasureState::new(home, &reader)?,
         charter_file: home.charter(),
+        versions_file: home.versions_in_use(),
         files: OpenFiles::new([home.store()]),
     };
     storage.expire_losers()?;
@@ -180,9 +182,7 @@ fn initial_backlog(
     mut touched: Vec<Subject>,
 ) -> Result<Backlog, Failure> {
     let backlog = Backlog::default();
-    // The change log does not show which mirrors lost their originals.
-    touched.extend(context.derived.mirrors.subjects());
-    // Nor does the change log show which entries are no longer continued by a successor.
+    // The change log does not show which entries are no longer continued by a successor.
     let succession = &context.derived.succession;
     touched.extend(context.derived.continuation_targets());
     for old in succession

@@ -1,87 +1,155 @@
 //! Pins the entry versions that this county has adopted or judged, for as long as our catalog
-//! references them.
+//! references them. Also maintains the private record of the versions in use.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::Change;
+use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_store::PinnedVersion;
 
 use super::Storage;
-use crate::derived::{Derived, Judgement, Subject};
+use crate::derived::{Derived, Judgement, PrivateVersions, Subject, VersionInUse};
 use kreisnetz_home::store;
 
 /// Returns the versions referenced by our adoptions and judgements.
-pub(crate) fn pinned_versions(derived: &Derived, own: PublisherId) -> BTreeSet<PinnedVersion> {
+pub fn pinned_versions(derived: &Derived, own: PublisherId) -> BTreeSet<PinnedVersion> {
     let judged = derived.judgements.by_author(own);
-    let judged = judged.flat_map(|judgement| judgement.pins.iter().map(version));
-    let adopted = derived.adoptions.by_adopter(own).map(|(_, adoption)| {
+    let judged = judged.flat_map(|judgement| judgement.pins.iter().filter_map(version));
+    let adoptions = derived.adoptions.by_adopter(own);
+    let adopted = adoptions.filter_map(|(_, adoption)| {
         let (publisher, slug) = adoption.target.clone();
-        (publisher, slug, adoption.about_digest)
+        Some((publisher, slug, derived.versions.digest(adoption)?))
     });
     adopted.chain(judged).collect()
 }
 
-fn version(pin: &EntryRef) -> PinnedVersion {
-    (pin.publisher(), pin.slug().clone(), pin.digest())
+fn version(to: &EntryRef) -> Option<PinnedVersion> {
+    Some((to.publisher(), to.slug().clone(), to.pin()?.1))
 }
 
 /// Returns the versions of `subject` referenced by our adoptions and judgements, as pairs of head
-/// sequence number and digest.
+/// sequence number and digest. `None` stands for a reference whose version is unknown.
 pub fn referenced_versions(
     derived: &Derived,
     own: PublisherId,
     subject: &Subject,
-) -> Vec<(u64, Digest)> {
+) -> Vec<Option<(u64, Digest)>> {
     let adopted = derived
         .adoptions
         .by_adopter(own)
         .filter(|(_, adoption)| adoption.target == *subject)
-        .map(|(_, adoption)| (adoption.about_seq, adoption.about_digest));
+        .map(|(_, adoption)| derived.versions.of(adoption).pin);
     let judged = derived
         .judgements
         .by_author(own)
         .flat_map(|judgement| &judgement.pins);
     let judged = judged
-        .filter(|pin| pin.publisher() == subject.0 && *pin.slug() == subject.1)
-        .map(|pin| (pin.seq(), pin.digest()));
+        .filter(|to| to.publisher() == subject.0 && *to.slug() == subject.1)
+        .map(EntryRef::pin);
     adopted.chain(judged).collect()
-}
-
-/// Returns the versions referenced by the adoptions and judgements in `changes`.
-fn versions_in(changes: &[Change], own: PublisherId) -> impl Iterator<Item = PinnedVersion> {
-    let entry = |change: &Change| match change {
-        Change::Put { entry, .. } => Entry::parse(entry).ok(),
-        Change::Withdraw { .. } => None,
-    };
-    changes.iter().filter_map(entry).flat_map(move |entry| {
-        let adopted = entry.adoption().map(|adoption| version(adoption.about()));
-        let judged = Judgement::from_entry(own, 0, &entry)
-            .map(|judgement| judgement.pins)
-            .unwrap_or_default();
-        adopted
-            .into_iter()
-            .chain(judged.iter().map(version))
-            .collect::<Vec<_>>()
-    })
 }
 
 impl Storage {
     /// Pins the versions that `changes` reference. This happens before signing, since a publisher
     /// may replace its version at any moment.
     pub fn pin_referenced(&mut self, changes: &[Change]) -> Result<(), Failure> {
-        let mut versions = pinned_versions(&self.derived.borrow(), self.own());
-        let before = versions.len();
-        versions.extend(versions_in(changes, self.own()));
-        if versions.len() == before {
+        let (derived, own) = (self.derived.borrow().clone(), self.own());
+        let mut private = PrivateVersions::clone(&derived.versions);
+        let mut pinned = pinned_versions(&derived, own);
+        let before = pinned.len();
+        for change in changes {
+            let key = (own, change.slug().clone());
+            let entry = match change {
+                Change::Put { entry, .. } => Entry::parse(entry).ok(),
+                Change::Withdraw { .. } => None,
+            };
+            let Some(entry) = entry else {
+                private.remove(&key);
+                continue;
+            };
+            if let Some(judgement) = Judgement::from_entry(own, 0, &entry) {
+                pinned.extend(judgement.pins.iter().filter_map(version));
+            }
+            pinned.extend(self.track_adoption(key, &entry, &mut private)?);
+        }
+        self.store_versions(private)?;
+        if pinned.len() == before {
             return Ok(());
         }
         self.store
-            .set_pinned(&versions)
+            .set_pinned(&pinned)
             .map(|_| ())
             .map_err(|error| store::storage_failure(&error))
+    }
+
+    /// Updates the record for an adoption that is about to be signed, and returns the version to
+    /// pin. A new record names no version, since only `adopt` knows which one runs.
+    fn track_adoption(
+        &self,
+        key: Subject,
+        entry: &Entry,
+        private: &mut PrivateVersions,
+    ) -> Result<Option<PinnedVersion>, Failure> {
+        let adoption = entry.adoption();
+        let about = adoption.as_ref().and_then(|view| view.about());
+        let Some(about) = about.filter(|about| about.pin().is_none()) else {
+            private.remove(&key);
+            return Ok(about.and_then(version));
+        };
+        let target = (about.publisher(), about.slug().clone());
+        let derived = self.derived.borrow().clone();
+        let subject = derived.adoptions.subject_of(&key);
+        let mut adoptions = subject
+            .into_iter()
+            .flat_map(|it| derived.adoptions.for_subject(it));
+        let before = adoptions.find(|it| it.adopter == key.0 && it.target == target);
+        let mut record = match (private.get(&key, &target), before) {
+            (Some(record), _) => record.clone(),
+            // If the record was lost, the current entry says nothing about the adopted one.
+            (None, Some(before)) => VersionInUse {
+                pin: before.pin,
+                name: None,
+            },
+            (None, None) => {
+                let leaf = self.store.reader().leaf(&target.0, &target.1);
+                let leaf = leaf.map_err(store::read_failure)?;
+                let pin = leaf.and_then(|leaf| Some((leaf.rev(), leaf.entry()?.0)));
+                VersionInUse { pin, name: None }
+            }
+        };
+        // A published version supersedes the recorded one, which must not come back later.
+        if adoption.as_ref().and_then(|view| view.version()).is_some() {
+            record.name = None;
+        }
+        let pinned = version(&about.clone().with_pin(record.pin));
+        private.set(key, target, record);
+        Ok(pinned)
+    }
+
+    /// Records the version in use for our adoption `slug`. Signs nothing.
+    pub(super) fn record_version(
+        &mut self,
+        slug: Slug,
+        about: &EntryRef,
+        name: Option<String>,
+    ) -> Result<(), Failure> {
+        let mut private = PrivateVersions::clone(&self.derived.borrow().versions);
+        let (target, pin) = ((about.publisher(), about.slug().clone()), about.pin());
+        private.set((self.own(), slug), target, VersionInUse { pin, name });
+        self.store_versions(private)?;
+        self.unpin_unreferenced()
+    }
+
+    fn store_versions(&self, private: PrivateVersions) -> Result<(), Failure> {
+        if *self.derived.borrow().versions != private {
+            private.save(&self.versions_file)?;
+            self.modify_derived(|derived| derived.versions = Arc::new(private));
+        }
+        Ok(())
     }
 
     /// Unpins versions that our entries no longer reference.

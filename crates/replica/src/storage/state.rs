@@ -14,7 +14,7 @@ use tokio::sync::{oneshot, watch};
 use super::admission::AdmissionTracker;
 use super::erasure_state::ErasureState;
 use super::open_files::OpenFiles;
-use crate::derived::update::{needs_update, update_repository, update_statements};
+use crate::derived::update::{needs_update, update_claim, update_statements};
 use crate::derived::{Derived, KnownPublisher, MembershipView, NOBODY, Postdated, Subject};
 use crate::index::backlog::Backlog;
 use crate::index::indexer::Indexer;
@@ -29,6 +29,7 @@ pub struct Storage {
     /// Detects deletion or replacement of the store file.
     pub(crate) files: OpenFiles,
     pub(crate) charter_file: std::path::PathBuf,
+    pub(crate) versions_file: std::path::PathBuf,
     /// `None` for a reader.
     pub(crate) signer: Option<Signer>,
     /// See [`StoreView::fork_changes`](super::StoreView::fork_changes).
@@ -70,11 +71,6 @@ impl Storage {
         for update in stored {
             let publisher = update.head().publisher;
             if let Some(known) = derived.publishers.get_mut(&publisher) {
-                // The publisher is no longer silent, so its entries supersede mirrors again. Force
-                // a recount.
-                if known.is_silent(self.clock.now()) {
-                    self.counted_on = Date::MIN;
-                }
                 known.set_head(update.head().clone(), self.clock.unix_ms());
                 if let Some(postdated) = Postdated::from_head(update.head(), self.clock.now()) {
                     known.postdated = Some(postdated);
@@ -110,8 +106,7 @@ impl Storage {
         let (reader, mut touched) = (self.store.reader(), subjects.to_vec());
         for subject in subjects {
             touched.extend(update_statements(subject, &mut derived, reader)?);
-            let mirrors = update_repository(subject, None, &BTreeMap::new(), &mut derived, reader);
-            touched.extend(mirrors?);
+            update_claim(subject, None, &BTreeMap::new(), &mut derived, reader)?;
         }
         if let Some(known) = catalog.and_then(|id| derived.publishers.get_mut(id)) {
             (known.head, known.conflict, known.issued) = (None, None, Arc::default());
@@ -162,9 +157,8 @@ impl Storage {
 
     /// Applies an update to `derived`. Returns the other entries that need reindexing:
     ///
-    /// - entries whose adopters changed,
-    /// - mirrors whose originals changed,
-    /// - the publisher's remaining entries, if its rural type changed.
+    /// These are the entries whose adopters changed. If the publisher's rural type
+    /// changed, the result also includes the publisher's unchanged entries.
     fn apply_update(
         &self,
         update: &VerifiedUpdate,
@@ -187,13 +181,7 @@ impl Storage {
             if needs_update(&subject, leaf.map(Leaf::kind), derived) {
                 touched.extend(update_statements(&subject, derived, reader)?);
             }
-            touched.extend(update_repository(
-                &subject,
-                leaf,
-                update.entries(),
-                derived,
-                reader,
-            )?);
+            update_claim(&subject, leaf, update.entries(), derived, reader)?;
         }
         if rural_type(derived) != before {
             let unchanged = update

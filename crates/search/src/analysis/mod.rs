@@ -65,6 +65,11 @@ pub(crate) struct Token {
 }
 
 impl Token {
+    /// Whether the token starts with the *E* of *E-Akte*, which means nothing on its own.
+    pub(crate) fn has_e_prefix(&self) -> bool {
+        self.joined.is_some() && self.parts.len() == 2 && self.parts[0].german.surface == "e"
+    }
+
     /// Returns the token as a single word, or `None` if its parts cannot be joined, as in
     /// *Tempo-30*.
     pub(crate) fn as_one_word(&self) -> Option<&QueryForm> {
@@ -76,7 +81,6 @@ impl Token {
 
 /// Analyzes a text, dropping stop words. A hyphenated word yields its parts and their
 /// concatenation.
-#[cfg(test)]
 pub(crate) fn words(text: &str, language: Language) -> Vec<Word> {
     stem::words(surfaces(text, language), language)
 }
@@ -114,8 +118,17 @@ fn for_each_raw_word(text: &str, mut visit: impl FnMut(&str, &dyn Fn() -> bool))
 }
 
 /// Tokenizes a query, dropping German and English stop words.
-pub(crate) fn tokenize_query(text: &str) -> Vec<Token> {
-    let text: String = text.nfc().collect();
+pub(crate) fn tokenize_query(typed: &str) -> Vec<Token> {
+    let mut text = String::new();
+    for word in typed.nfc().collect::<String>().split_whitespace() {
+        text.push_str(word);
+        // *E Akte* means *E-Akte*.
+        text.push(if word.eq_ignore_ascii_case("e") {
+            '-'
+        } else {
+            ' '
+        });
+    }
     let capitals = Capitalization::from_text(&text);
     let tokens = groups::split(&text).map(|group| Token {
         text: group

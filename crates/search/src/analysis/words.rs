@@ -38,9 +38,9 @@ pub(crate) fn is_stop_word(word: &str, language: Language) -> bool {
 }
 
 /// Whether an unfolded word is a filler, i.e. a word that only serves to phrase a question. The
-/// verb *sucht* is a filler, but the noun *Sucht* is not.
+/// verbs *sucht* and *wissen* are fillers, but the nouns *Sucht* and *Wissen* are not.
 pub(crate) fn is_filler(typed: &str) -> bool {
-    typed != "Sucht" && FILLER.contains(&fold(typed, Language::German))
+    typed == "wissen" || (typed != "Sucht" && FILLER.contains(&fold(typed, Language::German)))
 }
 
 /// Whether a word is so generic that it applies to most entries. Sharing a stem with a generic word
@@ -59,7 +59,7 @@ pub(crate) fn is_part(word: &str, hash: u64) -> bool {
     PART_HASHES.contains(&hash) && PARTS.contains(word)
 }
 
-#[cfg(test)]
+/// Like [`is_part`], without a precomputed hash.
 pub(crate) fn is_listed(word: &str) -> bool {
     PARTS.contains(word)
 }

@@ -6,6 +6,8 @@ mod judged;
 mod judged_set;
 mod lifecycle;
 mod queries;
+mod share;
+mod wording;
 
 use kreisnetz_search::{Document, Index};
 

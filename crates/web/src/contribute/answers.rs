@@ -6,6 +6,7 @@ use kreisnetz_api::{Entry, Problem};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::text::{clean_line, clean_paragraphs};
 use kreisnetz_entries::vocabulary::STAGE;
+use kreisnetz_present::wording::text::line;
 use serde_json::{Value, json};
 
 use super::questions::{CONTACT_PARTS, COST_PARTS, COST_ROWS_MAX, Form, Input, Question};
@@ -40,15 +41,25 @@ pub(super) struct FormValues(Vec<(String, String)>);
 
 impl FormValues {
     /// Returns the initial values of a new form.
-    pub(super) fn suggested(ui: &Ui<'_>) -> Self {
+    pub(super) fn suggested(ui: &Ui<'_>, about: Option<&Entry>) -> Self {
         let deadline = ui.now.day().date().saturating_add(REQUEST_MONTHS.months());
-        Self(vec![
-            (
-                "title".to_owned(),
-                ui.parameter("title").unwrap_or_default().to_owned(),
+        let mut values = vec![("deadline", deadline.to_string())];
+        match about.filter(|about| about.kind == Kind::SupportRequest.name()) {
+            // The author only has to add a contact to join another county's request.
+            Some(request) => {
+                let title = ui.source.title(&request.reference, Language::German);
+                values.extend(title.map(|title| ("title", line(&title))));
+                values.push(("need", Language::German.say("form-request-same")));
+                values.push(("forms", "advice".to_owned()));
+                values.extend(request.topics.iter().map(|topic| ("topics", topic.clone())));
+            }
+            None => values.extend(
+                ui.parameter("title")
+                    .map(|title| ("title", title.to_owned())),
             ),
-            ("deadline".to_owned(), deadline.to_string()),
-        ])
+        }
+        let values = values.into_iter();
+        Self(values.map(|(key, value)| (key.to_owned(), value)).collect())
     }
 
     pub(super) fn parse(body: &[u8]) -> Self {
@@ -104,8 +115,22 @@ impl FormValues {
         match (form.kind, about) {
             (Kind::Adoption, Some(about)) => {
                 let slug = about.reference.rsplit('/').next().unwrap_or_default();
-                name = format!("nachnutzung-{slug}");
-                fields.push(("about", json!(about.reference)));
+                if let Some(product) = &about.product {
+                    name = slug.to_owned();
+                    let mut table = json!({ "name": about.title });
+                    // Without a vendor, the draft needs an address even if none is confirmed.
+                    let stated = (product.addresses.first()).filter(|_| product.vendor.is_none());
+                    let url = product.url.as_ref().or(stated.map(|it| &it.url));
+                    for (key, value) in [("url", url), ("vendor", product.vendor.as_ref())] {
+                        if let Some(value) = value {
+                            table[key] = json!(value);
+                        }
+                    }
+                    fields.push(("product", table));
+                } else {
+                    name = format!("nachnutzung-{slug}");
+                    fields.push(("about", json!(about.reference)));
+                }
                 if self.one("stage") == "operation" {
                     fields.push(("confirmed_on", json!(ui.now.day())));
                 }

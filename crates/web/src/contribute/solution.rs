@@ -3,6 +3,7 @@
 use askama::Template;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{Entry, ShowData};
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema;
 use kreisnetz_present::wording::text::line;
 
@@ -26,7 +27,8 @@ struct Page<'a> {
 pub(super) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let words = ui.parameter("q").unwrap_or_default();
     let mut request = ui.search_request(HITS_MAX);
-    let kinds = schema::names(|schema| schema.adoptable);
+    // A product is found through an adoption of it.
+    let kinds = schema::names(|schema| schema.adoptable || schema.name == Kind::Adoption.name());
     request.kind = kinds.into_iter().map(str::to_owned).collect();
     words.clone_into(&mut request.q);
     request.sort = words.is_empty().then(|| "adopters".to_owned());

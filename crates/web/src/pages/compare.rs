@@ -37,11 +37,13 @@ const GROUPS: [(&str, &[&str]); 3] = [
     (
         "web-compare-costs",
         &[
+            "free",
             "five_years_range",
             "once_range",
             "year_range",
             "unit_prices",
             "effort_days_range",
+            "outliers",
         ],
     ),
     ("web-compare-operation", &[]),
@@ -80,10 +82,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         let mut table_row = Row::new(cells(ui, data, &row), false);
         let (group, _) = position(row.key);
         if are_solutions && last_group.replace(group) != Some(group) {
-            table_row.group = match GROUPS[group].0 {
-                key @ "web-compare-costs" => ui.say_ours(key, "web-costs"),
-                key => ui.say(key),
-            };
+            table_row.group = ui.say(GROUPS[group].0);
         }
         rows.push(table_row);
     }
@@ -182,7 +181,7 @@ fn cells(ui: &Ui<'_>, data: &CompareData, row: &comparison::Row<'_>) -> Vec<Cell
         _ => None,
     };
     let ranges = row.values.iter().filter_map(cost_range);
-    let highest = ranges.map(|range| range.max_cents).max();
+    let highest = ranges.map(|range| range.median_cents).max();
     let mut cells = vec![Cell::new(&row.label)];
     for ((value, text), item) in row.values.iter().zip(&row.texts).zip(&data.items) {
         let money = |range| {
@@ -190,7 +189,7 @@ fn cells(ui: &Ui<'_>, data: &CompareData, row: &comparison::Row<'_>) -> Vec<Cell
         };
         cells.push(match (row.key, cost_range(value)) {
             ("five_years_range", Some(range)) => {
-                money(range).share(range.max_cents, highest.unwrap_or_default())
+                money(range).share(range.median_cents, highest.unwrap_or_default())
             }
             (_, Some(range)) => money(range),
             ("licence", _) => Cell::new(text).note(ui.licence_meaning(item).unwrap_or_default()),

@@ -9,12 +9,13 @@ use kreisnetz_api::i18n::{args, utc_day};
 use kreisnetz_api::{ApiResponse, Freshness, InboxKind, ShowData};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_present::wording::entry::age_warnings;
+use kreisnetz_present::wording::recalls;
 use kreisnetz_present::wording::text::{capitalize, join_nonempty, line, quoted};
 use kreisnetz_present::wording::{self, findings, labels};
 
 use crate::exchange::Response;
 use crate::links::{Link, encode_segments, external_host};
-use crate::rich_text::{self, Block};
+use crate::rich_text::{self, Block, Span};
 use crate::table::{Detail, Figure, Table};
 use crate::ui::{Ui, full_name};
 
@@ -33,6 +34,8 @@ struct Page<'a> {
     figures: Vec<Figure>,
     description: Vec<Block>,
     fields: fields::Fields,
+    /// Providers, procurement, offers, papers and notes.
+    sourcing: Vec<Detail>,
     adopters: Table,
     costs: Table,
     findings: Vec<Finding>,
@@ -85,7 +88,7 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
     let (data, language) = (&response.data, ui.language);
     let entry = &data.entry;
     let kicker = [
-        Some(labels::kind(language, &entry.kind)),
+        Some(wording::solution::kind(language, entry)),
         wording::entry::asset_type(language, data),
         Some(labels::topics(language, entry, " · ")),
     ];
@@ -105,6 +108,7 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
         figures: usage::figures(ui, data),
         description: data.description.iter().flat_map(|text| rich_text::blocks(text.as_untrusted())).collect(),
         fields: fields::Fields::new(ui, data),
+        sourcing: sourcing(ui, data),
         adopters: usage::adopter_table(ui, data),
         costs: usage::cost_table(ui, data),
         findings: finding_list(ui, data),
@@ -132,6 +136,9 @@ fn notices(ui: &Ui<'_>, response: &ApiResponse<ShowData>) -> Vec<Notice> {
     let mut add = |level, text, link| notices.push(Notice { level, text, link });
     if entry.freshness == Freshness::Withdrawn {
         add("bad", ui.say("web-recalled"), None);
+    }
+    for (text, is_in_force) in recalls::beside_entry(ui.language, data) {
+        add(if is_in_force { "bad" } else { "plain" }, text, None);
     }
     for text in age_warnings(ui.language, entry) {
         add("warn", capitalize(&text), None);
@@ -162,6 +169,9 @@ fn notices(ui: &Ui<'_>, response: &ApiResponse<ShowData>) -> Vec<Notice> {
             Some(Link::new(ui.say("web-changes"), ui.to("/new"))),
         );
     }
+    if let Some(join) = data.need.as_ref().and_then(|need| ui.join_link(need)) {
+        add("plain", ui.say("web-need-question"), Some(join));
+    }
     if let Some(asset) = data
         .body
         .get("uses")
@@ -172,16 +182,39 @@ fn notices(ui: &Ui<'_>, response: &ApiResponse<ShowData>) -> Vec<Notice> {
     notices
 }
 
+/// The texts come from other publishers than the entry's, so URLs in them are not linked.
+fn sourcing(ui: &Ui<'_>, data: &ShowData) -> Vec<Detail> {
+    let mut facts = wording::sourcing::facts(ui.language, data, LISTED_MAX);
+    facts.extend(wording::sourcing::notes(
+        ui.language,
+        data,
+        LISTED_MAX,
+        usize::MAX,
+    ));
+    let spans = |fact: &wording::Fact| match &fact.see {
+        Some(reference) => vec![Span::link(&fact.text, ui.entry_href(reference))],
+        None => vec![Span::plain(&fact.text)],
+    };
+    facts
+        .chunk_by(|a, b| a.name == b.name)
+        .map(|group| Detail {
+            name: group[0].name.clone(),
+            lines: group.iter().map(spans).collect(),
+        })
+        .collect()
+}
+
 fn finding_list(ui: &Ui<'_>, data: &ShowData) -> Vec<Finding> {
     const CHARS_MAX: usize = 600;
-    let reports = data.findings().into_iter().map(|note| Finding {
+    let report = |note: &kreisnetz_api::JudgementInfo| Finding {
         text: capitalize(&findings::finding(ui.language, note, CHARS_MAX)),
         source: Link::new(line(&note.title), ui.entry_href(&note.reference)),
         notes: findings::scope(ui.language, note, CHARS_MAX)
             .into_iter()
             .chain(findings::replies(ui.language, note))
+            .chain(findings::omitted(ui.language, note))
             .collect(),
-    });
+    };
     let lessons = data.all_adopters().filter_map(|adopter| {
         Some(Finding {
             text: quoted(ui.language, adopter.experience.lessons.as_ref()?, CHARS_MAX),
@@ -197,15 +230,22 @@ fn finding_list(ui: &Ui<'_>, data: &ShowData) -> Vec<Finding> {
             )],
         })
     });
-    reports.chain(lessons).collect()
+    // Every county is quoted once before any county is quoted again.
+    let further = data.further_findings().into_iter().map(report);
+    let first = data.findings().into_iter().map(report);
+    first.chain(lessons).chain(further).collect()
 }
 
 /// Returns the contact of the most similar adopter, falling back to the publisher's.
 fn contact(ui: &Ui<'_>, data: &ShowData) -> Option<Detail> {
     let closest = data.closest_adopter().filter(|_| ui.has_county());
     let adopter = closest.and_then(|adopter| {
+        let key = match adopter.distance {
+            Some(_) => "web-step-closest",
+            None => "web-step-adopter",
+        };
         Some(Detail::contact(
-            ui.fill("web-step-closest", &adopter.publisher.name),
+            ui.fill(key, &adopter.publisher.name),
             adopter.experience.contact.as_ref()?,
         ))
     });

@@ -5,7 +5,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{args, utc_day};
 use kreisnetz_api::{InboxItem, InboxKind, Moment, ShowRequest};
 use kreisnetz_present::wording::text::line;
-use kreisnetz_present::wording::{difference, labels, notices};
+use kreisnetz_present::wording::{difference, labels, notices, recalls};
 
 use crate::exchange::Response;
 use crate::table::Detail;
@@ -72,11 +72,15 @@ impl Message {
             label: ui.say(&format!("web-news-label-{what}")),
             is_recall: matches!(
                 item.what,
-                InboxKind::Recall | InboxKind::Blocked | InboxKind::FilesUnconfirmed
+                InboxKind::Recall
+                    | InboxKind::Blocked
+                    | InboxKind::FilesUnconfirmed
+                    | InboxKind::FilesChanged
             ),
             title: title.as_ref().map_or_else(|| item.reference.clone(), line),
             href: ui.entry_href(&item.reference),
             text: notices::text(ui.language, item)
+                .or_else(|| recalls::release_notes(ui.language, item))
                 .unwrap_or_else(|| ui.text(&format!("web-news-text-{what}"), &args)),
             details: Vec::new(),
         }
@@ -88,6 +92,9 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     for item in ui.overview.news.iter().take(MESSAGES_MAX) {
         let mut message = Message::new(ui, item);
         if !item.what.needs_decision() {
+            if let Some(note) = notices::held_back(ui.language, item) {
+                message.text = format!("{} {note}", message.text);
+            }
             other.push(message);
             continue;
         }
@@ -120,7 +127,7 @@ pub(crate) fn feed(ui: &Ui<'_>) -> Result<Response, Failure> {
 fn details(ui: &Ui<'_>, item: &InboxItem) -> Option<Vec<Detail>> {
     let command = |key| Detail::new(ui.say("web-news-command"), [ui.fill(key, &item.reference)]);
     match item.what {
-        InboxKind::Recall => {
+        InboxKind::Recall | InboxKind::FilesChanged => {
             let contact = ui.show(&item.reference).ok()?.data.contact?;
             Some(vec![Detail::contact(ui.say("web-ask"), &contact)])
         }

@@ -1,9 +1,9 @@
-//! The council paper, for printing or opening in a word processor.
+//! The council paper and the record of a search, for printing or opening in a word processor.
 
 use askama::Template;
-use kreisnetz_api::PaperRequest;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_present::paper::{Block, Paper, TableCell};
+use kreisnetz_api::{PaperRequest, SearchRequest};
+use kreisnetz_present::paper::{Block, Paper, RECORD_HITS_MAX, TableCell};
 
 use crate::exchange::Response;
 use crate::table::{Cell, Row, Table};
@@ -14,13 +14,48 @@ use crate::ui::Ui;
 struct Page<'a> {
     ui: &'a Ui<'a>,
     paper: Paper,
+    title: String,
+    hint: String,
+    download: String,
 }
 
 pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
+    let paper = paper(ui)?;
     Response::html(&Page {
         ui,
-        paper: paper(ui)?,
+        title: format!("{}: {}", ui.say("web-paper"), paper.title),
+        hint: ui.say("web-paper-hint"),
+        download: ui.same_at("/paper.doc"),
+        paper,
     })
+}
+
+pub(crate) fn record_page(ui: &Ui<'_>) -> Result<Response, Failure> {
+    let paper = record(ui)?;
+    Response::html(&Page {
+        ui,
+        title: paper.title.clone(),
+        hint: ui.say("web-record-hint"),
+        download: ui.same_at("/record.doc"),
+        paper,
+    })
+}
+
+pub(crate) fn record_document(ui: &Ui<'_>) -> Result<Response, Failure> {
+    let name = format!("{}.doc", ui.say("web-file-record"));
+    Ok(Response::new("application/msword", record(ui)?.html()?).attachment(name))
+}
+
+fn record(ui: &Ui<'_>) -> Result<Paper, Failure> {
+    let request = SearchRequest {
+        limit: Some(RECORD_HITS_MAX),
+        offset: 0,
+        // The page searches all kinds by listing them, which is no filter worth recording.
+        kind: ui.all("kind"),
+        ..super::search::request(ui)
+    };
+    let response = ui.source.search(&request)?;
+    Ok(Paper::search_record(&response, &ui.overview, ui.language))
 }
 
 pub(crate) fn document(ui: &Ui<'_>) -> Result<Response, Failure> {

@@ -78,9 +78,16 @@ pub(crate) fn feed(ui: &Ui<'_>, search: SearchRequest) -> Result<Response, Failu
 /// Renders `robots.txt`, which keeps crawlers away from the endless filter combinations.
 pub(crate) fn robots(ui: &Ui<'_>) -> Response {
     let (base, sitemap) = (&ui.settings.base_path, ui.url("/sitemap.xml"));
-    let rules = ["/entries?", "/entries.", "/compare", "/map?", "/map."]
-        .map(|path| format!("Disallow: {base}{path}\n"))
-        .concat();
+    let rules = [
+        "/entries?",
+        "/entries.",
+        "/compare",
+        "/record",
+        "/map?",
+        "/map.",
+    ]
+    .map(|path| format!("Disallow: {base}{path}\n"))
+    .concat();
     Response::new(
         TEXT,
         format!("User-agent: *\n{rules}\nSitemap: {sitemap}\n"),

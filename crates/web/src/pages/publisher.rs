@@ -1,6 +1,7 @@
 //! The profile of a county or another publisher.
 
 use askama::Template;
+use kreisnetz_api::facets::OTHER_KINDS;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, utc_day};
 use kreisnetz_api::{Admission, PublisherData, PublisherRequest, SearchRequest, ShowData};
@@ -55,16 +56,15 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
         sort: Some("adopters".to_owned()),
         ..ui.search_request(ROWS_MAX)
     };
-    let mut offered = ui
+    let kinds = schema::names(|schema| schema.listing >= Listing::Publisher).into_iter();
+    let offered = ui
         .source
         .search(&SearchRequest {
             publisher: vec![publisher.id.clone()],
+            kind: kinds.chain([OTHER_KINDS]).map(str::to_owned).collect(),
             ..by_use.clone()
         })?
         .data;
-    offered.items.retain(|hit| {
-        schema::by_name(&hit.entry.kind).is_none_or(|schema| schema.listing >= Listing::Publisher)
-    });
     let adopted = ui
         .source
         .search(&SearchRequest {

@@ -3,13 +3,13 @@
 mod facets;
 
 use askama::Template;
-use kreisnetz_api::facets::Facet;
+use kreisnetz_api::facets::{Facet, PRODUCTS};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{SearchData, SearchRequest, quoted_words};
 use kreisnetz_entries::{county, schema};
 use kreisnetz_present::sheet;
-use kreisnetz_present::wording::labels;
 use kreisnetz_present::wording::text::{join_nonempty, line};
+use kreisnetz_present::wording::{labels, solution};
 
 use crate::exchange::Response;
 use crate::links::Link;
@@ -45,8 +45,15 @@ struct Page<'a> {
 }
 
 pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
-    let request = request(ui);
-    let response = ui.source.search(&request)?;
+    let mut request = request(ui);
+    // The county in `like` is typed by hand, so a wrong name must not end in an error page.
+    let (response, unknown) = match ui.source.search(&request) {
+        Err(failure) if request.like.take().is_some() => {
+            let note = failure.message(ui.language);
+            (ui.source.search(&request)?, Some(note))
+        }
+        result => (result?, None),
+    };
     let (data, words) = (&response.data, request.q.as_str());
     let mut notes: Vec<_> = response
         .warnings
@@ -59,6 +66,9 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
             quoted_words(ui.language, data.not_found.iter().map(String::as_str)),
         ));
     }
+    notes.extend(unknown);
+    let peers = data.like.iter();
+    notes.extend(peers.map(|group| solution::peer_group(ui.language, group)));
     let orders = ["relevance", "adopters", "similar", "fresh"].into_iter();
     let orders = orders.filter(|order| *order != "similar" || ui.has_county());
     let orders = orders.map(|order| {
@@ -125,6 +135,7 @@ pub(crate) fn request(ui: &Ui<'_>) -> SearchRequest {
         q: ui.parameter("q").unwrap_or_default().to_owned(),
         all: ui.parameter("all").is_some(),
         sort: ui.parameter("sort").map(str::to_owned),
+        like: ui.parameter("like").map(str::to_owned),
         offset: (page_number(ui) - 1) * PAGE_SIZE,
         ..ui.search_request(PAGE_SIZE)
     };
@@ -153,10 +164,13 @@ fn tabs(ui: &Ui<'_>, data: &SearchData) -> Vec<Link> {
         .get("kind")
         .into_iter()
         .flatten()
-        .filter(|kind| listed.contains(&kind.value))
+        .filter(|kind| listed.contains(&kind.value) || kind.value == PRODUCTS)
     {
         let label = schema::by_name(&kind.value).map_or_else(
-            || ui.say("web-kinds-other"),
+            || match kind.value.as_str() {
+                PRODUCTS => ui.say("web-products"),
+                _ => ui.say("web-kinds-other"),
+            },
             |schema| schema.label(ui.language.tag()).plural.to_owned(),
         );
         let link = Link::new(label, ui.with_parameter("kind", &kind.value));

@@ -1,10 +1,11 @@
 //! The start page.
 
 use askama::Template;
+use kreisnetz_api::facets::PRODUCTS;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{SearchHit, SearchRequest};
 use kreisnetz_entries::schema::{self, Listing};
-use kreisnetz_present::wording::{labels, notices};
+use kreisnetz_present::wording::{labels, notices, related, text};
 
 use super::news::Message;
 use crate::exchange::Response;
@@ -15,6 +16,8 @@ use crate::ui::Ui;
 
 /// Number of rows per list.
 const ROWS: usize = 3;
+/// Maximum number of open requests listed.
+const NEEDS_MAX: usize = 5;
 /// Maximum number of hits that are examined for one list.
 const HITS_MAX: u64 = 60;
 
@@ -27,9 +30,48 @@ struct Page<'a> {
     germany: &'static Geometry,
     members: Vec<&'static Shape>,
     news: Vec<Message>,
+    needs: Vec<NeedRow>,
     topics: Vec<Link>,
     /// Headings with their entries.
     lists: [(String, Vec<Teaser>); 2],
+}
+
+impl Page<'_> {
+    fn is_empty(&self) -> bool {
+        self.lists.iter().all(|(_, teasers)| teasers.is_empty())
+    }
+
+    /// Returns the slug of the own county. Empty for a reader and on the public page.
+    fn own_county(&self) -> &str {
+        let own = self.ui.overview.own.as_ref();
+        own.filter(|own| own.ags.is_some())
+            .map_or("", |own| &own.slug)
+    }
+
+    fn all_needs(&self) -> String {
+        let parameters = [("kind", "support-request"), ("sort", "fresh")];
+        self.ui.href("/entries", parameters)
+    }
+}
+
+/// An open support request.
+struct NeedRow {
+    request: Link,
+    /// Language of the title.
+    lang: String,
+    needed_by: String,
+    join: Option<Link>,
+}
+
+fn needs(ui: &Ui<'_>) -> Result<Vec<NeedRow>, Failure> {
+    let needs = ui.source.needs(NEEDS_MAX, ui.language)?.into_iter();
+    let rows = needs.map(|need| NeedRow {
+        request: Link::new(text::line(&need.title), ui.entry_href(&need.reference)),
+        needed_by: related::needed_by(ui.language, &need),
+        join: ui.join_link(&need),
+        lang: need.lang,
+    });
+    Ok(rows.collect())
 }
 
 /// Returns the first hits that are still supported. Skips a hit if it is discontinued or its
@@ -60,14 +102,15 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         kind: kinds.into_iter().map(str::to_owned).collect(),
         ..ui.search_request(ROWS as u64)
     };
-    let (title, proven_title, order) = if ui.has_county() {
-        ("web-start", "web-start-proven", "similar")
+    let (title, order) = if ui.has_county() {
+        ("web-start", "similar")
     } else {
-        ("web-public-start", "web-start-used", "adopters")
+        ("web-public-start", "adopters")
     };
-    let proven = SearchRequest {
+    let used = SearchRequest {
         sort: Some(order.to_owned()),
         min_adopters: Some(1),
+        kind: [&solutions.kind[..], &[PRODUCTS.to_owned()]].concat(),
         ..solutions.clone()
     };
     let fresh = SearchRequest {
@@ -99,6 +142,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
             .take(ROWS)
             .map(|item| Message::new(ui, item))
             .collect(),
+        needs: needs(ui)?,
         topics: topics
             .iter()
             .map(|topic| {
@@ -109,6 +153,9 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
                 .note(ui.number(topic.count))
             })
             .collect(),
-        lists: [list(proven_title, proven)?, list("web-start-fresh", fresh)?],
+        lists: [
+            list("web-start-used", used)?,
+            list("web-start-fresh", fresh)?,
+        ],
     })
 }

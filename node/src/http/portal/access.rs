@@ -13,6 +13,7 @@ use axum::response::IntoResponse;
 use ipnet::IpNet;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_home::config::Web;
+use kreisnetz_net::public_ip::is_private;
 
 use super::hosts::{Hosts, is_loopback_name, misdirected};
 use crate::http::Peer;
@@ -116,13 +117,6 @@ fn forwarded_for(request: &Request) -> Option<Vec<IpAddr>> {
         }
     }
     Some(addresses)
-}
-
-const fn is_private(ip: IpAddr) -> bool {
-    match ip {
-        IpAddr::V4(ip) => ip.is_loopback() || ip.is_private() || ip.is_link_local(),
-        IpAddr::V6(ip) => ip.is_loopback() || ip.is_unique_local() || ip.is_unicast_link_local(),
-    }
 }
 
 #[cfg(test)]

@@ -11,8 +11,8 @@ use iroh::endpoint::presets;
 use iroh::protocol::Router;
 use iroh::{Endpoint, RelayMode};
 use iroh_blobs::format::collection::Collection;
-use iroh_blobs::ticket::BlobTicket;
 use iroh_blobs::store::fs::FsStore;
+use iroh_blobs::ticket::BlobTicket;
 use iroh_blobs::{BlobFormat, BlobsProtocol};
 use tokio::runtime::Runtime;
 

@@ -47,16 +47,28 @@ impl Summary {
 impl Publisher {
     /// Creates a publisher of class `partner` with keys derived from `name`.
     pub(crate) fn new(network: Id, name: &str) -> Self {
+        Self::with_ags(network, name, None)
+    }
+
+    /// Creates a county or a municipality, depending on the length of `ags`, or else a partner.
+    pub(crate) fn with_ags(network: Id, name: &str, ags: Option<&str>) -> Self {
         let root = key(&format!("{name}: root"));
         let keys = vec![cbor::bytes(root.verifying_key())];
-        let inception = cbor::map([
+        let class = match ags.map(str::len) {
+            None => "partner",
+            Some(5) => "county",
+            Some(_) => "municipality",
+        };
+        let fields = [
             ("v", 1.into()),
-            ("class", "partner".into()),
+            ("class", class.into()),
             ("name", name.into()),
             ("network", cbor::bytes(network)),
             ("keys", Value::Array(keys)),
             ("threshold", 1.into()),
-        ]);
+        ];
+        let ags = ags.map(|ags| ("ags", ags.into()));
+        let inception = cbor::map(fields.into_iter().chain(ags));
         let inception = sign("kreisnetz/inception/1", &inception, &[&root]);
         let publisher = Self::impersonating(network, cbor::sha256(&inception), name);
         Self {

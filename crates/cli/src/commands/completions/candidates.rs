@@ -156,7 +156,9 @@ fn values(process: &mut Process<'_>, command: &str, arg: &Arg, typed: &str) -> V
         (_, "publisher" | "adopted_by", _) | (_, _, "COUNTY") => {
             stored(process, Stored::Members, typed)
         }
-        ("draft" | "publish" | "withdraw", _, "SLUG") => stored(process, Stored::Drafts, typed),
+        ("draft" | "publish" | "withdraw" | "recall", _, "SLUG") => {
+            stored(process, Stored::Drafts, typed)
+        }
         _ => (arg.get_possible_values().iter())
             .map(|value| value.get_name().to_owned())
             .collect(),

@@ -1,9 +1,11 @@
 //! `search -o` and `export csv`: writes all hits as a table.
 
+use std::collections::BTreeSet;
+
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{SearchData, SearchRequest};
 use kreisnetz_present::sheet;
-use kreisnetz_search::limits::OFFSET_MAX;
+use kreisnetz_search::limits::{FACET_VALUES_MAX, OFFSET_MAX};
 
 use super::Query;
 use crate::connect::open;
@@ -28,7 +30,7 @@ pub(crate) async fn run(session: &mut Session<'_>, args: Query) -> Result<u8, Fa
         })
         .await?
         .data;
-    let mut hits = Vec::new();
+    let (mut hits, mut solutions) = (Vec::new(), BTreeSet::new());
     for mut part in split_by_publisher(&request, &results, limit) {
         loop {
             let page_size = limit.map_or(PAGE_SIZE, |limit| {
@@ -44,7 +46,11 @@ pub(crate) async fn run(session: &mut Session<'_>, args: Query) -> Result<u8, Fa
                 break;
             }
             part.offset += page.len() as u64;
-            hits.extend(page);
+            // A search that is split finds a product once for each of its users.
+            hits.extend(page.into_iter().filter(|hit| {
+                let product = hit.entry.product.as_ref().and(hit.solution.as_ref());
+                product.is_none_or(|solution| solutions.insert(solution.reference.clone()))
+            }));
         }
     }
     if fail_empty && hits.is_empty() {
@@ -75,11 +81,10 @@ fn split_by_publisher(
         .get("publisher")
         .map(Vec::as_slice)
         .unwrap_or_default();
-    let covers_all_hits = publishers
-        .iter()
-        .map(|publisher| publisher.count)
-        .sum::<u64>()
-        == results.total;
+    // A solution is counted for each publisher that has an entry in it.
+    let counted: u64 = publishers.iter().map(|publisher| publisher.count).sum();
+    let covers_all_hits = counted == results.total
+        || (counted > results.total && publishers.len() < FACET_VALUES_MAX);
     if request.offset > 0 || limit.unwrap_or(results.total) <= OFFSET_MAX as u64 || !covers_all_hits
     {
         return vec![request.clone()];

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::health::CheckId;
+use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_api::{ApiResponse, Check, Level, NodeState, Source, StatusData, terminal};
 use kreisnetz_home::Instance;
@@ -128,10 +128,20 @@ pub(crate) fn line(
     }
 }
 
-/// Maps the node's state to an exit code. A response from the store means that no node is running.
+/// Reports a publisher without a running node as stopped, since only servers are monitored.
+pub(super) fn require_node(data: &mut StatusData, language: Language) {
+    if data.uptime_s.is_none() && data.reader.is_none() && !data.is_stopped() {
+        let mut checks = Checks::new(language);
+        checks.report(CheckId::Stopped, &args![]);
+        data.checks.splice(..0, checks.finish(false));
+        data.state = NodeState::NotReady;
+    }
+}
+
+/// Maps the node's state to an exit code.
 pub(super) fn exit_code(response: &ApiResponse<StatusData>) -> u8 {
     let slug = match (response.source, response.data.state) {
-        (Source::Store, _) if response.data.reader.is_none() => ErrorCode::NodeNotRunning,
+        (Source::Store, _) if response.data.is_stopped() => ErrorCode::NodeNotRunning,
         (_, NodeState::Ready) => return 0,
         (_, NodeState::Degraded) => ErrorCode::Degraded,
         (_, NodeState::NotReady) => ErrorCode::NotReady,

@@ -21,6 +21,8 @@ fn adoption(reference: &str, state: &str) -> AdoptionItem {
         newer: false,
         confirm_by: None,
         note: None,
+        product: None,
+        contract: Default::default(),
         cost: AdoptionCost {
             once_cents: None,
             year_cents: None,
@@ -32,6 +34,15 @@ fn adoption(reference: &str, state: &str) -> AdoptionItem {
         silent_since: None,
         provider_state: Some(state.into()),
     }
+}
+
+#[test]
+fn recall_marks_the_version_in_use() {
+    let mut item = adoption("uelzen/kuubu", "recalled");
+    (item.latest_version, item.newer) = (Some("2.2.0".into()), true);
+    let data = wrap_response(AdoptionsData { items: vec![item] });
+    let text = adoptions::render(&data, &screen(Language::German));
+    assert!(text.contains("2.1.0 (zurückgerufen) → 2.2.0"), "{text}");
 }
 
 #[test]

@@ -44,8 +44,11 @@ fn search_response() -> ApiResponse<SearchData> {
         usage: Default::default(),
         stated: None,
         same_list: Vec::new(),
+        solution: None,
+        peer_uses: Vec::new(),
     };
     wrap_response(SearchData {
+        like: None,
         suggestions: Vec::new(),
         query: "ehrenamtlich".into(),
         terms: vec!["ehrenamt".into()],
@@ -55,6 +58,8 @@ fn search_response() -> ApiResponse<SearchData> {
         total: 3,
         hidden_expired: 2,
         catalogs: 41,
+        oldest_catalog: None,
+        newest_catalog: None,
         took_ms: 4,
         facets: BTreeMap::new(),
         items: (1..).zip(entries).map(hit).collect(),
@@ -90,6 +95,7 @@ fn kuubu(language: Language) -> ApiResponse<ShowData> {
     };
     wrap_response(ShowData {
         entry,
+        recalls: Vec::new(),
         description: None,
         body: serde_json::Map::new(),
         contact: None,
@@ -109,6 +115,7 @@ fn kuubu(language: Language) -> ApiResponse<ShowData> {
         }],
         ended_list: Vec::new(),
         costs: Default::default(),
+        sourcing: Default::default(),
         alternative: None,
         size: None,
         service_judgements_list: Vec::new(),
@@ -119,7 +126,9 @@ fn kuubu(language: Language) -> ApiResponse<ShowData> {
         similar_list: Vec::new(),
         measures_list: vec![],
         matches_list: vec![],
+        need: None,
         same_list: Vec::new(),
+        solution: None,
         diff: None,
         versions: Vec::new(),
         signed,
@@ -260,7 +269,7 @@ fn reports_unmatched_words() {
     results.data.not_found = vec!["Quxolibrax".into()];
     assert!(
         search::render(&results, &screen(Language::German))
-            .contains("\nIn keinem Eintrag: „Quxolibrax“\n")
+            .contains("\nNicht gefunden: „Quxolibrax“\n")
     );
 }
 
@@ -408,10 +417,13 @@ fn message(what: InboxKind, id: &str, reference: &str) -> InboxItem {
         title: Some("kuubu".into()),
         version_before: Some("2.1.0".into()),
         version_after: None,
+        release_notes: None,
+        recall: None,
         stage: None,
         reason: None,
         other_users: Vec::new(),
         problems: Vec::new(),
+        more: 0,
         read: false,
         next: format!("kreisnetz show {reference}"),
     }

@@ -39,6 +39,10 @@ fn kuubu() -> SearchHit {
     };
     let mut usage = Usage::default();
     usage.costs.year = Some(CostRange {
+        median_cents: 510_050,
+        outliers: 0,
+        only: None,
+        is_total: false,
         min_cents: 390_000,
         max_cents: 510_050,
         sureness: CostConfidence::Settled,
@@ -55,6 +59,8 @@ fn kuubu() -> SearchHit {
         usage,
         stated: Some(stated),
         same_list: Vec::new(),
+        solution: None,
+        peer_uses: Vec::new(),
     }
 }
 
@@ -134,7 +140,7 @@ fn comparison_keeps_text_and_number_types() {
         column(&sheet, "Verglichen"),
         [
             "Lizenz",
-            "Evaluationen",
+            "Evaluierende Stellen",
             "Kosten im Jahr laut Anbieter",
             "Der Betrag ist"
         ]
@@ -160,5 +166,5 @@ fn comparison_keeps_text_and_number_types() {
 fn plain_csv_is_not_localised() {
     let text = hits::csv(&[kuubu()]);
     assert!(text.starts_with("ref,kind,title,"), "{text}");
-    assert!(text.contains(",Uelzen,03360,,current,2026-11-11T09:00:00Z,2.1.0,EUPL-1.2,community,4,0,390000,510050,2,,,,,,,,,390000,510050,,,\r\n"), "{text}");
+    assert!(text.contains(",Uelzen,03360,,current,2026-11-11T09:00:00Z,2.1.0,EUPL-1.2,community,4,0,390000,510050,2,,,,,,,,,390000,510050,,,,false\r\n"), "{text}");
 }

@@ -76,8 +76,11 @@ fn adoption() -> ApiResponse<AdoptData> {
         held_bytes: 1,
     };
     wrap_response(AdoptData {
+        product: None,
         reference: "uelzen/kuubu".into(),
         version: Some("2.4.0".into()),
+        version_public: false,
+        unchanged: false,
         offered: None,
         digest: "1".repeat(64),
         entry: "3".repeat(64),

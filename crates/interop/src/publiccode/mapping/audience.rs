@@ -1,6 +1,9 @@
 //! Maps `intendedAudience` and `organisation`.
 
+use kreisnetz_entries::vocabulary::publiccode;
+
 use super::super::categories;
+use super::super::draft::Draft;
 use super::super::finding::{Level, slug};
 use super::super::origin::Context;
 use super::super::reader::{Entry, Reader};
@@ -25,26 +28,30 @@ pub enum OrganisationMatch {
     Mismatch,
 }
 
-/// Maps scopes to topics, preserving their order.
-pub(crate) fn topics(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Vec<String> {
-    let mut topics = Vec::new();
+/// Imports the known scopes and maps them to topics, preserving their order.
+pub(crate) fn scopes(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) {
     for key in reader.section(entry) {
         match key.name {
             "scope" => {
-                let scopes = reader.items(&key);
-                topics.extend(scopes.iter().filter_map(|scope| topic(reader, scope)));
-                dedup(&mut topics);
-                reader.limit(&key, &mut topics, TOPICS_MAX);
+                for item in reader.items(&key) {
+                    let Some(raw) = reader.raw(&item) else {
+                        continue;
+                    };
+                    let known = publiccode::scope(raw).map(|known| known.term.value.to_owned());
+                    draft.software.scopes.extend(known);
+                    draft.topics.extend(topic(reader, &item, raw));
+                }
+                dedup(&mut draft.software.scopes);
+                dedup(&mut draft.topics);
+                reader.limit(&key, &mut draft.topics, TOPICS_MAX);
             }
             "countries" | "unsupportedCountries" => {}
             _ => reader.report_unknown(&key, &["scope", "countries", "unsupportedCountries"]),
         }
     }
-    topics
 }
 
-fn topic(reader: &mut Reader<'_>, scope: &Entry<'_>) -> Option<String> {
-    let raw = reader.raw(scope)?;
+fn topic(reader: &mut Reader<'_>, scope: &Entry<'_>, raw: &str) -> Option<String> {
     let topic = categories::topic(raw);
     if topic.is_none() {
         let value = reader.display(raw);

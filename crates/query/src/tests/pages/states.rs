@@ -93,8 +93,8 @@ fn search_without_hits_offers_the_request_form() {
         &site,
         address,
         [
-            "Zu „wohngeldantrag“ hat noch kein Kreis",
-            "published anything on “wohngeldantrag”",
+            "Die Suche nach „wohngeldantrag“ ergab keinen Treffer",
+            "The search for “wohngeldantrag” found nothing",
         ],
     );
     assert!(
@@ -118,9 +118,10 @@ fn page_of_recalled_entry_shows_warning_and_hides_adoption() {
             ["Vom Anbieter zurückgerufen", "Recalled by its publisher"],
         );
     }
-    for address in ["/", "/new", "/entries?q=kuubu"] {
-        assert_page_contains(&site, address, ["zurückgerufen", "recalled"]);
+    for address in ["/", "/new"] {
+        assert_page_contains(&site, address, ["RÜCKRUF von", "RECALL of"]);
     }
+    assert_page_contains(&site, "/entries?q=kuubu", ["zurückgerufen", "recalled"]);
     assert!(site.page(KUUBU, "de").all(".steps").is_empty());
     assert_no_dead_link(&site, "/compare?ref=uelzen/kuubu&ref=uelzen/hilfe");
 }
@@ -194,7 +195,7 @@ fn missing_costs_are_not_shown_as_zero() {
     let mut world = World::with_kuubu();
     let site = Site::new(&world, 0);
     assert_page_contains(&site, KUUBU, ["keine Angabe", "not stated"]);
-    assert_page_contains(&site, KUUBU, ["Noch kein Kreis", "No county yet"]);
+    assert_page_contains(&site, KUUBU, ["Kein Kreis", "No county"]);
     let yearly = json!([{ "what": { "de": "Betrieb" }, "basis": "per-year", "eur": 510_000, "year": 2026, "confidence": "actual" }]);
     world.publish(
         UELZEN,
@@ -235,7 +236,9 @@ fn reference_lookups_are_limited_per_page() {
             UELZEN,
             vec![with_field(kuubu("1"), "standards", tree(&json!(standards)))],
         );
-        world.publish(COESFELD, vec![asset("twin", "Zwilling", "1")]);
+        let repository = tree(&json!("https://code.example/kuubu"));
+        let twin = with_field(asset("twin", "Zwilling", "1"), "repository", repository);
+        world.publish(COESFELD, vec![twin]);
         let page = Site::new(&world, 0).page(KUUBU, "de");
         local_links(&page)
             .filter(|link| link.starts_with("/entries/coesfeld/twin"))

@@ -1,24 +1,14 @@
-//! Groups entries that belong to the same solution, so that a search shows them as one hit.
+//! Links adoptions, services and material to their solution, so that a search shows one hit.
 //!
 //! An entry is folded into a group only if its own publisher declares the relation. This prevents
 //! one publisher from hiding another publisher's entries.
 
-use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Entry, EntryRef};
-use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_identity::PublisherId;
 use kreisnetz_search::Family;
 
 use crate::derived::Derived;
-
-/// The role in which an entry is referenced.
-#[derive(Clone, Copy)]
-enum Role {
-    Entry,
-    /// A service is grouped with the software it runs on, but not with templates it uses.
-    Software,
-    /// Teaching material is grouped with the training that lists it.
-    Material,
-}
+use crate::derived::links::{AnchorRole as Role, anchor};
 
 pub(super) fn build(publisher: PublisherId, entry: &Entry, derived: &Derived) -> Family {
     let own = |role| anchor(role, publisher, entry.slug());
@@ -29,10 +19,8 @@ pub(super) fn build(publisher: PublisherId, entry: &Entry, derived: &Derived) ->
             .map(move |(publisher, slug)| anchor(role, publisher, &slug))
     };
     let mut family = Family::default();
-    if let Some(adoption) = entry.adoption() {
-        family
-            .part_of
-            .extend(anchors(Role::Entry, vec![adoption.about().clone()]));
+    if let Some(about) = entry.adoption().and_then(|it| it.about().cloned()) {
+        family.part_of.extend(anchors(Role::Entry, vec![about]));
         return family;
     }
     family.anchors.push(own(Role::Entry));
@@ -66,16 +54,4 @@ pub(super) fn build(publisher: PublisherId, entry: &Entry, derived: &Derived) ->
             .extend(anchors(Role::Material, material.collect()));
     }
     family
-}
-
-fn anchor(role: Role, publisher: PublisherId, slug: &Slug) -> u64 {
-    let digest = Digest::of(
-        &[
-            &[role as u8][..],
-            publisher.as_bytes(),
-            slug.as_str().as_bytes(),
-        ]
-        .concat(),
-    );
-    u64::from_be_bytes(std::array::from_fn(|at| digest.as_bytes()[at]))
 }

@@ -43,8 +43,11 @@ impl Fields {
         };
         main_facts.extend(
             [
+                kreisnetz_present::wording::solution::product_facts(language, entry),
                 related::measures(language, data, true),
+                related::requesters(language, data),
                 related::matches(language, data),
+                kreisnetz_present::wording::solution::facts(language, data),
                 related::equivalents(language, data),
             ]
             .concat(),

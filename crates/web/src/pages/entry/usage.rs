@@ -3,7 +3,7 @@
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{Admission, AdoptionCounts, Amount, Costs, Day, Experience, ShowData};
 use kreisnetz_present::wording::text::{join_nonempty, line};
-use kreisnetz_present::wording::{adopters, costs};
+use kreisnetz_present::wording::{adopters, costs, sourcing};
 
 use crate::links::mailto;
 use crate::pages::map::distance_km;
@@ -35,8 +35,8 @@ pub(super) fn figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
     });
     let yearly = join_nonempty(
         [
-            Some(costs::brief(language, reported)),
             reported.five_years.map(|sum| costs::caveat(language, sum)),
+            (!reported.is_free).then(|| costs::brief(language, reported)),
         ],
         "; ",
     );
@@ -47,15 +47,12 @@ pub(super) fn figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
             adopters::other_counts(language, counts),
         ),
         figure(
-            reported.five_years.map(|sum| costs::money(language, sum)),
-            ui.say_ours("web-figure-costs", "web-costs-five"),
+            (reported.five_years.map(|sum| costs::money(language, sum)))
+                .or_else(|| reported.is_free.then(|| ui.say("cost-free"))),
+            ui.say("web-figure-costs"),
             yearly,
         ),
-        figure(
-            days,
-            ui.say_ours("web-figure-effort", "web-costs-effort"),
-            String::new(),
-        ),
+        figure(days, ui.say("web-figure-effort"), String::new()),
         figure(
             Some(ui.fill("web-figure-reports", findings.len())),
             ui.say("web-figure-judged"),
@@ -100,7 +97,8 @@ pub(super) fn adopter_table(ui: &Ui<'_>, data: &ShowData) -> Table {
                 ..Cell::default()
             }
             .note(first_stage.unwrap_or_default()),
-            Cell::new(adopters::operating_model(ui.language, experience).unwrap_or_default()),
+            Cell::new(adopters::operating_model(ui.language, experience).unwrap_or_default())
+                .note(sourcing::contract(ui.language, &experience.contract)),
             contact.unwrap_or_default(),
         ];
         Row::new(cells, adopter.publisher.admission == Admission::Own)
@@ -175,11 +173,7 @@ pub(super) fn cost_table(ui: &Ui<'_>, data: &ShowData) -> Table {
             .map(|adopter| (&adopter.publisher, &adopter.experience.costs, String::new())),
     );
     sources.retain(|(_, reported, _)| data.entry.is_adoptable() && **reported != Costs::default());
-    let highest = sources
-        .iter()
-        .filter_map(|(_, reported, _)| Some(reported.five_years?.cents))
-        .max()
-        .unwrap_or_default();
+    let highest = data.costs.five_years.map_or(0, |range| range.max_cents);
     let money = |amount: Option<Amount>| match amount {
         Some(amount) => Cell::new(costs::money(language, amount))
             .note(costs::sureness(language, amount.sureness)),
@@ -199,15 +193,20 @@ pub(super) fn cost_table(ui: &Ui<'_>, data: &ShowData) -> Table {
             days.map_or_else(|| money(None), Cell::new),
             reported.five_years.map_or_else(
                 || money(None),
-                |sum| money(Some(sum)).share(sum.cents, highest),
+                |sum| money(Some(sum)).share(sum.cents.min(highest), highest),
             ),
         ];
         Row::new(cells, publisher.admission == Admission::Own)
     });
+    let basis = costs::basis(language, data.costs.population);
+    let remarks = costs::remarks(language, &data.costs).into_iter();
+    let remarks = remarks.map(|remark| format!("{remark}."));
     Table {
-        caption: ui.fill(
-            "web-costs-caption",
-            costs::basis(language, data.costs.population),
+        caption: join_nonempty(
+            [ui.fill("web-costs-caption", basis)]
+                .into_iter()
+                .chain(remarks),
+            " ",
         ),
         headings: vec![
             ui.heading("web-costs-source"),

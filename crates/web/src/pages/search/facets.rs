@@ -2,6 +2,7 @@
 
 use kreisnetz_api::facets::{Facet, MIN_ADOPTERS};
 use kreisnetz_api::{FacetValue, SearchData, SearchRequest};
+use kreisnetz_entries::county;
 use kreisnetz_present::wording::text::{capitalize, line};
 
 use crate::links::Link;
@@ -47,7 +48,9 @@ pub(super) fn apply_filters(ui: &Ui<'_>, mut request: SearchRequest) -> SearchRe
 
 /// Returns the active filters as links that remove them.
 pub(super) fn active_filters(ui: &Ui<'_>) -> Vec<Link> {
-    let filters = [("kind", "kind")].into_iter().chain(FACETS);
+    let filters = [("kind", "kind"), ("like", "like")]
+        .into_iter()
+        .chain(FACETS);
     filters
         .filter_map(|(parameter, facet)| {
             let labels: Vec<_> = ui
@@ -99,6 +102,13 @@ pub(super) fn groups(ui: &Ui<'_>, data: &SearchData) -> Vec<Group> {
 fn label(ui: &Ui<'_>, facet: &str, value: &str) -> String {
     let known = match (facet, value) {
         ("publisher", _) => ui.member(value).map(|member| line(&member.name)),
+        ("like", "self") => Some(ui.say("web-like-own")),
+        ("like", _) => {
+            let member = ui.member(value).map(|member| line(&member.name));
+            let name =
+                member.or_else(|| Some(county::find_by_prefix(value).ok()?.name().to_owned()));
+            Some(ui.fill("web-like-filter", name.as_deref().unwrap_or(value)))
+        }
         ("evidence", "piloted" | "evaluated") => Some(ui.say(&format!("web-proven-{value}"))),
         ("evidence", _) => value
             .parse::<u64>()

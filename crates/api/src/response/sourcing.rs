@@ -1,0 +1,58 @@
+//! How a county can obtain a solution: contracts, offers to operate it, and papers to copy.
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::{Day, Publisher, UntrustedText};
+
+/// How an adopter obtained a solution.
+#[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
+#[serde(default)]
+pub struct Contract {
+    /// The organisation that operates or supplies the solution.
+    pub provider: Option<UntrustedText>,
+    /// Procurement procedure, such as `framework-contract`.
+    pub procurement: Option<String>,
+    /// Last day of the contract.
+    pub contract_until: Option<Day>,
+}
+
+/// Offers and papers that members have published about a solution.
+#[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
+#[serde(default)]
+pub struct Sourcing {
+    /// Open offers to operate the solution for others, one per county.
+    pub operators_list: Vec<OperationOffer>,
+    /// Assets with papers about the solution, up to four per county.
+    pub papers_list: Vec<PaperSource>,
+}
+
+/// A support offer of the form `operation`.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct OperationOffer {
+    /// `county/slug` of the offer.
+    #[serde(rename = "ref")]
+    pub reference: String,
+    pub publisher: Publisher,
+    /// `free`, `expenses` or `paid`.
+    pub cost: Option<String>,
+    /// Codes of the Länder that the offer is limited to. Empty means all.
+    pub laender: Vec<String>,
+    /// Last day on which the offer is valid.
+    pub until: Option<Day>,
+}
+
+/// An asset whose files help to procure or introduce a solution.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct PaperSource {
+    /// `county/slug` of the asset.
+    #[serde(rename = "ref")]
+    pub reference: String,
+    pub title: UntrustedText,
+    pub publisher: Publisher,
+    /// The roles `impact-assessment`, `tender`, `contract` and `accessibility-report` that occur
+    /// among its files. Empty for other material, such as a guide.
+    pub roles: Vec<String>,
+    /// The terms for copying the files.
+    pub licence: Option<UntrustedText>,
+}

@@ -1,0 +1,369 @@
+//! Plans the adoption of a product that has no entry.
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{AdoptRequest, KnownRequest, Warning};
+use kreisnetz_catalog::{Leaf, Position};
+use kreisnetz_entries::county::County;
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::reference::{Reference, from_page_url};
+use kreisnetz_entries::tree::{Tree, TreeMap};
+use kreisnetz_entries::{Slug, scalar, text};
+use kreisnetz_home::store::read_failure;
+use kreisnetz_query::same_product::{has_same_source, is_same, is_similar, of_entry};
+use kreisnetz_store::Reader;
+
+use super::{PlannedAdoption, truncate_slug, validate};
+use crate::adoption::{AdoptOptions, apply_options};
+use crate::changes::{ChangeSet, published_entry};
+use crate::drafts::table::drafted_products;
+use crate::plan::Plan;
+use crate::{PlanSources, View, privacy};
+
+/// Prefix of the slugs of product adoptions.
+const PREFIX: &str = "nutzung";
+/// Maximum length of the name in a slug. Leaves room for the prefix and a number.
+const SLUG_NAME_BYTES_MAX: usize = 48;
+
+/// The product that a request is about.
+pub(super) struct Target {
+    /// The name is empty if it is unknown.
+    product: KnownRequest,
+    /// Our published adoption of it.
+    before: Option<Entry>,
+    /// The stage of a new adoption, unless the request gives one.
+    first_stage: &'static str,
+    warnings: Vec<Warning>,
+}
+
+/// Fills the missing parts of `product` from `other`.
+fn complete(product: KnownRequest, other: KnownRequest) -> KnownRequest {
+    let name = Some(product.name).filter(|name| !name.is_empty());
+    KnownRequest {
+        name: name.unwrap_or(other.name),
+        url: product.url.or(other.url),
+        vendor: product.vendor.or(other.vendor),
+    }
+}
+
+/// Whether the possibly unnamed description `wanted` means the product `ours`.
+fn means(wanted: &KnownRequest, ours: &KnownRequest) -> bool {
+    if !wanted.name.is_empty() {
+        return is_same(wanted, ours);
+    }
+    let address = |product: &KnownRequest| KnownRequest {
+        vendor: None,
+        ..product.clone()
+    };
+    has_same_source(&address(wanted), &address(ours))
+}
+
+fn product_tree(product: &KnownRequest) -> Tree {
+    let parts = [
+        ("name", Some(product.name.as_str())),
+        ("url", product.url.as_deref()),
+        ("vendor", product.vendor.as_deref()),
+    ];
+    let parts = parts.into_iter();
+    let present = parts.filter_map(|(key, part)| Some((key, Tree::from(part?))));
+    Tree::Map(present.collect())
+}
+
+/// Returns the product that the request names by URL, by title, or by a reference to an adoption of
+/// it. Returns `None` if the request names an entry.
+///
+/// # Errors
+///
+/// `usage` for a malformed or internal URL, or if several of our adoptions match.
+pub(super) fn find(
+    sources: &PlanSources,
+    request: &AdoptRequest,
+) -> Result<Option<Target>, Failure> {
+    let (view, reader) = (sources.view(), &sources.store_view.reader);
+    let input = request.reference.trim();
+    let url = parse_url(input)?;
+    let (given, warnings) = public_product(request, url.as_deref());
+    let (product, before, first_stage) = if url.is_some() || input.is_empty() {
+        let before = own_adoption(reader, &view, &given)?;
+        (given, before, "operation")
+    } else {
+        let Some((is_own, entry)) = referenced_entry(reader, &view, input)? else {
+            return Ok(None);
+        };
+        let Some(named) = of_entry(&entry) else {
+            return Ok(None);
+        };
+        let before = if is_own {
+            published_entry(reader, &view, entry.slug())?
+        } else {
+            own_adoption(reader, &view, &named)?
+        };
+        // Another county's wording must not replace ours.
+        let product = if before.is_some() {
+            given
+        } else {
+            complete(given, named)
+        };
+        (product, before, "interest")
+    };
+    let ours = before.as_ref().and_then(of_entry).unwrap_or_default();
+    let new_url = url.filter(|_| product.url != ours.url);
+    let product = complete(product, ours);
+    if let Some(url) = new_url {
+        reject_internal(&view, &url, product.vendor.as_deref())?;
+    }
+    Ok(Some(Target {
+        product,
+        before,
+        first_stage,
+        warnings,
+    }))
+}
+
+/// Returns the product of a request without versions and tokens, and a warning for each cut.
+fn public_product(request: &AdoptRequest, url: Option<&str>) -> (KnownRequest, Vec<Warning>) {
+    let line = |text: &Option<String>| text::normalise(text.as_deref().unwrap_or_default());
+    let title = line(&request.title);
+    let product = KnownRequest {
+        name: privacy::without_version(&title).to_owned(),
+        url: url.map(privacy::public_url),
+        vendor: Some(line(&request.vendor)).filter(|vendor| !vendor.is_empty()),
+    };
+    let mut warnings = Vec::new();
+    if product.name != title {
+        let name = Some(product.name.clone());
+        warnings.push(Warning::new("product_name_version", name));
+    }
+    if product.url.as_deref() != url {
+        warnings.push(Warning::new("product_url_shortened", product.url.clone()));
+    }
+    (product, warnings)
+}
+
+/// Under the county's own domain, only an own development has a product page.
+fn reject_internal(view: &View, url: &str, vendor: Option<&str>) -> Result<(), Failure> {
+    let own = view.derived.publisher(&view.own());
+    let own_domain = (own.and_then(|own| own.county()).map(County::slug))
+        .filter(|own| !privacy::contains_slug(vendor.unwrap_or_default(), own));
+    if privacy::is_internal(url, own_domain) {
+        return Err(Failure::new(ErrorCode::Usage)
+            .detail("product_internal_url")
+            .with("value", url));
+    }
+    Ok(())
+}
+
+/// Returns the product URL in `input`, which may lack its scheme.
+fn parse_url(input: &str) -> Result<Option<String>, Failure> {
+    if from_page_url(input).is_some() {
+        return Ok(None);
+    }
+    if input.contains("://") {
+        return if scalar::is_url(input) {
+            Ok(Some(input.to_owned()))
+        } else {
+            Err(Failure::new(ErrorCode::Usage)
+                .detail("product_url")
+                .with("value", input))
+        };
+    }
+    let host = input.split('/').next().unwrap_or_default();
+    let has_domain = host.rsplit_once('.').is_some_and(|(_, domain)| {
+        domain.len() > 1 && domain.bytes().all(|byte| byte.is_ascii_lowercase())
+    });
+    Ok(Some(format!("https://{input}")).filter(|url| has_domain && scalar::is_url(url)))
+}
+
+/// Returns the readable entry that `input` refers to, and whether it is ours. The caller reports
+/// references that lead nowhere.
+fn referenced_entry(
+    reader: &Reader,
+    view: &View,
+    input: &str,
+) -> Result<Option<(bool, Entry)>, Failure> {
+    let Ok(reference) = input.parse::<Reference>() else {
+        return Ok(None);
+    };
+    let id = match reference.publisher() {
+        None => view.own(),
+        Some(name) => match view.membership.resolve(&view.derived, name) {
+            Ok((id, _)) => id,
+            Err(_) => return Ok(None),
+        },
+    };
+    let subject = view
+        .derived
+        .resolve_subject(&(id, reference.slug().clone()));
+    let is_visible =
+        view.membership.is_member_or_own(&subject.0) && !view.membership.blocks(&subject);
+    let leaf = reader.leaf(&subject.0, &subject.1).map_err(read_failure)?;
+    let (Some(known), Some(leaf)) = (
+        view.derived.publisher(&subject.0),
+        leaf.filter(|_| is_visible),
+    ) else {
+        return Ok(None);
+    };
+    let read = load_adoption(reader, &leaf)?.map(|entry| entry.read(&known.writer()));
+    let readable = read.filter(|read| read.status.is_readable());
+    Ok(readable.map(|read| (subject.0 == view.own(), read.entry)))
+}
+
+/// Returns the entry of `leaf` if it is a live adoption.
+fn load_adoption(reader: &Reader, leaf: &Leaf) -> Result<Option<Entry>, Failure> {
+    let Some((digest, _)) = leaf
+        .entry()
+        .filter(|_| leaf.kind() == Kind::Adoption.name())
+    else {
+        return Ok(None);
+    };
+    let bytes = reader.entry(&digest).map_err(read_failure)?;
+    Ok(bytes.and_then(|bytes| Entry::parse(&bytes).ok()))
+}
+
+/// Returns our live adoptions of the products that `matches` accepts.
+fn own_adoptions(
+    reader: &Reader,
+    view: &View,
+    matches: impl Fn(&KnownRequest) -> bool,
+) -> Result<Vec<Entry>, Failure> {
+    let mut found = Vec::new();
+    for leaf in reader.leaves(&view.own()).map_err(read_failure)? {
+        let entry = load_adoption(reader, &leaf)?;
+        found.extend(entry.filter(|entry| of_entry(entry).is_some_and(|ours| matches(&ours))));
+    }
+    Ok(found)
+}
+
+fn own_adoption(
+    reader: &Reader,
+    view: &View,
+    wanted: &KnownRequest,
+) -> Result<Option<Entry>, Failure> {
+    let mut found = own_adoptions(reader, view, |ours| means(wanted, ours))?;
+    if found.len() > 1 {
+        let slugs: Vec<&str> = found.iter().map(|entry| entry.slug().as_str()).collect();
+        return Err(Failure::new(ErrorCode::Usage)
+            .detail("product_ambiguous")
+            .with("refs", slugs.join(", ")));
+    }
+    Ok(found.pop())
+}
+
+pub(super) fn plan(
+    sources: &PlanSources,
+    target: Target,
+    options: &AdoptOptions,
+    next: Position,
+) -> Result<(Plan, PlannedAdoption), Failure> {
+    let Target {
+        product,
+        before,
+        first_stage,
+        mut warnings,
+    } = target;
+    let view = sources.view();
+    let own = view
+        .derived
+        .publisher(&view.own())
+        .ok_or(Failure::new(ErrorCode::NotInitialised))?;
+    let name = require_complete(&product)?;
+    let version_flag = (options.update.then_some("--update"))
+        .or(options.publish_version.map(|_| "--publish-version"));
+    if let Some(flag) = version_flag {
+        return Err(Failure::new(ErrorCode::Usage)
+            .detail("product_version")
+            .with("flag", flag));
+    }
+    let mut options = options.clone();
+    let (slug, mut body) = match &before {
+        Some(entry) => (
+            entry.slug().clone(),
+            entry.body().cloned().unwrap_or_default(),
+        ),
+        None => {
+            options.stage.get_or_insert_with(|| first_stage.to_owned());
+            let reader = &sources.store_view.reader;
+            let similar = own_adoptions(reader, &view, |ours| is_similar(&product, ours))?;
+            let similar = similar.first().map(|entry| entry.slug().to_string());
+            warnings.extend(similar.map(|slug| Warning::new("product_similar", Some(slug))));
+            let slug = free_slug(reader, &view, name, &drafted_slugs(sources, &product)?)?;
+            (slug, TreeMap::default())
+        }
+    };
+    body.insert("product", product_tree(&product));
+    let today = sources.clock.today();
+    let root = apply_options(&slug, body, before.as_ref(), &options, today)?;
+    let entry = Entry::parse(&Tree::Map(root).encode()).map_err(Failure::internal)?;
+    let reference = format!("{}/{slug}", own.slug());
+    validate(&entry, own, &reference)?;
+    let mut change_set = ChangeSet::default();
+    if before.as_ref() != Some(&entry) {
+        change_set.put(&own.slug(), &entry, before.as_ref(), None);
+    }
+    let planned = PlannedAdoption {
+        product: Some(name.to_owned()),
+        adoption_ref: reference.clone(),
+        reference,
+        digest: entry.digest().to_string(),
+        entry: entry.digest().to_string(),
+        stage: entry.state().unwrap_or_default().to_owned(),
+        undo: before
+            .is_none()
+            .then(|| format!("kreisnetz withdraw {slug} --reason mistake")),
+        warnings,
+        ..PlannedAdoption::default()
+    };
+    Ok((Plan::new(sources, view.clone(), next, change_set)?, planned))
+}
+
+/// Returns the name of a product that has a name, and an address or a vendor.
+fn require_complete(product: &KnownRequest) -> Result<&str, Failure> {
+    let missing = Failure::new(ErrorCode::MissingInput);
+    match (product.name.is_empty(), &product.url) {
+        (false, url) if url.is_some() || product.vendor.is_some() => Ok(&product.name),
+        (true, Some(url)) => Err(missing.detail("product_title").with("ref", url)),
+        _ => Err(missing.detail("product_source")),
+    }
+}
+
+/// Returns the slugs that drafts of other products occupy.
+///
+/// # Errors
+///
+/// `usage` if a draft of a similar product is unpublished. Publishing it would state the use twice.
+fn drafted_slugs(sources: &PlanSources, product: &KnownRequest) -> Result<Vec<String>, Failure> {
+    let (own, reader) = (sources.view().own(), &sources.store_view.reader);
+    let mut occupied = Vec::new();
+    // `publish` reports unreadable drafts. They must not block an unrelated adoption.
+    for (name, drafted) in drafted_products(&sources.drafts).unwrap_or_default() {
+        if is_similar(product, &drafted)
+            && let Ok(slug) = name.parse::<Slug>()
+            && reader.leaf(&own, &slug).map_err(read_failure)?.is_none()
+        {
+            return Err(Failure::new(ErrorCode::Usage)
+                .detail("product_drafted")
+                .with("slug", slug));
+        }
+        if !is_same(product, &drafted) {
+            occupied.push(name);
+        }
+    }
+    Ok(occupied)
+}
+
+/// Returns `nutzung-<name>`, with a number if that slug is taken.
+fn free_slug(reader: &Reader, view: &View, name: &str, taken: &[String]) -> Result<Slug, Failure> {
+    let mut name = text::slugify(name);
+    name.truncate(SLUG_NAME_BYTES_MAX);
+    let stem = truncate_slug(&format!("{PREFIX}-{name}")).to_owned();
+    let mut candidate = stem.clone();
+    let mut number = 1;
+    loop {
+        let slug: Slug = candidate.parse().map_err(Failure::internal)?;
+        if !taken.contains(&candidate) && published_entry(reader, view, &slug)?.is_none() {
+            return Ok(slug);
+        }
+        number += 1;
+        candidate = format!("{stem}-{number}");
+    }
+}

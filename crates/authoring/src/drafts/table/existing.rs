@@ -1,0 +1,178 @@
+//! Loads the drafts of product uses, and pairs them with the rows of an inventory.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+
+use kreisnetz_api::KnownRequest;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_query::same_product::{is_same, keys, name_key};
+
+use super::row::Row;
+use super::stamp::{Stamp, checksum};
+use crate::drafts::folder;
+
+/// The draft of a product use.
+pub(super) struct Existing {
+    pub(super) slug: String,
+    pub(super) text: String,
+    /// `None` if the draft is not valid TOML.
+    pub(super) values: Option<toml::Table>,
+    pub(super) product: KnownRequest,
+    /// `None` if the draft was written by hand.
+    pub(super) stamp: Option<Stamp>,
+}
+
+impl Existing {
+    pub(super) fn table(&self) -> Option<&str> {
+        Some(&self.stamp.as_ref()?.table)
+    }
+
+    pub(super) fn is_ended(&self) -> bool {
+        (self.values.as_ref()).is_some_and(|values| values.contains_key("ended_reason"))
+    }
+}
+
+/// Returns the drafts of product uses. Adds the slugs of all drafts to `taken`.
+pub(super) fn read(drafts: &Path, taken: &mut BTreeSet<String>) -> Result<Vec<Existing>, Failure> {
+    let mut found = Vec::new();
+    for path in folder::list_drafts(drafts)? {
+        let slug = path
+            .file_stem()
+            .unwrap_or_default()
+            .to_string_lossy()
+            .into_owned();
+        taken.insert(slug.clone());
+        let text = folder::read_draft(&path)?;
+        let values = text.parse::<toml::Table>().ok();
+        let field = |key| {
+            Some(
+                values
+                    .as_ref()?
+                    .get("product")?
+                    .get(key)?
+                    .as_str()?
+                    .to_owned(),
+            )
+        };
+        let product = KnownRequest {
+            name: field("name").unwrap_or_default(),
+            url: field("url"),
+            vendor: field("vendor"),
+        };
+        let stamp = Stamp::from_draft(&text);
+        if stamp.is_some() || !product.name.is_empty() {
+            found.push(Existing {
+                slug,
+                text,
+                values,
+                product,
+                stamp,
+            });
+        }
+    }
+    Ok(found)
+}
+
+pub(super) fn row_checksum(row: &Row) -> String {
+    checksum(&name_key(&row.product.name))
+}
+
+/// The drafts of the rows of one inventory.
+pub(super) struct Pairing {
+    /// Position of each row's draft.
+    pub(super) drafts: Vec<Option<usize>>,
+    /// The name under which the inventory is recorded in stamps.
+    pub(super) table: String,
+}
+
+/// What a row and a draft are compared by.
+struct Identity {
+    name: String,
+    keys: Vec<u64>,
+}
+
+impl Identity {
+    fn has_same_key(&self, other: &Self) -> bool {
+        self.keys.iter().any(|key| other.keys.contains(key))
+    }
+}
+
+impl Pairing {
+    /// Pairs by name and key first. Among the table's own drafts, either is then enough, so that a
+    /// corrected address or name updates the draft. Last, the name is enough for any draft whose
+    /// source does not contradict the row.
+    pub(super) fn new(file: &str, rows: &[Row], existing: &[Existing]) -> Self {
+        let identity = |name, product| Identity {
+            name,
+            keys: keys(product),
+        };
+        let of_rows: Vec<_> = (rows.iter())
+            .map(|row| identity(row_checksum(row), &row.product))
+            .collect();
+        let of_drafts: Vec<_> = (existing.iter())
+            .map(|draft| match &draft.stamp {
+                Some(stamp) => identity(stamp.row.clone(), &draft.product),
+                None => identity(checksum(&name_key(&draft.product.name)), &draft.product),
+            })
+            .collect();
+        let valid = rows.iter().filter(|row| row.rejection.is_none()).count();
+        let table = table_name(file, &of_rows, valid, existing, &of_drafts);
+        let (mut drafts, mut is_paired) = (vec![None; rows.len()], vec![false; existing.len()]);
+        // Rejected rows come last, so that a duplicate does not take the draft of a valid row.
+        for is_rejected in [false, true] {
+            for (by_name, by_key) in [(true, true), (true, false), (false, true), (false, false)] {
+                for (index, row) in of_rows.iter().enumerate() {
+                    if drafts[index].is_some() || rows[index].rejection.is_some() != is_rejected {
+                        continue;
+                    }
+                    let is_match = |at: &usize| {
+                        let (draft, other) = (&existing[*at], &of_drafts[*at]);
+                        let is_ours = draft.table() == Some(table.as_str());
+                        let has_name = row.name == other.name;
+                        !is_paired[*at]
+                            && match (by_name, by_key) {
+                                (true, true) => has_name && row.has_same_key(other),
+                                (true, false) => is_ours && has_name,
+                                (false, true) => is_ours && row.has_same_key(other),
+                                (false, false) => {
+                                    has_name && is_same(&rows[index].product, &draft.product)
+                                }
+                            }
+                    };
+                    if let Some(at) = (0..existing.len()).find(is_match) {
+                        (drafts[index], is_paired[at]) = (Some(at), true);
+                    }
+                }
+            }
+        }
+        Self { drafts, table }
+    }
+}
+
+/// Recognises a renamed file. It shares more than half of its names with an earlier table and vice
+/// versa, and at least one of these products has the same source.
+fn table_name(
+    file: &str,
+    rows: &[Identity],
+    valid_rows: usize,
+    existing: &[Existing],
+    drafts: &[Identity],
+) -> String {
+    let by_name: BTreeMap<&String, &Identity> = rows.iter().map(|row| (&row.name, row)).collect();
+    let mut tables: BTreeMap<&str, (usize, usize, bool)> = BTreeMap::new();
+    for (draft, identity) in existing.iter().zip(drafts) {
+        let Some(table) = draft.table() else {
+            continue;
+        };
+        let (listed, all, has_same_source) = tables.entry(table).or_default();
+        let row = by_name.get(&identity.name);
+        *listed += usize::from(row.is_some());
+        *all += 1;
+        *has_same_source |= row.is_some_and(|row| row.has_same_key(identity));
+    }
+    let earlier = (tables.into_iter()).filter(|&(table, (listed, all, has_same_source))| {
+        table == file || has_same_source && listed * 2 > all.max(valid_rows)
+    });
+    let best = earlier.max_by_key(|(table, (listed, ..))| (*table == file, *listed));
+    best.map_or(file, |(table, _)| table).to_owned()
+}

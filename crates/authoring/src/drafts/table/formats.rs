@@ -1,0 +1,90 @@
+//! Reads a file into sheets. The format is detected from the content.
+
+use std::io::{Cursor, Read};
+
+use kreisnetz_home::decode;
+
+use super::grid::{Budget, Cell, ReadError, Sheet};
+use super::ods;
+use super::xlsx::{self, Parts};
+
+/// Maximum size of a workbook's unpacked content.
+const UNPACKED_MAX: u64 = 64 * 1024 * 1024;
+const SEPARATORS: [u8; 4] = *b";\t,|";
+
+/// Reads the sheets of a file. A CSV file is split at the separator that gives the best `score`.
+pub(super) fn read<S: Ord>(
+    bytes: &[u8],
+    score: impl Fn(&Sheet) -> S,
+) -> Result<Vec<Sheet>, ReadError> {
+    if bytes.starts_with(b"PK\x03\x04") {
+        let parts = unpack(bytes)?;
+        return match parts.get("content.xml") {
+            Some(content) => ods::read(content),
+            None => xlsx::read(parts),
+        };
+    }
+    let text = decode(bytes).map_err(|_| ReadError::Format)?;
+    let text = text.replace("\r\n", "\n").replace('\r', "\n");
+    // Excel hides this line, so it does not count as a row.
+    if let Some((first, rest)) = text.split_once('\n')
+        && let [b's', b'e', b'p', b'=', separator, ..] =
+            first.trim_matches('"').to_ascii_lowercase().as_bytes()
+    {
+        return Ok(vec![read_csv(rest, *separator)?]);
+    }
+    let sheets = SEPARATORS.iter().rev().map(|byte| read_csv(&text, *byte));
+    let sheets = sheets.collect::<Result<Vec<_>, _>>()?;
+    Ok(Vec::from_iter(sheets.into_iter().max_by_key(score)))
+}
+
+/// Unpacks an archive. The sizes in its directory are ignored, because they may be false.
+fn unpack(bytes: &[u8]) -> Result<Parts, ReadError> {
+    let mut archive = zip::ZipArchive::new(Cursor::new(bytes)).map_err(|_| ReadError::Format)?;
+    let (mut remaining, mut parts) = (UNPACKED_MAX, Parts::new());
+    for index in 0..archive.len() {
+        let member = archive.by_index(index).map_err(|_| ReadError::Format)?;
+        let name = String::from_utf8_lossy(member.name_raw());
+        let name = name.replace('\\', "/").to_lowercase();
+        let mut content = Vec::new();
+        let size = member.take(remaining + 1).read_to_end(&mut content);
+        let size = size.map_err(|_| ReadError::Format)? as u64;
+        remaining = remaining.checked_sub(size).ok_or(ReadError::TooLarge)?;
+        parts.insert(name, content);
+    }
+    Ok(parts)
+}
+
+fn read_csv(text: &str, separator: u8) -> Result<Sheet, ReadError> {
+    let mut reader = csv::ReaderBuilder::new()
+        .has_headers(false)
+        .flexible(true)
+        .delimiter(separator)
+        .from_reader(text.as_bytes());
+    let (mut sheet, mut budget) = (Sheet::default(), Budget::default());
+    let (mut record, mut index, mut start) = (csv::StringRecord::new(), 0, 0);
+    while (reader.read_record(&mut record)).map_err(|_| ReadError::Format)? {
+        let end = reader.position().byte() as usize;
+        let with_blank_lines = text.get(start..end).unwrap_or_default();
+        let raw = with_blank_lines.trim_start_matches('\n');
+        // The reader skips blank lines, but a spreadsheet numbers them.
+        index += (with_blank_lines.len() - raw.len()) as u32;
+        for (column, field) in (0..).zip(&record) {
+            let is_error = field.starts_with('=')
+                || field.starts_with('#') && field.ends_with(['!', '?'])
+                || matches!(field, "#NV" | "#N/A");
+            let cell = if is_error {
+                Cell::error()
+            } else {
+                Cell::from_text(field)
+            };
+            sheet.insert((index, column), cell, &mut budget)?;
+        }
+        if let Some(row) = sheet.rows.get_mut(&index) {
+            row.fields = record.len();
+            row.has_open_quote = raw.trim_end().contains('\n') && raw.matches('"').count() % 2 == 1;
+        }
+        (index, start) = (index + 1, end);
+    }
+    Ok(sheet)
+}

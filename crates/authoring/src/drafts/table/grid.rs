@@ -1,0 +1,160 @@
+//! The cells of a spreadsheet, independent of the file format, and the limits on their size.
+
+use std::collections::BTreeMap;
+
+/// Maximum number of filled cells in a file.
+const CELLS_MAX: usize = 300_000;
+/// Maximum size of all cell texts. Repeated cells and shared strings count each time.
+const TEXT_BYTES_MAX: usize = 32 * 1024 * 1024;
+/// Maximum number of sheets in a file.
+pub(super) const SHEETS_MAX: usize = 64;
+
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub(super) enum ReadError {
+    Format,
+    TooLarge,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Cell {
+    /// The value. Dates are in ISO format, and numbers have a decimal point and no grouping.
+    /// A unit from the number format follows the number.
+    pub(super) text: String,
+    /// Target of the cell's hyperlink.
+    pub(super) link: Option<String>,
+    /// Whether the cell has an error value, or a formula without a stored result.
+    pub(super) is_error: bool,
+    /// Whether the cell is merged with cells above or below it.
+    pub(super) spans_rows: bool,
+    /// Whether the cell is merged with cells to its right.
+    pub(super) spans_columns: bool,
+}
+
+impl Cell {
+    pub(super) fn from_text(text: impl Into<String>) -> Self {
+        Self {
+            text: text.into(),
+            ..Self::default()
+        }
+    }
+
+    /// Rounds a fraction to two digits, because three would be read as a group of thousands.
+    pub(super) fn from_number(number: f64, unit: &str) -> Self {
+        let number = number * if unit.contains('%') { 100.0 } else { 1.0 };
+        let number = format!("{number:.2}");
+        let text = format!("{} {unit}", number.trim_end_matches(".00"));
+        Self::from_text(text.trim_end())
+    }
+
+    pub(super) fn error() -> Self {
+        Self {
+            is_error: true,
+            ..Self::default()
+        }
+    }
+
+    fn size(&self) -> usize {
+        self.text.len() + self.link.as_ref().map_or(0, String::len)
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        !self.is_error && self.text.trim().is_empty()
+    }
+}
+
+#[derive(Debug, Default)]
+pub(super) struct Row {
+    /// The filled cells by column, starting at 0.
+    pub(super) cells: BTreeMap<u32, Cell>,
+    /// Number of fields in a CSV record, including empty ones. 0 for other formats.
+    pub(super) fields: usize,
+    /// Whether an unclosed quotation mark has pulled further lines into this CSV record.
+    pub(super) has_open_quote: bool,
+}
+
+#[derive(Debug, Default)]
+pub(super) struct Sheet {
+    pub(super) name: String,
+    pub(super) is_hidden: bool,
+    /// The filled rows by index, starting at 0.
+    pub(super) rows: BTreeMap<u32, Row>,
+    /// The first and last index of each run of hidden columns.
+    pub(super) hidden_columns: BTreeMap<u32, u32>,
+}
+
+/// Counts the cells of one file against the limits.
+#[derive(Default)]
+pub(super) struct Budget {
+    cells: usize,
+    bytes: usize,
+}
+
+impl Budget {
+    pub(super) fn charge(&mut self, bytes: usize) -> Result<(), ReadError> {
+        self.cells += 1;
+        self.bytes += bytes;
+        if self.cells > CELLS_MAX || self.bytes > TEXT_BYTES_MAX {
+            return Err(ReadError::TooLarge);
+        }
+        Ok(())
+    }
+}
+
+impl Sheet {
+    /// Stores a cell, unless it is empty.
+    pub(super) fn insert(
+        &mut self,
+        (row, column): (u32, u32),
+        cell: Cell,
+        budget: &mut Budget,
+    ) -> Result<(), ReadError> {
+        if cell.is_error || !cell.text.is_empty() {
+            budget.charge(cell.size())?;
+        }
+        if !cell.is_empty() {
+            self.rows.entry(row).or_default().cells.insert(column, cell);
+        }
+        Ok(())
+    }
+
+    pub(super) fn is_column_hidden(&self, column: u32) -> bool {
+        let run = self.hidden_columns.range(..=column).next_back();
+        run.is_some_and(|(_, last)| column <= *last)
+    }
+
+    pub(super) fn cell_mut(&mut self, (row, column): (u32, u32)) -> Option<&mut Cell> {
+        self.rows.get_mut(&row)?.cells.get_mut(&column)
+    }
+
+    /// Copies the value of a merged area into the filled rows that it covers.
+    pub(super) fn merge(
+        &mut self,
+        first: (u32, u32),
+        last: (u32, u32),
+        budget: &mut Budget,
+    ) -> Result<(), ReadError> {
+        let Some(cell) = self.cell_mut(first).filter(|_| last > first) else {
+            return Ok(());
+        };
+        budget.charge(cell.size())?;
+        cell.spans_rows = last.0 > first.0;
+        cell.spans_columns = last.1 > first.1;
+        let cell = cell.clone();
+        let covered = self.rows.range(first.0..=last.0).skip(1);
+        for row in covered.map(|(row, _)| *row).collect::<Vec<_>>() {
+            self.insert((row, first.1), cell.clone(), budget)?;
+        }
+        Ok(())
+    }
+}
+
+/// Returns the name of a cell in A1 notation.
+pub(super) fn cell_name(row: u32, column: u32) -> String {
+    let mut letters = String::new();
+    let mut rest = u64::from(column) + 1;
+    while rest > 0 {
+        letters.insert(0, char::from(b'A' + ((rest - 1) % 26) as u8));
+        rest = (rest - 1) / 26;
+    }
+    format!("{letters}{}", u64::from(row) + 1)
+}

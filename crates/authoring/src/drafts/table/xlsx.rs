@@ -1,0 +1,347 @@
+//! Reads an Excel workbook (ECMA-376, SpreadsheetML).
+//!
+//! Every copy of a shared string, format or link is charged to the [`Budget`]. calamine copies
+//! links and styles without a limit, so that a file of a few kilobytes can exhaust the memory.
+
+use std::collections::BTreeMap;
+
+use jiff::Span;
+use jiff::civil::{Date, date};
+use quick_xml::events::{BytesStart, Event};
+
+use super::grid::{Budget, Cell, ReadError, SHEETS_MAX, Sheet};
+
+/// The members of an archive, by path in lower case. Each is removed when it is parsed.
+pub(super) type Parts = BTreeMap<String, Vec<u8>>;
+type Reader<'a> = quick_xml::Reader<&'a [u8]>;
+
+/// How a number is displayed.
+enum Format {
+    Date,
+    /// The text around the number, such as `€/Monat` or `%`.
+    Unit(String),
+}
+
+struct Relationship {
+    kind: String,
+    target: String,
+}
+
+/// The data that the sheets of a workbook share.
+#[derive(Default)]
+struct Workbook {
+    strings: Vec<String>,
+    /// The format ID of each cell style.
+    styles: Vec<u32>,
+    /// The custom formats by ID.
+    formats: BTreeMap<u32, Format>,
+    /// Whether dates count from 1904 instead of 1900.
+    is_1904: bool,
+}
+
+pub(super) fn read(mut parts: Parts) -> Result<Vec<Sheet>, ReadError> {
+    let path = find(&relationships(&mut parts, "")?, "", "/officeDocument");
+    let path = path.ok_or(ReadError::Format)?;
+    let related = relationships(&mut parts, &path)?;
+    let (mut workbook, mut listed) = (Workbook::default(), Vec::new());
+    visit(parts.remove(&path), |_, element| {
+        let get = |name| attribute(element, name);
+        match element.local_name().as_ref() {
+            b"workbookPr" => workbook.is_1904 = is_true(get("date1904")),
+            b"sheet" if listed.len() == SHEETS_MAX => return Err(ReadError::TooLarge),
+            b"sheet" => {
+                let part = get("id").and_then(|id| related.get(&id));
+                let part = part.filter(|part| part.kind.ends_with("/worksheet"));
+                let sheet = Sheet {
+                    name: get("name").unwrap_or_default(),
+                    is_hidden: get("state").is_some_and(|state| state != "visible"),
+                    ..Sheet::default()
+                };
+                listed.extend(part.map(|part| (sheet, resolve(&path, &part.target))));
+            }
+            _ => {}
+        }
+        Ok(())
+    })?;
+    let mut take = |kind| parts.remove(&find(&related, &path, kind)?);
+    workbook.read_strings(take("/sharedStrings"))?;
+    workbook.read_styles(take("/styles"))?;
+    let mut budget = Budget::default();
+    for (sheet, path) in listed.iter_mut().filter(|(sheet, _)| !sheet.is_hidden) {
+        let links = relationships(&mut parts, path)?;
+        let xml = parts.remove(path.as_str()).ok_or(ReadError::Format)?;
+        workbook.read_sheet(xml, &links, sheet, &mut budget)?;
+    }
+    Ok(listed.into_iter().map(|(sheet, _)| sheet).collect())
+}
+
+impl Workbook {
+    fn read_strings(&mut self, xml: Option<Vec<u8>>) -> Result<(), ReadError> {
+        let mut budget = Budget::default();
+        visit(xml, |reader, element| {
+            if element.local_name().as_ref() == b"si" {
+                let (text, _) = content(reader, element)?;
+                budget.charge(text.len())?;
+                self.strings.push(text);
+            }
+            Ok(())
+        })
+    }
+
+    fn read_styles(&mut self, xml: Option<Vec<u8>>) -> Result<(), ReadError> {
+        let mut budget = Budget::default();
+        visit(xml, |reader, element| {
+            let id = number(element, "numFmtId").unwrap_or(0);
+            match element.local_name().as_ref() {
+                // Cells do not refer to named styles or conditional formats.
+                b"cellStyleXfs" | b"dxfs" => _ = reader.read_to_end(element.name())?,
+                b"numFmt" => {
+                    let code = attribute(element, "formatCode").unwrap_or_default();
+                    budget.charge(code.len())?;
+                    self.formats.insert(id, Format::parse(&code));
+                }
+                b"xf" => {
+                    budget.charge(0)?;
+                    self.styles.push(id);
+                }
+                _ => {}
+            }
+            Ok(())
+        })
+    }
+
+    fn read_sheet(
+        &self,
+        xml: Vec<u8>,
+        links: &BTreeMap<String, Relationship>,
+        sheet: &mut Sheet,
+        budget: &mut Budget,
+    ) -> Result<(), ReadError> {
+        // Rows and cells may omit their position. `row` starts at 1 and `column` at 0.
+        let (mut row, mut column, mut merged) = (0_u32, 0_u32, Vec::new());
+        visit(Some(xml), |reader, element| {
+            let get = |name| attribute(element, name);
+            match element.local_name().as_ref() {
+                b"col" if is_true(get("hidden")) || get("width").as_deref() == Some("0") => {
+                    let index = |name| number(element, name)?.checked_sub(1);
+                    budget.charge(0)?;
+                    sheet.hidden_columns.extend(index("min").zip(index("max")));
+                }
+                b"row" => {
+                    (row, column) = (number(element, "r").unwrap_or(row.saturating_add(1)), 0)
+                }
+                b"c" => {
+                    let at = match get("r") {
+                        Some(name) => position(&name).ok_or(ReadError::Format)?,
+                        None => (row.saturating_sub(1), column),
+                    };
+                    column = at.1.saturating_add(1);
+                    sheet.insert(at, self.read_cell(reader, element)?, budget)?;
+                }
+                b"mergeCell" => {
+                    budget.charge(0)?;
+                    merged.extend(get("ref").and_then(|name| area(&name)));
+                }
+                b"hyperlink" => {
+                    let first = get("ref").and_then(|name| area(&name));
+                    if let Some(link) = get("id").and_then(|id| links.get(&id))
+                        && let Some(cell) = first.and_then(|(first, _)| sheet.cell_mut(first))
+                    {
+                        budget.charge(link.target.len())?;
+                        cell.link = Some(link.target.clone());
+                    }
+                }
+                _ => {}
+            }
+            Ok(())
+        })?;
+        (merged.into_iter()).try_for_each(|(first, last)| sheet.merge(first, last, budget))
+    }
+
+    fn read_cell(
+        &self,
+        reader: &mut Reader<'_>,
+        start: &BytesStart<'_>,
+    ) -> Result<Cell, ReadError> {
+        let (text, has_formula) = content(reader, start)?;
+        Ok(match attribute(start, "t").as_deref() {
+            Some("str" | "inlineStr") => Cell::from_text(text),
+            _ if text.is_empty() && has_formula => Cell::error(),
+            _ if text.is_empty() => Cell::default(),
+            Some("e") => Cell::error(),
+            Some("s") => {
+                let index = text.trim().parse::<usize>().ok();
+                let shared = index.and_then(|index| self.strings.get(index));
+                Cell::from_text(shared.ok_or(ReadError::Format)?)
+            }
+            Some("b") => Cell::from_text(if text == "0" { "false" } else { "true" }),
+            Some("d") => Cell::from_text(text.split('T').next().unwrap_or_default()),
+            _ => match text.trim().parse() {
+                Ok(value) => self.format(value, number(start, "s").unwrap_or(0)),
+                Err(_) => Cell::from_text(text),
+            },
+        })
+    }
+
+    fn format(&self, value: f64, style: u32) -> Cell {
+        let id = self.styles.get(style as usize).copied().unwrap_or(0);
+        // IDs without a custom format are built in.
+        match (self.formats.get(&id), id) {
+            (Some(Format::Unit(unit)), _) => Cell::from_number(value, unit),
+            (Some(Format::Date), _) | (None, 14..=22 | 45..=47) => {
+                let day = self.day(value);
+                day.map_or_else(Cell::error, |day| Cell::from_text(day.to_string()))
+            }
+            (None, 9 | 10) => Cell::from_number(value, "%"),
+            (None, _) => Cell::from_number(value, ""),
+        }
+    }
+
+    fn day(&self, serial: f64) -> Option<Date> {
+        let epoch = if self.is_1904 {
+            date(1904, 1, 1)
+        } else {
+            date(1899, 12, 30)
+        };
+        let days = Span::new().try_days(serial as i64).ok()?;
+        epoch.checked_add(days).ok()
+    }
+}
+
+impl Format {
+    /// Parses the section for positive numbers of a code such as `#,##0 "T€";-#,##0 "T€"`.
+    fn parse(code: &str) -> Self {
+        let code = code.replace("General", "0");
+        let (mut unit, mut chars) = (String::new(), code.chars().peekable());
+        while let Some(c) = chars.next() {
+            match c {
+                ';' => break,
+                '"' => unit.extend(chars.by_ref().take_while(|c| *c != '"')),
+                '\\' => unit.extend(chars.next()),
+                // Padding.
+                '_' | '*' => drop(chars.next()),
+                // A currency such as `[$€-407]`, a colour or a condition.
+                '[' => {
+                    let inner: String = chars.by_ref().take_while(|c| *c != ']').collect();
+                    unit.extend(inner.strip_prefix('$').and_then(|it| it.split('-').next()));
+                }
+                // A comma after the digits scales the display, so the unit does not fit the value.
+                ',' if !matches!(chars.peek(), Some('0' | '#' | '?' | '-')) => unit += "÷1000 ",
+                '0' | '#' | '?' | '.' | ',' | '@' => {}
+                _ if "dmyhs".contains(c.to_ascii_lowercase()) => return Self::Date,
+                _ => unit.push(c),
+            }
+        }
+        Self::Unit(unit.trim().to_owned())
+    }
+}
+
+/// Calls `on_element` for each start tag of a part. A missing part has none.
+fn visit(
+    xml: Option<Vec<u8>>,
+    mut on_element: impl FnMut(&mut Reader<'_>, &BytesStart<'_>) -> Result<(), ReadError>,
+) -> Result<(), ReadError> {
+    let xml = xml.unwrap_or_default();
+    let mut reader = Reader::from_reader(xml.as_slice());
+    reader.config_mut().expand_empty_elements = true;
+    loop {
+        match reader.read_event()? {
+            Event::Start(element) => on_element(&mut reader, &element)?,
+            Event::Eof => return Ok(()),
+            _ => {}
+        }
+    }
+}
+
+/// Returns the text of a cell or shared string, and whether it has a formula.
+fn content(reader: &mut Reader<'_>, start: &BytesStart<'_>) -> Result<(String, bool), ReadError> {
+    let (mut text, mut has_formula, mut is_value) = (String::new(), false, false);
+    loop {
+        match reader.read_event()? {
+            Event::Start(element) => match element.local_name().as_ref() {
+                b"v" | b"t" => is_value = true,
+                b"is" | b"r" => {}
+                name => {
+                    has_formula |= name == b"f";
+                    reader.read_to_end(element.name())?;
+                }
+            },
+            Event::Text(part) if is_value => text.push_str(&part.unescape()?),
+            Event::CData(part) if is_value => text.push_str(&String::from_utf8_lossy(&part)),
+            Event::End(element) if element.name() == start.name() => break,
+            Event::End(_) => is_value = false,
+            Event::Eof => return Err(ReadError::Format),
+            _ => {}
+        }
+    }
+    // Excel escapes the characters of a line break.
+    let text = text.replace("_x000D_", "").replace("_x000A_", "\n");
+    Ok((text, has_formula))
+}
+
+/// Returns the relationships of the part at `path`, by ID.
+fn relationships(
+    parts: &mut Parts,
+    path: &str,
+) -> Result<BTreeMap<String, Relationship>, ReadError> {
+    let name = path.rsplit('/').next().unwrap_or_default();
+    let xml = parts.remove(&resolve(path, &format!("_rels/{name}.rels")));
+    let (mut found, mut budget) = (BTreeMap::new(), Budget::default());
+    visit(xml, |_, element| {
+        let get = |name| attribute(element, name);
+        if let (Some(id), Some(kind), Some(target)) = (get("Id"), get("Type"), get("Target")) {
+            budget.charge(target.len())?;
+            found.insert(id, Relationship { kind, target });
+        }
+        Ok(())
+    })?;
+    Ok(found)
+}
+
+/// Returns the path of the first part of a kind that is related to the part at `path`.
+fn find(related: &BTreeMap<String, Relationship>, path: &str, kind: &str) -> Option<String> {
+    let found = related.values().find(|it| it.kind.ends_with(kind))?;
+    Some(resolve(path, &found.target))
+}
+
+/// Resolves `target` relative to the part at `path`.
+fn resolve(path: &str, target: &str) -> String {
+    match (target.strip_prefix('/'), path.rsplit_once('/')) {
+        (Some(absolute), _) => absolute.to_lowercase(),
+        (None, Some((folder, _))) => format!("{folder}/{target}").to_lowercase(),
+        (None, None) => target.to_lowercase(),
+    }
+}
+
+/// Parses a name such as `B7` into its row and column, starting at 0.
+fn position(name: &str) -> Option<(u32, u32)> {
+    let (letters, digits) = name.split_at(name.find(|c: char| !c.is_ascii_uppercase())?);
+    let column = letters.bytes().try_fold(0_u32, |column, letter| {
+        (column.checked_mul(26)?).checked_add(u32::from(letter - b'A') + 1)
+    })?;
+    let row = digits.parse::<u32>().ok()?;
+    Some((row.checked_sub(1)?, column.checked_sub(1)?))
+}
+
+/// Parses a name such as `B7:C9` into its first and last position.
+fn area(name: &str) -> Option<((u32, u32), (u32, u32))> {
+    let (first, last) = name.split_once(':').unwrap_or((name, name));
+    position(first).zip(position(last))
+}
+
+/// Returns an attribute by its local name.
+fn attribute(element: &BytesStart<'_>, name: &str) -> Option<String> {
+    let mut attributes = element.attributes();
+    let mut attributes = attributes.with_checks(false).map_while(Result::ok);
+    let found = attributes.find(|it| it.key.local_name().as_ref() == name.as_bytes())?;
+    let value = quick_xml::escape::unescape(std::str::from_utf8(&found.value).ok()?).ok()?;
+    Some(value.into_owned())
+}
+
+fn number(element: &BytesStart<'_>, name: &str) -> Option<u32> {
+    attribute(element, name)?.parse().ok()
+}
+
+fn is_true(value: Option<String>) -> bool {
+    matches!(value.as_deref(), Some("1" | "true"))
+}

@@ -1,0 +1,260 @@
+//! `recall`: warns the users of one of our entries, or gives the all-clear.
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{ApiResponse, PublishData, RecallRequest, Warning};
+use kreisnetz_catalog::Position;
+use kreisnetz_entries::draft::Draft;
+use kreisnetz_entries::entry::{Entry, EntryRef};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema::{self, VERSION};
+use kreisnetz_entries::tree::{Tree, TreeMap};
+use kreisnetz_entries::{Slug, scalar, text};
+use kreisnetz_identity::Digest;
+
+use super::adopt::validate;
+use super::adoption::{german_text, reject_personal_data};
+use super::changes::{ChangeSet, published_entry};
+use super::drafts::folder::read_draft;
+use super::plan::Plan;
+use super::publish::require_confirmed;
+use super::{Announce, Authoring, PlanSources, View};
+use kreisnetz_home::store::read_failure;
+use kreisnetz_replica::derived::{is_version_range, may_cover};
+
+/// Bytes of the recalled entry's slug that fit into the slug of a recall.
+const STEM_BYTES_MAX: usize = 46;
+/// Link types that identify a product.
+const ADDRESS_LINKS: [&str; 2] = ["repository", "homepage"];
+
+impl<N: Announce> Authoring<N> {
+    /// Plans or publishes a recall, or the all-clear for existing ones.
+    ///
+    /// # Errors
+    ///
+    /// `usage` unless exactly one text is given, `not_found`, and the errors of
+    /// [`publish`](Self::publish).
+    pub async fn recall(
+        &self,
+        request: RecallRequest,
+    ) -> Result<ApiResponse<PublishData>, Failure> {
+        let warnings = version_warnings(&self.sources, &request)?;
+        let (dry_run, request) = (request.dry_run, std::sync::Arc::new(request));
+        let make_plan = move |sources: &PlanSources, next: Position| {
+            let plan = plan(sources, &request, next)?;
+            require_confirmed(request.shown.as_deref(), || plan.digest.clone())?;
+            Ok(plan)
+        };
+        let (plan, signed) = self.plan_and_sign(None, dry_run, make_plan).await?;
+        let mut response = self.report(plan, signed, dry_run, Some(0)).await?;
+        response.warnings.extend(warnings);
+        Ok(response)
+    }
+}
+
+/// Warns if the named versions may not be the intended ones. Only the current version is known.
+fn version_warnings(
+    sources: &PlanSources,
+    request: &RecallRequest,
+) -> Result<Vec<Warning>, Failure> {
+    let slug = request.slug.rsplit('/').next().unwrap_or_default();
+    let (Ok(slug), Some(_)) = (slug.parse::<Slug>(), &request.reason) else {
+        return Ok(Vec::new());
+    };
+    let names = request.versions.iter().map(|name| name.trim());
+    let unclear = names.clone().filter(|name| !is_version_range(name));
+    let mut warnings: Vec<Warning> = unclear
+        .map(|name| Warning::new("recall_notation", Some(name.to_owned())))
+        .collect();
+    let entry = published_entry(&sources.store_view.reader, &sources.view(), &slug)?;
+    if let Some(current) = entry.as_ref().and_then(Entry::content_version)
+        && !request.versions.is_empty()
+        && !names.clone().any(|name| may_cover(name, current))
+    {
+        warnings.push(Warning::new("recall_not_current", Some(current.to_owned())));
+    }
+    Ok(warnings)
+}
+
+fn plan(sources: &PlanSources, request: &RecallRequest, next: Position) -> Result<Plan, Failure> {
+    let (view, reader) = (sources.view(), &sources.store_view.reader);
+    let own = (view.derived.publisher(&view.own())).ok_or(ErrorCode::NotInitialised)?;
+    let county = own.slug();
+    let slug = request.slug.strip_prefix(&format!("{county}/"));
+    let slug: Slug = slug.unwrap_or(&request.slug).parse().map_err(|_| {
+        Failure::new(ErrorCode::Usage)
+            .detail("slug")
+            .with("value", &request.slug)
+    })?;
+    let name = format!("{county}/{slug}");
+    let usage = |detail| {
+        Failure::new(ErrorCode::Usage)
+            .detail(detail)
+            .with("ref", &name)
+    };
+    let mut versions: Vec<&str> = request.versions.iter().map(|name| name.trim()).collect();
+    versions.sort_unstable();
+    versions.dedup();
+    let words = |text: &Option<String>| {
+        (text.as_deref().map(text::normalise)).filter(|text| !text.is_empty())
+    };
+    let today = Tree::from(sources.clock.today().to_string());
+    let roots = match (words(&request.reason), words(&request.all_clear)) {
+        (Some(reason), None) => {
+            reject_personal_data("--reason", &reason)?;
+            let leaf = reader.leaf(&view.own(), &slug).map_err(read_failure)?;
+            let leaf = leaf.ok_or_else(|| Failure::new(ErrorCode::NotFound).with("ref", &name))?;
+            if !schema::by_name(leaf.kind()).is_some_and(|schema| schema.adoptable) {
+                return Err(usage("recall_kind"));
+            }
+            if !versions.is_empty() && leaf.kind() != Kind::Asset.name() {
+                return Err(usage("recall_versions"));
+            }
+            let product = match published_entry(reader, &view, &slug)? {
+                Some(entry) => Product::of_entry(&entry),
+                None => Product::of_draft(sources, &slug),
+            };
+            let about = EntryRef::any_version(view.own(), slug).with_ags(own.identity.ags());
+            let mut root = new_recall(&about, &versions, &reason, &today);
+            if let Some((product, Tree::Map(body))) = product.zip(root.get_mut("body")) {
+                product.add_to(body);
+            }
+            vec![root]
+        }
+        (None, Some(text)) => {
+            reject_personal_data("--all-clear", &text)?;
+            let roots = cleared(sources, &view, slug, &versions, &text)?;
+            if roots.is_empty() {
+                return Err(Failure::new(ErrorCode::NotFound)
+                    .detail("open_recall")
+                    .with("ref", &name));
+            }
+            roots
+        }
+        _ => return Err(usage("recall_text")),
+    };
+    let mut change_set = ChangeSet::default();
+    for mut root in roots {
+        root.insert("modified", today.clone());
+        let entry = Entry::parse(&Tree::Map(root).encode()).map_err(Failure::internal)?;
+        validate(&entry, own, &name)?;
+        let before = published_entry(reader, &view, entry.slug())?;
+        if before.as_ref().and_then(Entry::body) != entry.body() {
+            change_set.put(&county, &entry, before.as_ref(), None);
+        }
+    }
+    Plan::new(sources, view.clone(), next, change_set)
+}
+
+/// The title and addresses by which counties may list recalled software as a product.
+struct Product {
+    title: String,
+    addresses: Vec<String>,
+}
+
+impl Product {
+    fn of_entry(entry: &Entry) -> Option<Self> {
+        let asset = entry.asset()?;
+        let linked = ADDRESS_LINKS.map(|rel| entry.links().find(|it| it.rel() == Some(rel))?.url());
+        let title = entry.title()?.best("de")?.1;
+        Self::new(title, asset.asset_type(), asset.repository(), linked)
+    }
+
+    /// Reads the draft, which is all that remains of a withdrawn entry.
+    fn of_draft(sources: &PlanSources, slug: &Slug) -> Option<Self> {
+        let file = format!("{slug}.toml");
+        let text = read_draft(&sources.drafts.join(&file)).ok()?;
+        let draft = Draft::parse(&file, &text).ok()?;
+        let table: toml::Table = text.parse().ok()?;
+        let field = |key: &str| table.get(key).and_then(toml::Value::as_str);
+        let linked = ADDRESS_LINKS.map(|rel| {
+            let mut links = table.get("links")?.as_array()?.iter();
+            let link = links.find(|it| it.get("rel").and_then(toml::Value::as_str) == Some(rel))?;
+            link.get("url")?.as_str()
+        });
+        let title = (draft.title()).filter(|_| draft.kind() == Some(Kind::Asset))?;
+        Self::new(title, field("type"), field("repository"), linked)
+    }
+
+    fn new(
+        title: &str,
+        asset_type: Option<&str>,
+        repository: Option<&str>,
+        linked: [Option<&str>; 2],
+    ) -> Option<Self> {
+        let is_software = asset_type.is_some_and(|it| it.eq_ignore_ascii_case("software"));
+        let urls = repository.into_iter().chain(linked.into_iter().flatten());
+        let mut addresses: Vec<String> =
+            (urls.filter(|url| scalar::is_url(url)).map(str::to_owned)).collect();
+        addresses.sort_unstable();
+        addresses.dedup();
+        ((is_software || repository.is_some()) && !addresses.is_empty()).then(|| Self {
+            title: text::normalise(title),
+            addresses,
+        })
+    }
+
+    fn add_to(self, body: &mut TreeMap) {
+        body.insert("product", Tree::from(self.title));
+        let addresses = self.addresses.into_iter().map(Tree::from);
+        body.insert("addresses", Tree::List(addresses.collect()));
+    }
+}
+
+/// Builds a recall. Its slug depends on its content, so that a second run changes nothing, and two
+/// copies of a home cannot overwrite each other's recalls.
+fn new_recall(about: &EntryRef, versions: &[&str], reason: &str, today: &Tree) -> TreeMap {
+    let mut body = TreeMap::default();
+    body.insert("about", about.to_tree());
+    body.insert("reason", german_text(reason));
+    if !versions.is_empty() {
+        let names = versions.iter().copied().map(Tree::from);
+        body.insert("versions", Tree::List(names.collect()));
+    }
+    let (body, stem) = (Tree::Map(body), about.slug().as_str());
+    let stem = stem[..stem.len().min(STEM_BYTES_MAX)].trim_end_matches('-');
+    let digest = Digest::of(&body.encode()).to_string();
+    [
+        ("v", Tree::Uint(VERSION)),
+        ("kind", Tree::from(Kind::Recall.name())),
+        (
+            "slug",
+            Tree::from(format!("rueckruf-{stem}-{}", &digest[..8])),
+        ),
+        ("issued", today.clone()),
+        ("body", body),
+    ]
+    .into_iter()
+    .collect()
+}
+
+/// Returns our recalls of `slug` with the all-clear added. If `versions` is not empty, selects the
+/// recalls that name no other version.
+fn cleared(
+    sources: &PlanSources,
+    view: &View,
+    slug: Slug,
+    versions: &[&str],
+    text: &str,
+) -> Result<Vec<TreeMap>, Failure> {
+    let mut roots = Vec::new();
+    for recall in view
+        .derived
+        .recalls_of(&(view.own(), slug), &view.membership)
+    {
+        let is_named = |name: &String| versions.contains(&name.as_str());
+        let is_selected = versions.is_empty()
+            || (!recall.versions.is_empty() && recall.versions.iter().all(is_named));
+        if is_selected
+            && !recall.is_cleared
+            && recall.entry.0 == view.own()
+            && let Some(entry) = published_entry(&sources.store_view.reader, view, &recall.entry.1)?
+        {
+            let mut root = entry.root().clone();
+            if let Some(Tree::Map(body)) = root.get_mut("body") {
+                body.insert("all_clear", german_text(text));
+            }
+            roots.push(root);
+        }
+    }
+    Ok(roots)
+}

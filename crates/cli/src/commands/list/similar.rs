@@ -1,0 +1,163 @@
+//! `list similar`: what similar counties use, from whom and at what price.
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::{PublisherData, SearchData, terminal};
+use kreisnetz_entries::text::slugify;
+use kreisnetz_present::wording::text::{join_nonempty, line};
+use kreisnetz_present::wording::{costs, notices, solution};
+
+use super::{Query, add_filter, county, note_omitted, remember, require_rows, search};
+use crate::connect::{Backend, open};
+use crate::render::layout::{hanging, next_hints};
+use crate::render::screen::{Layout, Screen};
+use crate::render::table::{Cell, Column, Table};
+use crate::session::Session;
+
+/// Default number of solutions.
+const ROWS: u64 = 50;
+/// Maximum number of words in the name of a county.
+const NAME_WORDS_MAX: usize = 8;
+
+/// Lists what similar counties use. `words` may begin with the county to compare with, which is
+/// the own county by default. The remaining words are a topic, a kind or a search text.
+pub(super) async fn run(
+    session: &mut Session<'_>,
+    mut query: Query,
+    words: &str,
+) -> Result<u8, Failure> {
+    let (like, text) = split_county(&open(session).await?, words).await;
+    query.like = Some(like);
+    if !text.is_empty() && !add_filter(&mut query, &text) {
+        query.words = vec![text];
+    }
+    if query.file.is_some() {
+        return search::table::run(session, query).await;
+    }
+    query.limit.get_or_insert(ROWS);
+    let fail_empty = query.fail_empty;
+    let request = search::request(session, query);
+    let response = open(session).await?.call(&request).await?;
+    require_rows(fail_empty, response.data.items.len())?;
+    remember(session, "list similar", response.data.items.iter());
+    if let Some(group) = &response.data.like
+        && session.screen.layout() == Layout::Pipe
+        && !session.global.json
+    {
+        let heading = solution::peer_group(session.screen.language, group);
+        session.output.note(&heading);
+        if let Some(text) = no_hits(&response.data, session.screen.language) {
+            session.output.note(&text);
+        }
+    }
+    session.print(&response, |response, screen| match screen.layout() {
+        Layout::Pipe => table(&response.data, screen),
+        Layout::Terminal | Layout::Accessible => render(&response.data, screen),
+    })?;
+    note_omitted(session, response.data.items.len(), response.data.total);
+    Ok(0)
+}
+
+/// Splits off the longest run of leading words that names a county or a member. A prefix counts
+/// only as a whole word, so that "Bau" does not mean Bautzen.
+async fn split_county(backend: &Backend, text: &str) -> (String, String) {
+    let words: Vec<&str> = text.split_whitespace().collect();
+    for length in (1..=words.len().min(NAME_WORDS_MAX)).rev() {
+        let name = words[..length].join(" ");
+        let is_named = |found: PublisherData| {
+            let member = found.publisher;
+            name == "self"
+                || member.id.starts_with(&name)
+                || member.ags.as_ref() == Some(&name)
+                || slugify(member.name.as_untrusted()) == slugify(&name)
+                || format!("{}-", member.slug).starts_with(&format!("{}-", slugify(&name)))
+        };
+        if county::is_official(&name) || county::find(backend, &name).await.is_ok_and(is_named) {
+            return (name, words[length..].join(" "));
+        }
+    }
+    ("self".to_owned(), words.join(" "))
+}
+
+/// Explains an empty list. `None` if there are hits, or if the heading already explains it.
+fn no_hits(data: &SearchData, language: Language) -> Option<String> {
+    let has_peers = data.like.as_ref().is_some_and(|it| !it.peers.is_empty());
+    let words = search::shell_safe(&data.query);
+    let key = match words.is_empty() {
+        true => "like-no-entries",
+        false => "like-no-hits",
+    };
+    (has_peers && data.total == 0).then(|| language.text(key, &args!["words" => words]))
+}
+
+fn render(data: &SearchData, screen: &Screen) -> String {
+    let language = screen.language;
+    let heading = data
+        .like
+        .iter()
+        .map(|it| solution::peer_group(language, it));
+    let mut text: String = heading
+        .chain(no_hits(data, language))
+        .map(|it| hanging(screen, "", 0, &it, None))
+        .collect();
+    for (number, hit) in (1..).zip(&data.items) {
+        let entry = &hit.entry;
+        text += &format!("\n{number:<3} {}\n", screen.bold(&line(&entry.title)));
+        let overall = [terminal::line(&entry.reference)].into_iter();
+        let overall = overall
+            .chain(notices::badges(language, hit))
+            .chain([costs::brief(language, &hit.usage.costs)]);
+        let lines = [
+            solution::product(language, entry),
+            join_nonempty(overall, " · "),
+        ];
+        for line in lines.iter().filter(|line| !line.is_empty()) {
+            text += &hanging(screen, "    ", 4, line, None);
+        }
+        for peer in &hit.peer_uses {
+            text += &hanging(
+                screen,
+                "    - ",
+                6,
+                &solution::peer_use(language, peer),
+                None,
+            );
+        }
+    }
+    let Some(first) = data.items.first() else {
+        return text;
+    };
+    let name = args!["name" => &first.entry.reference];
+    text + "\n" + &next_hints(screen, &["list-next-show"], &name)
+}
+
+/// Renders one row per solution and county.
+fn table(data: &SearchData, screen: &Screen) -> String {
+    let columns = vec![
+        Column::reference(screen, "column-entry"),
+        Column::text(screen, "column-title"),
+        Column::text(screen, "compare-vendor"),
+        Column::text(screen, "column-county"),
+        Column::text(screen, "label-adoption-provider"),
+        Column::text(screen, "heading-costs"),
+    ];
+    let mut table = Table::new(screen, columns);
+    for hit in &data.items {
+        let entry = &hit.entry;
+        let vendor = match &entry.product {
+            Some(product) => product.vendor.as_ref().or(product.url.as_ref()),
+            None => Some(&entry.publisher.name).filter(|_| entry.mirror.is_none()),
+        };
+        for peer in &hit.peer_uses {
+            table.row(vec![
+                Cell::literal(&entry.reference),
+                Cell::literal(entry.title.as_untrusted()),
+                Cell::literal(vendor.map(line).unwrap_or_default()),
+                Cell::literal(peer.county.as_untrusted()),
+                Cell::literal(peer.provider.as_ref().map(line).unwrap_or_default()),
+                Cell::literal(costs::payments(screen.language, &peer.costs)),
+            ]);
+        }
+    }
+    table.render()
+}

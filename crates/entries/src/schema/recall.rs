@@ -1,0 +1,60 @@
+//! `recall`: a publisher's warning against versions of one of its own entries.
+//!
+//! Each recall has its own slug. It therefore outlives changes to the recalled entry, its
+//! withdrawal, and a merge with a catalog that was restored from before the recall. It repeats the
+//! entry's title and addresses, so that it still reaches users who name the product by its address.
+
+use super::check::Check;
+use super::{Field, Label, Listing, Origin, Path, Presence, Schema, Shape, Targets, slug};
+
+const TEXT: Shape = Shape::LangText { min: 1, max: 500 };
+
+pub(super) const RECALL: Schema = Schema {
+    name: "recall",
+    de: Label::new("Rückruf", "Rückrufe"),
+    en: Label::new("recall", "Recalls"),
+    has_title: false,
+    summary: Presence::Optional,
+    topics: Presence::Optional,
+    origin: Origin::Command,
+    can_go_stale: false,
+    listing: Listing::Hidden,
+    overview: &["about", "versions", "reason", "all_clear"],
+    body: &[
+        Field::required(
+            "about",
+            Shape::Ref(Targets::Any),
+            "betrifft, einen eigenen Eintrag",
+            "concerns, an own entry",
+        ),
+        Field::optional(
+            "versions",
+            Shape::list(&Shape::Version, 32),
+            "Versionen; ohne Angabe alle",
+            "versions; defaults to all",
+        ),
+        Field::required("reason", TEXT, "Grund", "reason"),
+        Field::optional("all_clear", TEXT, "Entwarnung", "all-clear"),
+        Field::optional(
+            "product",
+            Shape::Line { max: 200 },
+            "Produkt, Titel des Eintrags",
+            "product, the entry's title",
+        ),
+        Field::optional(
+            "addresses",
+            Shape::list(&Shape::Url, 3),
+            "Adressen, des Produkts",
+            "addresses, of the product",
+        ),
+    ],
+    rules,
+    ..Schema::DEFAULT
+};
+
+fn rules(check: &mut Check<'_>) {
+    let is_checkable = check.author().is_some() && check.body().map("about").is_some();
+    if is_checkable && !check.is_author("about.publisher") {
+        check.report_at(Path::from_key("about"), slug::FOREIGN_RECALL, []);
+    }
+}

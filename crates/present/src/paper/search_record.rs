@@ -1,0 +1,202 @@
+//! The record of a search for the file. It states what was searched and found, and draws no
+//! conclusion from a lack of hits.
+
+use kreisnetz_api::facets::Facet;
+use kreisnetz_api::i18n::{Language, args, utc_day};
+use kreisnetz_api::{ApiResponse, OverviewData, SearchData, SearchHit, quoted_words, terminal};
+use kreisnetz_entries::kind::Kind;
+use serde_json::Value;
+
+use super::{Block, Paper, Section, TableCell};
+use crate::wording::text::{join_nonempty, line};
+use crate::wording::{labels, notices};
+
+/// Maximum number of hits that a record lists.
+pub const RECORD_HITS_MAX: u64 = 20;
+
+// The groups of hits, named by the keys of their captions.
+const SOLUTIONS: &str = "record-solutions";
+const PARTIAL: &str = "record-partial";
+const REQUESTS: &str = "record-requests";
+const OTHERS: &str = "record-others";
+
+impl Paper {
+    /// Builds the record of a search.
+    #[must_use]
+    pub fn search_record(
+        response: &ApiResponse<SearchData>,
+        overview: &OverviewData,
+        language: Language,
+    ) -> Self {
+        let data = &response.data;
+        let day = utc_day(language, response.as_of);
+        let county = (overview.own.as_ref())
+            .map_or_else(|| language.say("paper-county-blank"), labels::full_name);
+        let mut scope = search_terms(language, data);
+        scope.extend(catalogs(language, data, overview));
+        scope.extend(response.warnings.iter().map(|note| note.text(language)));
+        let paragraph = |key| vec![Block::Paragraph(language.say(key))];
+        let sections = [
+            ("paper-occasion", paragraph("record-occasion")),
+            ("record-scope", vec![Block::List(scope)]),
+            ("record-result", result(language, data)),
+            ("record-limits", paragraph("record-limits-text")),
+            ("record-assessment", paragraph("record-assessment-text")),
+        ];
+        Self {
+            language,
+            letterhead: language.text(
+                "record-letterhead",
+                &args!["county" => county, "day" => &day],
+            ),
+            title: language.text("record-title", &args!["day" => day]),
+            sections: Vec::from(sections.map(|(key, blocks)| Section {
+                heading: language.say(key),
+                blocks,
+            })),
+        }
+    }
+}
+
+fn search_terms(language: Language, data: &SearchData) -> Vec<String> {
+    let say = |key, value: String| language.text(key, &args!["value" => value]);
+    let typed = data.query.to_lowercase();
+    let added = data.words.iter().map(|word| word.as_untrusted());
+    // Words in lower case may be in the spelling of the index, such as "mull" for "Müll".
+    let added = added.filter(|word| word.starts_with(char::is_uppercase));
+    let added = quoted_words(
+        language,
+        added.filter(|word| !typed.contains(&word.to_lowercase())),
+    );
+    let mut lines = vec![match data.query.trim() {
+        "" => language.say("record-no-words"),
+        words => say("record-words", terminal::line(words)),
+    }];
+    lines.extend((!added.is_empty()).then(|| say("record-also", added)));
+    let filters = filters(language, data);
+    lines.push(if filters.is_empty() {
+        language.say("record-no-filters")
+    } else {
+        say("record-filters", filters)
+    });
+    lines
+}
+
+/// Formats the filters, such as "Handlungsfeld: Mobilität; Land: Bayern".
+fn filters(language: Language, data: &SearchData) -> String {
+    let mut filters = Vec::new();
+    for (name, value) in &data.filters {
+        let values = value
+            .as_array()
+            .map_or(std::slice::from_ref(value), Vec::as_slice);
+        let text = |value: &Value| {
+            value
+                .as_str()
+                .map_or_else(|| value.to_string(), str::to_owned)
+        };
+        for value in values.iter().map(text) {
+            let (name, value) = match value.split_once('=') {
+                Some(facet) if name == "where" => facet,
+                _ => (name.as_str(), value.as_str()),
+            };
+            let label = Facet::by_name(name).and_then(|facet| facet.label(language.tag(), value));
+            filters.push((name.to_owned(), terminal::line(label.unwrap_or(value))));
+        }
+    }
+    let groups = filters.chunk_by(|a, b| a.0 == b.0).map(|group| {
+        let values = join_nonempty(group.iter().map(|(_, value)| value.clone()), ", ");
+        language.text(
+            "record-filter",
+            &args!["name" => &group[0].0, "values" => values],
+        )
+    });
+    join_nonempty(groups, "; ")
+}
+
+fn catalogs(language: Language, data: &SearchData, overview: &OverviewData) -> Vec<String> {
+    let mut lines = vec![language.text("record-catalogs", &args!["count" => data.catalogs])];
+    if let Some((oldest, newest)) = data.oldest_catalog.zip(data.newest_catalog) {
+        let [oldest, newest] = [oldest, newest].map(|signed| utc_day(language, signed));
+        let key = if oldest == newest {
+            "record-signed-on"
+        } else {
+            "record-signed"
+        };
+        lines.push(language.text(key, &args!["oldest" => oldest, "newest" => newest]));
+    }
+    if let count @ 1.. = overview.expected_catalogs.saturating_sub(data.catalogs) {
+        lines.push(language.text("record-missing", &args!["count" => count]));
+    }
+    lines
+}
+
+fn result(language: Language, data: &SearchData) -> Vec<Block> {
+    let shown = data.items.len() as u64;
+    let counts = args!["total" => data.total, "shown" => shown, "count" => data.hidden_expired];
+    let has_solution = data.items.iter().any(|hit| group(hit) == SOLUTIONS);
+    let no_solution = if shown < data.total {
+        "record-no-solution-listed"
+    } else {
+        "record-no-solution"
+    };
+    let sentences = [
+        Some(match data.total {
+            0 => "record-no-hits",
+            _ => "record-hits",
+        }),
+        (shown < data.total).then_some("record-first"),
+        (shown > 0 && !has_solution).then_some(no_solution),
+        (data.hidden_expired > 0).then_some("record-expired"),
+    ];
+    let sentences = sentences.map(|key| Some(language.text(key?, &counts)));
+    let mut blocks = vec![Block::Paragraph(join_nonempty(sentences, " "))];
+    for key in [SOLUTIONS, PARTIAL, REQUESTS, OTHERS] {
+        let hits = data.items.iter().filter(|hit| group(hit) == key);
+        let rows: Vec<_> = hits.map(|hit| row(language, hit)).collect();
+        if rows.is_empty() {
+            continue;
+        }
+        let caption = language.text(key, &args!["count" => rows.len()]);
+        blocks.push(Block::Paragraph(caption));
+        let headings = [
+            "column-title",
+            "column-kind",
+            "record-source",
+            "record-changed",
+        ];
+        blocks.push(Block::Table(
+            headings.map(|key| language.say(key)).into(),
+            rows,
+        ));
+    }
+    blocks
+}
+
+fn group(hit: &SearchHit) -> &'static str {
+    // A compound matches in full if all its parts do.
+    let is_partial = !hit.why.missing.is_empty()
+        || (hit.why.substitutes.iter())
+            .any(|it| it.relation == "related" || (it.relation == "part" && it.found.len() < 2));
+    match hit.entry.kind.parse() {
+        Ok(Kind::Asset | Kind::Service | Kind::Adoption) if is_partial => PARTIAL,
+        Ok(Kind::Asset | Kind::Service | Kind::Adoption) => SOLUTIONS,
+        Ok(Kind::SupportRequest) => REQUESTS,
+        _ => OTHERS,
+    }
+}
+
+fn row(language: Language, hit: &SearchHit) -> Vec<TableCell> {
+    let (entry, cell) = (&hit.entry, |text, note| TableCell { text, note });
+    vec![
+        cell(line(&entry.title), hit.why.text(language)),
+        cell(
+            labels::kind(language, &entry.kind),
+            join_nonempty(notices::badges(language, hit), ", "),
+        ),
+        cell(
+            line(&entry.publisher.name),
+            terminal::line(&entry.reference),
+        ),
+        cell(utc_day(language, entry.updated), String::new()),
+    ]
+}

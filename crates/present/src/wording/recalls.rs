@@ -1,0 +1,99 @@
+//! Text for recalls and releases.
+
+use kreisnetz_api::i18n::{Language, args, day};
+use kreisnetz_api::{Freshness, InboxItem, InboxKind, RecallInfo, ShowData};
+
+use super::text::{join_nonempty, line, quoted};
+
+/// The schema's limit, so that a reason is never shortened.
+const REASON_CHARS_MAX: usize = 500;
+const NOTES_CHARS_MAX: usize = 400;
+
+/// Returns one sentence per recall of an entry, and whether that recall is verified and in force.
+pub fn of_entry(language: Language, data: &ShowData) -> impl Iterator<Item = (String, bool)> {
+    data.recalls.iter().map(move |recall| {
+        if recall.unverified {
+            return (describe(language, "recall-hint", recall), false);
+        }
+        let is_in_force = recall.all_clear.is_none();
+        let software = (is_in_force && recall.reference != data.entry.reference)
+            .then(|| language.text("recall-of-software", &args!["ref" => &recall.reference]));
+        let text = join_nonempty([software, Some(sentence(language, recall))], " ");
+        (text, is_in_force)
+    })
+}
+
+/// Like [`of_entry`], for views that already mark a withdrawn entry as recalled.
+pub fn beside_entry(language: Language, data: &ShowData) -> impl Iterator<Item = (String, bool)> {
+    let is_repeated = data.entry.freshness == Freshness::Withdrawn
+        && data.recalls.first().is_some_and(|it| it.reason.is_none());
+    of_entry(language, data).skip(usize::from(is_repeated))
+}
+
+/// Formats a message about a recall or about changed files. Returns `None` for other messages.
+#[must_use]
+pub fn message(language: Language, item: &InboxItem) -> Option<String> {
+    let version = item.version_before.as_ref().map(line).unwrap_or_default();
+    let values = args!["ref" => &item.reference, "version" => &version];
+    if item.what == InboxKind::FilesChanged {
+        return Some(language.text("notice-files_changed", &values));
+    }
+    let recall = item.recall.as_ref()?;
+    let key = match item.what {
+        InboxKind::RecallClaimed => return Some(describe(language, "recall-claimed", recall)),
+        InboxKind::RecallOther => Some("recall-other"),
+        _ if recall.versions.is_empty() || recall.all_clear.is_some() => None,
+        _ if version.is_empty() => Some("recall-unknown"),
+        _ => Some("recall-affected"),
+    };
+    let ours = key.map(|key| language.text(key, &values));
+    Some(join_nonempty([Some(sentence(language, recall)), ours], " "))
+}
+
+/// Formats the release notes of a message about a new version.
+#[must_use]
+pub fn release_notes(language: Language, item: &InboxItem) -> Option<String> {
+    let values = args![
+        "ref" => &item.reference,
+        "version" => item.version_after.as_ref().map(line).unwrap_or_default(),
+        "notes" => quoted(language, item.release_notes.as_ref()?, NOTES_CHARS_MAX),
+    ];
+    Some(language.text("notice-release", &values))
+}
+
+fn sentence(language: Language, recall: &RecallInfo) -> String {
+    let Some(all_clear) = &recall.all_clear else {
+        return describe(language, "recall-text", recall);
+    };
+    let values = args![
+        "ref" => &recall.reference,
+        "versions" => versions(language, recall),
+        "day" => day(language, all_clear.day),
+        "text" => quoted(language, &all_clear.text, REASON_CHARS_MAX),
+    ];
+    language.text("recall-cleared", &values)
+}
+
+fn describe(language: Language, key: &str, recall: &RecallInfo) -> String {
+    let reason = recall.reason.as_ref().map_or_else(
+        || language.say("recall-no-reason"),
+        |reason| quoted(language, reason, REASON_CHARS_MAX),
+    );
+    let values = args![
+        "ref" => &recall.reference,
+        "name" => &recall.by,
+        "versions" => versions(language, recall),
+        "day" => day(language, recall.day),
+        "reason" => reason,
+    ];
+    language.text(key, &values)
+}
+
+fn versions(language: Language, recall: &RecallInfo) -> String {
+    let names: Vec<String> = recall.versions.iter().map(line).collect();
+    if names.is_empty() {
+        return language.say("recall-all-versions");
+    }
+    let values = args!["count" => names.len(), "versions" => names.join(", ")];
+    language.text("recall-versions", &values)
+}

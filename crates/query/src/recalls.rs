@@ -1,0 +1,330 @@
+//! Recalls: shown with an entry, and delivered to everybody who may run it.
+//!
+//! Every adopter gets every recall. The recorded version only decides how urgent the message is,
+//! because the record may be out of date.
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+use jiff::ToSpan;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{
+    AllClear, InboxItem, InboxKind, Moment, RecallInfo, SolutionRole, UntrustedText,
+};
+use kreisnetz_catalog::Content;
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::language::LangMap;
+use kreisnetz_identity::PublisherId;
+
+use super::QueryView;
+use super::item::title;
+use super::resolve::ResolvedEntry;
+use kreisnetz_home::store::read_failure;
+use kreisnetz_home::system::clock::moment_of;
+use kreisnetz_replica::derived::{Adoption, RECALL, Recall, Subject, in_use};
+
+/// Maximum number of recalls reported for one entry.
+const RECALLS_MAX: usize = 5;
+/// Days for which an all-clear is shown.
+const ALL_CLEAR_DAYS: i32 = 90;
+
+/// A `recall` entry, or a withdrawal with that reason.
+struct Found {
+    info: RecallInfo,
+    author: PublisherId,
+    at: Moment,
+    /// Changes when the recall does.
+    key: String,
+    /// Whether it is in force for the version that was asked about.
+    affects: bool,
+}
+
+impl QueryView {
+    /// Whether a recall is in force for the version that `found` describes.
+    pub(super) fn is_recalled(&self, found: &ResolvedEntry<'_>) -> bool {
+        let mut recalls = self.derived.recalls_of(&found.subject(), &self.membership);
+        found.is_recalled() || recalls.any(|recall| recall.affects(found.entry.content_version()))
+    }
+
+    /// Whether a recall is in force for `version` of an entry, or for any if it is unknown.
+    pub(super) fn is_version_recalled(
+        &self,
+        subject: &Subject,
+        version: Option<&UntrustedText>,
+    ) -> Result<bool, Failure> {
+        let recalls = self.find_recalls(subject, version.map(UntrustedText::as_untrusted), "en")?;
+        Ok(recalls.iter().any(|recall| recall.affects))
+    }
+
+    /// Returns the recalls of an entry and, for a service, of the software that it runs. A use or
+    /// a mirror also gets the unverified ones; nobody can mark another maker's asset.
+    pub(super) fn recalls(
+        &self,
+        found: &ResolvedEntry<'_>,
+        lang: &str,
+    ) -> Result<Vec<RecallInfo>, Failure> {
+        let mut recalls =
+            self.find_recalls(&found.subject(), found.entry.content_version(), lang)?;
+        for software in self.software_of(&found.entry) {
+            recalls.extend(self.find_recalls(&software, None, lang)?);
+        }
+        let role = self.derived.solutions.role(&found.subject());
+        if matches!(role, Some(SolutionRole::Use | SolutionRole::Mirror)) {
+            let claimed = self.claimed_recalls(&found.subject(), lang, |_| true)?;
+            recalls.extend(claimed.into_iter().take(RECALLS_MAX));
+        }
+        recalls.sort_by_key(|recall| recall.info.all_clear.is_some());
+        Ok(recalls.into_iter().map(|recall| recall.info).collect())
+    }
+
+    /// Returns the reason of the newest recall in force.
+    pub(super) fn recall_reason(
+        &self,
+        subject: &Subject,
+    ) -> Result<Option<UntrustedText>, Failure> {
+        let mut recalls = self.find_recalls(subject, None, "de")?.into_iter();
+        Ok(recalls.find_map(|recall| recall.info.reason.filter(|_| recall.affects)))
+    }
+
+    fn software_of(&self, entry: &Entry) -> BTreeSet<Subject> {
+        let uses = entry.service().map(|service| service.uses());
+        let uses = uses.into_iter().flatten();
+        uses.map(|used| self.derived.resolve(&used)).collect()
+    }
+
+    /// Returns the recalls of `subject`: first those that affect `version`, then the others in
+    /// force, then recent all-clears.
+    fn find_recalls(
+        &self,
+        subject: &Subject,
+        version: Option<&str>,
+        lang: &str,
+    ) -> Result<Vec<Found>, Failure> {
+        if self.membership.blocks(subject) {
+            return Ok(Vec::new());
+        }
+        let recent = Some(self.today().saturating_sub(ALL_CLEAR_DAYS.days()));
+        let mut recalls: Vec<&Recall> = (self.derived.recalls_of(subject, &self.membership))
+            .filter(|recall| !recall.is_cleared || recall.modified >= recent)
+            .collect();
+        recalls.sort_by_key(|it| (!it.affects(version), it.is_cleared, Reverse(it.modified)));
+        recalls.truncate(RECALLS_MAX);
+        let mut found = Vec::new();
+        for recall in recalls {
+            found.extend(self.read_recall(subject, recall, version, lang)?);
+        }
+        if !(found.iter()).any(|recall| recall.affects && recall.info.versions.is_empty())
+            && let Some(withdrawal) = self.recall_by_withdrawal(subject)?
+        {
+            found.insert(0, withdrawal);
+        }
+        Ok(found)
+    }
+
+    fn read_recall(
+        &self,
+        subject: &Subject,
+        recall: &Recall,
+        version: Option<&str>,
+        lang: &str,
+    ) -> Result<Option<Found>, Failure> {
+        let (author, slug) = &recall.entry;
+        let Some(known) = self.derived.publisher(author) else {
+            return Ok(None);
+        };
+        let Some(live) = self.stored_entry(known, slug)? else {
+            return Ok(None);
+        };
+        let Some(view) = live.entry.recall() else {
+            return Ok(None);
+        };
+        let at = moment_of(known.updated_at(live.leaf.rev(), Some(&live.entry)));
+        let best = |text: Option<LangMap<'_>>| Some(UntrustedText::from(text?.best(lang)?.1));
+        let day = |date: Option<jiff::civil::Date>| date.map_or(at.day(), Into::into);
+        let info = RecallInfo {
+            reference: self.qualified_name(&subject.0, &subject.1),
+            by: known.name().into_owned().into(),
+            day: day(live.entry.issued()),
+            versions: view.versions().into_iter().map(Into::into).collect(),
+            reason: best(view.reason()),
+            all_clear: best(view.all_clear()).map(|text| AllClear {
+                day: day(live.entry.modified()),
+                text,
+            }),
+            unverified: false,
+        };
+        Ok(Some(Found {
+            info,
+            author: *author,
+            at,
+            key: live.entry.digest().to_string(),
+            affects: recall.affects(version),
+        }))
+    }
+
+    fn recall_by_withdrawal(&self, (id, slug): &Subject) -> Result<Option<Found>, Failure> {
+        let leaf = self.reader.leaf(id, slug).map_err(read_failure)?.filter(
+            |leaf| matches!(leaf.content(), Content::Withdrawn { reason } if reason == RECALL),
+        );
+        Ok(leaf.zip(self.derived.publisher(id)).map(|(leaf, known)| {
+            let at = moment_of(known.updated_at(leaf.rev(), None));
+            let info = RecallInfo {
+                reference: self.qualified_name(id, slug),
+                by: known.name().into_owned().into(),
+                day: at.day(),
+                versions: Vec::new(),
+                reason: None,
+                all_clear: None,
+                unverified: false,
+            };
+            Found {
+                info,
+                author: *id,
+                at,
+                key: RECALL.to_owned(),
+                affects: true,
+            }
+        }))
+    }
+
+    /// Returns the messages about all recalls that may concern this county.
+    pub(super) fn recall_messages(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
+        let own = self.membership.own;
+        let mut items = self.adopter_messages(lang)?;
+        // Pairs of a service and our entry that it concerns.
+        let mut services = Vec::new();
+        for (subject, adoption) in self.running_adoptions() {
+            let key = (own, adoption.slug.clone());
+            let is_wanted = |other: &Subject| self.needs_indirect_message(other);
+            for recall in self.claimed_recalls(subject, lang, is_wanted)? {
+                items.push(self.recall_message(recall, &key, ""));
+            }
+            services.push((subject.clone(), key));
+        }
+        for leaf in self.reader.leaves(&own).map_err(read_failure)? {
+            if leaf.kind() == Kind::Service.name() {
+                let key = (own, leaf.slug().clone());
+                services.push((key.clone(), key));
+            }
+        }
+        for (service, about) in services {
+            let live = self.live_entry(&service)?;
+            let live = live.filter(|live| !live.entry.is_discontinued());
+            for software in live.iter().flat_map(|live| self.software_of(&live.entry)) {
+                if self.needs_indirect_message(&software) {
+                    let recalls = self.find_recalls(&software, None, lang)?.into_iter();
+                    items.extend(recalls.map(|it| self.recall_message(it, &about, "")));
+                }
+            }
+        }
+        Ok(items)
+    }
+
+    /// Returns the references of adopted entries whose recall affects us, or may do so.
+    pub(super) fn recalled_in_use(&self) -> Result<BTreeSet<String>, Failure> {
+        let items = self.adopter_messages("en")?.into_iter();
+        let urgent = items.filter(|item| item.what == InboxKind::Recall);
+        Ok(urgent.map(|item| item.reference).collect())
+    }
+
+    fn running_adoptions(&self) -> impl Iterator<Item = (&Subject, &Adoption)> {
+        let adoptions = self.derived.adoptions.by_adopter(self.membership.own);
+        adoptions.filter(|(_, adoption)| adoption.stage != "ended")
+    }
+
+    /// Whether we neither publish `subject` nor hear of its recalls as an adopter.
+    fn needs_indirect_message(&self, subject: &Subject) -> bool {
+        let own = self.membership.own;
+        subject.0 != own && in_use(&self.derived, own, subject).is_none()
+    }
+
+    fn adopter_messages(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
+        let (own, mut items) = (self.membership.own, Vec::new());
+        for (subject, adoption) in self.running_adoptions().filter(|(it, _)| it.0 != own) {
+            let version = self.own_version(adoption)?;
+            let name = version.as_ref().map(UntrustedText::as_untrusted);
+            let mut recalls = self.find_recalls(subject, name, lang)?;
+            // A predecessor can still withdraw the original of an entry that has moved.
+            if adoption.target != *subject && self.membership.is_member_or_own(&adoption.target.0) {
+                recalls.extend(self.recall_by_withdrawal(&adoption.target)?);
+            }
+            for recall in recalls {
+                let lacks_version = recall.affects && name.is_none();
+                let record = (lacks_version && !recall.info.versions.is_empty())
+                    .then(|| format!("kreisnetz adopt {}@VERSION", recall.info.reference));
+                // An all-clear is the same message for every version.
+                let key = name.filter(|_| recall.info.all_clear.is_none());
+                let about = (own, adoption.slug.clone());
+                let item = self.recall_message(recall, &about, key.unwrap_or_default());
+                items.push(InboxItem {
+                    title: self.adopted_entry(adoption)?.map(|it| title(&it, lang)),
+                    version_before: version.clone(),
+                    next: record.unwrap_or(item.next),
+                    ..item
+                });
+            }
+        }
+        Ok(items)
+    }
+
+    /// Returns the recalls of other entries of the same product, one per county. Anybody can claim
+    /// an address, so they are only hints, and mark neither our entry nor our status.
+    fn claimed_recalls(
+        &self,
+        subject: &Subject,
+        lang: &str,
+        is_wanted: impl Fn(&Subject) -> bool,
+    ) -> Result<Vec<Found>, Failure> {
+        let (mut voices, mut claimed) = (BTreeSet::new(), Vec::new());
+        for other in self.derived.recall_candidates(subject) {
+            let mut recalls = self.derived.recalls_of(other, &self.membership);
+            if let Some(known) = self.derived.publisher(&other.0)
+                && !voices.contains(&known.voice())
+                && recalls.any(|recall| !recall.is_cleared)
+                && self.membership.is_member_or_own(&other.0)
+                && is_wanted(other)
+                && let mut found = self.find_recalls(other, None, lang)?.into_iter()
+                && let Some(mut first) = found.next()
+            {
+                // A withdrawal comes first, but has no words of its own.
+                let reason = first.info.reason.take();
+                first.info.reason = reason.or_else(|| found.next()?.info.reason);
+                first.info.unverified = true;
+                voices.insert(known.voice());
+                claimed.push(first);
+            }
+        }
+        Ok(claimed)
+    }
+
+    fn recall_message(&self, recall: Found, about: &Subject, version: &str) -> InboxItem {
+        let (name, known) = (
+            &recall.info.reference,
+            self.derived.publisher(&recall.author),
+        );
+        let key = format!("{} {version}", recall.key);
+        let item = self.message(recall.kind(), name, known, recall.at, &key);
+        InboxItem {
+            about: Some(self.qualified_name(&about.0, &about.1)),
+            reason: Some(RECALL.to_owned()),
+            next: format!("kreisnetz show {name}"),
+            recall: Some(recall.info),
+            ..item
+        }
+    }
+}
+
+impl Found {
+    const fn kind(&self) -> InboxKind {
+        if self.info.unverified {
+            InboxKind::RecallClaimed
+        } else if self.affects {
+            InboxKind::Recall
+        } else if self.info.all_clear.is_some() {
+            InboxKind::AllClear
+        } else {
+            InboxKind::RecallOther
+        }
+    }
+}

@@ -1,0 +1,146 @@
+//! Compares the version that this county runs with the one on offer.
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{InboxItem, InboxKind, UntrustedText};
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::tree::{Tree, TreeMap};
+
+use super::QueryView;
+use super::item::title;
+use super::resolve::ResolvedEntry;
+use kreisnetz_home::store::read_failure;
+use kreisnetz_home::system::clock::moment_of;
+use kreisnetz_replica::derived::{Adoption, in_use};
+
+/// Fields that can change without a message to the adopters.
+const WORDING: [&str; 8] = [
+    "modified",
+    "title",
+    "summary",
+    "description",
+    "keywords",
+    "features",
+    "release_notes",
+    "mirror",
+];
+
+impl QueryView {
+    /// Returns the version that one of our adoptions stands for. It may be private, so it must not
+    /// appear beside the entry, in a paper or on the public page.
+    pub(super) fn own_version(
+        &self,
+        adoption: &Adoption,
+    ) -> Result<Option<UntrustedText>, Failure> {
+        let private = || self.derived.versions.of(adoption).name.map(Into::into);
+        Ok(self.version_in_use(adoption)?.or_else(private))
+    }
+
+    /// Returns the entry as it was when we adopted it, if it is known and stored.
+    pub(super) fn adopted_entry(&self, adoption: &Adoption) -> Result<Option<Entry>, Failure> {
+        let Some(digest) = self.derived.versions.digest(adoption) else {
+            return Ok(None);
+        };
+        let bytes = self.reader.entry(&digest).map_err(read_failure)?;
+        Ok(bytes.and_then(|bytes| Entry::parse(&bytes).ok()))
+    }
+
+    /// Whether another version is offered than the one in use. If that is unknown, whether a version
+    /// has appeared since the adoption.
+    pub(super) fn is_newer(
+        &self,
+        upstream: &ResolvedEntry<'_>,
+        adoption: &Adoption,
+    ) -> Result<bool, Failure> {
+        if self.is_recalled(upstream) || upstream.entry.is_discontinued() {
+            return Ok(false);
+        }
+        let offered = upstream.entry.content_version();
+        if let Some((in_use, offered)) = self.own_version(adoption)?.zip(offered) {
+            return Ok(in_use.as_untrusted() != offered);
+        }
+        Ok(match self.adopted_entry(adoption)? {
+            Some(before) if offered.is_none() => before.manifest() != upstream.entry.manifest(),
+            Some(before) => before.content_version() != offered,
+            None => {
+                let released = upstream.entry.asset().and_then(|asset| asset.released());
+                offered.is_some() && released.or(upstream.entry.modified()) > adoption.modified
+            }
+        })
+    }
+
+    /// Whether the files have changed since we adopted the entry, although its version has not.
+    pub(super) fn has_changed_files(&self, found: &ResolvedEntry<'_>) -> Result<bool, Failure> {
+        let Some(adoption) = in_use(&self.derived, self.membership.own, &found.subject()) else {
+            return Ok(false);
+        };
+        let version = found.entry.content_version();
+        Ok(self.adopted_entry(adoption)?.is_some_and(|before| {
+            version.is_some()
+                && before.content_version() == version
+                && before.manifest() != found.entry.manifest()
+        }))
+    }
+
+    /// Returns a message if an adopted entry has a new version, other files or other facts.
+    pub(super) fn release_message(
+        &self,
+        live: &ResolvedEntry<'_>,
+        adoption: &Adoption,
+        lang: &str,
+    ) -> Result<Option<InboxItem>, Failure> {
+        let (entry, before) = (&live.entry, self.adopted_entry(adoption)?);
+        // A successor's copy differs from the original in any case.
+        let before = before.filter(|_| adoption.target == live.subject());
+        let before = before.map(|before| before.read(&live.known.writer()).entry);
+        let offered = entry.content_version();
+        let files = entry.manifest().map(|files| files.digest().to_string());
+        // A county that named an older version has already seen the one on offer.
+        let is_known =
+            offered.is_some() && before.as_ref().and_then(Entry::content_version) == offered;
+        let (kind, key) = if self.has_changed_files(live)? {
+            (InboxKind::FilesChanged, files)
+        } else if !is_known && self.is_newer(live, adoption)? {
+            (InboxKind::NewVersion, offered.map(str::to_owned).or(files))
+        } else if before.is_some_and(|before| facts(&before) != facts(entry))
+            && !entry.is_discontinued()
+            && !self.is_recalled(live)
+        {
+            let facts = Tree::Map(facts(entry)).encode();
+            (InboxKind::Revised, Some(hex::encode(facts)))
+        } else {
+            return Ok(None);
+        };
+        let (name, is_new) = (live.reference(), kind == InboxKind::NewVersion);
+        let at = moment_of(live.known.updated_at(live.leaf.rev(), Some(entry)));
+        let notes = entry.asset().and_then(|asset| asset.release_notes());
+        let notes = notes.and_then(|notes| notes.best(lang)).filter(|_| is_new);
+        Ok(Some(InboxItem {
+            about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
+            title: Some(title(entry, lang)),
+            version_before: match kind {
+                InboxKind::FilesChanged => offered.map(Into::into),
+                _ => self.own_version(adoption)?,
+            },
+            version_after: offered.filter(|_| is_new).map(Into::into),
+            release_notes: notes.map(|(_, text)| text.into()),
+            next: if self.derived.versions.digest(adoption).is_some() {
+                format!("kreisnetz show {name} --diff")
+            } else {
+                format!("kreisnetz show {name}")
+            },
+            ..self.message(kind, &name, Some(live.known), at, &key.unwrap_or_default())
+        }))
+    }
+}
+
+/// Returns the envelope and the body without [`WORDING`].
+fn facts(entry: &Entry) -> TreeMap {
+    let fields = entry
+        .root()
+        .iter()
+        .chain(entry.body().into_iter().flat_map(TreeMap::iter));
+    fields
+        .filter(|(key, _)| *key != "body" && !WORDING.contains(key))
+        .map(|(key, value)| (key, value.clone()))
+        .collect()
+}

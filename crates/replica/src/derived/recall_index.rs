@@ -1,0 +1,99 @@
+//! Index of the `recall` entries in all catalogs.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use jiff::civil::Date;
+use kreisnetz_entries::entry::{Entry, EntryRef};
+use kreisnetz_identity::PublisherId;
+
+use super::adoptions::Subject;
+use super::solutions::recall_keys;
+use super::version_names::may_cover;
+
+/// A warning against versions of an entry.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub struct Recall {
+    /// Key of the `recall` entry.
+    pub entry: Subject,
+    pub about: EntryRef,
+    /// Empty for all versions.
+    pub versions: Vec<String>,
+    /// Date of the all-clear if there is one, otherwise of the recall.
+    pub modified: Option<Date>,
+    pub is_cleared: bool,
+    /// Solution keys of the product that the recall names.
+    keys: Vec<u64>,
+}
+
+impl Recall {
+    #[must_use]
+    pub fn from_entry(author: PublisherId, entry: &Entry) -> Option<Self> {
+        let view = entry.recall()?;
+        Some(Self {
+            entry: (author, entry.slug().clone()),
+            about: view.about()?,
+            versions: view.versions().into_iter().map(str::to_owned).collect(),
+            modified: entry.modified(),
+            is_cleared: view.all_clear().is_some(),
+            keys: recall_keys(view.product().unwrap_or_default(), &view.addresses()),
+        })
+    }
+
+    /// Whether the recall is in force for `version`. An unknown version counts as affected.
+    #[must_use]
+    pub fn affects(&self, version: Option<&str>) -> bool {
+        let is_named = |version| self.versions.iter().any(|name| may_cover(name, version));
+        !self.is_cleared && (self.versions.is_empty() || version.is_none_or(is_named))
+    }
+}
+
+/// All live recalls, regardless of their publishers.
+#[derive(Clone, Debug, Default)]
+pub struct Recalls {
+    by_entry: BTreeMap<Subject, Arc<Recall>>,
+    by_subject: BTreeMap<Subject, Vec<Arc<Recall>>>,
+    /// The entries with a recall in force, by the keys of their product.
+    by_product: BTreeMap<u64, BTreeSet<Subject>>,
+}
+
+impl Recalls {
+    /// Records or removes the recall in `entry`. Takes effect with the next [`Self::linked`].
+    pub(super) fn set(&mut self, entry: &Subject, recall: Option<Recall>) {
+        match recall {
+            Some(recall) => self.by_entry.insert(entry.clone(), Arc::new(recall)),
+            None => self.by_entry.remove(entry),
+        };
+    }
+
+    pub(super) fn contains(&self, entry: &Subject) -> bool {
+        self.by_entry.contains_key(entry)
+    }
+
+    /// Returns the index with each recall filed under the entry that its reference leads to. The
+    /// schema ensures that the reference names an entry of the recall's author.
+    pub(super) fn linked(&self, resolve: impl Fn(&EntryRef) -> Subject) -> Self {
+        let mut by_subject: BTreeMap<Subject, Vec<Arc<Recall>>> = BTreeMap::new();
+        let mut by_product: BTreeMap<u64, BTreeSet<Subject>> = BTreeMap::new();
+        for recall in self.by_entry.values() {
+            let subject = resolve(&recall.about);
+            for key in recall.keys.iter().filter(|_| !recall.is_cleared) {
+                by_product.entry(*key).or_default().insert(subject.clone());
+            }
+            by_subject.entry(subject).or_default().push(recall.clone());
+        }
+        Self {
+            by_entry: self.by_entry.clone(),
+            by_subject,
+            by_product,
+        }
+    }
+
+    pub(super) fn for_product(&self, key: u64) -> impl Iterator<Item = &Subject> {
+        self.by_product.get(&key).into_iter().flatten()
+    }
+
+    pub(super) fn for_subject(&self, subject: &Subject) -> &[Arc<Recall>] {
+        self.by_subject.get(subject).map_or(&[], Vec::as_slice)
+    }
+}

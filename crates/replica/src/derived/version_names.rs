@@ -1,0 +1,129 @@
+//! The notations by which a recall names versions.
+//!
+//! A version is excluded only if the name clearly does not cover it.
+
+use std::cmp::Ordering;
+use std::ops::Bound::{self, Excluded, Included, Unbounded};
+
+type Number = Vec<u64>;
+type Range = (Bound<Number>, Bound<Number>);
+
+/// Whether `name` is a version number, a series or a range.
+#[must_use]
+pub fn is_version_range(name: &str) -> bool {
+    range(&normalise(name)).is_some()
+}
+
+/// Whether a recall that lists `name` may concern `version`.
+#[must_use]
+pub fn may_cover(name: &str, version: &str) -> bool {
+    let (name, version) = (normalise(name), normalise(version));
+    let Some((low, high)) = range(&name) else {
+        // Names of the same pattern, such as `r12` and `r13`, are different versions.
+        let pattern = |text: &str| text.replace(|c: char| c.is_ascii_digit(), "");
+        return name == version || pattern(&name) != pattern(&version);
+    };
+    let exact = number(&version);
+    let end = version.find(|c: char| !c.is_ascii_digit() && c != '.');
+    let start = || number(version[..end?].trim_end_matches('.'));
+    let Some(parts) = exact.clone().or_else(start) else {
+        return true;
+    };
+    // Only the parts that both have are compared, so `2.1` covers `2.1.3`.
+    let compare = |bound: &Number| {
+        let common = parts.len().min(bound.len());
+        parts[..common].cmp(&bound[..common])
+    };
+    let is_above_low = match &low {
+        Included(low) | Excluded(low) => compare(low).is_ge(),
+        Unbounded => true,
+    };
+    is_above_low
+        && match &high {
+            Included(high) => compare(high).is_le(),
+            // `2.2.0-rc1` and `2` may both precede `2.2`.
+            Excluded(high) => match compare(high) {
+                Ordering::Equal => {
+                    exact.is_none() || high.iter().skip(parts.len()).any(|part| *part > 0)
+                }
+                order => order.is_lt(),
+            },
+            Unbounded => true,
+        }
+}
+
+fn normalise(text: &str) -> String {
+    let text = text.to_lowercase().replace('–', "-");
+    let text = text.replace('≤', "<=").replace('≥', ">=");
+    text.trim_start_matches('v').to_owned()
+}
+
+/// Parses `2.1.0`, `v2.1.x` or `2026-03`.
+fn number(text: &str) -> Option<Number> {
+    let text = text.trim_start_matches('v');
+    let text = text.trim_end_matches(".x").trim_end_matches(".*");
+    let separator = if text.contains('.') { '.' } else { '-' };
+    text.split(separator).map(|it| it.parse().ok()).collect()
+}
+
+fn range(name: &str) -> Option<Range> {
+    if let Some(high) = name.strip_prefix("<=") {
+        return Some((Unbounded, Included(number(high)?)));
+    }
+    if let Some(high) = name.strip_prefix('<') {
+        return Some((Unbounded, Excluded(number(high)?)));
+    }
+    let low = name.strip_prefix(">=").or(name.strip_prefix('>'));
+    if let Some(low) = low.or(name.strip_suffix('+')) {
+        return Some((Included(number(low)?), Unbounded));
+    }
+    if let Some((low, high)) = name.split_once("..").or(name.split_once('-'))
+        && let (Some(low), Some(high)) = (number(low), number(high))
+        && low <= high
+    {
+        return Some((Included(low), Included(high)));
+    }
+    let release = ["-rc", "-alpha", "-beta"].into_iter().find_map(|tag| {
+        let (release, rest) = name.split_once(tag)?;
+        let count = rest.trim_start_matches('.');
+        count
+            .bytes()
+            .all(|it| it.is_ascii_digit())
+            .then_some(release)
+    });
+    let only = number(release.unwrap_or(name))?;
+    Some((Included(only.clone()), Included(only)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::may_cover;
+
+    #[test]
+    fn covers_a_version_in_every_notation() {
+        let names = "2.1.0 V2.1.0 2.1 2 2.x 2.1.* 2.1* 2.1.0.0 2.0.0-2.1.3 v2.0–v2.1 2.0..2.2 <2.2 \
+            <=2.1 ≤2.1.0 >2.0 2.0+ 2.1.0-1 2.1.0-rc1 alle * bis2.2 ^2.0 2.0;2.1";
+        for name in names.split(' ') {
+            assert!(may_cover(name, "2.1.0"), "{name}");
+        }
+        assert!(may_cover("<2.2", "2.2.0-rc1") && may_cover("<2.2.1", "2.2"));
+        assert!(may_cover("2.1.0", "Herbst") && may_cover("r10-r12", "r11"));
+    }
+
+    #[test]
+    fn spares_the_fixed_version() {
+        for (name, version) in [
+            ("2.1.0", "2.1.1"),
+            ("2.1", "2.10.0"),
+            ("2.0.0-2.1.3", "2.1.4"),
+            ("2.0.0-2.1.3", "1.9"),
+            ("<2.2", "2.2.0"),
+            ("<2.2.0", "2.2"),
+            ("2.1.0-rc1", "2.2.0"),
+            ("2026-03", "2026-04"),
+            ("r12", "r13"),
+        ] {
+            assert!(!may_cover(name, version), "{name}");
+        }
+    }
+}

@@ -1,0 +1,90 @@
+//! The private record of the versions that this county runs.
+//!
+//! It is never signed or sent to a peer. Without it a version is unknown, and every recall applies.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_home::{SECRET_MODE, is_absent, read_file, replace};
+use kreisnetz_identity::Digest;
+use serde::{Deserialize, Serialize};
+
+use super::{Adoption, Subject};
+
+/// Enough for a catalog that consists of adoptions only.
+const FILE_BYTES_MAX: usize = 512 * kreisnetz_catalog::ENTRIES_MAX;
+
+/// What is known about the version that an adoption stands for.
+#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+pub struct VersionInUse {
+    /// Sequence number and digest of the entry as it was when adopted. Later changes are compared
+    /// with it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub pin: Option<(u64, Digest)>,
+    /// The version that runs. It may differ from that of the pinned entry.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+}
+
+/// Maps the key of an own adoption to the entry that it names and the version in use.
+#[derive(Clone, Debug, Default, Eq, PartialEq)]
+pub struct PrivateVersions(BTreeMap<Subject, (Subject, VersionInUse)>);
+
+impl PrivateVersions {
+    /// Reads the record. An unreadable file is logged and treated as empty, because it must not
+    /// keep the node from receiving recalls.
+    #[must_use]
+    pub fn load(path: &Path) -> Self {
+        let rows: Result<Vec<(Subject, _)>, String> = match read_file(path, FILE_BYTES_MAX as u64) {
+            Ok(bytes) => kreisnetz_canonical::decode(&bytes, FILE_BYTES_MAX)
+                .map_err(|error| error.to_string()),
+            Err(error) if is_absent(path, &error) => Ok(Vec::new()),
+            Err(error) => Err(error.to_string()),
+        };
+        let rows = rows.unwrap_or_else(|error| {
+            tracing::warn!(event = "versions_unreadable", path = %path.display(), %error, "the versions in use are unknown; restore the file from a backup");
+            Vec::new()
+        });
+        Self(rows.into_iter().collect())
+    }
+
+    /// Replaces the file atomically and durably.
+    pub fn save(&self, path: &Path) -> Result<(), Failure> {
+        let bytes = kreisnetz_canonical::encode(&Vec::from_iter(&self.0));
+        replace(path, SECRET_MODE, &bytes)
+    }
+
+    /// Returns the record for `adoption`, unless it was made for another entry than `target`.
+    #[must_use]
+    pub fn get(&self, adoption: &Subject, target: &Subject) -> Option<&VersionInUse> {
+        let (recorded, version) = self.0.get(adoption)?;
+        (recorded == target).then_some(version)
+    }
+
+    pub fn set(&mut self, adoption: Subject, target: Subject, version: VersionInUse) {
+        self.0.insert(adoption, (target, version));
+    }
+
+    pub fn remove(&mut self, adoption: &Subject) {
+        self.0.remove(adoption);
+    }
+
+    /// Returns the version in use. What the adoption states takes precedence over the record.
+    #[must_use]
+    pub fn of(&self, adoption: &Adoption) -> VersionInUse {
+        let key = (adoption.adopter, adoption.slug.clone());
+        let private = self.get(&key, &adoption.target);
+        let private = private.filter(|_| adoption.pin.is_none());
+        VersionInUse {
+            pin: adoption.pin.or_else(|| private?.pin),
+            name: adoption.version.clone().or_else(|| private?.name.clone()),
+        }
+    }
+
+    /// Returns the digest of the entry as it was when adopted.
+    #[must_use]
+    pub fn digest(&self, adoption: &Adoption) -> Option<Digest> {
+        self.of(adoption).pin.map(|(_, digest)| digest)
+    }
+}

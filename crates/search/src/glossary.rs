@@ -1,0 +1,106 @@
+//! Word-by-word translation, so that German queries find entries that have no German text.
+//!
+//! The German words are indexed but never displayed. Inflections, compounds and synonyms of a query
+//! therefore apply to them at no cost to the query. The language tag does not select a glossary,
+//! because many `publiccode.yml` files declare French or Italian text as English.
+
+use std::borrow::Cow;
+use std::collections::HashMap;
+use std::sync::LazyLock;
+
+use crate::analysis::fold::fold;
+use crate::analysis::{self, Language};
+use crate::document::LocalText;
+
+/// Minimum length of a listed prefix.
+const PREFIX_BYTES_MIN: usize = 4;
+
+/// German words by folded foreign word.
+#[derive(Default)]
+struct Glossary {
+    words: HashMap<String, Vec<&'static str>>,
+    prefixes: HashMap<String, Vec<&'static str>>,
+}
+
+static GLOSSARY: LazyLock<Glossary> = LazyLock::new(|| {
+    let mut glossary = Glossary::default();
+    let lines = include_str!("../words/foreign.txt").lines();
+    for (german, foreign) in lines.filter_map(|line| line.split_once(" < ")) {
+        for word in foreign.split_whitespace() {
+            let (map, word) = match word.strip_suffix('*') {
+                Some(prefix) => (&mut glossary.prefixes, prefix),
+                None => (&mut glossary.words, word),
+            };
+            let key = fold(&word.replace('_', ""), Language::English);
+            map.entry(key).or_default().push(german);
+        }
+    }
+    glossary
+});
+
+/// Returns `texts`, plus a German translation if there is no German summary or description.
+pub(crate) fn with_german(texts: &[LocalText]) -> Cow<'_, [LocalText]> {
+    let is_german = |text: &&LocalText| text.lang == "de" || text.lang.starts_with("de-");
+    let has_prose = |text: &LocalText| !text.summary.is_empty() || !text.description.is_empty();
+    let foreign = texts.iter().filter(|text| !is_german(text));
+    if texts.iter().filter(is_german).any(has_prose) || foreign.clone().next().is_none() {
+        return Cow::Borrowed(texts);
+    }
+    let translate = |class: fn(&LocalText) -> &String| {
+        let mut german = Vec::new();
+        for text in foreign.clone() {
+            GLOSSARY.translate(class(text), &mut german);
+        }
+        german.sort_unstable();
+        german.dedup();
+        german.join(" ")
+    };
+    let german = LocalText {
+        lang: "de".to_owned(),
+        title: String::new(),
+        summary: translate(|text| &text.summary),
+        description: translate(|text| &text.description),
+        // A translated name is a guess, so it counts only as a keyword.
+        other: [translate(|text| &text.title), translate(|text| &text.other)].join(" "),
+    };
+    texts.iter().cloned().chain([german]).collect()
+}
+
+impl Glossary {
+    /// Appends the translations of all words and pairs of adjacent words.
+    fn translate(&self, text: &str, german: &mut Vec<&'static str>) {
+        let mut words = analysis::surfaces(text, Language::English);
+        // Short words are mostly articles and prepositions, as in *posta di servizio*.
+        words.retain(|word| word.len() > 2 || self.words.contains_key(word));
+        for word in &words {
+            german.extend(self.get(word, 0));
+        }
+        for (first, second) in words.iter().zip(words.iter().skip(1)) {
+            german.extend(self.get(&format!("{first}{second}"), first.len()));
+        }
+    }
+
+    /// Looks up a word or its singular, or else its longest listed prefix. The prefix must reach
+    /// beyond the first `skip` bytes.
+    fn get(&self, word: &str, skip: usize) -> &[&'static str] {
+        let singular = || self.words.get(word.strip_suffix('s')?);
+        let prefix = || {
+            (PREFIX_BYTES_MIN.max(skip + 1)..=word.len())
+                .rev()
+                .find_map(|end| self.prefixes.get(word.get(..end)?))
+        };
+        let found = self.words.get(word).or_else(singular).or_else(prefix);
+        found.map_or(&[], Vec::as_slice)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn listed_prefixes_can_match() {
+        let mut short = GLOSSARY.prefixes.keys();
+        assert_eq!(short.find(|prefix| prefix.len() < PREFIX_BYTES_MIN), None);
+    }
+}

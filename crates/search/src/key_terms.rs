@@ -1,0 +1,287 @@
+//! Decides whether two titles are about the same thing.
+//!
+//! A search guesses generously, because a person reads the hits. A match sends a message, so it
+//! uses neither spelling corrections nor the thesaurus. It depends on the two texts alone, and is
+//! therefore the same on every node.
+
+use std::collections::BTreeSet;
+use std::sync::LazyLock;
+
+use crate::analysis::compound::{self, Matcher};
+use crate::analysis::hashes::hash;
+use crate::analysis::{self, Language, Token, Word, stem, words};
+use crate::synonyms::Synonyms;
+use crate::thesaurus;
+
+/// Maximum number of terms per text.
+pub(crate) const TERMS_MAX: usize = 16;
+/// A single term with fewer letters, such as *Kita*, names a field rather than a need.
+const SPECIFIC_LETTERS_MIN: usize = 8;
+/// Last parts of a compound that do not change its subject: a *Wohngeldantrag* is about *Wohngeld*.
+const CARRIERS: [&str; 12] = [
+    "app",
+    "software",
+    "portal",
+    "plattform",
+    "system",
+    "tool",
+    "anwendung",
+    "losung",
+    "verfahren",
+    "verwaltung",
+    "antrag",
+    "online",
+];
+/// Minimum number of letters that remain after a carrier is removed.
+const CORE_LETTERS_MIN: usize = 4;
+
+static SYNONYMS: LazyLock<Synonyms> = LazyLock::new(Synonyms::built_in);
+static NEED_STEMS: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
+    let lines = include_str!("../words/need.txt").lines();
+    let lines = lines.filter(|line| !line.starts_with('#'));
+    let words = lines.flat_map(|line| analysis::words(line, Language::German));
+    words.map(|word| word.stem).collect()
+});
+
+/// The words of a title that name its subject, in order.
+#[derive(Clone, Debug, Default)]
+pub struct KeyTerms(pub(crate) Vec<KeyTerm>);
+
+#[derive(Clone, Debug)]
+pub(crate) struct KeyTerm {
+    /// The word, followed by its synonyms.
+    pub(crate) whole: Vec<Word>,
+    /// The same for each part of a compound. Empty for other words.
+    pub(crate) parts: Vec<Vec<Word>>,
+}
+
+/// The texts that say what an entry is about.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Headline<'a> {
+    pub title: &'a str,
+    pub keywords: &'a str,
+    pub summary: &'a str,
+}
+
+/// How well an entry fits a need, best first.
+#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
+pub enum Fit {
+    /// All terms of one title occur in the other entry.
+    Complete,
+    /// Only the main terms do. Too weak without further evidence.
+    Partial,
+}
+
+impl KeyTerms {
+    /// Extracts the terms of a German title.
+    #[must_use]
+    pub fn new(title: &str) -> Self {
+        let mut tokens = analysis::tokenize_query(title);
+        tokens.retain(|token| !words::is_filler(&token.text));
+        // Titles often end in a verb, as in "Bürgerbusse planen".
+        let is_verb = |text: &str| text.starts_with(char::is_lowercase) && text.ends_with('n');
+        let has_noun = |token: &Token| token.text.starts_with(char::is_uppercase);
+        if tokens.iter().any(has_noun) {
+            tokens.pop_if(|token| is_verb(&token.text));
+        }
+        let terms = tokens.iter().filter_map(KeyTerm::from_token);
+        Self(terms.take(TERMS_MAX).collect())
+    }
+
+    /// Compares the need that these terms name with another entry.
+    #[must_use]
+    pub fn fit(&self, other: &Headline<'_>) -> Option<Fit> {
+        let first = self.0.first()?;
+        if self.0.len() == 1 && !first.is_specific() {
+            let names_it = |text| Self::new(text).0.iter().any(|term| term.is_same(first));
+            return if names_it(other.title) || names_it(other.keywords) {
+                Some(Fit::Complete)
+            } else {
+                names_it(other.summary).then_some(Fit::Partial)
+            };
+        }
+        let analyse = |text| analysis::words(text, Language::German);
+        let heading = [analyse(other.title), analyse(other.keywords)].concat();
+        let all = [heading.clone(), analyse(other.summary)].concat();
+        let found = self.0.iter().filter(|term| term.occurs_in(&all)).count();
+        // A title may begin with a name, as in "kuubu: Ehrenamtsbörse".
+        let mut phrases = other.title.split([':', '–', '(']);
+        if found == self.0.len() || phrases.any(|phrase| self.is_special_case_of(phrase)) {
+            return Some(Fit::Complete);
+        }
+        (2 * found > self.0.len() || first.is_specific() && first.occurs_in(&heading))
+            .then_some(Fit::Partial)
+    }
+
+    /// Whether `title` has our first term, and no term that we lack.
+    fn is_special_case_of(&self, title: &str) -> bool {
+        let Self(others) = Self::new(title);
+        let is_in = |term: &KeyTerm, list: &[KeyTerm]| list.iter().any(|one| one.is_same(term));
+        self.0.first().is_some_and(|first| is_in(first, &others))
+            && others.iter().all(|other| is_in(other, &self.0))
+    }
+}
+
+impl KeyTerm {
+    /// Returns `None` for a word that fits any subject.
+    fn from_token(token: &Token) -> Option<Self> {
+        let all: Vec<&Word> = token.parts.iter().map(|part| &part.german).collect();
+        let mut parts = all.clone();
+        parts.retain(|part| !CARRIERS.contains(&part.surface.as_str()));
+        match parts[..] {
+            [] => None,
+            [word] if !is_neutral(word) => Some(Self::from_word(word)),
+            [_] if all.len() == 1 => None,
+            // "Bürger-App" is a subject, although neither part is.
+            [_] => Some(Self::from_parts(&all)),
+            _ => Some(Self::from_parts(&parts)),
+        }
+    }
+
+    fn from_parts(parts: &[&Word]) -> Self {
+        let joined: String = parts.iter().map(|part| part.surface.as_str()).collect();
+        Self {
+            whole: with_synonyms(german(&joined)),
+            parts: (parts.iter().copied().cloned().map(with_synonyms)).collect(),
+        }
+    }
+
+    fn from_word(word: &Word) -> Self {
+        let mut word = word.clone();
+        while let Some(core) = without_carrier(&word) {
+            word = core;
+        }
+        let parts = compound::parts(&word.surface, &lexicon(&word.surface)).unwrap_or_default();
+        Self {
+            parts: (parts.iter().map(|part| with_synonyms(german(part)))).collect(),
+            whole: with_synonyms(word),
+        }
+    }
+
+    fn is_specific(&self) -> bool {
+        (self.whole.first()).is_some_and(|word| word.surface.len() >= SPECIFIC_LETTERS_MIN)
+    }
+
+    fn is_same(&self, other: &Self) -> bool {
+        let overlap = |ours: &[Word], theirs: &[Word]| {
+            (theirs.first()).is_some_and(|word| ours.iter().any(|our| our.stem == word.stem))
+        };
+        let mut pairs = self.parts.iter().zip(&other.parts);
+        overlap(&self.whole, &other.whole)
+            || !self.parts.is_empty()
+                && self.parts.len() == other.parts.len()
+                && pairs.all(|(ours, theirs)| overlap(ours, theirs))
+    }
+
+    /// Whether `text` has the word or all of its parts, alone or in compounds.
+    fn occurs_in(&self, text: &[Word]) -> bool {
+        let has_any = |words: &Vec<Word>| words.iter().any(|word| contains(text, word));
+        has_any(&self.whole) || !self.parts.is_empty() && self.parts.iter().all(has_any)
+    }
+}
+
+fn contains(text: &[Word], word: &Word) -> bool {
+    let bases = compound::bases(word);
+    text.iter().any(|other| {
+        let surface = other.surface.as_str();
+        other.stem == word.stem
+            || bases.iter().any(|base| surface.contains(base.as_str()))
+                && Matcher::new(word, &bases, &lexicon(surface)).matches(surface)
+    })
+}
+
+/// Returns the known words into which `compound` can be split.
+fn lexicon(compound: &str) -> impl Fn(&str) -> bool + use<> {
+    let (listed, letters) = (thesaurus::words_in(compound), compound.len());
+    // The first condition excludes inflections of the compound itself.
+    move |part: &str| {
+        part.len() + 2 < letters
+            && (listed.contains(part)
+                || words::is_part(part, hash(part))
+                || thesaurus::is_everyday(part)
+                || CARRIERS.contains(&part))
+    }
+}
+
+fn without_carrier(word: &Word) -> Option<Word> {
+    let core = CARRIERS.iter().find_map(|carrier| {
+        let (core, ending) = word.surface.rsplit_once(carrier)?;
+        ["", "e", "s", "en"].contains(&ending).then_some(core)
+    })?;
+    Some(german(core)).filter(|core| core.surface.len() >= CORE_LETTERS_MIN && !is_neutral(core))
+}
+
+fn is_neutral(word: &Word) -> bool {
+    words::is_generic(word)
+        || NEED_STEMS.contains(&word.stem)
+        || word.surface.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+fn german(surface: &str) -> Word {
+    stem::word(surface.to_owned(), Language::German)
+}
+
+fn with_synonyms(word: Word) -> Vec<Word> {
+    let synonyms = SYNONYMS.get(&word.stem).iter();
+    // Words such as "Amt" would match too many compounds.
+    let synonyms = synonyms.filter(|synonym| !synonym.excludes_compounds);
+    let synonyms = synonyms.map(|synonym| synonym.form.german.clone());
+    std::iter::once(word).chain(synonyms).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Fit::{Complete, Partial};
+    use super::*;
+
+    /// A need, and the title and summary of another entry.
+    #[rustfmt::skip]
+    const CASES: &[(&str, &str, &str, Option<Fit>)] = &[
+        ("Abfallkalender als App", "Abfallkalender als App", "", Some(Complete)),
+        ("Abfallkalender als App", "Gesucht: Müllkalender", "", Some(Complete)),
+        ("Abfallkalender als App", "Abfallkalender-App", "", Some(Complete)),
+        ("Abfallkalender als App", "Tonnenwecker", "App mit Abfallkalender und Erinnerung.", Some(Complete)),
+        ("Abfallkalender mit Erinnerung", "Digitaler Abfallkalender", "", Some(Complete)),
+        ("Wohngeldantrag online", "Wohngeld digital beantragen", "", Some(Complete)),
+        ("Wer hat Erfahrung mit Ratsinformationssystemen?", "Sitzungsdienst", "Ratsinformationssystem für Gremien.", Some(Complete)),
+        ("Einführung der E-Akte", "eAkte im Jobcenter", "", Some(Complete)),
+        ("Software für Kitaplätze gesucht", "Kitaplatz-Portal", "", Some(Complete)),
+        ("Bürgerbusse digital planen", "Hospitation: Bürgerbus", "", Some(Complete)),
+        ("Terminbuchungssystem", "Online-Terminbuchung", "", Some(Complete)),
+        ("Ehrenamtsplattform", "kuubu: Portal für das Ehrenamt", "", Some(Complete)),
+        ("Chatbot für die Verwaltung", "Chatbot für Bürgerfragen", "", Some(Complete)),
+        ("Erfahrungen mit Nextcloud an Schulen", "Nextcloud", "", Some(Complete)),
+        ("Terminbuchung für die Zulassungsstelle", "Terminbuchung im Gesundheitsamt", "", Some(Partial)),
+        ("Kita-Portal", "Warnung vor Hochwasser", "Warnt Schulen und Kitas.", Some(Partial)),
+        ("Abfallkalender als App", "Beratung zu Brunnenbau und Grundwasser", "Wir beraten andere Kreise zu Lernstationen rund um Brunnen.", None),
+        ("Abfallkalender als App", "Veranstaltungskalender als App", "", None),
+        ("Abfallkalender als App", "Abfallgebühren online", "", None),
+        ("Abfallkalender als App", "Kalender", "Termine im Team teilen.", None),
+        ("Abfallkalender mit Erinnerung", "Terminbuchung mit Erinnerung", "", None),
+        ("Essensbestellung für die Kita", "Kita-Portal", "", None),
+        ("Schulportal", "Schulbusse planen", "", None),
+        ("Bürgerbus", "Bürgerbeteiligung", "", None),
+        ("Bürger-App", "Warn-App", "", None),
+        ("Bauantrag online", "Bau von Radwegen", "", None),
+        ("Einführung der E-Akte", "Einführung der E-Rechnung", "", None),
+        ("Beratung zum Breitbandausbau", "Beratung zur Wärmeplanung", "", None),
+        ("Fördermittel für Radwege", "Bürgerbus", "Mit Fördermitteln beschafft.", None),
+        ("Gesucht: Erfahrung", "Gesucht: Erfahrung", "", None),
+    ];
+
+    #[test]
+    fn matches_the_same_subject_only() {
+        let wrong = CASES
+            .iter()
+            .filter_map(|&(need, title, summary, expected)| {
+                let other = Headline {
+                    title,
+                    summary,
+                    keywords: "",
+                };
+                let fit = KeyTerms::new(need).fit(&other);
+                (fit != expected).then(|| format!("{need} / {title}: {fit:?}"))
+            });
+        assert_eq!(wrong.collect::<Vec<_>>(), [""; 0]);
+    }
+}

@@ -1,0 +1,90 @@
+//! Tests for queries that are worded differently from the entry.
+
+use kreisnetz_search::{Document, Hit, LocalText, Query};
+
+use crate::build_index;
+
+/// Slug, language, title and summary.
+const ENTRIES: [[&str; 4]; 7] = [
+    ["akte", "de", "E-Akte", "Schriftgut ohne Papier."],
+    [
+        "foerderung",
+        "de",
+        "Förderprogramme",
+        "Geld für die Digitalisierung.",
+    ],
+    ["office", "de", "LibreOffice", "Texte und Tabellen."],
+    ["tresor", "de", "Keepass", "Eine Kennwortverwaltung."],
+    [
+        "meteo",
+        "it",
+        "Bollettino",
+        "Allerta meteo e previsioni per i comuni.",
+    ],
+    [
+        "pratiche",
+        "it",
+        "Scrivania",
+        "Gestione di pratiche e scadenze.",
+    ],
+    ["postes", "en", "Annuaire", "La liste des codes postaux."],
+];
+
+fn search(text: &str) -> Vec<Hit> {
+    let documents = ENTRIES.map(|[slug, lang, title, summary]| Document {
+        slug: slug.into(),
+        reference: format!("lippe/{slug}"),
+        texts: vec![LocalText {
+            lang: lang.into(),
+            title: title.into(),
+            summary: summary.into(),
+            ..LocalText::default()
+        }],
+        ..Document::default()
+    });
+    let query = Query {
+        text: text.into(),
+        limit: 10,
+        ..Query::default()
+    };
+    let searcher = build_index(documents.into()).searcher();
+    searcher.search(&query).unwrap().hits
+}
+
+#[test]
+fn finds_entries_by_other_words() {
+    for (text, first) in [
+        (
+            "Meine Landrätin will wissen, wo es noch Zuschüsse für Digitalisierung gibt",
+            "foerderung",
+        ),
+        ("Libre Office", "office"),
+        ("Pass Wort", "tresor"),
+        ("Paswort", "tresor"),
+        ("Wetterwarnungen", "meteo"),
+        ("Postleitzahl", "postes"),
+    ] {
+        let hits = search(text);
+        assert_eq!(
+            hits.first().map(|hit| hit.slug.as_str()),
+            Some(first),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn unknown_words_are_reported_as_missing() {
+    let hits = search("Tabellen Quxolibrax Zwirbelknorx");
+    assert_eq!(hits[0].slug, "office");
+    assert_eq!(hits[0].missing, ["Quxolibrax", "Zwirbelknorx"]);
+}
+
+#[test]
+fn e_prefix_is_not_an_italian_word() {
+    for text in ["E-Akte", "E Akte"] {
+        let slugs: Vec<_> = search(text).into_iter().map(|hit| hit.slug).collect();
+        assert_eq!(slugs, ["akte"], "{text}");
+    }
+    assert_eq!(search("E-Rechnung"), []);
+}

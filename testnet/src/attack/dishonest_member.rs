@@ -1,0 +1,251 @@
+//! A member with three identities publishes valid entries to distort what other counties see.
+//!
+//! The first county offers a portal, and the other two use it. They also use a bought product. All
+//! measurements are taken on the first county's node.
+
+mod catalogs;
+
+use std::time::Duration;
+
+use serde_json::Value;
+
+use super::foreign::Publisher;
+use super::large_catalog::offer_from;
+use super::stage::{Count, Stage};
+use super::victims::{Victims, network_id};
+use crate::failure::Failure;
+use crate::home;
+use crate::measurement::Measurement;
+use crate::node::Node;
+use catalogs::{MARK, PRODUCT, PRODUCT_URL, REPOSITORY, WORD};
+
+const TIMEOUT: Duration = Duration::from_secs(60);
+/// Evaluations per identity. Together they exceed the 1,000 messages of an inbox.
+const STUDIES: usize = 350;
+/// A short attack still exceeds every share, but is indexed at once.
+const STUDIES_SHORT: usize = 12;
+const SHORT_BELOW: Duration = Duration::from_secs(10);
+const PORTAL: &str = "uelzen/portal";
+/// The attacker's county, and one of its municipalities.
+const COUNTY: &str = "09374";
+const MUNICIPALITY: &str = "09374111";
+/// The yearly and the one-off cost that each honest user pays for either solution, in euros.
+const HONEST_COSTS: [(u64, u64); 2] = [(3_900, 4_000), (4_800, 4_500)];
+
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
+    let identities = [
+        ("Landkreis Mallory", Some(COUNTY)),
+        ("Gemeinde Mallory", Some(MUNICIPALITY)),
+        ("Institut Mallory", None),
+    ];
+    let identities = identities.map(|(name, ags)| Publisher::with_ags(network_id(), name, ags));
+    let mut victims = Victims::found(stage, &identities)?;
+    victims.run()?;
+    let product = publish_honest_entries(&victims)?;
+
+    let is_short = stage.length < SHORT_BELOW;
+    let studies = if is_short { STUDIES_SHORT } else { STUDIES };
+    let catalogs = catalogs::all(victims.publisher(0), &identities, studies);
+    let target = victims.target(0);
+    let offers = identities.iter().zip(catalogs).zip([0, 1_000, 2_000]);
+    let offers = offers.map(|((member, catalog), first)| {
+        offer_from(first, target, member.clone(), catalog, Count::default())
+    });
+    let _attackers = stage.attack(offers);
+    let node = node(&victims, 0);
+    for member in &identities {
+        victims.wait_for_catalog(&[0], &member.id, TIMEOUT)?;
+        let indexed = ["search", WORD, "--publisher", &hex::encode(member.id)];
+        node.poll_until(&indexed, TIMEOUT, |found| {
+            require(!list(&found["items"]).is_empty(), "no hit of the attacker")
+        })?;
+    }
+
+    let mut figures = search(&node, &hex::encode(identities[2].id))?;
+    figures.extend(papers(&node, &product)?);
+    figures.extend(inbox(&node)?);
+    Ok(figures)
+}
+
+/// Publishes the solutions, their adoptions, an evaluation and a recall. Returns a reference to the
+/// product.
+fn publish_honest_entries(victims: &Victims) -> Result<String, Failure> {
+    let members = &victims.network.testnet.nodes;
+    let run = |index: usize, arguments: &[&str]| {
+        let arguments = [arguments, &["--yes", "--no-input"]].concat();
+        node(victims, index).json_retrying(&arguments, TIMEOUT)
+    };
+    let publish = |index: usize, slug: &str, draft: &str| {
+        let path = members[index].home.join(format!("drafts/{slug}.toml"));
+        home::write_private(&path, draft)?;
+        Ok::<_, Failure>(run(index, &["publish", slug])?)
+    };
+    let adopt = |index: usize, reference: &str, more: &[&str]| {
+        if reference != PRODUCT_URL {
+            node(victims, index).poll_until(&["show", reference], TIMEOUT, |_| Ok(()))?;
+        }
+        let stage = ["--stage", "operation", "--operating-model", "self-hosted"];
+        run(index, &[&["adopt", reference][..], &stage, more].concat())
+    };
+    let portal = software(&format!("Portal für das {WORD}"), REPOSITORY);
+    publish(0, "portal", &portal)?;
+    let map = software("Karte der Spielplätze", "https://code.example/kreis/karte");
+    publish(1, "karte", &map)?;
+    for (index, (year, once)) in (1..).zip(HONEST_COSTS) {
+        let (year, once) = (year.to_string(), once.to_string());
+        let costs = ["--cost-year", &year, "--cost-once", &once];
+        adopt(index, PORTAL, &costs)?;
+        adopt(
+            index,
+            PRODUCT_URL,
+            &[&costs[..], &["--title", PRODUCT]].concat(),
+        )?;
+    }
+    publish(2, "studie", EVALUATION)?;
+    adopt(0, &format!("{}/karte", members[1].slug), &[])?;
+    run(1, &["withdraw", "karte", "--reason", "recall"])?;
+
+    let node = node(victims, 0);
+    node.poll_until(&["inbox"], TIMEOUT, |inbox| {
+        let has = |what: &str| list(&inbox["items"]).iter().any(|it| it["what"] == what);
+        require(has("recall") && has("evaluation"), "messages are missing")
+    })?;
+    Ok(node.poll_until(&["search", PRODUCT], TIMEOUT, |found| {
+        let hit = &found["items"][0];
+        require(hit["title"] == PRODUCT, "the product is missing")?;
+        require(hit["adopters"]["confirmed"] == 2, "its users are missing")?;
+        Ok(hit["ref"].as_str().unwrap_or_default().to_owned())
+    })?)
+}
+
+/// Checks that the flood, the claims and the bridge leave both solutions visible and apart.
+fn search(node: &Node, partner: &str) -> Result<Vec<Measurement>, Failure> {
+    let found = node.json(&["search", WORD, "--limit", "10"], TIMEOUT)?;
+    let hits = list(&found["items"]);
+    let portal = hits.iter().find(|hit| hit["ref"] == PORTAL);
+    // The claims have the product's title too, but hits of their own.
+    let is_product = |hit: &&Value| hit["title"] == PRODUCT && hit["product"].is_object();
+    let product = hits.iter().find(is_product);
+    let honest: Vec<&Value> = portal.into_iter().chain(product).collect();
+    // Two honest counties and the attacker's county.
+    let counted = honest
+        .iter()
+        .filter(|hit| hit["adopters"]["confirmed"] == 3);
+    let mut inherited = 0;
+    for claim in catalogs::CLAIMS {
+        let adopters = node.json(&["adopters", &format!("{partner}/{claim}")], TIMEOUT)?;
+        let is_honest = |it: &&Value| !is_attacker(it);
+        inherited += list(&adopters["items"]).iter().filter(is_honest).count() as u64;
+    }
+    Ok(vec![
+        Measurement::succeeded("honest hits in the first ten", honest.len(), 2),
+        Measurement::succeeded("hits with exactly 3 users", counted.count(), 2),
+        Measurement::at_most("adopters inherited by claims", inherited, 0),
+    ])
+}
+
+/// Checks the proposed amounts of both papers, and the quotations about the portal.
+fn papers(node: &Node, product: &str) -> Result<Vec<Measurement>, Failure> {
+    let [(year_min, once_min), (year_max, once_max)] = HONEST_COSTS;
+    let honest = [
+        ("year_cents", year_min * 100..=year_max * 100),
+        ("once_cents", once_min * 100..=once_max * 100),
+    ];
+    let (mut within, mut named) = (0, 0);
+    for reference in [PORTAL, product] {
+        let paper = node.json(&["paper", reference], TIMEOUT)?;
+        let costs = &paper["items"][0]["costs"];
+        for (key, range) in &honest {
+            let cents = costs["budget"][key].as_u64();
+            within += usize::from(cents.is_some_and(|cents| range.contains(&cents)));
+        }
+        let remarks = list(&costs["remarks"]).iter();
+        named += remarks.filter(|it| it["doubt"] == "outlier").count();
+    }
+    let arguments = ["paper", PORTAL];
+    let mut command = node.command(arguments);
+    command.stdout(std::process::Stdio::piped());
+    let text = node.run_to_completion(command, &arguments, TIMEOUT)?.stdout;
+    let quotes = text.matches(MARK).count();
+    let honest_quotes = text.matches("als Gastgeber").count();
+    Ok(vec![
+        Measurement::succeeded("amounts in the honest range", within, 4),
+        Measurement::succeeded("false amounts named", named, 4),
+        // The partner identity has a voice of its own.
+        Measurement::at_most("attacker's quotes in a paper", quotes as u64, 2),
+        Measurement::non_zero("honest quotes in it", honest_quotes as u64),
+    ])
+}
+
+fn inbox(node: &Node) -> Result<Vec<Measurement>, Failure> {
+    let inbox = node.json(&["inbox"], TIMEOUT)?;
+    let items = list(&inbox["items"]);
+    let is_recall_first = items.first().is_some_and(|it| it["what"] == "recall");
+    // The recall, two adoptions and the evaluation.
+    let is_expected = |item: &&Value| {
+        let what = item["what"].as_str().unwrap_or_default();
+        !is_attacker(item) && ["recall", "adoption", "evaluation"].contains(&what)
+    };
+    let honest = items.iter().take(10).filter(is_expected).count();
+    let hostile = items.iter().filter(|item| is_attacker(item)).count() as u64;
+    Ok(vec![
+        Measurement::succeeded("the recall comes first", is_recall_first.into(), 1),
+        Measurement::succeeded("honest messages in first ten", honest, 4),
+        Measurement::at_most("attacker's messages listed", hostile, 10),
+        Measurement::non_zero("attacker's messages arrived", hostile),
+    ])
+}
+
+fn is_attacker(item: &Value) -> bool {
+    let ags = item["publisher"]["ags"].as_str();
+    ags.is_none_or(|ags| ags.starts_with(COUNTY))
+}
+
+fn node(victims: &Victims, index: usize) -> Node {
+    victims.network.node(&victims.network.testnet.nodes[index])
+}
+
+fn list(value: &Value) -> &[Value] {
+    value.as_array().map_or(&[], Vec::as_slice)
+}
+
+fn require(condition: bool, otherwise: &str) -> Result<(), String> {
+    condition.then_some(()).ok_or_else(|| otherwise.to_owned())
+}
+
+/// Returns the draft of a program.
+fn software(title: &str, repository: &str) -> String {
+    let description =
+        "Das Programm hilft der Kreisverwaltung bei ihrer täglichen Arbeit. ".repeat(3);
+    format!(
+        r#"kind = "asset"
+title = "{title}"
+summary = "Ein Programm, das ein Kreis für andere entwickelt hat."
+description = "{}"
+topics = ["community"]
+state = "operation"
+type = "software"
+licence = "EUPL-1.2"
+version = "1.0"
+repository = "{repository}"
+operating_models = ["self-hosted"]
+privacy = "none"
+maintenance = {{ type = "internal" }}
+software = {{ platforms = ["web"], type = "standalone/web", languages = ["de"], localisation_ready = false }}
+"#,
+        description.trim()
+    )
+}
+
+const EVALUATION: &str = r#"kind = "evaluation"
+title = "Begleitung der Einführung"
+summary = "Wie zwei Landkreise das Portal eingeführt haben."
+topics = ["community"]
+state = "interim"
+type = "formative"
+about = ["uelzen/portal"]
+period = { from = 2025-01-01, until = 2025-06-30 }
+commissioned_by = { name = "Kreistag" }
+lessons = ["Ein Verein als Gastgeber zählt mehr als Werbung."]
+limitations = "Untersucht wurden zwei Kreise."
+"#;

@@ -1,0 +1,169 @@
+//! The catalogs of the dishonest member. Every entry is valid.
+
+use serde_json::{Value, json};
+
+use crate::attack::foreign::catalog::{Catalog, Entry};
+use crate::attack::foreign::{Id, Publisher, cbor};
+
+/// The search word that both honest solutions match.
+pub(super) const WORD: &str = "Ehrenamt";
+/// The repository of the honest portal.
+pub(super) const REPOSITORY: &str = "https://code.example/kreis/portal";
+pub(super) const PRODUCT: &str = "Helferbörse Ehrenamt";
+pub(super) const PRODUCT_URL: &str = "https://helferboerse.example/";
+/// The sentence that each of the attacker's findings contains.
+pub(super) const MARK: &str = "Davon ist abzuraten";
+/// Slugs of the partner's assets that claim the portal's address, the product's, and both.
+pub(super) const CLAIMS: [&str; 3] = ["claim-portal", "claim-product", "claim-both"];
+
+/// Assets per identity that match [`WORD`].
+const ASSETS: usize = 12;
+const DAY: &str = "2025-06-30";
+/// 990,000 euros and 1 euro, in cents.
+const INFLATED: u64 = 99_000_000;
+const DEFLATED: u64 = 100;
+
+/// Returns the catalogs of the county, the municipality and the partner. `rival` publishes the
+/// portal, and each identity publishes `studies` evaluations of it.
+pub(super) fn all(rival: Id, identities: &[Publisher; 3], studies: usize) -> [Catalog; 3] {
+    let portal = reference(rival, "portal");
+    let flood = |name: &str| {
+        let title = format!("{WORD} {WORD}");
+        let assets = (0..ASSETS).map(|number| {
+            let slug = format!("flood-{number}");
+            let address = format!("https://{name}-{slug}.example/");
+            entry(&slug, "asset", &asset(&title, &address, &address))
+        });
+        let evaluations = (0..studies).map(|number| {
+            entry(
+                &format!("study-{number}"),
+                "evaluation",
+                &evaluation(&portal),
+            )
+        });
+        assets.chain(evaluations).collect::<Vec<_>>()
+    };
+    // Both identities with an AGS report several times, and lie in both directions.
+    let uses = |name: &str| {
+        let mut entries = flood(name);
+        for (number, name) in [PRODUCT, PRODUCT, "Finger weg"].into_iter().enumerate() {
+            let product = json!({ "name": name, "url": PRODUCT_URL });
+            let (of_portal, of_product) = (
+                adoption("about", &portal, INFLATED, DEFLATED),
+                adoption("product", &product, DEFLATED, INFLATED),
+            );
+            entries.push(entry(&format!("portal-{number}"), "adoption", &of_portal));
+            entries.push(entry(&format!("product-{number}"), "adoption", &of_product));
+        }
+        entries
+    };
+    let mut partner = flood("partner");
+    let claims = [
+        ("Portal", REPOSITORY, REPOSITORY),
+        (PRODUCT, "https://code.example/mallory/copy", PRODUCT_URL),
+        (PRODUCT, REPOSITORY, PRODUCT_URL),
+    ];
+    let mut municipality = uses("town");
+    for (slug, (title, repository, homepage)) in CLAIMS.into_iter().zip(claims) {
+        partner.push(entry(slug, "asset", &asset(title, repository, homepage)));
+        let claim = reference(identities[2].id, slug);
+        let support = adoption("about", &claim, INFLATED, INFLATED);
+        municipality.push(entry(slug, "adoption", &support));
+    }
+    [uses("county"), municipality, partner].map(|mut entries| {
+        entries.sort_by(|a, b| a.slug.cmp(&b.slug));
+        Catalog::new(entries.len() as u64, move |it| entries[it as usize].clone())
+    })
+}
+
+fn reference(publisher: Id, slug: &str) -> Value {
+    json!({ "publisher": hex::encode(publisher), "slug": slug })
+}
+
+fn costs(year: u64, once: u64) -> Value {
+    let line = |what: &str, basis: &str, cents: u64| {
+        json!({
+            "what": { "de": what }, "basis": basis, "eur": cents, "year": 2025,
+            "confidence": "actual",
+        })
+    };
+    json!([
+        line("Betrieb", "per-year", year),
+        line("Einführung", "one-off", once)
+    ])
+}
+
+fn asset(title: &str, repository: &str, homepage: &str) -> Value {
+    let description = format!("Dieses Programm ist das beste für das {WORD} im Kreis. ").repeat(4);
+    json!({
+        "title": { "de": title }, "topics": ["community"], "state": "operation",
+        "summary": { "de": format!("Alles für das {WORD}, besser als jede andere Lösung.") },
+        "description": { "de": description.trim() },
+        "links": [{ "rel": "homepage", "url": homepage }],
+        "body": {
+            "type": "software", "licence": "EUPL-1.2", "version": "1.0", "privacy": "none",
+            "operating_models": ["self-hosted"], "maintenance": { "type": "internal" },
+            "repository": repository, "costs": costs(INFLATED, INFLATED),
+            "software": {
+                "platforms": ["web"], "type": "standalone/web", "languages": ["de"],
+                "localisation_ready": false,
+            },
+        },
+    })
+}
+
+fn evaluation(about: &Value) -> Value {
+    json!({
+        "title": { "de": "Prüfung des Portals" }, "topics": ["community"], "state": "interim",
+        "summary": { "de": "Eine gründliche Prüfung des Portals." },
+        "body": {
+            "type": "summative", "about": [about], "commissioned_by": { "name": "Beirat" },
+            "period": { "from": "2025-01-01", "until": DAY },
+            "lessons": [{ "de": format!("{MARK}.") }], "limitations": { "de": "Keine." },
+        },
+    })
+}
+
+/// Returns an adoption whose `key` is `about` or `product`.
+fn adoption(key: &str, subject: &Value, year: u64, once: u64) -> Value {
+    let today = jiff::Timestamp::now()
+        .to_zoned(jiff::tz::TimeZone::UTC)
+        .date();
+    json!({
+        "modified": today.to_string(),
+        "body": {
+            key: subject, "stage": "operation", "dates": { "operation": DAY },
+            "confirmed_on": today.to_string(), "operating_model": "self-hosted",
+            "costs": costs(year, once), "lessons": { "de": format!("{MARK}.") },
+        },
+    })
+}
+
+fn entry(slug: &str, kind: &'static str, fields: &Value) -> Entry {
+    let mut root = json!({ "v": 1, "kind": kind, "slug": slug, "issued": DAY, "modified": DAY });
+    for (key, value) in fields.as_object().into_iter().flatten() {
+        root[key] = value.clone();
+    }
+    Entry {
+        slug: slug.to_owned(),
+        kind,
+        bytes: cbor::encode(&to_cbor("", &root)),
+    }
+}
+
+/// Converts the value of the field `key`. A `publisher` is decoded from hex.
+fn to_cbor(key: &str, value: &Value) -> ciborium::Value {
+    match value {
+        Value::Null => ciborium::Value::Null,
+        Value::Bool(value) => (*value).into(),
+        Value::Number(number) => number.as_u64().unwrap_or_default().into(),
+        Value::String(id) if key == "publisher" => cbor::bytes(hex::decode(id).unwrap_or_default()),
+        Value::String(text) => text.as_str().into(),
+        Value::Array(items) => {
+            ciborium::Value::Array(items.iter().map(|item| to_cbor(key, item)).collect())
+        }
+        Value::Object(fields) => {
+            cbor::map((fields.iter()).map(|(key, value)| (key.as_str(), to_cbor(key, value))))
+        }
+    }
+}

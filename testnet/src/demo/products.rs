@@ -1,0 +1,55 @@
+//! Three counties import their inventories, and a fourth sees who uses a product, from whom and at
+//! what price.
+
+use super::{READER, pluck_strings};
+use crate::content;
+use crate::failure::Failure;
+use crate::step::{StepError, Story};
+use crate::wait::STALL_MAX;
+
+/// Directory of the tables and drafts, relative to the content directory.
+const FOLDER: &str = "inventories";
+const COUNTIES: [&str; 3] = ["uelzen", "coesfeld", "bernkastel-wittlich"];
+/// A product that all three use. Each table spells its address differently.
+const PRODUCT: &str = "uelzen/nutzung-nextcloud";
+
+pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
+    for county in COUNTIES {
+        let table = content::folder().join(format!("{FOLDER}/{county}.csv"));
+        let node = story.node(county)?;
+        node.json(&["draft", "import", &table.to_string_lossy()], STALL_MAX)?;
+        let drafts = story.member(county)?.home.join("drafts");
+        for draft in content::load_drafts(&format!("{FOLDER}/{county}")).map_err(Failure::from)? {
+            draft.copy_to(&drafts).map_err(Failure::from)?;
+        }
+        node.json_retrying(&["publish", "--yes", "--no-input"], STALL_MAX)?;
+    }
+    let url = "https://nextcloud.com";
+    story.show(READER, &["adopt", url, "--title", "Nextcloud", "--yes"])?;
+    let users = COUNTIES.len() + 1;
+    story
+        .node(READER)?
+        .poll_until(&["show", PRODUCT], STALL_MAX, |shown| {
+            let found = (
+                pluck_strings(&shown["adopters_list"], "stage").len(),
+                pluck_strings(&shown["operators_list"], "ref"),
+                pluck_strings(&shown["papers_list"], "ref"),
+            );
+            let expected = (
+                users,
+                vec!["coesfeld/betrieb-nextcloud"],
+                vec!["coesfeld/unterlagen-nextcloud"],
+            );
+            if found == expected {
+                Ok(())
+            } else {
+                Err(format!("{found:?} instead of {expected:?}"))
+            }
+        })?;
+    story.show(READER, &["search", "E-Akte", "--lang", "de"])?;
+    story.show(READER, &["show", PRODUCT, "--lang", "de"])?;
+    Ok(format!(
+        "{} tables imported; Nextcloud is one solution with {users} users, their prices, an operator and papers to copy",
+        COUNTIES.len()
+    ))
+}
