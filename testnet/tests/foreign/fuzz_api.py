@@ -19,11 +19,12 @@ from schemathesis.cli import schemathesis as cli
 BEYOND_SCHEMA = (
     # The outcome depends on the catalogs or the charter.
     "ambiguous", "charter_", "compare_kinds", "compare_same", "no_succession", "not_adoptable", "not_successor", "own_entry",
-    "paper_kind", "publiccode_", "stage", "vouch_",
+    "document", "paper_kind", "publiccode_", "stage", "vouch_",
     # One field or request requires or excludes another.
     "before_erasure", "idempotency_key", "missing_input", "product_", "recall_",
     # Grammars and limits that the schema only approximates.
-    "address", "amount", "personal_note", "query_bytes", "query_filters", "query_words", "reference", "slug",
+    "address", "amount", "contract_until", "personal_note", "query_bytes", "query_filters", "query_words", "reference", "slug",
+    "stated_version",
 )
 # Flags of the fields whose valid values form an open set or depend on another field.
 OPEN_FIELDS = ("--ended-reason", "--kind", "--land", "--licence", "--where", "--since")
@@ -69,6 +70,7 @@ def valid_requests(url, peer):
         "POST /v1/fetch": {"body": {"ref": "uelzen/kuubu"}, "headers": {"Accept": "application/jsonl"}},
         "POST /v1/import": {"body": requests.get(f"{url}/v1/export").content},
         "POST /v1/peers/dial": {"body": {"address": peer}},
+        "POST /v1/recall": {"body": {"slug": "landraeume", "reason": "Die Anmeldung lässt sich umgehen."}},
         "POST /v1/trust": {"body": {"county": "uelzen", "rule": "block", "dry_run": True}},
         "POST /v1/vouch": {"body": {"county": "uelzen"}},
         "POST /v1/withdraw": {"body": {"slug": "landraeume", "reason": "mistake"}},
