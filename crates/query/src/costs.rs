@@ -19,7 +19,7 @@ pub(super) const TOLERANCE_DAYS: u64 = 5;
 const MEDIAN_SOURCES: usize = CostRange::MEDIAN_SOURCES as usize;
 const UNIT_BASES: [&str; 3] = ["per-inhabitant-year", "per-user-year", "per-site-year"];
 
-/// What the publisher of an entry states about its costs.
+/// The costs stated by the entry's publisher.
 pub(super) struct Offer<'a> {
     pub(super) publisher: &'a KnownPublisher,
     pub(super) effort: Effort,

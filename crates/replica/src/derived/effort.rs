@@ -197,7 +197,7 @@ fn times(amount: Amount, factor: u64) -> Amount {
     }
 }
 
-/// Marks an amount as calculated. Nobody has invoiced or quoted it.
+/// Marks an amount as projected rather than invoiced or quoted.
 fn projected(amount: Amount) -> Amount {
     Amount {
         sureness: amount.sureness.max(CostConfidence::Projected),

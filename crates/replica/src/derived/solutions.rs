@@ -34,7 +34,7 @@ pub(super) use claim::recall_keys;
 
 use super::Subject;
 
-/// Maximum number of entries of one publisher in a solution. Further ones stand alone.
+/// Maximum number of entries of one publisher in a solution. Any others are not grouped.
 const PER_PUBLISHER_MAX: usize = 4;
 
 /// The solutions, and the claims that they are computed from.

@@ -15,7 +15,7 @@ use super::{Adoption, Subject};
 /// Enough for a catalog that consists of adoptions only.
 const FILE_BYTES_MAX: usize = 512 * kreisnetz_catalog::ENTRIES_MAX;
 
-/// What is known about the version that an adoption stands for.
+/// The adopted version, as far as it is known.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 pub struct VersionInUse {
     /// Sequence number and digest of the entry as it was when adopted. Later changes are compared

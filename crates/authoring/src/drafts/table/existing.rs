@@ -85,7 +85,7 @@ pub(super) struct Pairing {
     pub(super) table: String,
 }
 
-/// What a row and a draft are compared by.
+/// The fields by which a row is matched to a draft.
 struct Identity {
     name: String,
     keys: Vec<u64>,

@@ -51,7 +51,7 @@ pub(super) enum Place {
     },
     /// A maker's or a product's site, without its top-level domain.
     Site { label: String, page: Option<String> },
-    /// A page in a directory. It says nothing about the maker.
+    /// A page in a software directory. Does not identify the maker.
     Listing(String),
 }
 

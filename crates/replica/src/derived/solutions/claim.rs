@@ -1,4 +1,4 @@
-//! What a single entry says about the product that it describes.
+//! Extracts the product name, maker and addresses from an entry.
 
 use kreisnetz_api::SolutionRole;
 use kreisnetz_entries::entry::Entry;
@@ -63,7 +63,7 @@ pub(super) enum Clue {
     Alias(Phrase),
 }
 
-/// What decides which solution an entry joins. A key is the hash of a maker and a product.
+/// The grouping keys of an entry. Each is the hash of a maker and a product.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub(super) struct Keys {
     /// The keys for each address and for the vendor, the most reliable first.

@@ -25,7 +25,7 @@ impl Counties {
     }
 }
 
-/// Who states something.
+/// The source of a statement.
 #[derive(Clone, Copy, Eq, Ord, PartialEq, PartialOrd)]
 pub(super) enum Witness {
     /// One county. `None` for a partner, or if it is unknown which.
