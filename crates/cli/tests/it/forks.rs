@@ -9,8 +9,8 @@ use serde_json::Value;
 use crate::town::{Node, Town, wait_for};
 
 fn head(node: &Node) -> Value {
-    let mut head = node.publisher("uelzen")["heads"][0].take();
-    Value::from([head["seq"].take(), head["digest"].take()])
+    let head = &node.publisher("uelzen")["heads"][0];
+    Value::from([head["seq"].clone(), head["digest"].clone()])
 }
 
 fn wait_same_head(nodes: &[&Node]) {
