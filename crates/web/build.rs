@@ -64,7 +64,7 @@ fn map(land: &str, counties: &BTreeMap<String, Vec<Ring>>, arcs: &[Vec<Point>]) 
     }
     let (min, size) = bounds(sides.keys().flat_map(|arc| &arcs[*arc]));
     let zoom = (FRAME[0] / size[0]).min(FRAME[1] / size[1]);
-    let tolerance = if land.is_empty() { 1.7 } else { 0.7 };
+    let tolerance = if land.is_empty() { 1.9 } else { 0.7 };
     let project_arc = |arc: i32| {
         let points = arcs[arc_index(arc)]
             .iter()

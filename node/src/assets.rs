@@ -5,6 +5,7 @@
 //! verifies each chunk group with `kreisnetz-blobs` before writing it.
 
 mod api;
+mod archive;
 mod copies;
 mod erasure;
 mod fetch;
@@ -12,12 +13,14 @@ mod handover;
 mod holders;
 mod housekeeping;
 mod manifest;
+pub(crate) mod pictures;
 mod serving;
 mod session;
 mod spare;
 mod stewardship;
 mod withheld;
 
+pub(crate) use archive::Archive;
 pub(crate) use fetch::FileSelection;
 pub(crate) use handover::Uploads;
 pub(crate) use serving::FileServer;
@@ -56,6 +59,8 @@ pub(crate) struct Assets {
     blocked: Arc<Notify>,
     /// State of the housekeeping rounds that [`Self::tidy`] runs.
     rounds: Arc<Mutex<housekeeping::State>>,
+    /// Set once a listener for pages has started.
+    serves_pages: tokio::sync::watch::Sender<bool>,
     /// Start time of the node.
     started: Instant,
 }
@@ -84,6 +89,7 @@ impl Assets {
             rejected: Arc::default(),
             blocked: Arc::default(),
             rounds: Arc::default(),
+            serves_pages: tokio::sync::watch::Sender::default(),
             started: Instant::now(),
         }
     }

@@ -15,7 +15,6 @@ mod forks;
 mod isolation;
 mod log;
 mod notify;
-mod proposal_expiry;
 mod readers;
 mod renewal;
 mod settings;
@@ -68,7 +67,6 @@ use advertise::AddressConfig;
 use isolation::IsolationMonitor;
 use kreisnetz_home::config::{Config, LoadedConfig, Web};
 use kreisnetz_home::policy;
-use kreisnetz_home::proposals::ProposalFolder;
 use kreisnetz_home::store_copy::StoreCopy;
 use kreisnetz_home::system::clock::Clock;
 use kreisnetz_home::system::entropy::Entropy;
@@ -245,7 +243,6 @@ async fn serve(
         None => None,
     };
     let drafts = home.resolve(&loaded.config.node.drafts);
-    let proposals = ProposalFolder::new(&drafts);
     // An upgrade or a restore leaves the schemas outdated or missing.
     if !is_reader {
         let folder = drafts.clone();
@@ -369,13 +366,9 @@ async fn serve(
     if let Some(socket) = proposals_socket {
         supervisor.spawn_critical(
             "proposals",
-            portal::proposals::serve(socket, node.clone(), stop.clone()),
+            portal::editing::login::serve(socket, node.clone(), Arc::clone(&fetches), stop.clone()),
         );
     }
-    supervisor.spawn_critical(
-        "proposal_expiry",
-        proposal_expiry::run(proposals, clock, stop.clone()),
-    );
     supervisor.spawn_critical_until_stop(
         "erasure",
         erasure::run(
@@ -427,6 +420,7 @@ async fn serve(
         supervisor.spawn_critical_until_stop("status_line", line);
     }
 
+    supervisor.spawn_critical_until_stop("pictures", assets::pictures::run(assets.clone()));
     match link {
         None => supervisor.spawn_restartable(Component::Files, assets, move |assets, stop| {
             assets::run(assets, is_steward, stop)
@@ -474,6 +468,9 @@ async fn serve(
         (net.clone(), storage_thread.handle.clone()),
         |(net, storage), stop| network_memory::save_periodically(net, storage, stop),
     );
+    let store_view = storage_thread.store_view.clone();
+    let handles = (node.clone(), Arc::clone(&settings), store_view, net.clone());
+    supervisor.spawn_restartable(Component::Mail, handles, crate::mail::run);
     if let Some(reach) = reach {
         let context = (node.clone(), net.clone(), reach);
         supervisor.spawn_restartable(

@@ -8,6 +8,7 @@ mod report;
 mod trials;
 mod verdicts;
 
+pub use crate::mail::send_test;
 pub use report::report;
 
 use std::net::SocketAddr;

@@ -7,6 +7,7 @@
 mod announcer;
 mod bundles;
 mod dial_back;
+mod editing;
 mod files;
 mod handover;
 mod lookups;
@@ -31,6 +32,7 @@ use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ApiResponse, Document, Source};
 use kreisnetz_authoring::Authoring;
+use kreisnetz_authoring::proposals::Proposals;
 use kreisnetz_catalog::{Head, Rank};
 use kreisnetz_entries::LocalNode;
 use kreisnetz_home::config::LoadedConfig;
@@ -84,8 +86,10 @@ pub(crate) struct Settings {
 pub(crate) type SharedSettings = Arc<watch::Sender<Arc<Settings>>>;
 
 /// The running node. Clones refer to the same node.
+///
+/// The second field is the base path of the pages in the owner's session.
 #[derive(Clone)]
-pub(crate) struct Node(Arc<NodeState>);
+pub(crate) struct Node(Arc<NodeState>, Option<Arc<str>>);
 
 impl Deref for Node {
     type Target = NodeState;
@@ -101,6 +105,7 @@ pub(crate) struct NodeState {
     disk_space: DiskSpace,
     store_view: StoreView,
     authoring: Authoring<Announcer>,
+    editing: editing::Editing,
     assets: Assets,
     fetches: Semaphore,
     net: NetworkHandle,
@@ -113,6 +118,10 @@ pub(crate) struct NodeState {
     storage: StorageHandle,
     supervisor: Supervisor,
     lookups: Lookups,
+    /// Set by the mail task, for `status`.
+    pub(crate) mail_problem: watch::Sender<Option<kreisnetz_query::MailProblem>>,
+    /// Wakes the mail task, so that it records the present hits of a new search.
+    pub(crate) search_saved: tokio::sync::Notify,
     sync: sync::SyncState,
     handover: tokio::sync::Mutex<Option<handover::Handover>>,
 }
@@ -174,28 +183,35 @@ impl Node {
         )
         .with_files(OwnFiles::new(Arc::clone(assets.store())))
         .with_node(this_node);
+        let proposals = Proposals::new(home.root(), Arc::clone(assets.store()));
         let started = Instant::now();
-        Self(Arc::new(NodeState {
-            settings,
-            home,
-            disk_space,
-            store_view,
-            authoring,
-            assets,
-            fetches: Semaphore::new(FETCHES_MAX),
-            net,
-            book,
-            clock,
-            started,
-            readers: Semaphore::new(READERS_MAX),
-            exports: Arc::new(Semaphore::new(EXPORTS_MAX)),
-            imports: Arc::new(Semaphore::new(IMPORTS_MAX)),
-            storage,
-            supervisor,
-            lookups: Lookups::default(),
-            sync: sync::SyncState::default(),
-            handover: tokio::sync::Mutex::default(),
-        }))
+        Self(
+            Arc::new(NodeState {
+                settings,
+                home,
+                disk_space,
+                store_view,
+                authoring,
+                editing: editing::Editing::new(proposals),
+                assets,
+                fetches: Semaphore::new(FETCHES_MAX),
+                net,
+                book,
+                clock,
+                started,
+                readers: Semaphore::new(READERS_MAX),
+                exports: Arc::new(Semaphore::new(EXPORTS_MAX)),
+                imports: Arc::new(Semaphore::new(IMPORTS_MAX)),
+                storage,
+                supervisor,
+                lookups: Lookups::default(),
+                mail_problem: watch::Sender::new(None),
+                search_saved: tokio::sync::Notify::new(),
+                sync: sync::SyncState::default(),
+                handover: tokio::sync::Mutex::default(),
+            }),
+            None,
+        )
     }
 
     /// Returns the publishers that local users looked up by id.

@@ -1,4 +1,4 @@
-"""Extracts the commands of docs/operating.md."""
+"""Extracts the commands of docs/operating.md and the pages that it lists."""
 
 import re
 from dataclasses import dataclass, field
@@ -7,6 +7,9 @@ from pathlib import Path
 from shell import ADMIN, type_in
 
 REPOSITORY = Path(__file__).parents[2]
+PAGES = ["operating", "running", "maintenance", "everyday-work", "web", "charter", "recovery"]
+# These run after all other sections.
+LAST = {"Support", "Removing"}
 PARTS = re.compile(
     r"^#+ (?P<heading>[^\n]+)|^ *```(?P<language>\w*)\n(?P<block>.*?)```|`(?P<inline>[^`]+)`", re.MULTILINE | re.DOTALL
 )
@@ -42,7 +45,8 @@ class Section:
 
 
 def sections():
-    parts = list(PARTS.finditer((REPOSITORY / "docs/operating.md").read_text()))
+    text = "".join((REPOSITORY / f"docs/{page}.md").read_text() for page in PAGES)
+    parts = list(PARTS.finditer(text))
     blocks = "".join(part["block"] or "" for part in parts)
     found = []
     for part in parts:
@@ -59,4 +63,5 @@ def sections():
         # Without sudo, a sentence may just be naming a command that a block shows in full.
         elif inline.startswith("sudo ") or re.match("(kreisnetz|systemctl|journalctl) ", inline) and inline not in blocks:
             found[-1].commands.append(inline)
+    found.sort(key=lambda section: section.heading in LAST)
     return [section for section in found if section.heading not in ELSEWHERE]

@@ -147,30 +147,24 @@ def everyday(text):
 
 @section("nginx", "Apache")
 def web_server(text):
-    form = f"https://{HOST}/contribute/asset -H 'Origin: https://{HOST}' -H 'Remote-User: landrat'"
-    description = "Die Wartezeit sank von vierzig auf zehn Minuten. " * 4
-    fields = (
-        f"title={text.heading}&summary=Termine der Zulassungsstelle selbst buchen&type=guide&description={description}"
-        "&topics=mobility&contact-role=Fachdienst Verkehr&contact-email=verkehr@kreis.example"
-    )
+    edit = f"https://{HOST}/edit/ -H 'Remote-User: landrat'"
     try:
         text.run()
         expect("kuubu", f"{CURL} --fail --location 'https://{HOST}/entries?q=ehrenamt'")
-        expect("HTTP/1.1 401", f"{CURL} {form} --data '{fields}'")
-        expect("/contribute/thanks", f"{CURL} {form} --data '{fields}' --user m.muster:geheim", seconds=0)
-        expect("m.muster", f"kreisnetz draft take {text.heading.lower()} --dry-run", seconds=0)
+        expect("HTTP/1.1 401", f"{CURL} {edit}")
+        expect("m.muster", f"{CURL} --fail {edit} --user m.muster:geheim", seconds=0)
         sh("systemctl stop kreisnetz")
         expect(Path("/usr/share/kreisnetz/stopped.html").read_text().strip(), f"{CURL} https://{HOST}/")
     finally:
         sh("systemctl stop nginx apache2; rm -f /etc/nginx/conf.d/kreisnetz.conf; systemctl start kreisnetz")
 
 
-@section("Proposals by form")
-def proposals(text):
-    text.run(until="--dry-run", SLUG="nginx")
-    text.run(until="take", SLUG="nginx")
-    text.run(SLUG="apache")
-    sh(f"rm {HOME}/drafts/nginx.toml; ! ls {HOME}/drafts/proposals/*")
+@section("Editing in the browser")
+def editing(text):
+    link = next(word for word in text.run(until="--edit").split() if word.startswith("http://127.0.0.1:"))
+    sh(f"curl --silent --fail --location --cookie '' {link} | grep --quiet /edit/new/asset")
+    sh(f"! curl --silent --fail {link}")
+    text.run()
 
 
 @section("A public page")

@@ -58,6 +58,9 @@ pub(crate) struct Arguments {
     /// Duration of the attack.
     #[arg(long, default_value_t = 30, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(1..=600))]
     seconds: u64,
+    /// Multiplier for the time limits, for a machine that is busy with other work.
+    #[arg(long, default_value_t = 1, value_name = "FACTOR", value_parser = clap::value_parser!(u32).range(1..=100))]
+    slack: u32,
 }
 
 struct Attack {
@@ -254,17 +257,14 @@ pub(crate) fn run(terminal: Terminal, arguments: &Arguments) -> Result<(), Failu
         ));
         let figures = (attack.run)(&stage)?;
         for figure in &figures {
-            let tone = if figure.passes(1) {
-                Tone::Good
+            let (tone, mark) = if figure.passes(arguments.slack) {
+                (Tone::Good, "✓")
             } else {
-                Tone::Bad
+                (Tone::Bad, "✗")
             };
-            terminal.line(&format!(
-                "  {} {figure}",
-                terminal.paint(tone, if figure.passes(1) { "✓" } else { "✗" })
-            ));
+            terminal.line(&format!("  {} {figure}", terminal.paint(tone, mark)));
         }
-        if !figures.iter().all(|figure| figure.passes(1)) {
+        if !figures.iter().all(|figure| figure.passes(arguments.slack)) {
             failed.push(attack.name);
         }
     }
@@ -272,27 +272,5 @@ pub(crate) fn run(terminal: Terminal, arguments: &Arguments) -> Result<(), Failu
         Ok(())
     } else {
         Err(Failure::AttackSucceeded(failed.join(", ")))
-    }
-}
-
-#[cfg(test)]
-#[allow(clippy::unwrap_used)]
-mod tests {
-    use super::*;
-
-    /// Multiplier for time limits, since other tests run concurrently.
-    const SLACK: u32 = 8;
-    const SECONDS: u64 = 2;
-
-    #[test]
-    fn nodes_survive_every_attack() {
-        let stage = Stage::new(Terminal::detect(), SECONDS).unwrap();
-        for attack in ATTACKS {
-            let figures =
-                (attack.run)(&stage).unwrap_or_else(|failure| panic!("{}: {failure}", attack.name));
-            for figure in figures {
-                assert!(figure.passes(SLACK), "{}: {figure}", attack.name);
-            }
-        }
     }
 }

@@ -57,17 +57,19 @@ pub(crate) fn find_or_build(terminal: Terminal) -> Result<PathBuf, BuildError> {
 ///
 /// Fails if the build fails.
 pub(crate) fn keygen_binary(binary: &Path, home: &Path) -> Result<Option<PathBuf>, BuildError> {
+    is_release(binary, home)
+        .then(|| build(Terminal::detect(), workspace_root()))
+        .transpose()
+}
+
+/// Returns whether `binary` is a release build, which rejects all `KREISNETZ_TEST_` variables.
+pub(crate) fn is_release(binary: &Path, home: &Path) -> bool {
     let probe = Node::new(binary, home).json_seeded(
         0,
         &["config", "get", "log.level"],
         crate::wait::STALL_MAX,
     );
-    match probe {
-        Err(CallError::Failed { message, .. }) if message.ends_with("[config_unknown_key]") => {
-            build(Terminal::detect(), workspace_root()).map(Some)
-        }
-        _ => Ok(None),
-    }
+    matches!(probe, Err(CallError::Failed { message, .. }) if message.ends_with("[config_unknown_key]"))
 }
 
 /// Builds the binary of `commit` in a separate git worktree under `target/`.
@@ -167,7 +169,7 @@ fn track_progress(stdout: ChildStdout, terminal: Terminal) -> Option<PathBuf> {
     // Count the build units on another thread, so that a build with nothing to do does not wait for
     // the count.
     thread::spawn(move || sender.send(count_units()));
-    let mut progress = Progress::start(terminal, "Building", 0);
+    let mut progress = Progress::start(terminal, terminal.text("Building", "Übersetzen"), 0);
     let mut binary = None;
     for line in BufReader::new(stdout).lines().map_while(Result::ok) {
         if let Ok(Some(total)) = total.try_recv() {

@@ -21,20 +21,28 @@ pub(crate) struct Cli {
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
-    /// Start nodes on loopback, each with its own home, and publish the content of
-    /// `testnet/content`.
+    /// Start nodes on loopback with their pages, and publish the content of `testnet/content`.
     Up(Up),
-    /// Start 8 nodes and show how a service is published, found and adopted, and how it survives an
-    /// outage.
+    /// Watch a county find a solution, join and adopt it. The solution outlives its publisher.
     Demo(Demo),
-    /// Show the status of each node.
-    Status,
+    /// Show the status and the page of each node.
+    Status(Status),
+    /// Print the log of one node, or of all nodes in chronological order.
+    Logs(Logs),
     /// Run any kreisnetz command as one county: `exec uelzen -- search ehrenamt`.
     Exec(Exec),
     /// Send a signal to a node's process (default: SIGKILL).
     Kill(Kill),
     /// Restart a node, stopping it gracefully first if it is running.
     Restart(Restart),
+    /// Start the node of a further county. It is a member once three counties vouch for it.
+    Add(Add),
+    /// Cut counties off from the others: `partition uelzen coesfeld`. Restarts the running nodes.
+    Partition(Partition),
+    /// End the partition. Restarts the running nodes.
+    Heal,
+    /// Move all clocks forward: `time +400d`. Restarts the running nodes.
+    Time(Time),
     /// Stop all nodes and remove their homes.
     Down,
     /// Run a scenario in virtual time, with real engines, simulated links and stores, and hostile
@@ -52,7 +60,8 @@ pub(crate) enum Command {
 /// Arguments of the `up` command.
 #[derive(Args, Debug)]
 pub(crate) struct Up {
-    /// Number of nodes: the 8 demo counties first, then others ordered by AGS.
+    /// Number of nodes: the 8 demo counties first, then others ordered by AGS. The first 16 serve
+    /// their pages.
     #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u16).range(1..=401))]
     pub(crate) nodes: u16,
     /// Seed for keys and the network id. Testnets with the same seed are the same network.
@@ -69,6 +78,56 @@ pub(crate) struct Demo {
     /// Stop the network after the demo. The exit code is 0 only if all steps passed.
     #[arg(long)]
     pub(crate) exit: bool,
+    /// Continue with proofs, a recall, a transfer of 200 MB under faults, and the ten
+    /// characteristics of the Smarte.Land.Regionen programme.
+    #[arg(long)]
+    pub(crate) tour: bool,
+}
+
+/// Arguments of the `status` command.
+#[derive(Args, Debug)]
+pub(crate) struct Status {
+    /// Print one JSON document.
+    #[arg(long)]
+    pub(crate) json: bool,
+}
+
+/// Arguments of the `logs` command.
+#[derive(Args, Debug)]
+pub(crate) struct Logs {
+    /// Slug, AGS or name of the county.
+    pub(crate) node: Option<String>,
+    /// Keep printing new lines until Ctrl-C.
+    #[arg(short, long)]
+    pub(crate) follow: bool,
+}
+
+/// Arguments of the `add` command.
+#[derive(Args, Debug)]
+pub(crate) struct Add {
+    /// Slug, AGS or name of any German county.
+    pub(crate) county: String,
+}
+
+/// Arguments of the `partition` command.
+#[derive(Args, Debug)]
+pub(crate) struct Partition {
+    /// The counties that then reach only each other. Replaces an earlier partition.
+    #[arg(required = true)]
+    pub(crate) nodes: Vec<String>,
+}
+
+/// Arguments of the `time` command.
+#[derive(Args, Debug)]
+pub(crate) struct Time {
+    /// Days to skip, such as +400d. Clocks never go back.
+    #[arg(value_parser = parse_days, allow_hyphen_values = true)]
+    pub(crate) days: u16,
+}
+
+fn parse_days(text: &str) -> Result<u16, &'static str> {
+    let days = text.strip_suffix('d').and_then(|days| days.parse().ok());
+    days.ok_or("expected a number of days into the future, such as +400d")
 }
 
 /// Arguments of the `exec` command.
@@ -123,7 +182,14 @@ mod tests {
         for line in [
             "up",
             "up --nodes 400 --seed 7",
-            "demo --exit",
+            "demo --tour --exit",
+            "status --json",
+            "logs",
+            "logs uelzen --follow",
+            "add heidekreis",
+            "partition uelzen coesfeld",
+            "heal",
+            "time +400d",
             "status",
             "exec uelzen -- search ehrenamt --json",
             "kill 03360 --signal 15",
@@ -149,7 +215,9 @@ mod tests {
             "upp",
             "up --latency 80ms",
             "status --watch",
-            "partition uelzen coesfeld",
+            "partition",
+            "time 400",
+            "time -3d",
             "up --nodes 0",
             "up --nodes 402",
             "restart",

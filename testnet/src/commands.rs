@@ -1,5 +1,6 @@
-//! The `up`, `exec`, `kill`, `restart` and `down` commands.
+//! The commands that start, inspect, disturb and stop a network.
 
+use std::io;
 use std::os::unix::process::CommandExt;
 use std::time::{Duration, Instant};
 
@@ -8,8 +9,9 @@ use rustix::process::Signal;
 use crate::failure::Failure;
 use crate::network::Network;
 use crate::parallel::WORKERS;
+use crate::state::Folder;
 use crate::terminal::Terminal;
-use crate::{cli, demo, logs, status, up};
+use crate::{cli, counties, join, logs, status, up};
 
 /// How long to wait for a process to exit after a terminating signal.
 const EXIT_TIMEOUT: Duration = Duration::from_secs(5);
@@ -21,10 +23,10 @@ const EXIT_TIMEOUT: Duration = Duration::from_secs(5);
 /// Fails if any step fails, after tearing the network down.
 pub(crate) fn up(terminal: Terminal, up: &cli::Up) -> Result<(), Failure> {
     let (nodes, seed) = (usize::from(up.nodes), up.seed);
-    let (mut network, elapsed) =
-        up::start(terminal, nodes, seed, up.beside.as_deref(), |_| Ok(()))?;
+    let (counties, former) = (counties::first(nodes), up.beside.as_deref());
+    let (mut network, elapsed) = up::start(terminal, Folder::locate(), &counties, seed, former)?;
     let started = Instant::now();
-    let result = demo::publish_content(&network).and_then(|()| {
+    let result = network.publish_content().and_then(|()| {
         let millis = |time: Duration| u64::try_from(time.as_millis()).ok();
         (network.testnet.up_ms, network.testnet.converged_ms) =
             (millis(elapsed), millis(started.elapsed()));
@@ -98,12 +100,91 @@ pub(crate) fn restart(terminal: Terminal, node: Option<&str>) -> Result<(), Fail
     let mut network = Network::load()?;
     let indices = match node {
         Some(node) => vec![network.find(node)?],
-        None => (0..network.testnet.nodes.len()).collect(),
+        None => network.all(),
     };
     network.stop(&indices)?;
     for group in indices.chunks(WORKERS) {
         network.start(group)?;
     }
+    status::print_table(terminal, &network)
+}
+
+/// Prints the status of each node.
+///
+/// # Errors
+///
+/// Fails if no network is running.
+pub(crate) fn status(terminal: Terminal, json: bool) -> Result<(), Failure> {
+    let network = Network::load()?;
+    if json {
+        terminal.line(&format!("{:#}", status::document(&network)?));
+        return Ok(());
+    }
+    status::print_table(terminal, &network)
+}
+
+/// Prints the log of one node, or of all nodes.
+///
+/// # Errors
+///
+/// Fails if the node is unknown or a log is unreadable.
+pub(crate) fn logs(options: &cli::Logs) -> Result<(), Failure> {
+    let network = Network::load()?;
+    let members = match &options.node {
+        Some(node) => std::slice::from_ref(&network.testnet.nodes[network.find(node)?]),
+        None => &network.testnet.nodes,
+    };
+    logs::print(&mut io::stdout().lock(), members, options.follow)
+}
+
+/// Starts the node of a further county, and prints the commands that admit it.
+///
+/// # Errors
+///
+/// Fails if the county is unknown or already present, or cannot be set up.
+pub(crate) fn add(terminal: Terminal, county: &str) -> Result<(), Failure> {
+    let mut network = Network::load()?;
+    let index = join::add(&mut network, county)?;
+    let newcomer = &network.testnet.nodes[index];
+    let (slug, page) = (&newcomer.slug, newcomer.page().unwrap_or_default());
+    terminal.line(&format!(
+        "{slug} has run `connect`, `init` and `publish`. Its page: {page}"
+    ));
+    terminal.line("The others see its catalog once three counties from two Länder vouch for it:");
+    let vouchers = join::vouchers(&network, newcomer);
+    for voucher in &vouchers {
+        let voucher = &voucher.slug;
+        terminal.line(&format!("  cargo testnet exec {voucher} -- vouch {slug}"));
+    }
+    if vouchers.len() < join::VOUCHES {
+        terminal.stderr_line("note: fewer than three other counties are reachable");
+    }
+    Ok(())
+}
+
+/// Cuts `nodes` off from the others. An empty list heals the partition.
+///
+/// # Errors
+///
+/// Fails if a node is unknown or does not restart.
+pub(crate) fn partition(terminal: Terminal, nodes: &[String]) -> Result<(), Failure> {
+    let mut network = Network::load()?;
+    let indices = nodes.iter().map(|node| network.find(node));
+    let indices = indices.collect::<Result<Vec<_>, _>>()?;
+    if !indices.is_empty() || network.testnet.is_partitioned() {
+        network.partition(&indices)?;
+    }
+    status::print_table(terminal, &network)
+}
+
+/// Moves all clocks forward.
+///
+/// # Errors
+///
+/// Fails if the nodes run a release build or do not restart.
+pub(crate) fn time(terminal: Terminal, days: u16) -> Result<(), Failure> {
+    let mut network = Network::load()?;
+    network.advance_days(days)?;
     status::print_table(terminal, &network)
 }
 
@@ -121,3 +202,6 @@ pub(crate) fn down(terminal: Terminal) -> Result<(), Failure> {
     ));
     Ok(())
 }
+
+#[cfg(test)]
+mod tests;

@@ -93,11 +93,6 @@ impl Draft {
         &self.slug
     }
 
-    /// Returns the slug of the publishing county.
-    pub(crate) fn county(&self) -> &str {
-        &self.county
-    }
-
     /// Returns the value of `key` if it is a string.
     #[cfg(test)]
     pub(crate) fn get_str(&self, key: &str) -> Option<&str> {
@@ -110,16 +105,6 @@ impl Draft {
             reference
                 .split_once('/')
                 .is_some_and(|(county, _)| county != self.county && !county.ends_with(':'))
-        })
-    }
-
-    /// Returns whether the draft refers to the entry `slug` of the same county.
-    pub(crate) fn refers_to(&self, slug: &str) -> bool {
-        self.references().any(|reference| {
-            let (county, local) = reference
-                .split_once('/')
-                .unwrap_or((&self.county, reference));
-            county == self.county && local.split(['@', '#']).next() == Some(slug)
         })
     }
 

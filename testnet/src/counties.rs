@@ -35,6 +35,12 @@ pub(crate) fn first(count: usize) -> Vec<County> {
     all
 }
 
+/// Finds a county by slug, AGS or unambiguous name.
+pub(crate) fn find(name: &str) -> Option<County> {
+    let slug = slugify(name);
+    (official().into_iter()).find(|county| county.ags == name || county.slug == slug)
+}
+
 /// Returns all counties, ordered by AGS.
 pub(crate) fn official() -> Vec<County> {
     let rows = rows();

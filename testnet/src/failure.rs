@@ -3,7 +3,7 @@
 use std::io;
 use std::path::PathBuf;
 
-use crate::binary::BuildError;
+use crate::binary::{BINARY_VARIABLE, BuildError};
 use crate::content::ContentError;
 use crate::home::HomeError;
 use crate::interrupt;
@@ -19,6 +19,14 @@ pub(crate) enum Failure {
     UnknownSignal(i32),
     #[error("no node {name:?} in this testnet")]
     UnknownNode { name: String, known: Vec<String> },
+    #[error("{0:?} does not name exactly one county")]
+    UnknownCounty(String),
+    #[error("{0} is already in this testnet")]
+    AlreadyAdded(String),
+    #[error("no node is reachable that could invite the county")]
+    NoInviter,
+    #[error("the clock of a release build cannot be moved")]
+    FixedClock,
     #[error("node {0} is not running")]
     NotRunning(String),
     #[error("{node}: {failure}")]
@@ -103,9 +111,12 @@ impl Failure {
             | Self::Sim(SimError::Scenario(_))
             | Self::UnknownAttack(_)
             | Self::Build(BuildError::Missing(_)) => 2,
-            Self::UnknownNode { .. } => 4,
+            Self::UnknownNode { .. } | Self::UnknownCounty(_) => 4,
             Self::State(StateError::AlreadyUp(_) | StateError::NotUp | StateError::NotOurs(_))
             | Self::NotRunning(_)
+            | Self::AlreadyAdded(_)
+            | Self::NoInviter
+            | Self::FixedClock
             | Self::NotRoot
             | Self::MissingPrograms { .. }
             | Self::ScenarioRunning => 5,
@@ -135,6 +146,12 @@ impl Failure {
                 format!("set {} to another folder", crate::state::FOLDER_VARIABLE)
             }
             Self::UnknownNode { known, .. } => format!("nodes: {}", known.join(" ")),
+            Self::UnknownCounty(_) => {
+                "give its AGS or slug, such as 03358, heidekreis or muenchen-land".to_owned()
+            }
+            Self::AlreadyAdded(_) => "cargo testnet status".to_owned(),
+            Self::NoInviter => "cargo testnet heal; cargo testnet restart --all".to_owned(),
+            Self::FixedClock => format!("start the testnet without {BINARY_VARIABLE}"),
             Self::UnknownAttack(_) => "cargo testnet attack --list".to_owned(),
             Self::NotRunning(node) => format!("cargo testnet restart {node}"),
             Self::NotRoot => "sudo -E cargo testnet firewalls".to_owned(),

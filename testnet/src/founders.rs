@@ -1,5 +1,6 @@
 //! The testnet's charter, which makes every node a founding member.
 
+use std::net::Ipv4Addr;
 use std::sync::Arc;
 
 use kreisnetz_catalog::charter::TRUSTEES_MAX;
@@ -45,10 +46,15 @@ pub(crate) fn charter(
     Chain::found(network_id(seed), terms)
 }
 
-/// Returns the QUIC and TCP addresses of a port on loopback.
+/// Returns the QUIC and TCP addresses of a port on 127.0.0.1.
 pub(crate) fn listen_addresses(port: u16) -> [String; 2] {
+    addresses_at(Ipv4Addr::LOCALHOST, port)
+}
+
+/// Returns the QUIC and TCP addresses of a port on `ip`.
+pub(crate) fn addresses_at(ip: Ipv4Addr, port: u16) -> [String; 2] {
     [
-        format!("/ip4/127.0.0.1/udp/{port}/quic-v1"),
-        format!("/ip4/127.0.0.1/tcp/{port}"),
+        format!("/ip4/{ip}/udp/{port}/quic-v1"),
+        format!("/ip4/{ip}/tcp/{port}"),
     ]
 }

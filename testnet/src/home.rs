@@ -52,51 +52,58 @@ pub(crate) fn create(
         path: home.to_owned(),
         source,
     })?;
-    let contact = format!("digital@{}.example", county.slug);
-    let (network, sheet) = (network.to_string_lossy(), sheet.to_string_lossy());
-    let arguments = [
+    let network = network.to_string_lossy();
+    let arguments = init_arguments(&county.ags, &county.slug, sheet);
+    let arguments = arguments.iter().map(String::as_str);
+    let arguments: Vec<&str> = arguments.chain(["--network", &network]).collect();
+    node.json_seeded(seed, &arguments, STALL_MAX)?;
+    after_init(home, &county.slug)
+}
+
+/// Returns the `init` command for a county.
+pub(crate) fn init_arguments(ags: &str, slug: &str, sheet: &Path) -> [String; 10] {
+    [
         "init",
         "--county",
-        &county.ags,
+        ags,
         "--contact",
-        &contact,
+        &format!("digital@{slug}.example"),
         "--sheet",
-        &sheet,
-        "--network",
-        &network,
+        &sheet.to_string_lossy(),
         "--proxy",
         "none",
         "--no-input",
-    ];
-    let response = node.json_seeded(seed, &arguments, STALL_MAX)?;
-    add_export_url(&home.join("drafts/node.toml"), &county.slug)?;
+    ]
+    .map(str::to_owned)
+}
+
+/// Completes the drafts that `init` has written, and returns the new identity.
+///
+/// # Errors
+///
+/// Fails if a file of the home is missing or invalid.
+pub(crate) fn after_init(home: &Path, slug: &str) -> Result<Identity, HomeError> {
+    let path = home.join("drafts/node.toml");
+    let draft = std::fs::read_to_string(&path).map_err(|source| HomeError::Io {
+        path: path.clone(),
+        source,
+    })?;
+    // Without this URL, the node's files are not exported as data sets.
+    let export = format!("export_url = \"https://daten.{slug}.example/kreisnetz/\"\n\n[[nodes]]");
+    write_private(&path, draft.replacen("[[nodes]]", &export, 1))?;
+    let draft: toml::Table = toml::from_str(&draft).unwrap_or_default();
+    let peer_id = (draft.get("nodes"))
+        .and_then(|nodes| nodes.get(0)?.get("peer_id")?.as_str())
+        .ok_or(HomeError::Incomplete("peer_id"))?;
     let path = home.join("identity.cbor");
     let bytes = std::fs::read(&path).map_err(|source| HomeError::Io { path, source })?;
     let inception = kreisnetz_identity::Identity::verify_in_any_network(&bytes)
         .map_err(|_| HomeError::Incomplete("a valid identity file"))?;
-    let peer_id = (response["peer_id"].as_str()).ok_or(HomeError::Incomplete("peer_id"))?;
     Ok(Identity {
         publisher: inception.publisher().to_string(),
         peer_id: peer_id.to_owned(),
         inception: inception.into(),
     })
-}
-
-/// Adds an `export_url` to the node's draft. Without this URL, the node's files are not exported as
-/// data sets.
-fn add_export_url(draft: &Path, slug: &str) -> Result<(), HomeError> {
-    let text = std::fs::read_to_string(draft).map_err(|source| HomeError::Io {
-        path: draft.to_owned(),
-        source,
-    })?;
-    write_private(
-        draft,
-        text.replacen(
-            "[[nodes]]",
-            &format!("export_url = \"https://daten.{slug}.example/kreisnetz/\"\n\n[[nodes]]"),
-            1,
-        ),
-    )
 }
 
 /// Writes the charter and configures the node's listen, external and bootstrap addresses.
@@ -112,13 +119,32 @@ pub(crate) fn join(
     bootstrap: &[String],
 ) -> Result<(), HomeError> {
     write_private(&home.join("charter.cbor"), charter.encode())?;
-    for key in ["network.listen", "network.external"] {
-        set_config(node, key, &toml_array(&listen_addresses(port)))?;
-    }
     if !bootstrap.is_empty() {
         set_config(node, "network.bootstrap", &toml_array(bootstrap))?;
     }
+    listen(node, port)
+}
+
+/// Makes the node listen on loopback, and allows it to dial there.
+///
+/// # Errors
+///
+/// Fails if a setting is rejected.
+pub(crate) fn listen(node: &Node, port: u16) -> Result<(), HomeError> {
+    for key in ["network.listen", "network.external"] {
+        set_config(node, key, &toml_array(&listen_addresses(port)))?;
+    }
     set_config(node, "network.private_ranges", r#"["127.0.0.0/8"]"#)
+}
+
+/// Enables the staff pages on a port of 127.0.0.1.
+///
+/// # Errors
+///
+/// Fails if a setting is rejected.
+pub(crate) fn serve_pages(node: &Node, port: u16) -> Result<(), HomeError> {
+    set_config(node, "web.listen", &format!("127.0.0.1:{port}"))?;
+    set_config(node, "web.enabled", "true")
 }
 
 /// Formats strings as a TOML array.

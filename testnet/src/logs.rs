@@ -1,13 +1,68 @@
-//! Saves the logs of a failed run before its folder is removed.
+//! Prints the logs of the nodes, and saves those of a failed run before its folder is removed.
 
+use std::fs::{self, File};
+use std::io::{self, Read, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
-use std::{fs, io};
+use std::thread;
+use std::time::Duration;
 
+use jiff::Timestamp;
+
+use crate::failure::Failure;
 use crate::interrupt;
+use crate::state::Member;
 use crate::terminal::Terminal;
 
 /// Maximum directory depth to search. The deepest log is `nodes/COUNTY/node.log`.
 const DEPTH_MAX: usize = 2;
+const FOLLOW_INTERVAL: Duration = Duration::from_millis(200);
+
+/// Writes the logs of `members` in chronological order, each line after its county's slug. With
+/// `follow`, continues until Ctrl-C or until `output` is closed.
+///
+/// # Errors
+///
+/// Fails if a log is unreadable.
+pub(crate) fn print(
+    output: &mut impl Write,
+    members: &[Member],
+    follow: bool,
+) -> Result<(), Failure> {
+    let width = members.iter().map(|member| member.slug.len()).max();
+    let width = width.unwrap_or_default();
+    let mut offsets = vec![0; members.len()];
+    loop {
+        let mut lines = Vec::new();
+        for (member, offset) in members.iter().zip(&mut offsets) {
+            let text = read_lines(&member.log(), offset).map_err(Failure::at_file(member.log()))?;
+            let timestamp = |line: &str| line.split(' ').next()?.parse::<Timestamp>().ok();
+            // A line without a timestamp stays next to its neighbour.
+            let mut time = text.lines().find_map(timestamp);
+            for line in text.lines() {
+                time = timestamp(line).or(time);
+                lines.push((time, format!("{:width$}  {line}", member.slug)));
+            }
+        }
+        lines.sort_by_key(|(time, _)| *time);
+        let written = (lines.iter()).try_for_each(|(_, line)| writeln!(output, "{line}"));
+        if written.is_err() || !follow || interrupt::is_pending() {
+            return Ok(());
+        }
+        thread::sleep(FOLLOW_INTERVAL);
+    }
+}
+
+/// Reads the complete lines after `offset`, and advances it.
+fn read_lines(log: &Path, offset: &mut u64) -> io::Result<String> {
+    let mut file = File::open(log)?;
+    file.seek(SeekFrom::Start(*offset))?;
+    let mut bytes = Vec::new();
+    file.read_to_end(&mut bytes)?;
+    let last = bytes.iter().rposition(|byte| *byte == b'\n');
+    bytes.truncate(last.map_or(0, |last| last + 1));
+    *offset += bytes.len() as u64;
+    Ok(String::from_utf8_lossy(&bytes).into_owned())
+}
 
 /// Copies all logs below `folder` to a new temporary folder and prints its path. Does nothing after
 /// Ctrl-C.

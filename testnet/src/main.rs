@@ -8,6 +8,7 @@ mod attack;
 mod binary;
 mod cli;
 mod commands;
+mod conditions;
 mod content;
 mod counties;
 mod demo;
@@ -16,6 +17,7 @@ mod firewalls;
 mod founders;
 mod home;
 mod interrupt;
+mod join;
 mod logs;
 mod measure;
 mod measurement;
@@ -65,8 +67,13 @@ fn run(cli: &Cli, terminal: Terminal) -> Result<(), Failure> {
     }
     match &cli.command {
         Command::Up(up) => commands::up(terminal, up),
-        Command::Demo(demo) => demo::run(terminal, demo.exit),
-        Command::Status => status::print(terminal),
+        Command::Demo(demo) => demo::run(terminal.localised(), demo),
+        Command::Status(status) => commands::status(terminal, status.json),
+        Command::Logs(logs) => commands::logs(logs),
+        Command::Add(add) => commands::add(terminal, &add.county),
+        Command::Partition(partition) => commands::partition(terminal, &partition.nodes),
+        Command::Heal => commands::partition(terminal, &[]),
+        Command::Time(time) => commands::time(terminal, time.days),
         Command::Kill(kill) => commands::kill(terminal, &kill.node, kill.signal),
         Command::Restart(restart) => commands::restart(terminal, restart.node.as_deref()),
         Command::Down => commands::down(terminal),

@@ -15,7 +15,7 @@ use crate::node::{CallError, Node};
 use crate::process::ProcessId;
 use crate::state::{Folder, Member, Testnet};
 use crate::wait::{STALL_MAX, retry};
-use crate::{parallel, ports};
+use crate::{binary, conditions, parallel, ports};
 
 /// Timeout for one publication.
 pub(crate) const PUBLISH_TIMEOUT: Duration = Duration::from_secs(120);
@@ -58,6 +58,7 @@ impl Network {
             .position(|node| node.slug == member.slug)
             .unwrap_or_default();
         Node::new(self.testnet.binary_for(index), &member.home)
+            .with_env(conditions::variables(&self.testnet, member))
     }
 
     /// Returns the index of the node with the given slug, AGS or name.
@@ -110,6 +111,87 @@ impl Network {
         self.for_each(indices, wait_until_ready).map(|_| ())
     }
 
+    /// Stops all nodes, applies `change`, and starts those that were running.
+    fn restart_with(&mut self, change: impl FnOnce(&mut Testnet)) -> Result<(), Failure> {
+        let running = self.running();
+        self.stop(&running)?;
+        change(&mut self.testnet);
+        self.folder.save(&self.testnet)?;
+        (running.chunks(parallel::WORKERS)).try_for_each(|group| self.start(group))
+    }
+
+    /// Separates the nodes at `indices` from the others. An empty list heals the partition.
+    ///
+    /// # Errors
+    ///
+    /// Fails if a node does not restart.
+    pub(crate) fn partition(&mut self, indices: &[usize]) -> Result<(), Failure> {
+        self.restart_with(|testnet| {
+            for (index, member) in testnet.nodes.iter_mut().enumerate() {
+                member.cut_off = indices.contains(&index);
+            }
+        })
+    }
+
+    /// Moves all clocks forward.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the nodes run a release build, or a node does not restart.
+    pub(crate) fn advance_days(&mut self, days: u16) -> Result<(), Failure> {
+        if binary::is_release(&self.testnet.binary, self.folder.path()) {
+            return Err(Failure::FixedClock);
+        }
+        self.restart_with(|testnet| testnet.days_ahead += u32::from(days))
+    }
+
+    /// Returns the indices of all nodes.
+    pub(crate) fn all(&self) -> Vec<usize> {
+        (0..self.testnet.nodes.len()).collect()
+    }
+
+    /// Returns the indices of the running nodes.
+    pub(crate) fn running(&self) -> Vec<usize> {
+        let mut indices = self.all();
+        indices.retain(|index| self.testnet.nodes[*index].running().is_some());
+        indices
+    }
+
+    /// Publishes all example content, starting with the drafts that do not refer to other counties.
+    ///
+    /// # Errors
+    ///
+    /// Fails if a draft is rejected or does not reach every node in time.
+    pub(crate) fn publish_content(&self) -> Result<(), Failure> {
+        for round in [false, true] {
+            let counts = self.publish(|draft| draft.has_foreign_references() == round)?;
+            self.wait_for_entries(&counts)?;
+        }
+        Ok(())
+    }
+
+    /// Waits until every node has the entries of all others. Returns the number of entries.
+    ///
+    /// # Errors
+    ///
+    /// Fails on timeout.
+    pub(crate) fn wait_until_equal(&self) -> Result<u64, Failure> {
+        let compare = || {
+            let statuses =
+                self.for_each(
+                    &self.all(),
+                    |_, node| Ok(node.json(&["status"], STALL_MAX)?),
+                )?;
+            let own = |status: &Value| status["catalog"]["entries"].as_u64();
+            let total = statuses.iter().filter_map(own).sum();
+            (statuses.iter())
+                .try_for_each(|status| check_entry_count(status, total))
+                .map_err(|reason| Failure::StepsFailed(format!("{reason}; convergence")))?;
+            Ok(total)
+        };
+        retry(STALL_MAX, |_| true, compare)
+    }
+
     /// Publishes the drafts matching `filter` on all nodes concurrently. Returns each catalog's
     /// entry count.
     ///
@@ -151,11 +233,10 @@ impl Network {
     ///
     /// Fails on timeout.
     pub(crate) fn wait_for_entries(&self, counts: &[u64]) -> Result<(), Failure> {
-        let all: Vec<usize> = (0..self.testnet.nodes.len()).collect();
         let total: u64 = counts.iter().sum();
         // Every node pulls from every other, so the time grows with the number of nodes.
         let timeout = STALL_MAX + self.testnet.nodes.len() as u32 * TIMEOUT_PER_NODE;
-        self.for_each(&all, |_, node| {
+        self.for_each(&self.all(), |_, node| {
             let result = node.poll_until(&["status"], timeout, |status| {
                 check_entry_count(status, total)
             });

@@ -43,6 +43,7 @@ const REMOVED_VARIABLES: [&str; 11] = [
 pub(crate) struct Node {
     binary: PathBuf,
     home: PathBuf,
+    variables: Vec<(&'static str, String)>,
 }
 
 /// Exit code and output of a command.
@@ -88,7 +89,13 @@ impl Node {
         Self {
             binary: binary.to_owned(),
             home: home.to_owned(),
+            variables: Vec::new(),
         }
+    }
+
+    /// Sets environment variables for every command.
+    pub(crate) fn with_env(self, variables: Vec<(&'static str, String)>) -> Self {
+        Self { variables, ..self }
     }
 
     /// Builds a command for this home, with a sanitized environment.
@@ -108,6 +115,7 @@ impl Node {
         }
         // Do not reserve disk space, since hundreds of nodes may share one disk.
         command.env("KREISNETZ_NODE__RESERVE", "0B");
+        command.envs(self.variables.iter().cloned());
         command.env("KREISNETZ_HOME", &self.home).args(arguments);
         command
     }

@@ -7,9 +7,9 @@ use std::io;
 use std::net::{Ipv4Addr, TcpListener, UdpSocket};
 use std::sync::atomic::{AtomicU16, Ordering};
 
-/// Start and length of the port range.
+/// Start and length of the port range. The tests in `crates/cli` use the ports above it.
 const FIRST: u16 = 12_000;
-const COUNT: u16 = 20_000;
+const COUNT: u16 = 8_000;
 /// Maximum number of ports to try per reservation.
 const ATTEMPTS_MAX: usize = 2_000;
 

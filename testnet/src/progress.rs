@@ -29,7 +29,7 @@ impl Progress {
     /// Starts a phase of `total` steps.
     pub(crate) fn start(terminal: Terminal, phase: &'static str, total: u64) -> Self {
         let bar = ProgressBar::with_draw_target(Some(total), ProgressDrawTarget::hidden());
-        let template = "{prefix:10} {bar:24} {percent:>3} %  {pos}/{len}  {per_sec:.1}  {eta} left  {wide_msg}";
+        let template = "{prefix:10} {bar:24} {percent:>3} %  {pos}/{len}  {elapsed}  {wide_msg}";
         if let Ok(style) = ProgressStyle::with_template(template) {
             bar.set_style(style.progress_chars("█░"));
         }
@@ -76,8 +76,9 @@ impl Progress {
         self.bar.finish_and_clear();
         if !self.terminal.draws_bars() && self.last_printed.is_some() {
             let seconds = self.started.elapsed().as_secs_f64();
+            let done = self.terminal.text("done after", "fertig nach");
             self.terminal
-                .stderr_line(&format!("{}: done after {seconds:.0} s", self.phase));
+                .stderr_line(&format!("{}: {done} {seconds:.0} s", self.phase));
         }
     }
 

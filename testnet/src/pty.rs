@@ -16,9 +16,10 @@ use rustix::pty::{OpenptFlags, grantpt, openpt, ptsname, unlockpt};
 use rustix::termios::{Winsize, tcsetwinsize};
 
 use crate::node::{CallError, Node, Output};
+use crate::terminal::Terminal;
 
-/// Terminal width: 80 columns minus the demo's indentation.
-const COLUMNS: u16 = 76;
+/// Terminal width: 100 columns minus the demo's indentation.
+const COLUMNS: u16 = 96;
 
 /// Runs a command on a pseudo-terminal and returns its output. Stderr is captured separately.
 ///
@@ -28,18 +29,18 @@ const COLUMNS: u16 = 76;
 pub(crate) fn capture(
     node: &Node,
     arguments: &[&str],
-    colour: bool,
+    terminal: Terminal,
     timeout: Duration,
 ) -> Result<Output, CallError> {
     let mut command = node.command(arguments);
     command
         .env("COLUMNS", COLUMNS.to_string())
-        .env("LC_ALL", "C.UTF-8")
+        .env("LC_ALL", terminal.text("C.UTF-8", "de_DE.UTF-8"))
         .env("PAGER", "cat");
     command
         .env("TERM", "xterm-256color")
         .env_remove("ACCESSIBLE");
-    if colour {
+    if terminal.has_colour() {
         command.env_remove("NO_COLOR")
     } else {
         command.env("NO_COLOR", "1")
@@ -110,17 +111,17 @@ mod tests {
     fn command_sees_terminal_and_width() {
         let shell = Node::new(Path::new("/bin/sh"), Path::new("/nowhere"));
         let script = "test -t 1 && echo terminal; echo $COLUMNS; echo talk >&2";
-        let output = capture(&shell, &["-c", script], false, TIMEOUT).unwrap();
+        let output = capture(&shell, &["-c", script], Terminal::detect(), TIMEOUT).unwrap();
         assert_eq!(
             (output.stdout.as_str(), output.stderr.as_str()),
-            ("terminal\n76\n", "talk\n")
+            ("terminal\n96\n", "talk\n")
         );
     }
 
     #[test]
     fn captures_large_output() {
         let shell = Node::new(Path::new("/bin/sh"), Path::new("/nowhere"));
-        let output = capture(&shell, &["-c", "seq 20000"], false, TIMEOUT).unwrap();
+        let output = capture(&shell, &["-c", "seq 20000"], Terminal::detect(), TIMEOUT).unwrap();
         assert!(output.stdout.ends_with("\n20000\n"));
         assert_eq!(output.exit, 0);
     }

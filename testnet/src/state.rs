@@ -40,16 +40,26 @@ pub(crate) struct Testnet {
     /// Time from the first publication until every node had all entries.
     #[serde(default)]
     pub(crate) converged_ms: Option<u64>,
+    /// Days by which all clocks are ahead.
+    #[serde(default)]
+    pub(crate) days_ahead: u32,
 }
 
 /// One node of the network.
-#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 pub(crate) struct Member {
     pub(crate) slug: String,
     pub(crate) ags: String,
     pub(crate) name: String,
     pub(crate) home: PathBuf,
     pub(crate) port: u16,
+    /// Port of the staff pages, if the node serves them.
+    #[serde(default)]
+    pub(crate) page_port: Option<u16>,
+    /// Whether the node is on the far side of a partition.
+    #[serde(default)]
+    pub(crate) cut_off: bool,
+    /// Empty as long as the county is only a reader.
     pub(crate) publisher: String,
     pub(crate) peer_id: String,
     /// The most recently started process, which may have exited.
@@ -90,6 +100,7 @@ impl Testnet {
             nodes: Vec::new(),
             up_ms: None,
             converged_ms: None,
+            days_ahead: 0,
         }
     }
 
@@ -109,6 +120,10 @@ impl Testnet {
             .position(|node| node.ags == name || node.slug == slug || node.name == name)
     }
 
+    pub(crate) fn is_partitioned(&self) -> bool {
+        self.nodes.iter().any(|node| node.cut_off)
+    }
+
     /// Returns the running node processes.
     pub(crate) fn running(&self) -> Vec<ProcessId> {
         self.nodes.iter().filter_map(Member::running).collect()
@@ -119,6 +134,12 @@ impl Member {
     /// Returns the node's process if it is running.
     pub(crate) fn running(&self) -> Option<ProcessId> {
         self.process.filter(|process| process.is_running())
+    }
+
+    /// Returns the URL of the staff pages.
+    pub(crate) fn page(&self) -> Option<String> {
+        self.page_port
+            .map(|port| format!("http://127.0.0.1:{port}/"))
     }
 
     /// Returns the path of the node's log file.
@@ -254,10 +275,7 @@ impl Folder {
     /// Fails on I/O errors.
     pub(crate) fn remove(&self, testnet: &Testnet) -> Result<(), StateError> {
         for node in &testnet.nodes {
-            // Ignore the recorded home path, which could point outside our directory.
-            ignore_not_found(fs::remove_dir_all(self.home(&node.slug)))
-                .and_then(|()| ignore_not_found(fs::remove_file(self.sheet(&node.slug))))
-                .map_err(|source| self.io_error(source))?;
+            self.remove_home(&node.slug)?;
         }
         for file in [self.charter(), self.file()] {
             ignore_not_found(fs::remove_file(file)).map_err(|source| self.io_error(source))?;
@@ -268,7 +286,20 @@ impl Folder {
         }
     }
 
-    fn check_length(&self, slug: &str) -> Result<(), StateError> {
+    /// Removes a county's home and recovery sheet.
+    ///
+    /// # Errors
+    ///
+    /// Fails on I/O errors.
+    pub(crate) fn remove_home(&self, slug: &str) -> Result<(), StateError> {
+        // Ignore the recorded home path, which could point outside our directory.
+        ignore_not_found(fs::remove_dir_all(self.home(slug)))
+            .and_then(|()| ignore_not_found(fs::remove_file(self.sheet(slug))))
+            .map_err(|source| self.io_error(source))
+    }
+
+    /// Fails if the socket paths in a county's home would be too long.
+    pub(crate) fn check_length(&self, slug: &str) -> Result<(), StateError> {
         let bytes = self.home(slug).join(SOCKET).as_os_str().len();
         if bytes <= SOCKET_PATH_BYTES_MAX {
             return Ok(());
@@ -322,7 +353,7 @@ mod tests {
             port: 48001,
             publisher: "ab".repeat(32),
             peer_id: "12D3KooWX".into(),
-            process: None,
+            ..Member::default()
         }
     }
 

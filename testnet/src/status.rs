@@ -1,8 +1,9 @@
-//! The `status` command: prints one row per node.
+//! The status of all nodes, as a table or as JSON.
 
 use std::time::Duration;
 
-use serde_json::Value;
+use serde::Serialize;
+use serde_json::{Value, json};
 
 use crate::failure::Failure;
 use crate::network::Network;
@@ -11,69 +12,122 @@ use crate::terminal::Terminal;
 
 /// Timeout for querying a node's status.
 const QUERY_TIMEOUT: Duration = Duration::from_secs(10);
-const HEADING: [&str; 8] = [
-    "Node", "AGS", "Process", "Port", "State", "Peers", "Catalog", "Holds",
+const HEADING: [&str; 7] = [
+    "Node", "Process", "State", "Peers", "Catalog", "Holds", "Page",
 ];
 
-type Row = [String; HEADING.len()];
+/// The fields from `admitted` on are `None` if the node does not respond.
+#[derive(Debug, Serialize)]
+struct NodeStatus {
+    slug: String,
+    ags: String,
+    home: String,
+    port: u16,
+    pid: Option<i32>,
+    page: Option<String>,
+    cut_off: bool,
+    /// The state that the node reports, `ended` or `no answer`.
+    state: String,
+    admitted: Option<bool>,
+    peers: Option<u64>,
+    seq: Option<u64>,
+    entries: Option<u64>,
+    publishers: Option<u64>,
+}
 
-/// Prints the status of the current user's testnet.
+/// Returns the output of `status --json`.
 ///
 /// # Errors
 ///
-/// Fails if no network is running.
-pub(crate) fn print(terminal: Terminal) -> Result<(), Failure> {
-    let network = Network::load()?;
-    print_table(terminal, &network)
+/// Fails if the launcher is interrupted.
+pub(crate) fn document(network: &Network) -> Result<Value, Failure> {
+    Ok(json!({
+        "seed": network.testnet.seed,
+        "days_ahead": network.testnet.days_ahead,
+        "nodes": query(network)?,
+    }))
 }
 
-/// Prints the status table of `network`.
+/// Prints one row per node.
 ///
 /// # Errors
 ///
 /// Fails if the launcher is interrupted.
 pub(crate) fn print_table(terminal: Terminal, network: &Network) -> Result<(), Failure> {
-    let all: Vec<usize> = (0..network.testnet.nodes.len()).collect();
-    let rows = network.for_each(&all, |member, node| {
-        // Unresponsive nodes still get a row.
-        let status = member
-            .running()
-            .and_then(|_| node.json(&["status"], QUERY_TIMEOUT).ok());
-        Ok(row(member, status.as_ref()))
-    })?;
+    let rows: Vec<_> = query(network)?.iter().map(NodeStatus::row).collect();
     terminal.table(&HEADING, &rows);
+    let days = network.testnet.days_ahead;
+    if days > 0 {
+        terminal.stderr_line(&format!("All clocks are {days} days ahead."));
+    }
+    if network.testnet.is_partitioned() {
+        terminal.stderr_line("The network is partitioned. End that with: cargo testnet heal");
+    }
     Ok(())
 }
 
-fn row(member: &Member, status: Option<&Value>) -> Row {
-    let none = Value::Null;
-    let value = status.unwrap_or(&none);
-    let number = |value: &Value| {
-        value
-            .as_u64()
-            .map_or_else(|| "-".to_owned(), |number| number.to_string())
-    };
-    let state = match (member.running(), status) {
-        (None, _) => "ended".to_owned(),
-        (Some(_), None) => "no answer".to_owned(),
-        (Some(_), Some(status)) => status["state"].as_str().unwrap_or("-").to_owned(),
-    };
-    [
-        member.slug.clone(),
-        member.ags.clone(),
-        member
+fn query(network: &Network) -> Result<Vec<NodeStatus>, Failure> {
+    network.for_each(&network.all(), |member, node| {
+        let status = member
             .running()
-            .map_or_else(|| "-".to_owned(), |process| process.pid().to_string()),
-        member.port.to_string(),
-        state,
-        number(&value["peers"]["connected"]),
-        format!("seq {}", number(&value["catalog"]["seq"])),
-        format!(
-            "{} entries of {}",
-            number(&value["replica"]["entries"]),
-            number(&value["replica"]["publishers"])
-        ),
-    ]
+            .and_then(|_| node.json(&["status"], QUERY_TIMEOUT).ok());
+        Ok(NodeStatus::new(member, &status.unwrap_or_default()))
+    })
+}
+
+/// Reads from the output of `kreisnetz status` whether the county considers itself a member.
+pub(crate) fn is_admitted(status: &Value) -> Option<bool> {
+    let objects = |check: &Value| check["id"] == "not_admitted" && check["level"] != "ok";
+    Some(!status["checks"].as_array()?.iter().any(objects))
+}
+
+impl NodeStatus {
+    fn new(member: &Member, status: &Value) -> Self {
+        let pid = member.running().map(|process| process.pid());
+        let state = pid.map_or("ended", |_| status["state"].as_str().unwrap_or("no answer"));
+        Self {
+            slug: member.slug.clone(),
+            ags: member.ags.clone(),
+            home: member.home.to_string_lossy().into_owned(),
+            port: member.port,
+            pid,
+            page: pid.and(member.page()),
+            cut_off: member.cut_off,
+            state: state.to_owned(),
+            admitted: is_admitted(status),
+            peers: status["peers"]["connected"].as_u64(),
+            seq: status["catalog"]["seq"].as_u64(),
+            entries: status["replica"]["entries"].as_u64(),
+            publishers: status["replica"]["publishers"].as_u64(),
+        }
+    }
+
+    fn row(&self) -> [String; HEADING.len()] {
+        let mut state = self.state.clone();
+        if self.admitted == Some(false) {
+            state.push_str(", not admitted");
+        }
+        if self.cut_off {
+            state.push_str(", cut off");
+        }
+        [
+            self.slug.clone(),
+            cell(self.pid),
+            state,
+            cell(self.peers),
+            format!("seq {}", cell(self.seq)),
+            format!(
+                "{} entries of {}",
+                cell(self.entries),
+                cell(self.publishers)
+            ),
+            cell(self.page.as_ref()),
+        ]
+    }
+}
+
+fn cell(value: Option<impl ToString>) -> String {
+    value.map_or_else(|| "-".to_owned(), |value| value.to_string())
 }
 
 #[cfg(test)]
@@ -81,18 +135,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn stopped_node_appears_in_table() {
+    fn stopped_node_has_row_without_page() {
         let member = Member {
             slug: "uelzen".into(),
-            ags: "03360".into(),
-            name: "Uelzen".into(),
-            home: "/net/uelzen".into(),
-            port: 48001,
-            publisher: String::new(),
-            peer_id: String::new(),
-            process: None,
+            page_port: Some(48001),
+            ..Member::default()
         };
-        let row = row(&member, None);
-        assert_eq!(row[..5], ["uelzen", "03360", "-", "48001", "ended"]);
+        let row = NodeStatus::new(&member, &Value::Null).row();
+        assert_eq!(row[..3], ["uelzen", "-", "ended"]);
+        assert_eq!(row[6], "-");
     }
 }

@@ -1,4 +1,6 @@
-//! Runs the steps of the demo. Each step prints a description, runs commands and checks the result.
+//! Runs the steps of the demo. Each step prints a title, runs commands and checks the result.
+
+use std::cell::Cell;
 
 use crate::failure::Failure;
 use crate::network::Network;
@@ -8,14 +10,17 @@ use crate::state::Member;
 use crate::terminal::{Terminal, Tone};
 use crate::wait::{STALL_MAX, retry};
 
+/// Width of the terminal for which the demo is written.
+const COLUMNS: usize = 100;
 /// Maximum number of output lines shown per command.
-const LINES_MAX: usize = 24;
+const LINES_MAX: usize = 18;
 
 /// A demo in progress, with its network and terminal.
 #[derive(Debug)]
 pub(crate) struct Story {
-    terminal: Terminal,
+    pub(crate) terminal: Terminal,
     pub(crate) network: Network,
+    rows: Cell<usize>,
 }
 
 /// Error from a demo step.
@@ -43,59 +48,84 @@ pub(crate) fn unexpected(expected: impl Into<String>, actual: impl Into<String>)
 
 impl Story {
     pub(crate) fn new(terminal: Terminal, network: Network) -> Self {
-        Self { terminal, network }
+        Self {
+            terminal,
+            network,
+            rows: Cell::new(0),
+        }
     }
 
-    /// Prints `description`, runs `body` and prints the outcome.
+    /// Selects the text in the demo's language.
+    pub(crate) fn text<T>(&self, english: T, german: T) -> T {
+        self.terminal.text(english, german)
+    }
+
+    /// Returns the number of terminal rows printed so far.
+    pub(crate) fn rows(&self) -> usize {
+        self.rows.get()
+    }
+
+    fn print(&self, text: &str) {
+        self.rows.set(self.rows() + rows(text));
+        self.terminal.line(text);
+    }
+
+    /// Prints the title, runs `body` and prints the summary that it returns.
     ///
     /// # Errors
     ///
     /// Fails if the step fails, after printing the cause.
     pub(crate) fn step(
         &mut self,
-        name: &str,
-        description: &str,
+        [english, german]: [&str; 2],
         body: impl FnOnce(&mut Self) -> Result<String, StepError>,
     ) -> Result<(), Failure> {
-        if !description.is_empty() {
-            self.terminal.line("");
-            self.terminal
-                .line(&self.terminal.paint(Tone::Strong, description));
-        }
-        let (mark, tone, text, result) = match body(self) {
-            Ok(summary) => ("✓", Tone::Good, summary, Ok(())),
+        let terminal = self.terminal;
+        self.print("");
+        self.print(&terminal.paint(Tone::Strong, self.text(english, german)));
+        match body(self) {
+            Ok(summary) => {
+                self.print(&format!("{} {summary}", terminal.paint(Tone::Good, "✓")));
+                Ok(())
+            }
             Err(StepError::Failed(failure))
                 if failure.exit_code() == crate::interrupt::EXIT_CODE =>
             {
-                return Err(failure);
+                Err(failure)
             }
-            Err(error) => (
-                "✗",
-                Tone::Bad,
-                error.to_string(),
-                Err(Failure::StepsFailed(format!("step {name:?}"))),
-            ),
-        };
-        self.terminal.line(&format!(
-            "{} {name:<10} {text}",
-            self.terminal.paint(tone, mark)
-        ));
-        result
+            Err(error) => {
+                self.print(&format!("{} {error}", terminal.paint(Tone::Bad, "✗")));
+                Err(Failure::StepsFailed(format!("step {english:?}")))
+            }
+        }
     }
 
-    /// Runs a command on a county's node, and prints the command and its human-readable output.
+    /// Runs a command on a county's node, and prints the command and the start of its output.
     ///
     /// # Errors
     ///
     /// Fails if the command fails.
     pub(crate) fn show(&self, county: &str, arguments: &[&str]) -> Result<(), StepError> {
-        let line = format!("{county} $ kreisnetz {}", shell_join(arguments));
-        self.terminal
-            .line(&format!("  {}", self.terminal.paint(Tone::Faint, &line)));
+        self.show_lines(county, arguments, LINES_MAX)
+    }
+
+    /// Like [`Self::show`], with a maximum number of output lines.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the command fails.
+    pub(crate) fn show_lines(
+        &self,
+        county: &str,
+        arguments: &[&str],
+        lines_max: usize,
+    ) -> Result<(), StepError> {
+        let line = shorten(&format!("  {county} $ kreisnetz {}", shell_join(arguments)));
+        self.print(&self.terminal.paint(Tone::Faint, &line));
         let node = self.node(county)?;
         let args = [arguments, no_timeout(arguments)].concat();
         let output = retry(STALL_MAX, CallError::is_transient, || {
-            let output = pty::capture(&node, &args, self.terminal.has_colour(), STALL_MAX)?;
+            let output = pty::capture(&node, &args, self.terminal, STALL_MAX)?;
             match output.exit {
                 0 => Ok(output),
                 exit => Err(CallError::Failed {
@@ -105,13 +135,13 @@ impl Story {
                 }),
             }
         })?;
-        let lines: Vec<&str> = output.stderr.lines().chain(output.stdout.lines()).collect();
-        for line in lines.iter().take(LINES_MAX) {
-            self.terminal.line(format!("    {line}").trim_end());
+        let lines = output.stdout.lines().take_while(|line| !starts_hints(line));
+        let lines: Vec<&str> = lines.collect();
+        for line in lines.iter().take(lines_max) {
+            self.print(format!("    {line}").trim_end());
         }
-        if lines.len() > LINES_MAX {
-            self.terminal
-                .line(&format!("    … {} lines more", lines.len() - LINES_MAX));
+        if lines.len() > lines_max {
+            self.print("    …");
         }
         Ok(())
     }
@@ -133,15 +163,34 @@ impl Story {
     pub(crate) fn member(&self, county: &str) -> Result<&Member, Failure> {
         Ok(&self.network.testnet.nodes[self.network.find(county)?])
     }
+}
 
-    /// Returns the indices of all nodes except those of `counties`.
-    pub(crate) fn others(&self, counties: &[&str]) -> Vec<usize> {
-        let nodes = self.network.testnet.nodes.iter().enumerate();
-        nodes
-            .filter(|(_, node)| !counties.contains(&node.slug.as_str()))
-            .map(|(index, _)| index)
-            .collect()
+/// Returns the number of rows that `text` takes on the demo's terminal.
+pub(crate) fn rows(text: &str) -> usize {
+    let rows = |line| plain(line).chars().count().div_ceil(COLUMNS).max(1);
+    text.split('\n').map(rows).sum()
+}
+
+/// Removes SGR sequences.
+fn plain(line: &str) -> String {
+    let mut parts = line.split('\x1b');
+    let first = parts.next();
+    let rest = parts.map(|part| part.split_once('m').map_or(part, |(_, text)| text));
+    first.into_iter().chain(rest).collect()
+}
+
+/// Returns whether the result of a command has ended, and advice on further commands begins.
+fn starts_hints(line: &str) -> bool {
+    let line = plain(line);
+    line.is_empty() || (line.starts_with(char::is_alphabetic) && line.contains(": kreisnetz "))
+}
+
+/// Cuts a line to the width of the terminal.
+fn shorten(line: &str) -> String {
+    if line.chars().count() <= COLUMNS {
+        return line.to_owned();
     }
+    line.chars().take(COLUMNS - 1).chain(['…']).collect()
 }
 
 fn shell_join(arguments: &[&str]) -> String {
@@ -157,6 +206,13 @@ fn shell_join(arguments: &[&str]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn counts_wrapped_rows_without_colours() {
+        let full = format!("\x1b[1m{}\x1b[0m", "ü".repeat(COLUMNS));
+        assert_eq!(rows(&full), 1);
+        assert_eq!(rows(&format!("{full}.\n\nend")), 4);
+    }
 
     #[test]
     fn quotes_arguments_with_spaces() {

@@ -13,6 +13,7 @@ pub(crate) struct Terminal {
     colour: bool,
     tables: bool,
     bars: bool,
+    german: bool,
 }
 
 /// A semantic text style.
@@ -47,7 +48,25 @@ impl Terminal {
             colour: stdout && !plain && !set("NO_COLOR"),
             tables: stdout && !plain,
             bars: io::stderr().is_terminal() && !plain,
+            german: false,
         }
+    }
+
+    /// Switches to the language of the locale. Only the demo is translated.
+    pub(crate) fn localised(self) -> Self {
+        let locale = ["LC_ALL", "LC_MESSAGES", "LANG"]
+            .iter()
+            .find_map(|name| std::env::var(name).ok().filter(|value| !value.is_empty()));
+        let language = locale.as_deref().unwrap_or_default();
+        Self {
+            german: language.split(['_', '.', '@', '-']).next() == Some("de"),
+            ..self
+        }
+    }
+
+    /// Selects the text in the terminal's language.
+    pub(crate) fn text<T>(self, english: T, german: T) -> T {
+        if self.german { german } else { english }
     }
 
     /// Returns whether progress bars may be drawn on stderr.

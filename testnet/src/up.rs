@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 use kreisnetz_identity::PublisherId;
 
 use crate::binary;
-use crate::counties::{self, County};
+use crate::counties::County;
 use crate::failure::Failure;
 use crate::founders::{self, listen_addresses};
 use crate::home::{self, Identity};
@@ -23,26 +23,25 @@ use crate::terminal::Terminal;
 /// Maximum network size for which the charter lists all addresses. In larger networks, each node
 /// gets three bootstrap peers.
 const FULL_MESH_NODES_MAX: usize = 16;
+/// Number of founders that serve their pages. Measurements of large networks leave the pages out.
+const PAGES_MAX: usize = 16;
 
-/// Starts `count` nodes on loopback without publishing anything. Returns the network and the
-/// startup time, excluding the build.
+/// Starts the nodes of `counties` on loopback without publishing anything. Returns the network and
+/// the startup time, excluding the build.
 ///
-/// If `former` names a commit, every second node runs that version. `configure` is called before
-/// any node starts.
+/// If `former` names a commit, every second node runs that version.
 ///
 /// # Errors
 ///
 /// Fails if a network is already running or startup fails. A partial network is torn down.
 pub(crate) fn start(
     terminal: Terminal,
-    count: usize,
+    folder: Folder,
+    counties: &[County],
     seed: u64,
     former: Option<&str>,
-    configure: impl FnOnce(&Network) -> Result<(), Failure>,
 ) -> Result<(Network, Duration), Failure> {
-    let folder = Folder::locate();
     ensure_not_running(&folder)?;
-    let counties = counties::first(count);
     let mut testnet = Testnet::new(seed, binary::find_or_build(terminal)?);
     testnet.former = former
         .map(|commit| binary::build_commit(terminal, commit))
@@ -50,11 +49,11 @@ pub(crate) fn start(
     let started = Instant::now();
     folder.create(&testnet, counties.iter().map(|county| county.slug.as_str()))?;
     let mut network = Network { folder, testnet };
-    match bring_up(&mut network, terminal, &counties, configure) {
+    match bring_up(&mut network, terminal, counties) {
         Ok(()) => Ok((network, started.elapsed())),
         Err(failure) => {
             logs::preserve(terminal, network.folder.path());
-            clean_up(network, terminal, &counties);
+            clean_up(network, terminal, counties);
             Err(failure)
         }
     }
@@ -68,16 +67,11 @@ fn ensure_not_running(folder: &Folder) -> Result<(), Failure> {
     }
 }
 
-fn bring_up(
-    network: &mut Network,
-    terminal: Terminal,
-    counties: &[County],
-    configure: impl FnOnce(&Network) -> Result<(), Failure>,
-) -> Result<(), Failure> {
+fn bring_up(network: &mut Network, terminal: Terminal, counties: &[County]) -> Result<(), Failure> {
     // Two steps per node: creating its home and starting it.
     let progress = Mutex::new(Progress::start(
         terminal,
-        "Starting",
+        terminal.text("Starting", "Starten"),
         2 * counties.len() as u64,
     ));
     let advance = |county: &str| {
@@ -87,8 +81,13 @@ fn bring_up(
             .advance(county)
     };
     found_network(network, counties, Vec::new(), &advance)?;
-    configure(network)?;
-    let all: Vec<usize> = (0..counties.len()).collect();
+    for member in network.testnet.nodes.iter_mut().take(PAGES_MAX) {
+        member.page_port = Some(ReservedPort::any().map_err(Failure::NoFreePort)?.number());
+    }
+    let all = network.all();
+    network.for_each(&all, |member, node| {
+        Ok((member.page_port).map_or(Ok(()), |port| home::serve_pages(node, port))?)
+    })?;
     for group in all.chunks(WORKERS) {
         // Staggered, so that a few hundred nodes do not all start at once on two cores.
         network.start(group)?;
@@ -240,10 +239,7 @@ pub(crate) fn placeholder_member(folder: &Folder, county: &County) -> Member {
         ags: county.ags.clone(),
         name: county.name.clone(),
         home: folder.home(&county.slug),
-        port: 0,
-        publisher: String::new(),
-        peer_id: String::new(),
-        process: None,
+        ..Member::default()
     }
 }
 

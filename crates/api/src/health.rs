@@ -71,6 +71,8 @@ checks! {
     DiskLow "disk_low" Warning;
     /// The newest backup exceeds the configured maximum age.
     BackupOld "backup_old" Warning;
+    /// Mail cannot be delivered.
+    Mail "mail" Warning;
     /// The search index is being rebuilt.
     IndexRebuilding "index_rebuilding" Warning;
     /// Changed settings have not been reloaded yet.
@@ -155,10 +157,12 @@ pub enum Component {
     Settings,
     /// Counts repeated log lines.
     Log,
+    /// Queues and delivers mail.
+    Mail,
 }
 
 impl Component {
-    pub const ALL: [Self; 12] = [
+    pub const ALL: [Self; 13] = [
         Self::Storage,
         Self::Index,
         Self::Control,
@@ -171,6 +175,7 @@ impl Component {
         Self::Disk,
         Self::Settings,
         Self::Log,
+        Self::Mail,
     ];
 
     /// Returns the name that the log and translations use.
@@ -189,6 +194,7 @@ impl Component {
             Self::Disk => "disk",
             Self::Settings => "settings",
             Self::Log => "log",
+            Self::Mail => "mail",
         }
     }
 }

@@ -61,6 +61,7 @@ pub use response::migrate::*;
 pub use response::mirror::*;
 pub use response::need::*;
 pub use response::overview::*;
+pub use response::own_entries::*;
 pub use response::paper::*;
 pub use response::peers::*;
 pub use response::proof::*;

@@ -134,6 +134,8 @@ endpoints! {
         SyncRequest => ApiResponse<SyncData>, Route::post("/v1/sync").body(Body::None).long();
         /// Reports the progress of the current sync, or the result of the last one.
         SyncProgressRequest => ApiResponse<SyncData>, Route::get("/v1/sync");
+        /// Returns a one-time link to the editing pages on loopback, and ends any earlier session.
+        EditRequest => ApiResponse<crate::WebData>, Route::post("/v1/edit").body(Body::None);
         /// Shuts the node down gracefully.
         StopRequest => (), Route::post("/v1/stop").body(Body::None);
     }
@@ -754,6 +756,10 @@ pub struct ReachRequest {}
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct HandoverRequest {}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct EditRequest {}
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]

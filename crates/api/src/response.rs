@@ -27,6 +27,7 @@ pub(super) mod migrate;
 pub(super) mod mirror;
 pub(super) mod need;
 pub(super) mod overview;
+pub(super) mod own_entries;
 pub(super) mod paper;
 pub(super) mod peers;
 pub(super) mod proof;

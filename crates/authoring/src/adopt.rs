@@ -2,7 +2,7 @@
 //!
 //! This module only signs the adoption. The [`daemon`](crate::daemon) fetches the files beforehand.
 
-mod product;
+pub(super) mod product;
 
 use std::ops::RangeInclusive;
 
@@ -179,30 +179,38 @@ impl<N: Announce> Authoring<N> {
     }
 }
 
-fn plan(
+/// The adopted entry and our adoption of it.
+pub(super) struct Selection {
+    /// Reference of the adopted entry, `county/slug`.
+    pub(super) name: String,
+    pub(super) slug: Slug,
+    pub(super) before: Option<Entry>,
+    pub(super) adopted: AdoptionTarget,
+    /// Whether `before` refers to another entry of the solution.
+    pub(super) is_moved: bool,
+    /// Whether the reference names a version.
+    is_pinned: bool,
+}
+
+pub(super) fn select(
     sources: &PlanSources,
+    view: &View,
     input: &str,
     options: &AdoptOptions,
-    next: Position,
-) -> Result<(Plan, PlannedAdoption), Failure> {
-    let view = sources.view();
-    let own = view
-        .derived
-        .publisher(&view.own())
-        .ok_or(Failure::new(ErrorCode::NotInitialised))?;
+) -> Result<Selection, Failure> {
     let reference: Reference = input.parse().map_err(|_| {
         Failure::new(ErrorCode::Usage)
             .detail("reference")
             .with("ref", input)
     })?;
     if reference.publisher().is_none()
-        && published_entry(&sources.store_view.reader, &view, reference.slug())?.is_none()
+        && published_entry(&sources.store_view.reader, view, reference.slug())?.is_none()
     {
         return Err(Failure::new(ErrorCode::Usage)
             .detail("reference")
             .with("ref", input));
     }
-    let (subject, known) = resolve_provider(&view, &reference, input, options)?;
+    let (subject, known) = resolve_provider(view, &reference, input, options)?;
     let name = format!("{}/{}", known.slug(), subject.1);
     let reference: Reference = match reference.pin() {
         Some(pin) => format!("{}@{}", subject.1, pin.version()).parse(),
@@ -218,28 +226,56 @@ fn plan(
         .map(|(_, adoption)| adoption.slug.clone());
     let moved = existing_slug
         .is_none()
-        .then(|| movable(&view, &subject))
+        .then(|| movable(view, &subject))
         .flatten();
     let existing_slug = existing_slug.or_else(|| moved.clone());
     let slug = match &existing_slug {
         Some(slug) => slug.clone(),
-        None => free_slug(sources, &view, &subject.1, known)?,
+        None => free_slug(sources, view, &subject.1, known)?,
     };
     let before = if existing_slug.is_some() {
-        published_entry(&sources.store_view.reader, &view, &slug)?
+        published_entry(&sources.store_view.reader, view, &slug)?
     } else {
         None
     };
     let adopted = select_version(
         sources,
-        &view,
+        view,
         known,
         &reference,
         before.as_ref().filter(|_| moved.is_none()),
         options,
         &name,
     )?;
+    Ok(Selection {
+        name,
+        slug,
+        before,
+        adopted,
+        is_moved: moved.is_some(),
+        is_pinned: reference.pin().is_some(),
+    })
+}
 
+fn plan(
+    sources: &PlanSources,
+    input: &str,
+    options: &AdoptOptions,
+    next: Position,
+) -> Result<(Plan, PlannedAdoption), Failure> {
+    let view = sources.view();
+    let own = view
+        .derived
+        .publisher(&view.own())
+        .ok_or(Failure::new(ErrorCode::NotInitialised))?;
+    let Selection {
+        name,
+        slug,
+        before,
+        adopted,
+        is_moved,
+        is_pinned,
+    } = select(sources, &view, input, options)?;
     let root = build_entry(
         &slug,
         &adopted,
@@ -250,7 +286,7 @@ fn plan(
     let mut entry = Entry::parse(&Tree::Map(root).encode()).map_err(Failure::internal)?;
     // An adoption that is signed again right after a release would show who has updated.
     if let Some(before) = &before
-        && (options.update || reference.pin().is_some())
+        && (options.update || is_pinned)
         && only_confirms(before, &entry)
     {
         entry = before.clone();
@@ -278,7 +314,7 @@ fn plan(
         record,
         version_public: adopted.is_public,
         product: None,
-        is_moved: moved.is_some(),
+        is_moved,
         files_unconfirmed,
         adoption_ref: format!("{}/{slug}", own.slug()),
         offered: adopted.offered.filter(|offered| {
@@ -299,7 +335,7 @@ fn plan(
         undo: match &before {
             None => Some(format!("kreisnetz withdraw {slug} --reason mistake")),
             Some(before) => previous_stage(before, &entry, sources.clock.today())
-                .filter(|_| !adopted.recalled && moved.is_none())
+                .filter(|_| !adopted.recalled && !is_moved)
                 .map(|stage| format!("kreisnetz adopt {name} --stage {stage}")),
         },
         licence: adopted.licence,
@@ -355,7 +391,7 @@ fn movable(view: &View, subject: &Subject) -> Option<Slug> {
 
 /// Whether the change starts or restarts an adoption, or advances its stage. Confirming and ending
 /// do not count.
-fn starts_or_advances(before: Option<&Entry>, after: &Entry) -> bool {
+pub(super) fn starts_or_advances(before: Option<&Entry>, after: &Entry) -> bool {
     let stage_index = |entry: &Entry| {
         STAGE
             .values()

@@ -15,7 +15,7 @@ use kreisnetz_identity::{Ags, PublisherId};
 use kreisnetz_store::Reader;
 
 use super::View;
-use super::files::FileLister;
+use super::files::{FileLister, ProposalFiles};
 use kreisnetz_replica::derived::{KnownPublisher, NamingError};
 use kreisnetz_replica::storage::referenced_versions;
 
@@ -63,6 +63,12 @@ impl DraftContext {
     /// Fills in the `node` entry from the current state of the publishing node.
     pub(crate) fn with_node(self, node: Option<LocalNode>) -> Self {
         Self { node, ..self }
+    }
+
+    /// Lists the files of `proposal`, if any, instead of those in the drafts folder.
+    pub(crate) fn with_proposal(mut self, proposal: Option<ProposalFiles>) -> Self {
+        self.files.proposal = proposal;
+        self
     }
 
     /// Registers an entry so that later drafts in this run can refer to it.

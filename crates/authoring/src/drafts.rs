@@ -10,9 +10,7 @@ mod list;
 pub mod mirror;
 mod new_draft;
 mod offline_context;
-mod propose;
 pub mod published;
-mod review;
 pub mod schema_files;
 pub mod table;
 #[cfg(test)]
@@ -25,12 +23,9 @@ pub use confirm::confirm;
 pub use import::import;
 pub use lint::lint;
 pub use list::list;
-pub use propose::ProposalIntake;
-pub use review::{accept, discard};
 
 use kreisnetz_home::Home;
 use kreisnetz_home::config::LoadedConfig;
-use kreisnetz_home::proposals::ProposalFolder;
 use kreisnetz_home::system::clock::Clock;
 
 /// Settings and clock needed to work on the drafts folder.
@@ -45,10 +40,6 @@ pub struct DraftsFolder<'a> {
 impl DraftsFolder<'_> {
     fn home(&self) -> Home {
         Home::new(self.loaded.home())
-    }
-
-    fn proposals(&self) -> ProposalFolder {
-        ProposalFolder::new(&self.drafts())
     }
 
     fn drafts(&self) -> std::path::PathBuf {

@@ -3,6 +3,7 @@
 use std::ffi::OsString;
 use std::io::Read;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use kreisnetz_blobs::{ScanError, ScannedFile};
 use kreisnetz_entries::Slug;
@@ -14,21 +15,42 @@ use kreisnetz_interop::publiccode::{self, BYTES_MAX};
 /// Number of bytes at the start of each file that are scanned for secrets.
 const SECRET_SCAN_BYTES: u64 = 64 * 1024;
 
+/// The files that a proposal can name. An upload replaces the published file of the same name.
+#[derive(Clone, Debug)]
+pub(crate) struct ProposalFiles {
+    pub(crate) uploads: PathBuf,
+    pub(crate) published: Arc<[ManifestFile]>,
+}
+
 /// Lists and hashes asset files. Each asset has a subfolder of the drafts folder, named after its
 /// slug.
 pub struct FileLister {
     drafts: PathBuf,
+    pub(crate) proposal: Option<ProposalFiles>,
 }
 
 impl FileLister {
     pub fn new(drafts: PathBuf) -> Self {
-        Self { drafts }
+        Self {
+            drafts,
+            proposal: None,
+        }
     }
 
     /// Returns the manifest entries for the file or folder at `path`. Paths are relative to the
     /// asset's folder.
     pub fn list(&self, slug: &Slug, path: &SafePath) -> Result<FileListing, FilesError> {
-        let folder = self.drafts.join(slug.as_str());
+        let folder = self.folder(slug);
+        if let Some(proposal) = &self.proposal
+            && !folder.join(path.as_str()).exists()
+        {
+            let published = proposal.published.iter();
+            let files = published.filter(|file| file.path().is_within(path));
+            return Ok(FileListing {
+                files: files.cloned().collect(),
+                skipped: Vec::new(),
+            });
+        }
         let scanned =
             kreisnetz_blobs::scan_excluding(&folder, &[path.as_str()], is_excluded, |_| {});
         let (scanned, left_out) = scanned.map_err(|error| match error {
@@ -81,7 +103,7 @@ impl FileLister {
     /// Returns the files and non-empty folders of an entry that are not covered by any path in
     /// `named`.
     pub fn unlisted(&self, slug: &Slug, named: &[&str]) -> Vec<String> {
-        let folder = self.drafts.join(slug.as_str());
+        let folder = self.folder(slug);
         let named: Vec<&Path> = named.iter().map(Path::new).collect();
         let (mut unnamed, mut pending) = (Vec::new(), vec![PathBuf::new()]);
         while let Some(parent) = pending.pop() {
@@ -100,6 +122,13 @@ impl FileLister {
         }
         unnamed.sort();
         unnamed
+    }
+
+    fn folder(&self, slug: &Slug) -> PathBuf {
+        match &self.proposal {
+            Some(proposal) => proposal.uploads.clone(),
+            None => self.drafts.join(slug.as_str()),
+        }
     }
 
     fn contains_personal_data(&self, folder: &Path, path: &str) -> bool {

@@ -26,6 +26,7 @@ pub mod owner;
 mod plan;
 mod privacy;
 mod problems;
+pub mod proposals;
 mod publish;
 mod recall;
 pub mod skipped_drafts;
@@ -85,6 +86,8 @@ pub(crate) struct PlanSources {
     pub clock: Clock,
     /// Current values for the `node` entry. If `None`, the draft supplies them.
     node: Option<watch::Receiver<LocalNode>>,
+    /// The files of a proposal, which replace those in the drafts folder.
+    proposal: Option<files::ProposalFiles>,
 }
 
 impl<N: Announce> Authoring<N> {
@@ -102,6 +105,7 @@ impl<N: Announce> Authoring<N> {
                 store_view,
                 clock,
                 node: None,
+                proposal: None,
             },
             storage,
             network,

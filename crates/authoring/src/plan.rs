@@ -63,7 +63,8 @@ impl Plan {
             sources.drafts.clone(),
             next.seq,
         )
-        .with_node(sources.this_node());
+        .with_node(sources.this_node())
+        .with_proposal(sources.proposal.clone());
         let skipped = SkippedDrafts::new(&view, &context, &selected, slugs.is_empty());
         let mut change_set = resolve(
             &selected,

@@ -102,10 +102,14 @@ impl<N: Announce> Authoring<N> {
             self.sources.drafts.clone(),
             plan.manifests.clone(),
         );
+        let uploads = (self.sources.proposal.as_ref()).map(|proposal| proposal.uploads.clone());
         blocking(move || {
             manifests
                 .iter()
-                .try_for_each(|(slug, manifest)| files.import(own, &drafts, slug, manifest))
+                .try_for_each(|(slug, manifest)| match &uploads {
+                    Some(uploads) => files.import_from(own, uploads, slug, manifest),
+                    None => files.import(own, &drafts, slug, manifest),
+                })
         })
         .await
     }

@@ -52,7 +52,7 @@ impl<N: Announce> Authoring<N> {
 }
 
 /// Warns if the named versions may not be the intended ones. Only the current version is known.
-fn version_warnings(
+pub(super) fn version_warnings(
     sources: &PlanSources,
     request: &RecallRequest,
 ) -> Result<Vec<Warning>, Failure> {
@@ -75,7 +75,11 @@ fn version_warnings(
     Ok(warnings)
 }
 
-fn plan(sources: &PlanSources, request: &RecallRequest, next: Position) -> Result<Plan, Failure> {
+pub(super) fn plan(
+    sources: &PlanSources,
+    request: &RecallRequest,
+    next: Position,
+) -> Result<Plan, Failure> {
     let (view, reader) = (sources.view(), &sources.store_view.reader);
     let own = (view.derived.publisher(&view.own())).ok_or(ErrorCode::NotInitialised)?;
     let county = own.slug();

@@ -6,6 +6,7 @@ mod cancelled;
 mod forked;
 mod lost_drafts;
 mod products;
+mod proposals;
 mod recalls;
 mod vouching;
 

@@ -68,7 +68,7 @@ impl<N: Announce> Authoring<N> {
     }
 }
 
-fn parse_methods(inputs: &[String]) -> Result<Vec<String>, Failure> {
+pub(super) fn parse_methods(inputs: &[String]) -> Result<Vec<String>, Failure> {
     let mut parsed = BTreeSet::new();
     for method in inputs {
         parsed.insert(choice::term("--method", method, &VOUCH_METHOD)?);
@@ -79,7 +79,7 @@ fn parse_methods(inputs: &[String]) -> Result<Vec<String>, Failure> {
     Ok(parsed.into_iter().map(str::to_owned).collect())
 }
 
-fn plan(
+pub(super) fn plan(
     sources: &PlanSources,
     county: &str,
     methods: &[String],
@@ -154,7 +154,7 @@ fn unique_name(view: &View, known: &KnownPublisher) -> String {
 
 /// Resolves the identity to vouch for. If several identities have the same AGS, `county` must be
 /// the exact id or slug of one of them.
-fn resolve<'v>(view: &'v View, county: &str) -> Result<&'v KnownPublisher, Failure> {
+pub(super) fn resolve<'v>(view: &'v View, county: &str) -> Result<&'v KnownPublisher, Failure> {
     let (id, known) = (view.membership.resolve(&view.derived, county)).map_err(|error| {
         let failure = naming_failure(county, error);
         if failure.code() != ErrorCode::NotFound {

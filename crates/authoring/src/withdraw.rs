@@ -188,7 +188,12 @@ fn plan_mirror(
     Plan::new(sources, view, next, change_set)
 }
 
-fn plan(sources: &PlanSources, slug: &Slug, reason: &str, next: Position) -> Result<Plan, Failure> {
+pub(super) fn plan(
+    sources: &PlanSources,
+    slug: &Slug,
+    reason: &str,
+    next: Position,
+) -> Result<Plan, Failure> {
     let view = sources.view();
     let publisher = view.own_publisher()?;
     let reference = format!("{}/{slug}", publisher.slug);

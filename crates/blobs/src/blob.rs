@@ -1,5 +1,6 @@
 //! Identifies a file by its BLAKE3 root and its size.
 
+use bao_tree::io::BaoContentItem;
 use bao_tree::io::sync::DecodeResponseIter;
 use bao_tree::iter::{BaoChunk, ResponseIterRef};
 use bao_tree::{BaoTree, BlockSize, ChunkNum, ChunkRanges};
@@ -75,6 +76,18 @@ impl Blob {
         !groups.is_empty()
             && DecodeResponseIter::new(self.hash(), self.tree(), slice, &ranges)
                 .all(|item| item.is_ok())
+    }
+
+    /// Verifies a slice of all groups and returns the content of the file.
+    #[must_use]
+    pub fn decode(&self, slice: &[u8]) -> Option<Vec<u8>> {
+        let (ranges, mut content) = (chunk_ranges(&self.groups()), Vec::new());
+        for item in DecodeResponseIter::new(self.hash(), self.tree(), slice, &ranges) {
+            if let BaoContentItem::Leaf(leaf) = item.ok()? {
+                content.extend_from_slice(&leaf.data);
+            }
+        }
+        Some(content)
     }
 
     pub(crate) const fn hash(&self) -> bao_tree::blake3::Hash {

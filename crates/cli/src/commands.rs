@@ -9,7 +9,7 @@
 mod acknowledge;
 mod adopt;
 pub mod adopters;
-mod adoptions;
+pub mod adoptions;
 mod backup;
 mod charter;
 pub mod compare;
@@ -22,7 +22,7 @@ mod draft;
 mod export;
 pub(crate) mod help;
 mod import;
-mod inbox;
+pub mod inbox;
 mod init;
 mod invite;
 pub(crate) mod list;

@@ -3,7 +3,7 @@
 use std::path::{Path, absolute};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{DraftData, Problem, ProposalData};
+use kreisnetz_api::{DraftData, Problem};
 use kreisnetz_home::config::LoadedConfig;
 
 use crate::args::Global;
@@ -27,13 +27,6 @@ impl<'a> DraftPaths<'a> {
             self.expand(path);
         }
         self.expand_problems(&mut draft.problems);
-    }
-
-    pub(crate) fn expand_proposal(&self, proposal: &mut ProposalData) {
-        if let Some(path) = &mut proposal.path {
-            self.expand(path);
-        }
-        self.expand_problems(&mut proposal.problems);
     }
 
     pub(crate) fn expand_problems(&self, problems: &mut [Problem]) {

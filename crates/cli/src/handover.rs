@@ -185,6 +185,11 @@ fn is_complete(data: &HandoverData) -> bool {
 }
 
 impl Handover {
+    /// Returns the sequence number of the head that was offered.
+    pub(crate) const fn seq(&self) -> u64 {
+        self.data.seq
+    }
+
     /// Whether the head and all files have a confirmed copy elsewhere.
     pub(crate) fn is_complete(&self) -> bool {
         is_complete(&self.data)

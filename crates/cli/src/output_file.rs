@@ -7,18 +7,15 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, size};
 use kreisnetz_api::{ApiResponse, DerivedData, Source, Warning};
 use kreisnetz_home::{DASH, PLAIN_MODE, replace, write_new};
-use kreisnetz_present::sheet::Sheet;
+use kreisnetz_present::sheet::{self, Sheet};
 
 use crate::output::OutputFormat;
-use crate::render::workbook;
 use crate::session::Session;
 
 /// The format of a table.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Format {
-    /// Machine-readable CSV, if the list supports it. Used for stdout, `.txt` and no extension.
-    Plain,
-    /// Localised CSV.
+    /// Machine-readable CSV. Used for stdout, `.csv`, `.txt` and no extension.
     Csv,
     /// Localised workbook.
     Workbook,
@@ -36,8 +33,7 @@ impl Format {
             .map(|extension| extension.to_string_lossy().to_ascii_lowercase());
         match extension.as_deref() {
             Some("xlsx") => Ok(Self::Workbook),
-            Some("csv") => Ok(Self::Csv),
-            None | Some("txt") => Ok(Self::Plain),
+            None | Some("csv" | "txt") => Ok(Self::Csv),
             Some(other) => Err(Failure::new(ErrorCode::Usage)
                 .detail("table_ending")
                 .with("value", format!(".{other}"))),
@@ -45,22 +41,19 @@ impl Format {
     }
 }
 
-/// Writes a table to a file, or to stdout.
+/// Writes a table as a workbook. Fails with `usage` unless `file` ends in `.xlsx`.
 pub(crate) fn write_table(
     session: &mut Session<'_>,
     file: Option<PathBuf>,
     source: Source,
     sheet: &Sheet,
 ) -> Result<u8, Failure> {
-    let language = session.output.language;
-    let (bytes, format) = match Format::from_path(file.as_deref())? {
-        Format::Plain | Format::Csv => (sheet.csv(language).into_bytes(), "csv"),
-        Format::Workbook => (
-            workbook::encode(sheet, language).map_err(Failure::internal)?,
-            "xlsx",
-        ),
-    };
-    write(session, file, bytes, format, (source, None))
+    if Format::from_path(file.as_deref())? != Format::Workbook {
+        let failure = Failure::new(ErrorCode::Usage).detail("xlsx_only");
+        return Err(failure.hint("xlsx_only"));
+    }
+    let bytes = sheet::xlsx(std::slice::from_ref(sheet), session.output.language)?;
+    write(session, file, bytes, "xlsx", (source, None))
 }
 
 /// Writes `bytes` to stdout, or to `file` with a confirmation message.
@@ -121,7 +114,7 @@ pub(crate) fn write(
                 key,
                 &args!["file" => file, "size" => size(language, size_bytes)],
             );
-            if format == "html" && !dry_run {
+            if format == "docx" && !dry_run {
                 format!("{message}\n{}", language.say("paper-written"))
             } else {
                 message
@@ -145,7 +138,7 @@ mod tests {
                 format_for("treffer").unwrap(),
                 Format::from_path(None).unwrap()
             ),
-            (Format::Csv, Format::Plain, Format::Plain)
+            (Format::Csv, Format::Csv, Format::Csv)
         );
         for name in ["treffer.ods", "treffer.pdf", "treffer.html"] {
             assert_eq!(

@@ -8,4 +8,3 @@ pub(crate) mod members;
 pub(crate) mod problem;
 pub mod screen;
 pub(crate) mod table;
-pub(crate) mod workbook;

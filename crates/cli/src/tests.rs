@@ -793,7 +793,16 @@ fn translated_commands_parse_identically() {
 /// Only checks that the commands parse. `packaging/trial/run` executes them, but needs root.
 #[test]
 fn operating_manual_commands_parse() {
-    let manual = include_str!("../../../docs/operating.md").replace("\\\n", " ");
+    let manual = concat!(
+        include_str!("../../../docs/operating.md"),
+        include_str!("../../../docs/running.md"),
+        include_str!("../../../docs/maintenance.md"),
+        include_str!("../../../docs/everyday-work.md"),
+        include_str!("../../../docs/web.md"),
+        include_str!("../../../docs/charter.md"),
+        include_str!("../../../docs/recovery.md"),
+    )
+    .replace("\\\n", " ");
     let command = regex::Regex::new(r"(?m)(?:^ *|`)(?:sudo )?kreisnetz ([^`#|>\n]+)").unwrap();
     let word = regex::Regex::new(r#"'([^']*)'|"([^"]*)"|(\S+)"#).unwrap();
     assert!(command.find_iter(&manual).count() > 50);

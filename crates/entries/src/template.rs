@@ -46,22 +46,6 @@ impl Template {
         self.with(key, &toml)
     }
 
-    /// Uncomments the body field `key`. The field gets a placeholder if it has no value yet. Does
-    /// nothing if `key` is not a body field.
-    #[must_use]
-    pub fn uncomment(mut self, key: &str) -> Self {
-        if let Some(field) = schema::of(self.kind)
-            .body
-            .iter()
-            .find(|field| field.name == key)
-        {
-            self.values
-                .entry(key.to_owned())
-                .or_insert_with(|| placeholder(&field.shape));
-        }
-        self
-    }
-
     /// Renders the draft for the entry `slug`.
     #[must_use]
     pub fn render(&self, slug: &Slug) -> String {

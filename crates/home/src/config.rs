@@ -23,7 +23,7 @@ pub use layer::nearest;
 pub use load::{LoadedConfig, ReloadOutcome, Sources, language, load, load_without_files};
 pub use location::{HomeLocation, find_home};
 pub use settings::{
-    Assets, Backup, Config, Control, Health, Log, LogAddresses, LogFormat, Metrics,
+    Assets, Backup, Config, Control, Health, Log, LogAddresses, LogFormat, Mail, Metrics,
     NetworkSettings, Node, Proxy, Replication, Ui, Web,
 };
 pub use units::{Rate, Size, Span, UnitError};

@@ -22,6 +22,7 @@ pub mod proposals;
 mod read;
 pub mod reader;
 mod scratch;
+pub mod searches;
 mod signer;
 pub mod store;
 pub mod store_copy;
@@ -114,6 +115,12 @@ impl Home {
     #[must_use]
     pub fn versions_in_use(&self) -> PathBuf {
         self.root.join(VERSIONS_FILE)
+    }
+
+    /// Path of the mail outbox and the record of reported events.
+    #[must_use]
+    pub fn mail(&self) -> PathBuf {
+        self.root.join("mail.json")
     }
 
     /// Path of the current charter.

@@ -1,162 +1,98 @@
-//! Storage for proposals: drafts that staff submitted through the web form. `publish` never reads
-//! them.
+//! The folder with the staff's proposals. `kreisnetz-authoring` writes it.
 //!
-//! The first line of each file is a comment with the date and author.
+//! A proposal is the file `ID.json`, with its uploads in the folder `ID`. Backups include them.
+//! They are never replicated.
 
 use std::fs;
-use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
-use jiff::ToSpan as _;
-use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Moment, terminal};
-use kreisnetz_entries::Slug;
-use kreisnetz_entries::draft::DRAFT_BYTES_MAX;
+use kreisnetz_api::{Moment, ProposalItem};
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
 
-use super::{
-    FOLDER_MODE, SECRET_MODE, create_folder, io_failure, read_text, replace, require_absent,
-    sync_parent,
-};
+use super::{io_failure, is_absent, read_file};
 
-/// Subdirectory of the drafts directory.
+/// Name of the folder in the home.
 pub const FOLDER: &str = "proposals";
-/// Maximum number of pending proposals.
-const PENDING_MAX: usize = 100;
-/// Days after which a proposal is deleted.
-const RETENTION_DAYS: i64 = 90;
-const HEADER: &str = "# Proposed on ";
-const BY: &str = " by ";
+/// Subfolder for uploads in progress. Backups skip it.
+pub const INCOMING_FOLDER: &str = ".incoming";
+/// Maximum size of a proposal without its uploads.
+pub const BYTES_MAX: u64 = 1024 * 1024;
+/// Number of hexadecimal digits in an id.
+pub const ID_DIGITS: usize = 16;
 
-/// The content of a proposal's file.
-#[derive(Debug, Eq, PartialEq)]
-pub struct StoredProposal {
-    pub day: Date,
-    /// The author's login name. Empty if the header comment was removed.
-    pub author: String,
-    /// The draft without the header comment.
-    pub text: String,
+/// Returns the path of a proposal's file.
+///
+/// # Errors
+///
+/// `not_found` if `id` is malformed.
+pub fn path(home: &Path, id: &str) -> Result<PathBuf, Failure> {
+    let is_digit = |byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f');
+    if id.len() != ID_DIGITS || !id.bytes().all(is_digit) {
+        return Err(not_found());
+    }
+    Ok(home.join(FOLDER).join(format!("{id}.json")))
 }
 
-impl StoredProposal {
-    /// Returns the date on which the proposal will be deleted.
-    pub fn expires(&self) -> Date {
-        self.day.saturating_add(RETENTION_DAYS.days())
-    }
+#[must_use]
+pub fn not_found() -> Failure {
+    Failure::new(ErrorCode::NotFound).detail("proposal")
 }
 
-#[derive(Clone, Debug)]
-pub struct ProposalFolder(PathBuf);
+/// Returns the ids of all proposals, in no particular order.
+pub fn ids(home: &Path) -> Result<Vec<String>, Failure> {
+    let folder = home.join(FOLDER);
+    let entries = match fs::read_dir(&folder) {
+        Err(error) if is_absent(&folder, &error) => return Ok(Vec::new()),
+        entries => entries.map_err(|error| io_failure(&folder, &error))?,
+    };
+    let ids = entries.filter_map(|entry| {
+        let name = entry.ok()?.file_name();
+        Some(name.to_str()?.strip_suffix(".json")?.to_owned())
+    });
+    Ok(ids.filter(|id| path(home, id).is_ok()).collect())
+}
 
-impl ProposalFolder {
-    pub fn new(drafts: &Path) -> Self {
-        Self(drafts.join(FOLDER))
-    }
+/// Reads a proposal, or returns `None` if it does not exist.
+pub fn read<T: DeserializeOwned>(home: &Path, id: &str) -> Result<Option<T>, Failure> {
+    let path = path(home, id)?;
+    let bytes = match read_file(&path, BYTES_MAX) {
+        Err(error) if is_absent(&path, &error) => return Ok(None),
+        bytes => bytes.map_err(|error| io_failure(&path, &error))?,
+    };
+    serde_json::from_slice(&bytes).map_err(|_| {
+        let failure = Failure::new(ErrorCode::ImportInvalid).detail("proposal");
+        failure.hint("proposal").with("file", path.display())
+    })
+}
 
-    pub fn path(&self, slug: &Slug) -> PathBuf {
-        self.0.join(format!("{slug}.toml"))
+/// Lists the proposals that wait for approval, oldest first.
+pub fn waiting(home: &Path) -> Result<Vec<ProposalItem>, Failure> {
+    #[derive(Deserialize)]
+    struct Stored {
+        summary: Summary,
     }
-
-    /// Returns the slugs of all proposals, in no particular order.
-    pub fn slugs(&self) -> Result<Vec<Slug>, Failure> {
-        match fs::read_dir(&self.0) {
-            Ok(entries) => Ok(entries
-                .filter_map(|entry| {
-                    entry
-                        .ok()?
-                        .file_name()
-                        .to_str()?
-                        .strip_suffix(".toml")?
-                        .parse()
-                        .ok()
-                })
-                .collect()),
-            Err(error) if error.kind() == ErrorKind::NotFound => Ok(Vec::new()),
-            Err(error) => Err(io_failure(&self.0, &error)),
-        }
+    #[derive(Deserialize)]
+    struct Summary {
+        kind: String,
+        title: String,
+        editors: Vec<String>,
+        state: String,
+        changed: Moment,
     }
-
-    /// Iterates over the proposals, skipping any that are removed concurrently.
-    pub fn try_iter(
-        &self,
-    ) -> Result<impl Iterator<Item = Result<(Slug, StoredProposal), Failure>>, Failure> {
-        let slugs = self.slugs()?.into_iter();
-        Ok(slugs.filter_map(|slug| match self.read(&slug) {
-            Err(failure) if failure.code() == ErrorCode::NotFound => None,
-            read => Some(read.map(|stored| (slug, stored))),
-        }))
+    let mut submitted = Vec::new();
+    for id in ids(home)? {
+        let summary = read::<Stored>(home, &id)?.map(|stored| stored.summary);
+        submitted.extend(summary.filter(|it| it.state == "submitted").zip(Some(id)));
     }
-
-    /// Returns all proposals, oldest first. Fails if one is unreadable.
-    pub fn all(&self) -> Result<Vec<(Slug, StoredProposal)>, Failure> {
-        let mut all = self.try_iter()?.collect::<Result<Vec<_>, _>>()?;
-        all.sort_by_key(|(slug, stored)| (stored.day, slug.clone()));
-        Ok(all)
-    }
-
-    pub fn read(&self, slug: &Slug) -> Result<StoredProposal, Failure> {
-        let path = self.path(slug);
-        let failed = |error| io_failure(&path, &error);
-        let text = read_text(&path, DRAFT_BYTES_MAX as u64).map_err(failed)?;
-        let with_header = text.split_inclusive('\n').find_map(|line| {
-            let (day, author) = line.strip_prefix(HEADER)?.split_once(BY)?;
-            Some(StoredProposal {
-                day: day.parse().ok()?,
-                author: author.trim().to_owned(),
-                text: text.replacen(line, "", 1),
-            })
-        });
-        if let Some(stored) = with_header {
-            return Ok(stored);
-        }
-        let modified = path
-            .metadata()
-            .and_then(|file| file.modified())
-            .map_err(failed)?;
-        let modified = Moment::from_timestamp(modified.try_into().map_err(Failure::internal)?);
-        Ok(StoredProposal {
-            day: modified.day().date(),
-            author: String::new(),
-            text,
-        })
-    }
-
-    /// Stores a proposal durably. Must not be called concurrently.
-    ///
-    /// Fails with `exists` if the slug is taken, or `too_large` if too many proposals are pending.
-    pub fn add(&self, slug: &Slug, stored: &StoredProposal) -> Result<(), Failure> {
-        if self.slugs()?.len() >= PENDING_MAX {
-            return Err(Failure::new(ErrorCode::TooLarge)
-                .detail("proposals")
-                .with("limit", PENDING_MAX));
-        }
-        create_folder(&self.0, FOLDER_MODE)?;
-        sync_parent(&self.0)?;
-        require_absent(&self.path(slug))?;
-        let StoredProposal { day, author, text } = stored;
-        let text = format!("{HEADER}{day}{BY}{}\n{text}", terminal::line(author));
-        replace(&self.path(slug), SECRET_MODE, text.as_bytes())
-    }
-
-    pub fn remove(&self, slug: &Slug) -> Result<(), Failure> {
-        let path = self.path(slug);
-        fs::remove_file(&path).map_err(|error| io_failure(&path, &error))?;
-        sync_parent(&path)
-    }
-
-    /// Deletes expired proposals. A read error is returned only after the rest have been processed.
-    pub fn expire(&self, today: Date) -> Result<(), Failure> {
-        let mut outcome = Ok(());
-        for proposal in self.try_iter()? {
-            match proposal {
-                Ok((slug, stored)) if stored.expires() <= today => {
-                    self.remove(&slug)?;
-                    tracing::info!(event = "proposal_expired", %slug, "deleted an expired proposal");
-                }
-                Ok(_) => {}
-                Err(failure) => outcome = Err(failure),
-            }
-        }
-        outcome
-    }
+    submitted.sort_by_key(|(summary, id)| (summary.changed, id.clone()));
+    let items = submitted.into_iter().map(|(summary, id)| ProposalItem {
+        id,
+        kind: Some(summary.kind).filter(|kind| !kind.is_empty()),
+        title: (!summary.title.is_empty()).then(|| summary.title.as_str().into()),
+        author: summary.editors.first().map_or("", String::as_str).into(),
+        proposed: summary.changed.day(),
+    });
+    Ok(items.collect())
 }

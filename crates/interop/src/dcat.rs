@@ -72,6 +72,8 @@ pub struct Item<'a> {
     pub manifest: Option<Manifest>,
     /// The asset files that a strategy, evaluation or training references.
     pub documents: &'a [Document],
+    /// Whether a recall is in force for this version. The exported title then says so.
+    pub is_recalled: bool,
 }
 
 /// An asset file referenced by another entry.

@@ -1,6 +1,7 @@
-//! Presentation of API responses: as localised text ([`wording`]), as tables ([`sheet`]) and as a
-//! council paper ([`paper`]).
+//! Presentation of API responses: as localised text ([`wording`]), as tables ([`sheet`]), as a
+//! council paper ([`paper`]) and as a report for a funder ([`report`]).
 
 pub mod paper;
+pub mod report;
 pub mod sheet;
 pub mod wording;

@@ -1,7 +1,7 @@
-//! Council papers: a format-independent model with HTML and Markdown renderers.
+//! Council papers: a format-independent model with `.docx` and Markdown renderers.
 
+mod docx;
 mod experience;
-mod html;
 mod markdown;
 mod search_record;
 mod text;

@@ -1,7 +1,7 @@
 //! Lists and comparisons as tables.
 //!
-//! A [`Sheet`] is localised and has typed cells. The `csv` functions in the submodules produce
-//! machine-readable output with the same names and values as JSON.
+//! A [`Sheet`] is localised and has typed cells, and [`xlsx`] encodes it. The `csv` functions in
+//! the submodules produce machine-readable output with the same names and values as JSON.
 
 pub mod adopters;
 pub mod adoptions;
@@ -9,5 +9,7 @@ pub mod comparison;
 mod csv;
 pub mod hits;
 mod table;
+mod xlsx;
 
 pub use table::{Cell, Sheet};
+pub use xlsx::xlsx;

@@ -9,7 +9,9 @@ use kreisnetz_catalog::Content;
 use super::adoptions::cost;
 use super::{Context, Query, QueryView};
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{AdoptionClass, Effort, RECALL};
+use kreisnetz_replica::derived::{
+    Adoption, AdoptionClass, Effort, KnownPublisher, RECALL, Subject,
+};
 
 impl QueryView {
     /// Lists the adopters of an entry.
@@ -49,15 +51,7 @@ impl QueryView {
         counted.sort_by_key(|(known, _, class)| (*class, known.slug()));
         let mut items = Vec::with_capacity(counted.len());
         for (known, adoption, _) in counted {
-            items.push(AdopterItem {
-                publisher: self.membership.publisher(known),
-                stage: adoption.stage.clone(),
-                since: adoption.since.map(Day::from),
-                version: self.version_in_use(adoption)?,
-                confirmed: adoption.confirmed_on.map(Day::from),
-                experience: self.experience(adoption, population, lang)?,
-                cost: (adoption.effort != Effort::default()).then(|| cost(&adoption.effort)),
-            });
+            items.push(self.adopter_item(&subject, known, adoption, population, lang)?);
         }
         let counts = self.adoption_counts(&subject);
         let stated = self.reported_costs(&subject);
@@ -79,6 +73,27 @@ impl QueryView {
             response.warn("recalled", Some(reference))
         } else {
             response
+        })
+    }
+
+    pub(super) fn adopter_item(
+        &self,
+        subject: &Subject,
+        known: &KnownPublisher,
+        adoption: &Adoption,
+        population: Option<u64>,
+        lang: &str,
+    ) -> Result<AdopterItem, Failure> {
+        let version = self.version_in_use(adoption)?;
+        Ok(AdopterItem {
+            publisher: self.membership.publisher(known),
+            stage: adoption.stage.clone(),
+            since: adoption.since.map(Day::from),
+            recalled: self.is_version_recalled(subject, version.as_ref())?,
+            version,
+            confirmed: adoption.confirmed_on.map(Day::from),
+            experience: self.experience(adoption, population, lang)?,
+            cost: (adoption.effort != Effort::default()).then(|| cost(&adoption.effort)),
         })
     }
 }

@@ -57,7 +57,7 @@ impl QueryView {
         Ok(self.warn_if_out_of_touch(self.respond(AdoptionsData { items }), has_silent))
     }
 
-    fn adoption_item(
+    pub(super) fn adoption_item(
         &self,
         subject: &Subject,
         adoption: &Adoption,

@@ -32,6 +32,7 @@ struct Selection<'a> {
 struct ExportedEntry {
     entry: Entry,
     documents: Vec<Document>,
+    is_recalled: bool,
 }
 
 /// Parses the `--format` value.
@@ -69,7 +70,7 @@ impl Query for CatalogueRequest {
 
 impl QueryView {
     /// Exports the requested catalogs as RDF, by default all searchable ones. Skips invalid and
-    /// recalled entries.
+    /// withdrawn entries, and marks those whose version is recalled.
     ///
     /// # Errors
     ///
@@ -189,7 +190,7 @@ impl QueryView {
                         && !self.derived.is_continued(&found.subject())
                         && !is_retired(&found.subject(), &found.entry, &self.derived) =>
                 {
-                    selected.entries.push(self.exported_entry(found.entry)?)
+                    selected.entries.push(self.exported_entry(found)?)
                 }
                 _ => {}
             }
@@ -209,12 +210,12 @@ impl QueryView {
     ) -> Result<Selection<'a>, Failure> {
         let not_found = || Failure::new(ErrorCode::NotFound).with("ref", slug);
         let name: Slug = slug.parse().map_err(|_| not_found())?;
-        let Some(ResolvedEntry { entry, .. }) = self.exportable_entry(known, &name)? else {
+        let Some(found) = self.exportable_entry(known, &name)? else {
             return Err(not_found());
         };
         let mut selected = self.select_profile(known)?;
-        if !entry.schema().is_some_and(|schema| schema.singleton) {
-            selected.entries.push(self.exported_entry(entry)?);
+        if !found.entry.schema().is_some_and(|schema| schema.singleton) {
+            selected.entries.push(self.exported_entry(found)?);
         }
         Ok(selected)
     }
@@ -236,13 +237,15 @@ impl QueryView {
         })
     }
 
-    fn exported_entry(&self, entry: Entry) -> Result<ExportedEntry, Failure> {
+    fn exported_entry(&self, found: ResolvedEntry<'_>) -> Result<ExportedEntry, Failure> {
+        let (is_recalled, entry) = (self.is_recalled(&found), found.entry);
         let documents = entry.documents().into_iter().map(|to| self.document(to));
         Ok(ExportedEntry {
             documents: documents
                 .filter_map(Result::transpose)
                 .collect::<Result<_, Failure>>()?,
             entry,
+            is_recalled,
         })
     }
 
@@ -298,6 +301,7 @@ impl Selection<'_> {
                     entry: &exported.entry,
                     manifest: None,
                     documents: &exported.documents,
+                    is_recalled: exported.is_recalled,
                 })
                 .collect(),
         }

@@ -93,6 +93,9 @@ impl QueryView {
         if node.is_erasure_overdue {
             checks.report(CheckId::ErasureOverdue, &Args::default());
         }
+        if let Some(problem) = &node.mail {
+            checks.report(CheckId::Mail, &problem.args());
+        }
         if !failed.is_empty() {
             checks.report(CheckId::PartFailed, &args!["parts" => failed.join(", ")]);
         }

@@ -12,7 +12,6 @@ pub struct HomeView {
     pub store: PathBuf,
     /// Backup folder, if configured.
     pub backups: Option<PathBuf>,
-    pub drafts: PathBuf,
     /// Path of the local policy file.
     pub policy: PathBuf,
     /// Socket on which a running node serves queries.
@@ -27,7 +26,6 @@ impl HomeView {
         Self {
             store: home.store(),
             backups: config.backup.folder(home),
-            drafts: home.resolve(&config.node.drafts),
             policy: policy::path(home, config),
             socket: home.resolve(&config.control.read_socket),
             thresholds: Thresholds::from(&config.health),

@@ -117,8 +117,12 @@ impl QueryView {
         Ok((items, read_count))
     }
 
-    /// Returns all messages, sorted by urgency and then newest first.
-    fn all_messages(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
+    /// Returns all messages, sorted by urgency and then newest first. Includes the read ones.
+    ///
+    /// # Errors
+    ///
+    /// `store_damaged`.
+    pub fn all_messages(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
         let mut items = Vec::new();
         for (subject, adoption) in self.derived.adoptions.by_adopter(self.membership.own) {
             if adoption.stage != "ended" && subject.0 != self.membership.own {
@@ -234,7 +238,11 @@ impl QueryView {
     }
 
     /// Returns a reminder if the operation has not been confirmed for nearly a year.
-    fn confirmation_message(&self, subject: &Subject, adoption: &Adoption) -> Option<InboxItem> {
+    pub(super) fn confirmation_message(
+        &self,
+        subject: &Subject,
+        adoption: &Adoption,
+    ) -> Option<InboxItem> {
         let due = (adoption.confirmed_on)
             .filter(|_| adoption.stage == "operation")
             .and_then(|day| day.checked_add(REMIND_MONTHS.months()).ok())

@@ -36,6 +36,19 @@ pub(super) fn title(entry: &Entry, language: &str) -> UntrustedText {
         .into()
 }
 
+pub(super) fn count_classes(classes: impl Iterator<Item = AdoptionClass>) -> AdoptionCounts {
+    let mut counts = AdoptionCounts::default();
+    for class in classes {
+        *match class {
+            AdoptionClass::Confirmed => &mut counts.confirmed,
+            AdoptionClass::Unconfirmed => &mut counts.unconfirmed,
+            AdoptionClass::InProgress => &mut counts.on_the_way,
+            AdoptionClass::Ended => &mut counts.ended,
+        } += 1;
+    }
+    counts
+}
+
 /// Maps a language tag to the language used for generated text.
 fn text_language(language: &str) -> Language {
     if language.starts_with("de") {
@@ -208,19 +221,8 @@ impl QueryView {
     }
 
     pub(super) fn adoption_counts(&self, subject: &Subject) -> AdoptionCounts {
-        let mut counts = AdoptionCounts::default();
-        for (_, _, class) in self
-            .derived
-            .counted_adoptions(subject, &self.membership, self.today())
-        {
-            *match class {
-                AdoptionClass::Confirmed => &mut counts.confirmed,
-                AdoptionClass::Unconfirmed => &mut counts.unconfirmed,
-                AdoptionClass::InProgress => &mut counts.on_the_way,
-                AdoptionClass::Ended => &mut counts.ended,
-            } += 1;
-        }
-        counts
+        let counted = (self.derived).counted_adoptions(subject, &self.membership, self.today());
+        count_classes(counted.into_iter().map(|(.., class)| class))
     }
 
     /// Returns the version that an adopter has published, by name or by pinning an entry that is

@@ -46,9 +46,11 @@ mod mirrors;
 mod needs;
 mod notices;
 mod overview;
+mod own_entries;
 pub mod page;
 mod paper;
 mod peers;
+mod pictures;
 mod proof;
 pub mod proof_report;
 mod public;
@@ -83,9 +85,10 @@ pub use home_view::{HomeView, Thresholds};
 pub use inbox::READ_IDS_KEY;
 pub use joining::Voucher;
 pub use page::{PAGE_ITEMS_MAX, Page, PageRequest};
+pub use pictures::{GALLERY_FILE, PictureRole, PictureSource};
 pub use public::{PublicView, PublicViews};
 pub use resolve::naming_failure;
-pub use running_node::{ChangedSettings, RunningNode, RuntimeStatus};
+pub use running_node::{ChangedSettings, MailError, MailProblem, RunningNode, RuntimeStatus};
 pub use software_item::{
     CodeHosting, PUBLICCODE_MAX, PublisherItem, SoftwareItem, URL_MAX, publisher_id, software_id,
 };

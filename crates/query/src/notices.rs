@@ -218,7 +218,7 @@ impl QueryView {
     }
 
     /// Returns the slugs of our entries that have not been changed or confirmed for a year.
-    fn stale_entries(&self, own: &KnownPublisher) -> Result<Vec<String>, Failure> {
+    pub(super) fn stale_entries(&self, own: &KnownPublisher) -> Result<Vec<String>, Failure> {
         let (id, limit) = (self.membership.own, self.today().saturating_sub(1.year()));
         let mut slugs = Vec::new();
         if own.last_confirmed() >= Some(limit) {

@@ -147,6 +147,13 @@ impl PublicView {
         self.view.asset(reference, None)
     }
 
+    /// Like [`QueryView::picture`]. The node stores the pictures of all members, so they reveal
+    /// nothing about its staff.
+    #[must_use]
+    pub fn picture(&self, publisher: &str, slug: &str, name: &str) -> Option<std::path::PathBuf> {
+        self.view.picture(publisher, slug, name)
+    }
+
     fn files(&self, reference: &str) -> Option<Vec<File>> {
         self.asset(reference).ok()?;
         let found = self.view.find(reference).ok()?;
@@ -219,6 +226,10 @@ impl Source for PublicView {
         Ok(response)
     }
 
+    fn own_entries(&self, _: Language) -> Result<kreisnetz_api::OwnEntries, Failure> {
+        Err(ErrorCode::NotFound.into())
+    }
+
     fn paper(&self, _: &PaperRequest) -> ApiResult<PaperData> {
         Err(ErrorCode::NotFound.into())
     }
@@ -233,6 +244,10 @@ impl Source for PublicView {
 
     fn needs(&self, limit: usize, language: Language) -> Result<Vec<Need>, Failure> {
         self.view.newest_needs(limit, language.tag())
+    }
+
+    fn gallery(&self, publisher: &str, slug: &str) -> kreisnetz_web::Gallery {
+        self.view.gallery(publisher, slug)
     }
 
     fn proof(&self, reference: &str) -> Result<Vec<u8>, Failure> {

@@ -17,6 +17,8 @@ use kreisnetz_replica::derived::{AdoptionClass, KnownPublisher};
 const PROFILE: &str = "county";
 /// File role of the imported publiccode.yml.
 const ROLE: &str = "publiccode";
+/// First line of the file of a recalled version. The format has no field for that.
+const RECALLED: &str = "# RECALLED / ZURÜCKGERUFEN: the publisher warns against this version.\n";
 
 impl Query for PubliccodeRequest {
     fn run(&self, context: &Context<'_>) -> Result<Yaml, Failure> {
@@ -38,7 +40,12 @@ impl QueryView {
         } else {
             self.imported_publiccode(&found)?
         };
-        imported.map_or_else(|| self.generate_publiccode(&found), Ok)
+        let file = imported.map_or_else(|| self.generate_publiccode(&found), Ok)?;
+        if !self.is_recalled(&found) {
+            return Ok(file);
+        }
+        let text = file.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&file);
+        Ok([RECALLED.as_bytes(), text].concat())
     }
 
     /// Returns the imported file, if it is stored locally and still matches the entry.

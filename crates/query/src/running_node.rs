@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::Component;
+use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{File, PeerItem};
 use kreisnetz_catalog::Position;
 use kreisnetz_identity::PublisherId;
@@ -42,6 +43,8 @@ pub struct RuntimeStatus {
     pub lost_files: Vec<String>,
     /// Whether the store file still contains data that should have been erased.
     pub is_erasure_overdue: bool,
+    /// `None` if mail works or is disabled.
+    pub mail: Option<MailProblem>,
     /// Free disk space level.
     pub space: SpaceLevel,
     /// Changed settings that are not yet in effect. `None` if the configuration files are invalid.
@@ -55,4 +58,39 @@ pub struct ChangedSettings {
     pub to_reload: Vec<&'static str>,
     /// Settings that require a restart.
     pub to_restart: Vec<&'static str>,
+}
+
+/// Error queueing or delivering mail.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub struct MailError {
+    /// Selects a variant of the message `check-mail`.
+    pub cause: &'static str,
+    /// The underlying error, which may quote the relay.
+    pub detail: String,
+}
+
+impl MailError {
+    /// Truncates `detail` to 300 characters.
+    #[must_use]
+    pub fn new(cause: &'static str, detail: impl fmt::Display) -> Self {
+        let detail = kreisnetz_entries::text::shorten(&detail.to_string(), 300);
+        Self { cause, detail }
+    }
+}
+
+/// The subject of a failing `mail` check.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub struct MailProblem {
+    /// Number of messages in the outbox.
+    pub waiting: usize,
+    pub error: MailError,
+}
+
+impl MailProblem {
+    /// Returns the arguments of the check's message and hint.
+    #[must_use]
+    pub fn args(&self) -> Args {
+        let MailError { cause, detail } = &self.error;
+        args!["cause" => *cause, "detail" => detail, "waiting" => self.waiting]
+    }
 }

@@ -25,6 +25,7 @@ struct Software<'a> {
     id: String,
     known: &'a KnownPublisher,
     entry: Entry,
+    is_recalled: bool,
     url: String,
     created: Moment,
     updated: Moment,
@@ -32,7 +33,7 @@ struct Software<'a> {
 
 impl Software<'_> {
     fn is_active(&self) -> bool {
-        self.entry.state() != Some(DISCONTINUED)
+        self.entry.state() != Some(DISCONTINUED) && !self.is_recalled
     }
 }
 
@@ -201,12 +202,10 @@ impl QueryView {
             if leaf.kind() != Kind::Asset.name() {
                 continue;
             }
-            let Some(entry) = self
-                .exportable_entry(known, leaf.slug())?
-                .map(|found| found.entry)
-            else {
+            let Some(found) = self.exportable_entry(known, leaf.slug())? else {
                 continue;
             };
+            let (is_recalled, entry) = (self.is_recalled(&found), found.entry);
             // Skip mirrors. Otherwise a directory that harvests this list would re-import its own
             // files under another name.
             if entry.mirror().is_some() {
@@ -225,6 +224,7 @@ impl QueryView {
                     id: software_id(&publisher, entry.slug().as_str()),
                     known,
                     entry,
+                    is_recalled,
                     url,
                     created,
                     updated,

@@ -19,7 +19,7 @@ use kreisnetz_store::Reader;
 use super::{Context, Query, QueryView, RunningNode, RuntimeStatus, Thresholds};
 use kreisnetz_home::Home;
 use kreisnetz_home::backup_files::newest;
-use kreisnetz_home::proposals::ProposalFolder;
+use kreisnetz_home::proposals;
 use kreisnetz_home::reader::last_sync;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::moment_of;
@@ -31,7 +31,6 @@ pub struct StatusContext<'a> {
     pub store: &'a Path,
     /// Backup folder, if configured.
     pub backups: Option<&'a Path>,
-    pub drafts: &'a Path,
     pub thresholds: Thresholds,
     /// `None` if the node is stopped.
     pub node: Option<&'a RuntimeStatus>,
@@ -79,10 +78,9 @@ impl QueryView {
             inbox: Inbox {
                 unread: Some(self.unread()?),
             },
-            proposals: ProposalFolder::new(context.drafts)
-                .slugs()
+            proposals: proposals::waiting(home.root())
                 .ok()
-                .map(|slugs| slugs.len() as u64),
+                .map(|waiting| waiting.len() as u64),
             keys,
             store: StoreStatus {
                 format: kreisnetz_store::FORMAT,
@@ -160,7 +158,6 @@ impl Query for StatusRequest {
         let mut response = context.catalogs.status(&StatusContext {
             store: &context.home.store,
             backups: context.home.backups.as_deref(),
-            drafts: &context.home.drafts,
             thresholds: context.home.thresholds,
             node: node.as_ref(),
             language: self.language(),

@@ -70,6 +70,18 @@ impl kreisnetz_web::Source for Context<'_> {
         self.catalogs.newest_needs(limit, language.tag())
     }
 
+    fn own_entries(&self, language: Language) -> Result<kreisnetz_api::OwnEntries, Failure> {
+        let mut entries = self.catalogs.own_entries(language.tag())?;
+        if let Some(home) = self.home.store.parent() {
+            entries.proposals = kreisnetz_home::proposals::waiting(home)?;
+        }
+        Ok(entries)
+    }
+
+    fn gallery(&self, publisher: &str, slug: &str) -> kreisnetz_web::Gallery {
+        self.catalogs.gallery(publisher, slug)
+    }
+
     fn proof(&self, reference: &str) -> Result<Vec<u8>, Failure> {
         self.reject_non_members(&[reference])?;
         self.catalogs.proof(reference)

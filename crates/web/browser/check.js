@@ -9,14 +9,12 @@ import axe from 'axe-core'
 import { chromium } from 'playwright-core'
 
 import { crawl } from './crawl.js'
-import { overflow, unreachable, violations } from './probes.js'
+import { LAYOUT_RULES, overflow, unreachable, violations } from './probes.js'
 
 const HEIGHT = 900
-const WIDTHS = [1280, 768, 360]
-// Effective width of 1280 pixels at 400 % zoom (WCAG 2.2, 1.4.10).
-const NARROWEST = 320
-const VARIANTS = ['de', 'en'].flatMap(language =>
-  ['light', 'dark'].flatMap(colorScheme => WIDTHS.map(width => ({ language, colorScheme, width }))))
+// 320 is the effective width of 1280 pixels at 400 % zoom (WCAG 2.2, 1.4.10).
+const WIDTHS = [320, 768, 1280]
+const VARIANTS = ['de', 'en'].flatMap(language => ['light', 'dark'].map(colorScheme => ({ language, colorScheme })))
 
 const { values: { full }, positionals: [target, ...paths] } =
   parseArgs({ options: { full: { type: 'boolean' } }, allowPositionals: true })
@@ -43,16 +41,15 @@ page.on('response', response => {
 let runs = 0
 let failures = 0
 for (const [index, address] of addresses.entries()) {
-  // Steps of five reach all twelve variants.
-  for (const variant of full ? VARIANTS : [VARIANTS[index * 5 % VARIANTS.length]]) {
+  for (const variant of full ? VARIANTS : [VARIANTS[index % VARIANTS.length]]) {
     const url = new URL(address, origin)
     url.searchParams.set('lang', variant.language)
     await page.emulateMedia({ colorScheme: variant.colorScheme })
     await page.goto(url.href)
-    await check(address, variant)
+    await check(address, variant, index)
     if (full && await page.locator('form[method=post]').count() > 0) {
       await Promise.all([page.waitForEvent('load'), page.$eval('form[method=post]', form => form.submit())])
-      await check(`${address}, sent empty`, variant)
+      await check(`${address}, sent empty`, variant, index)
     }
   }
 }
@@ -60,22 +57,24 @@ await browser.close()
 console.log(`${addresses.length} pages, ${runs} runs, ${failures} with problems`)
 process.exit(failures > 0 ? 1 : 0)
 
-async function check (name, { language, colorScheme, width }) {
+async function check (name, { language, colorScheme }, index) {
   await page.evaluate(async () => {
     for (const details of document.querySelectorAll('details')) details.open = true
     await document.fonts.ready
   })
-  for (const pixels of [NARROWEST, width]) {
-    await page.setViewportSize({ width: pixels, height: HEIGHT })
-    problems.push(...await overflow(page))
+  for (const width of WIDTHS) {
+    await page.setViewportSize({ width, height: HEIGHT })
+    // The short check runs all rules at one width, and those that measure the layout at the others.
+    const isMain = width === WIDTHS[index % WIDTHS.length]
+    const found = [...await overflow(page), ...await violations(page, full || isMain ? undefined : LAYOUT_RULES)]
+    // Neither language nor colours affect the tab order.
+    if (isMain && language === 'de' && colorScheme === 'light') found.push(...await unreachable(page))
+    problems.push(...found.map(problem => `${width} px: ${problem}`))
   }
-  problems.push(...await violations(page))
-  // The colour scheme does not affect the tab order.
-  if (colorScheme === 'light') problems.push(...await unreachable(page))
   runs++
   if (problems.length > 0) {
     failures++
-    console.log([`${name} (${language}, ${colorScheme}, ${width})`, ...problems.splice(0)].join('\n  '))
+    console.log([`${name} (${language}, ${colorScheme})`, ...problems.splice(0)].join('\n  '))
   }
 }
 

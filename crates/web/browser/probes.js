@@ -2,19 +2,22 @@
 
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice']
 
-export function violations (page) {
+export const LAYOUT_RULES = ['target-size', 'scrollable-region-focusable']
+
+// `only` lists tags or rules.
+export function violations (page, only = TAGS) {
   return page.evaluate(async runOnly => {
     // Preloading would fetch the style sheet by script, which the page's policy forbids.
     const { violations } = await axe.run({ runOnly, preload: false, resultTypes: ['violations'] })
     return violations.map(({ id, nodes }) =>
       `${id} (${nodes.length} times): ${nodes[0].target}: ${nodes[0].failureSummary.replaceAll(/\s+/g, ' ')}`)
-  }, TAGS)
+  }, only)
 }
 
-// Text that the style sheet clips counts too, although it causes no scroll bar.
+// Text that the style sheet clips counts too, although it causes no scroll bar. Inputs scroll by design.
 export function overflow (page) {
   return page.evaluate(() => {
-    const clipping = [...document.querySelectorAll('body *')].filter(element =>
+    const clipping = [...document.querySelectorAll('body :not(input)')].filter(element =>
       getComputedStyle(element).overflowX === 'clip' && element.clientWidth > 1)
     return [document.documentElement, ...clipping]
       .filter(element => element.scrollWidth > element.clientWidth + 1)

@@ -1,4 +1,4 @@
-//! Style sheet, fonts and icon. Their URLs contain a content hash, so browsers can cache them
+//! Style sheets, fonts and icon. Their URLs contain a content hash, so browsers can cache them
 //! indefinitely.
 
 use std::sync::LazyLock;
@@ -21,6 +21,8 @@ macro_rules! assets {
 
 static ASSETS: &[Asset] = assets! {
     "app.css": "text/css; charset=utf-8",
+    "document.css": "text/css; charset=utf-8",
+    "edit.css": "text/css; charset=utf-8",
     "icon.svg": "image/svg+xml",
     "sans-400.woff2": "font/woff2",
     "sans-600.woff2": "font/woff2",

@@ -7,6 +7,69 @@ use kreisnetz_api::{
     PaperRequest, PublisherData, PublisherRequest, SearchData, SearchRequest, ShowData,
     ShowRequest, StatusData, StatusRequest, UntrustedText,
 };
+use kreisnetz_present::paper::Paper;
+use kreisnetz_present::sheet::{self, Sheet};
+
+/// The stored pictures of an entry.
+#[derive(Clone, Debug, Default, serde::Deserialize, serde::Serialize)]
+pub struct Gallery {
+    pub logo: Option<Picture>,
+    pub screenshots: Vec<Picture>,
+    /// Paths of the first files that cannot be shown. Untrusted.
+    pub skipped: Vec<String>,
+    /// Whether the entry has screenshots that have not been converted yet.
+    #[serde(skip)]
+    pub is_pending: bool,
+}
+
+/// A re-encoded picture, served at `/pictures/{publisher id}/{slug}/{name}`.
+#[derive(Clone, Debug, serde::Deserialize, serde::Serialize)]
+pub struct Picture {
+    pub name: String,
+    /// The file or folder in the entry's `files` that the picture comes from.
+    pub declared_path: String,
+    pub width: u32,
+    pub height: u32,
+}
+
+/// A file of an entry that a user wants to read in the browser.
+#[derive(Clone, Debug)]
+pub struct TextFile {
+    pub reference: String,
+    pub path: String,
+    /// `None` if the file is binary or exceeds [`Self::BYTES_MAX`]. Untrusted.
+    pub text: Option<String>,
+}
+
+impl TextFile {
+    pub const BYTES_MAX: u64 = 1024 * 1024;
+
+    pub(crate) fn is_markdown(path: &str) -> bool {
+        let path = path.to_ascii_lowercase();
+        path.ends_with(".md") || path.ends_with(".markdown")
+    }
+
+    /// Whether the pages offer to show a file.
+    pub(crate) fn is_offered(path: &str, bytes: u64) -> bool {
+        const PLAIN: [&str; 12] = [
+            "txt",
+            "csv",
+            "toml",
+            "yml",
+            "yaml",
+            "json",
+            "ini",
+            "readme",
+            "changelog",
+            "copying",
+            "licence",
+            "license",
+        ];
+        let end = path.rsplit(['.', '/']).next().unwrap_or(path);
+        let is_plain = PLAIN.iter().any(|plain| end.eq_ignore_ascii_case(plain));
+        (1..=Self::BYTES_MAX).contains(&bytes) && (is_plain || Self::is_markdown(path))
+    }
+}
 
 /// Data source for rendering one page from a single snapshot. Returns the same errors as the
 /// control API.
@@ -29,6 +92,10 @@ pub trait Source {
     fn status(&self, request: &StatusRequest) -> Result<ApiResponse<StatusData>, Failure>;
     /// Returns up to `limit` open support requests, newest first and one per county.
     fn needs(&self, limit: usize, language: Language) -> Result<Vec<Need>, Failure>;
+    /// Returns this county's entries and waiting proposals.
+    fn own_entries(&self, language: Language) -> Result<kreisnetz_api::OwnEntries, Failure>;
+    /// Returns the stored pictures of an entry. `publisher` is an id.
+    fn gallery(&self, publisher: &str, slug: &str) -> Gallery;
     /// Returns the file that `kreisnetz proof` writes.
     fn proof(&self, reference: &str) -> Result<Vec<u8>, Failure>;
     /// Returns the title of an entry, if it is stored.
@@ -68,6 +135,10 @@ pub struct Settings {
     pub notices: &'static str,
     /// Prefix of all links, without a trailing slash. Request paths do not include it.
     pub base_path: String,
+    /// Whether the pages below `/edit/` are served.
+    pub editing: bool,
+    /// Whether the node sends mail.
+    pub has_mail: bool,
     /// `None` for the staff pages.
     pub public: Option<PublicSettings>,
 }
@@ -120,8 +191,17 @@ impl Response {
         ))
     }
 
-    pub(crate) fn csv(name: &str, text: String) -> Self {
-        Self::new("text/csv; charset=utf-8", text).attachment(format!("{name}.csv"))
+    pub(crate) fn xlsx(name: &str, sheets: &[Sheet], language: Language) -> Result<Self, Failure> {
+        let media_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+        Ok(
+            Self::new(media_type, sheet::xlsx(sheets, language)?)
+                .attachment(format!("{name}.xlsx")),
+        )
+    }
+
+    pub(crate) fn docx(name: &str, paper: &Paper) -> Result<Self, Failure> {
+        let media_type = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
+        Ok(Self::new(media_type, paper.docx()?).attachment(format!("{name}.docx")))
     }
 
     pub(crate) fn attachment(self, name: String) -> Self {

@@ -10,11 +10,14 @@
 //! reaches a template, which then escapes it.
 
 mod assets;
-mod contribute;
+pub mod desk;
+mod edit;
 mod exchange;
 mod geometry;
 mod links;
 mod pages;
+mod pictures;
+mod refusal;
 mod rich_text;
 mod routes;
 mod table;
@@ -22,6 +25,9 @@ mod teaser;
 mod ui;
 
 pub use assets::{Asset, asset};
-pub use contribute::{FormRequest, Outcome, Proposal, ProposalStore, Rejection, contribute};
+pub use edit::{Outcome, edit, reject, to_draft, to_values};
+pub use exchange::{Gallery, Picture, TextFile};
 pub use exchange::{HEADERS, PublicSettings, PublicSource, Request, Response, Settings, Source};
+pub use refusal::Refusal;
+pub use routes::respond_with_text;
 pub use routes::{respond, respond_in_public, respond_with_files};

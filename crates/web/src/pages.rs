@@ -1,12 +1,14 @@
 //! One module for each page.
 
 pub(crate) mod compare;
+pub(crate) mod document;
 pub(crate) mod entry;
 pub(crate) mod error;
 pub(crate) mod files;
 pub(crate) mod info;
 pub(crate) mod map;
 pub(crate) mod news;
+pub(crate) mod ours;
 pub(crate) mod paper;
 pub(crate) mod public;
 pub(crate) mod publisher;

@@ -6,7 +6,8 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use crate::assets::NOTICES;
 use crate::exchange::{PublicSource, Request, Response, Settings, Source};
 use crate::pages::{
-    compare, entry, error, files, info, map, news, paper, public, publisher, search, start, status,
+    compare, entry, error, files, info, map, news, ours, paper, public, publisher, search, start,
+    status,
 };
 use crate::ui::Ui;
 
@@ -60,10 +61,10 @@ fn public_route(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, Fail
     let (segments, format) = split_path(&ui.path);
     match (segments.as_slice(), format) {
         (["" | "about" | "accessibility" | "easy"] | ["publishers", _], "")
-        | (["entries"], "" | "csv" | "json")
+        | (["entries"], "" | "xlsx" | "csv" | "json")
         | (["entries", _, _], "" | "json" | "proof")
-        | (["compare" | "map"], "" | "csv")
-        | (["record"], "" | "doc")
+        | (["compare" | "map"], "" | "xlsx")
+        | (["record"], "" | "docx")
         | (["licences"], "txt") => route(ui),
         (["entries", county, slug, "files"], "") => {
             files::public_page(ui, &format!("{county}/{slug}"))
@@ -99,11 +100,26 @@ pub fn respond_with_files(
     files::page(&Ui::new(source, settings, request)?, list)
 }
 
+/// Renders the page at `/entries/{county}/{slug}/read/{path}`.
+///
+/// # Errors
+///
+/// Same as [`respond`].
+pub fn respond_with_text(
+    source: &dyn Source,
+    settings: &Settings,
+    request: &Request,
+    file: &crate::exchange::TextFile,
+) -> Result<Response, Failure> {
+    crate::pages::document::page(&Ui::new(source, settings, request)?, file)
+}
+
 fn route(ui: &Ui<'_>) -> Result<Response, Failure> {
     let (segments, format) = split_path(&ui.path);
     match (segments.as_slice(), format) {
         ([""], "") => start::page(ui),
         (["entries"], "") => search::page(ui),
+        (["entries"], "xlsx") => search::workbook(ui),
         (["entries"], "csv") => search::csv(ui),
         (["entries"], "json") => search::json(ui),
         (["entries", county, slug], "") => entry::page(ui, &format!("{county}/{slug}")),
@@ -113,19 +129,22 @@ fn route(ui: &Ui<'_>) -> Result<Response, Failure> {
         ),
         (["entries", county, slug], "proof") => entry::proof(ui, &format!("{county}/{slug}")),
         (["compare"], "") => compare::page(ui),
-        (["compare"], "csv") => compare::csv(ui),
+        (["compare"], "xlsx") => compare::workbook(ui),
         (["record"], "") => paper::record_page(ui),
-        (["record"], "doc") => paper::record_document(ui),
+        (["record"], "docx") => paper::record_document(ui),
         (["paper"], "") => paper::page(ui),
-        (["paper"], "doc") => paper::document(ui),
+        (["paper"], "docx") => paper::document(ui),
         (["publishers", county], "") => publisher::page(ui, county),
         (["map"], "") => map::page(ui),
-        (["map"], "csv") => map::csv(ui),
+        (["map"], "xlsx") => map::workbook(ui),
         (["new"], "") => news::page(ui),
         (["new"], "atom") => news::feed(ui),
+        (["ours"], "") => ours::page(ui),
+        (["ours"], "xlsx") => ours::workbook(ui),
+        (["ours"], "docx") => ours::document(ui),
         (["status"], "") => status::page(ui),
         ([name @ ("about" | "accessibility" | "easy")], "") => info::page(ui, name),
-        (["contribute", "asset" | "adoption" | "request"], "") => info::page(ui, "contribute"),
+        (["contribute"], "") if !ui.can_edit() => info::page(ui, "contribute"),
         (["licences"], "txt") => Ok(Response::new(
             "text/plain; charset=utf-8",
             [NOTICES[0], NOTICES[1], ui.settings.notices].join("\n\n"),

@@ -152,3 +152,8 @@ impl Detail {
         detail
     }
 }
+
+/// Whether any of `details` has something to show.
+pub(crate) fn has_lines(details: &[Detail]) -> bool {
+    details.iter().any(|detail| !detail.lines.is_empty())
+}

@@ -4,12 +4,14 @@ use kreisnetz_api::SearchHit;
 use kreisnetz_present::wording::text::line;
 use kreisnetz_present::wording::{costs, labels, notices, solution};
 
+use crate::pictures::Logo;
 use crate::rich_text::Span;
 use crate::ui::Ui;
 
 pub(crate) struct Teaser {
     pub(crate) reference: String,
     pub(crate) href: String,
+    pub(crate) logo: Logo,
     /// The language of title and summary.
     pub(crate) lang: String,
     pub(crate) title: String,
@@ -21,14 +23,19 @@ pub(crate) struct Teaser {
     pub(crate) notes: Vec<String>,
     pub(crate) facts: Vec<Span>,
     pub(crate) is_comparable: bool,
+    pub(crate) is_picked: bool,
 }
 
 impl Teaser {
     pub(crate) fn list(ui: &Ui<'_>, hits: &[SearchHit]) -> Vec<Self> {
-        hits.iter().map(|hit| Self::new(ui, hit)).collect()
+        let logos = Logo::list(ui, hits.iter().map(|hit| &hit.entry));
+        let teasers = hits.iter().zip(logos);
+        teasers
+            .map(|(hit, logo)| Self::new(ui, hit, logo))
+            .collect()
     }
 
-    fn new(ui: &Ui<'_>, hit: &SearchHit) -> Self {
+    fn new(ui: &Ui<'_>, hit: &SearchHit, logo: Logo) -> Self {
         let (entry, language) = (&hit.entry, ui.language);
         let strong = |text: String| Span {
             is_strong: true,
@@ -52,13 +59,15 @@ impl Teaser {
             notes: notes.filter(|note| !note.is_empty()).collect(),
             reference: entry.reference.clone(),
             href: ui.entry_href(&entry.reference),
+            logo,
             lang: entry.lang.clone(),
             title: line(&entry.title),
             summary: entry.summary.as_ref().map(line).unwrap_or_default(),
             passage: passage(hit).unwrap_or_default(),
             why: hit.why.text(language),
             facts,
-            is_comparable: entry.is_solution() || ui.all("kind").len() == 1,
+            is_comparable: entry.is_solution() || ui.all("kind") == [entry.kind.as_str()],
+            is_picked: ui.all("ref").contains(&entry.reference),
         }
     }
 }

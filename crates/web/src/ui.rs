@@ -206,10 +206,28 @@ impl<'a> Ui<'a> {
         Some(Link::new(line(&title), self.entry_href(reference)))
     }
 
+    /// Returns a link to a form. If editing is off, links to the page that says whom to write to.
+    pub(crate) fn form_href(&self, path: &str, parameter: (&str, &str)) -> String {
+        if self.can_edit() {
+            self.href(path, [parameter])
+        } else {
+            self.to("/contribute")
+        }
+    }
+
+    /// Returns the references and titles of the entries that are selected for a comparison. The
+    /// selection is carried in the URL.
+    pub(crate) fn picked(&self) -> Vec<(String, String)> {
+        let references = self.all("ref").into_iter();
+        references
+            .filter_map(|reference| self.entry_link(&reference).map(|it| (reference, it.text)))
+            .collect()
+    }
+
     /// Returns the link "We need this too", unless this county cannot join the request or already
     /// has.
     pub(crate) fn join_link(&self, need: &Need) -> Option<Link> {
-        let href = self.href("/contribute/request", [("ref", need.reference.as_str())]);
+        let href = self.form_href("/edit/new/support-request", ("ref", &need.reference));
         let own = self.overview.own.as_ref();
         own.filter(|own| own.ags.is_some() && !need.includes(own))
             .map(|_| Link::new(self.say("web-need-join"), href))
@@ -304,6 +322,19 @@ impl Ui<'_> {
         self.overview.own.is_some()
     }
 
+    /// Whether pages may link to the forms below `/edit/`.
+    pub(crate) const fn can_edit(&self) -> bool {
+        self.settings.editing && !self.is_public() && self.has_county()
+    }
+
+    pub(crate) const fn can_save_searches(&self) -> bool {
+        self.can_edit() && self.settings.has_mail
+    }
+
+    pub(crate) fn saved_search_href(&self, words: &str) -> String {
+        self.href("/edit/searches", [("q", words)])
+    }
+
     pub(crate) fn menu(&self) -> Vec<Link> {
         let item = |key, path| Link::new(self.say(key), self.to(path)).current(self.path == path);
         let news = Some(self.overview.news.len() as u64).filter(|count| *count > 0);
@@ -318,9 +349,13 @@ impl Ui<'_> {
         vec![
             item("web-search", "/entries"),
             item("web-news", "/new").note(news.map(|count| self.number(count)).unwrap_or_default()),
+            item("ours-title", "/ours"),
             item("web-counties", "/map"),
-            item("web-contribute", "/contribute/asset")
-                .current(self.path.starts_with("/contribute")),
+            if self.can_edit() {
+                item("web-contribute", "/edit/").current(self.path.starts_with("/edit"))
+            } else {
+                item("web-contribute", "/contribute")
+            },
         ]
     }
 

@@ -170,7 +170,7 @@ impl Assets {
         }
     }
 
-    async fn stored_manifest(&self, asset: NamedAsset) -> Result<Manifest, Failure> {
+    pub(super) async fn stored_manifest(&self, asset: NamedAsset) -> Result<Manifest, Failure> {
         let missing = || Failure::new(ErrorCode::NotFound).with("ref", &asset.reference);
         let (store, digest) = (
             self.store.clone(),

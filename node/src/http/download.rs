@@ -24,36 +24,44 @@ pub(crate) fn reply(
         .get(header::RANGE)
         .and_then(|range| range_start(range, size));
     let offset = range_start.unwrap_or(0);
-    let (sender, receiver) = chunks::channel();
-    let mut writer = ChunkWriter::new(sender);
-    tokio::task::spawn_blocking(move || {
-        let _permit = permit;
-        let sent = file
-            .seek(SeekFrom::Start(offset))
-            .map_err(read_failure)
-            .and_then(|_| copy(file.take(size - offset), &mut writer));
-        if let Err(failure) = sent {
-            writer.fail(failure);
-        }
+    let mut reply = stream(permit, move |client| {
+        file.seek(SeekFrom::Start(offset)).map_err(read_failure)?;
+        copy(file.take(size - offset), client)
     });
-    let mut reply = octet_stream(receiver);
     let headers = reply.headers_mut();
-    for (name, value) in [
-        (header::CONTENT_DISPOSITION, "attachment"),
-        (
-            header::CONTENT_SECURITY_POLICY,
-            "sandbox; default-src 'none'; frame-ancestors 'none'",
-        ),
-        (header::ACCEPT_RANGES, "bytes"),
-    ] {
-        headers.insert(name, HeaderValue::from_static(value));
-    }
+    headers.insert(header::ACCEPT_RANGES, HeaderValue::from_static("bytes"));
     headers.insert(header::CONTENT_LENGTH, (size - offset).into());
     if range_start.is_some()
         && let Ok(range) = format!("bytes {offset}-{}/{size}", size - 1).parse()
     {
         headers.insert(header::CONTENT_RANGE, range);
         *reply.status_mut() = StatusCode::PARTIAL_CONTENT;
+    }
+    reply
+}
+
+/// Responds with an attachment that `write` produces on a blocking thread. An error truncates it.
+pub(crate) fn stream(
+    permit: impl Send + 'static,
+    write: impl FnOnce(&mut ChunkWriter) -> Result<(), Failure> + Send + 'static,
+) -> Reply {
+    let (sender, receiver) = chunks::channel();
+    let mut writer = ChunkWriter::new(sender);
+    tokio::task::spawn_blocking(move || {
+        let _permit = permit;
+        if let Err(failure) = write(&mut writer) {
+            writer.fail(failure);
+        }
+    });
+    let mut reply = octet_stream(receiver);
+    for (name, value) in [
+        (header::CONTENT_DISPOSITION, "attachment"),
+        (
+            header::CONTENT_SECURITY_POLICY,
+            "sandbox; default-src 'none'; frame-ancestors 'none'",
+        ),
+    ] {
+        (reply.headers_mut()).insert(name, HeaderValue::from_static(value));
     }
     reply
 }

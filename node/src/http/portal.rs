@@ -1,18 +1,19 @@
 //! The portal: web pages for staff and the catalog for harvesters. Accepts only GET and HEAD, and
-//! has no sessions or cookies.
+//! has no sessions or cookies. The exception is `editing`, which has listeners of its own.
 //!
 //! It listens on loopback or a Unix socket behind the county's web server. `access` keeps the staff
 //! pages on the intranet. `/api/` and `/dcat/` are open to any client, so those paths never return
 //! staff pages. The page for the internet has its own listener, in `public`.
 
 mod access;
+pub(crate) mod editing;
 mod encoding;
 mod fetches;
 mod files;
 mod hosts;
 mod mount;
 mod pages;
-pub(crate) mod proposals;
+mod pictures;
 pub(crate) mod public;
 mod rdf;
 mod software;
@@ -67,17 +68,21 @@ pub(crate) async fn serve(
     stop: CancellationToken,
 ) {
     let web = node.web_config();
-    let shared = Arc::new(Shared {
+    let routes = mount::mount(routes(shared(node, fetches)), &web.base_path, &web);
+    http::serve(listener, routes, CONNECTIONS_MAX, stop).await;
+}
+
+fn shared(node: Node, fetches: Arc<Fetches>) -> Arc<Shared> {
+    node.fetch_pictures();
+    Arc::new(Shared {
+        access: Access::new(&node.web_config()),
         node,
-        access: Access::new(&web),
         pages: pages::Pages::new(),
         fetches,
         staff_downloads: Arc::new(Semaphore::new(files::DOWNLOADS_MAX)),
         harvests: Arc::new(Semaphore::new(HARVESTS_MAX)),
         downloads: Arc::new(Semaphore::new(DOWNLOADS_MAX)),
-    });
-    let routes = mount::mount(routes(shared), &web.base_path, &web);
-    http::serve(listener, routes, CONNECTIONS_MAX, stop).await;
+    })
 }
 
 fn routes(shared: Arc<Shared>) -> Router {
@@ -91,6 +96,9 @@ fn routes(shared: Arc<Shared>) -> Router {
         .route("/dcat/entry/{slug}/files/{*path}", get(rdf::file))
         .route("/entries/{county}/{slug}/files", get(files::list))
         .route("/entries/{county}/{slug}/files/{*path}", get(files::file))
+        .route("/entries/{county}/{slug}/files.zip", get(files::archive))
+        .route("/entries/{county}/{slug}/read/{*path}", get(files::text))
+        .route(pictures::ROUTE, get(files::picture))
         .fallback(fallback)
         .layer(middleware::from_fn(encoding::encode))
         .layer(middleware::from_fn_with_state(Arc::clone(&shared), guard))

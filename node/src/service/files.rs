@@ -11,7 +11,7 @@ use kreisnetz_replica::files::NamedAsset;
 use tokio::sync::watch;
 
 use super::{Handler, Node};
-use crate::assets::FileSelection;
+use crate::assets::{Archive, FileSelection};
 
 impl Handler for ManifestRequest {
     async fn handle(self, node: &Node) -> Result<Cbor, Failure> {
@@ -44,10 +44,21 @@ impl Node {
         Ok(self.respond(data))
     }
 
+    /// Must be called by every listener that serves pages.
+    pub(crate) fn fetch_pictures(&self) {
+        self.assets.fetch_pictures();
+    }
+
     /// Opens a fully downloaded file and returns it with its size.
     pub(crate) async fn open_file(&self, request: FileRequest) -> Result<(File, u64), Failure> {
         let asset = self.asset(request.reference, request.entry).await?;
         self.assets.open_file(asset, request.path).await
+    }
+
+    /// Opens all files of a fully downloaded asset.
+    pub(crate) async fn open_archive(&self, reference: &str) -> Result<Archive, Failure> {
+        let asset = self.asset(reference.to_owned(), None).await?;
+        self.assets.open_archive(asset).await
     }
 
     /// Resolves a reference to an asset. `entry` optionally selects a specific revision by digest.

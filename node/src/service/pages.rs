@@ -1,11 +1,11 @@
 //! Renders the pages for the staff and for the public, each from one snapshot.
 
 use std::fs::File;
+use std::io::Read;
 use std::sync::Arc;
 
 use kreisnetz_api::FetchData;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_authoring::drafts::{DraftsFolder, ProposalIntake};
 use kreisnetz_home::config::Web;
 use kreisnetz_query::{PublicView, PublicViews, QueryView};
 
@@ -34,37 +34,34 @@ impl Node {
         .await
     }
 
-    /// Renders the proposal form or stores a submitted proposal.
-    pub(crate) async fn contribute(
+    pub(crate) async fn text_page(
         &self,
         request: kreisnetz_web::Request,
-        form_request: Result<kreisnetz_web::FormRequest, kreisnetz_web::Rejection>,
-    ) -> Result<kreisnetz_web::Outcome, Failure> {
-        let (settings, web, clock) = (self.settings(), self.web_settings(), self.clock);
+        (reference, path): (String, String),
+        file: File,
+    ) -> Result<kreisnetz_web::Response, Failure> {
+        let settings = self.web_settings();
         self.with_context(move |context| {
-            let folder = DraftsFolder {
-                loaded: &settings.loaded,
-                clock,
-            };
-            let intake = ProposalIntake {
-                workspace: folder,
-                catalogs: context,
-            };
-            kreisnetz_web::contribute(context, &intake, &web, &request, form_request)
+            let file = text_file(reference, path, file);
+            kreisnetz_web::respond_with_text(context, &settings, &request, &file)
         })
         .await
     }
 
+    /// Renders a public page. With `text`, it is the page that shows this file.
     pub(crate) async fn public_page(
         &self,
         views: &Arc<PublicViews>,
         request: kreisnetz_web::Request,
+        text: Option<((String, String), File)>,
     ) -> Result<kreisnetz_web::Response, Failure> {
         let web = self.web_config();
         self.read_in_public(views, move |view| {
             let (origin, base_path) = web.public_site().unwrap_or_default();
             let settings = kreisnetz_web::Settings {
                 language: web.lang.parse().ok(),
+                editing: false,
+                has_mail: false,
                 feedback: String::new(),
                 notices: kreisnetz_search::THESAURUS_NOTICE,
                 base_path: base_path.to_owned(),
@@ -75,6 +72,10 @@ impl Node {
                     privacy_statement: web.privacy_statement.clone(),
                 }),
             };
+            if let Some(((reference, path), file)) = text {
+                let file = text_file(reference, path, file);
+                return kreisnetz_web::respond_with_text(view, &settings, &request, &file);
+            }
             kreisnetz_web::respond_in_public(view, &settings, &request)
         })
         .await
@@ -91,9 +92,19 @@ impl Node {
         self.assets.open_stored(&asset.await?, path).await
     }
 
+    /// Opens all files of an asset that the public page offers.
+    pub(crate) async fn public_archive(
+        &self,
+        views: &Arc<PublicViews>,
+        reference: String,
+    ) -> Result<crate::assets::Archive, Failure> {
+        let asset = self.read_in_public(views, move |view| view.asset(&reference));
+        self.assets.archive(&asset.await?).await
+    }
+
     /// Like `read`, but bypasses the limit on concurrent queries. The public page has its own
     /// limit.
-    async fn read_in_public<T: Send + 'static>(
+    pub(crate) async fn read_in_public<T: Send + 'static>(
         &self,
         views: &Arc<PublicViews>,
         read: impl FnOnce(&PublicView) -> Result<T, Failure> + Send + 'static,
@@ -109,17 +120,33 @@ impl Node {
         self.settings().loaded.config.web.clone()
     }
 
-    fn web_settings(&self) -> kreisnetz_web::Settings {
+    pub(super) fn web_settings(&self) -> kreisnetz_web::Settings {
         let config = &self.settings().loaded.config;
         let feedback = [&config.web.feedback, &config.node.contact]
             .into_iter()
             .find(|address| !address.is_empty());
+        let base_path = self.1.as_deref().unwrap_or(&config.web.base_path);
         kreisnetz_web::Settings {
+            editing: self.1.is_some() || (config.web.is_editing() && !self.is_embedded()),
+            has_mail: !config.mail.relay.is_empty(),
             language: config.web.lang.parse().ok(),
             feedback: feedback.cloned().unwrap_or_default(),
-            base_path: config.web.base_path.trim_end_matches('/').to_owned(),
+            base_path: base_path.trim_end_matches('/').to_owned(),
             public: None,
             notices: kreisnetz_search::THESAURUS_NOTICE,
         }
+    }
+}
+
+/// Reads and decodes a file for display. Blocking.
+fn text_file(reference: String, path: String, file: File) -> kreisnetz_web::TextFile {
+    let mut bytes = Vec::new();
+    let mut file = file.take(kreisnetz_web::TextFile::BYTES_MAX + 1);
+    let is_complete = file.read_to_end(&mut bytes).is_ok() && file.limit() > 0;
+    let text = is_complete.then(|| kreisnetz_home::decode(&bytes).ok());
+    kreisnetz_web::TextFile {
+        reference,
+        path,
+        text: text.flatten(),
     }
 }

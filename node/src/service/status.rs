@@ -33,6 +33,7 @@ impl RunningNode for NodeState {
             failed,
             lost_files: self.lost_files(),
             is_erasure_overdue: self.store_view.is_erasure_overdue(),
+            mail: self.mail_problem.borrow().clone(),
             space: self.disk_space.level(),
             changed_settings: settings.loaded.reload().ok().map(|read| ChangedSettings {
                 to_reload: read.changed,

@@ -152,6 +152,10 @@ impl Node {
         };
     }
 
+    pub(super) fn is_embedded(&self) -> bool {
+        self.progress().is_embedded
+    }
+
     /// Syncs a read-only node periodically, so that its last-sync time stays recent. Never returns.
     pub(crate) async fn keep_synced(self) {
         loop {

@@ -161,6 +161,7 @@ fn documented_paths_exist() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let guides = std::fs::read_dir(root.join("docs")).unwrap();
     let mut documents: Vec<_> = guides.map(|guide| guide.unwrap().path()).collect();
+    documents.retain(|path| path.is_file());
     documents
         .extend(["README.md", "ARCHITECTURE.md", "CONTRIBUTING.md"].map(|name| root.join(name)));
     let folders = [

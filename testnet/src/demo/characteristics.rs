@@ -6,7 +6,8 @@
 
 use serde_json::Value;
 
-use super::{expect_eq, pluck_strings};
+use super::cast::READER;
+use super::checks::{expect_eq, expect_hit, pluck_strings};
 use crate::content;
 use crate::failure::Failure;
 use crate::step::{StepError, Story, unexpected};
@@ -22,8 +23,6 @@ const AUTHORS: [&str; 5] = [
     "vorpommern-greifswald",
     "luechow-dannenberg",
 ];
-/// The county that runs the queries. It was not funded by the programme.
-const READER: &str = "luechow-dannenberg";
 
 /// A characteristic, the command that demonstrates it, and a check of that command's JSON output.
 struct Characteristic {
@@ -96,7 +95,7 @@ const CHARACTERISTICS: [Characteristic; 10] = [
     },
 ];
 
-/// Publishes the drafts and shows each characteristic, alternating between German and English.
+/// Publishes the drafts and shows each characteristic.
 pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
     for county in AUTHORS {
         let drafts = story.member(county)?.home.join("drafts");
@@ -116,18 +115,14 @@ pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
             .node(county)?
             .json_retrying(&["publish", "--yes", "--no-input"], STALL_MAX)?;
     }
-    for (number, characteristic) in CHARACTERISTICS.iter().enumerate() {
+    for characteristic in &CHARACTERISTICS {
         story
             .node(READER)?
             .poll_until(characteristic.command, STALL_MAX, |output| {
                 (characteristic.check)(output)
                     .map_err(|reason| format!("{}: {reason}", characteristic.name))
             })?;
-        let language = if number % 2 == 0 { "de" } else { "en" };
-        story.show(
-            READER,
-            &[characteristic.command, &["--lang", language]].concat(),
-        )?;
+        story.show(READER, characteristic.command)?;
     }
     for (profile, expected) in [
         ("full", "digitalstrategie"),
@@ -146,10 +141,12 @@ pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
             ));
         }
     }
-    Ok(format!(
-        "{} characteristics, each one real thing, in German and in English; exported for the Land's portal",
-        CHARACTERISTICS.len()
-    ))
+    Ok(story
+        .text(
+            "All ten are signed entries, and can be exported for the data portal of a Land.",
+            "Alle zehn sind signierte Einträge und lassen sich für das Datenportal eines Landes exportieren.",
+        )
+        .to_owned())
 }
 
 fn expect_non_empty(output: &Value, key: &str) -> Result<(), String> {
@@ -160,15 +157,6 @@ fn expect_non_empty(output: &Value, key: &str) -> Result<(), String> {
         Ok(())
     } else {
         Err(format!("nothing in {key}: {output}"))
-    }
-}
-
-fn expect_hit(output: &Value, reference: &str) -> Result<(), String> {
-    let found = pluck_strings(&output["items"], "ref");
-    if found.contains(&reference) {
-        Ok(())
-    } else {
-        Err(format!("{reference} is not among {found:?}"))
     }
 }
 

@@ -1,57 +1,88 @@
-//! Enables and checks the staff web pages of the demo counties.
+//! The closing lines of the demo: the addresses of the pages, and commands to try.
 
 use std::io::{self, Read, Write};
 use std::net::TcpStream;
 
-use super::{READER, REFERENCE};
+use super::cast::{READER, REFERENCE};
 use crate::failure::Failure;
-use crate::home;
-use crate::network::Network;
-use crate::node::Node;
-use crate::ports::ReservedPort;
-use crate::step::{StepError, Story, unexpected};
-use crate::terminal::Terminal;
-use crate::wait::STALL_MAX;
+use crate::step::Story;
+use crate::terminal::Tone;
+use crate::wait::{STALL_MAX, retry};
 
-const SEARCH: &str = "entries?q=kuubu";
-
-pub(super) fn enable(network: &Network) -> Result<(), Failure> {
+/// Checks that all nodes are connected and serve their pages, and returns the closing lines.
+///
+/// # Errors
+///
+/// Fails if a page does not find the demo's entry, or there is no link for editing.
+pub(super) fn ending(story: &Story) -> Result<String, Failure> {
+    let network = &story.network;
+    network.for_each(&network.all(), |member, node| {
+        node.poll_until(&["status"], STALL_MAX, |status| {
+            let is_connected = status["peers"]["connected"].as_u64() > Some(0);
+            is_connected.then_some(()).ok_or("no peers".to_owned())
+        })?;
+        let url = member.page().unwrap_or_default();
+        retry(STALL_MAX, |_| true, || check_search(&url))
+    })?;
+    let web = story.node(READER)?.json(&["web", "--edit"], STALL_MAX)?;
+    let link = web["url"].as_str().ok_or(Failure::MissingField {
+        command: "web --edit",
+        field: "url",
+    })?;
+    let title = |english, german| (story.terminal).paint(Tone::Strong, story.text(english, german));
+    let mut lines = vec![
+        String::new(),
+        title(
+            "Back to today, with Uelzen. The eight nodes keep running. Open a county's page in your browser:",
+            "Zurück ins Heute, mit Uelzen. Die acht Knoten laufen weiter. Öffnen Sie die Seite eines Kreises:",
+        ),
+    ];
     for member in &network.testnet.nodes {
-        let port = ReservedPort::any().map_err(Failure::NoFreePort)?.number();
-        let node = network.node(member);
-        home::set_config(&node, "web.enabled", "true")?;
-        home::set_config(&node, "web.listen", &format!("\"127.0.0.1:{port}\""))?;
+        let url = member.page().unwrap_or_default();
+        lines.push(format!("  {url}  {}", member.name));
     }
-    Ok(())
+    let search = story.text("search volunteers", "suche Bürgerbus");
+    let command = |command: &str, english, german| {
+        format!(
+            "  cargo testnet {command:<41}# {}",
+            story.text(english, german)
+        )
+    };
+    lines.extend([
+        title(
+            "Edit and publish as Lüchow-Dannenberg. This link works once, within an hour:",
+            "Als Lüchow-Dannenberg bearbeiten und veröffentlichen. Der Link gilt einmal und eine Stunde lang:",
+        ),
+        format!("  {link}"),
+        title("Or use the command line:", "Oder auf der Kommandozeile:"),
+        command(
+            &format!("exec {READER} -- web --edit"),
+            "print a new link",
+            "einen neuen Link ausgeben",
+        ),
+        command(
+            &format!("exec coesfeld -- {search}"),
+            "run any command as a county",
+            "jeden Befehl als ein Kreis ausführen",
+        ),
+        command(
+            "down",
+            "stop the nodes and delete their data",
+            "die Knoten beenden und ihre Daten löschen",
+        ),
+    ]);
+    Ok(lines.join("\n"))
 }
 
-pub(super) fn check(story: &mut Story) -> Result<String, StepError> {
-    story.show(READER, &["web"])?;
-    let url = web_url(&story.node(READER)?)?;
-    let page = search(&url).unwrap_or_else(|error| error.to_string());
-    if !page.starts_with("HTTP/1.1 200") || !page.contains(&format!("/entries/{REFERENCE}\"")) {
-        return Err(unexpected(
-            format!("a page that links to {REFERENCE}"),
-            page,
-        ));
+fn check_search(url: &str) -> Result<(), Failure> {
+    let page = search(url).unwrap_or_else(|error| error.to_string());
+    if page.starts_with("HTTP/1.1 200") && page.contains(&format!("/entries/{REFERENCE}\"")) {
+        return Ok(());
     }
-    Ok(format!("{url}{SEARCH} leads to {REFERENCE}"))
-}
-
-/// Prints the URL of each running node.
-pub(super) fn print_urls(terminal: Terminal, network: &Network) {
-    terminal.line("");
-    terminal.line("Open the page of a county in your browser:");
-    for member in &network.testnet.nodes {
-        if let Ok(url) = web_url(&network.node(member)) {
-            terminal.line(&format!("  {url}  {}", member.name));
-        }
-    }
-}
-
-fn web_url(node: &Node) -> Result<String, Failure> {
-    let web = node.json(&["web"], STALL_MAX)?;
-    Ok(web["url"].as_str().unwrap_or_default().to_owned())
+    let status = page.lines().next().unwrap_or_default();
+    Err(Failure::StepsFailed(format!(
+        "finding {REFERENCE} at {url} ({status})"
+    )))
 }
 
 fn search(url: &str) -> io::Result<String> {
@@ -60,7 +91,7 @@ fn search(url: &str) -> io::Result<String> {
     stream.set_read_timeout(Some(STALL_MAX))?;
     write!(
         stream,
-        "GET /{SEARCH} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n"
+        "GET /entries?q=kuubu HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n"
     )?;
     let mut page = String::new();
     stream.read_to_string(&mut page)?;

@@ -1,7 +1,8 @@
 //! Three counties import their inventories, and a fourth sees who uses a product, from whom and at
 //! what price.
 
-use super::{READER, pluck_strings};
+use super::cast::READER;
+use super::checks::pluck_strings;
 use crate::content;
 use crate::failure::Failure;
 use crate::step::{StepError, Story};
@@ -46,10 +47,10 @@ pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
                 Err(format!("{found:?} instead of {expected:?}"))
             }
         })?;
-    story.show(READER, &["search", "E-Akte", "--lang", "de"])?;
-    story.show(READER, &["show", PRODUCT, "--lang", "de"])?;
-    Ok(format!(
-        "{} tables imported; Nextcloud is one solution with {users} users, their prices, an operator and papers to copy",
-        COUNTIES.len()
+    story.show(READER, &["search", "E-Akte"])?;
+    story.show(READER, &["show", PRODUCT])?;
+    Ok(story.text(
+        format!("Nextcloud is one solution with {users} users, their prices, an operator and papers to copy."),
+        format!("Nextcloud ist eine Lösung mit {users} Kreisen, ihren Preisen, einem Betreiber und Unterlagen."),
     ))
 }

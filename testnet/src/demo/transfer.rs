@@ -4,13 +4,13 @@
 use std::fs;
 use std::io::{self, Write};
 use std::path::Path;
-use std::process::Command;
 use std::time::Instant;
 
 use rustix::process::Signal;
 use serde_json::Value;
 
-use super::{AUTHOR, READER};
+use super::cast::{AUTHOR, READER};
+use super::checks::verify_checksums;
 use crate::content;
 use crate::failure::Failure;
 use crate::home::HomeError;
@@ -179,12 +179,13 @@ fn fetch_with_faults(story: &mut Story, to: &Path) -> Result<String, StepError> 
     }
     let adopted = adopt(&node, &arguments, |_, _| ())?;
     let elapsed = started.elapsed().as_secs_f64();
-    verify_checksums(to)?;
+    verify_checksums(to, &to.join("SHA256SUMS"))?;
     let [missing, resumed] = [missing, resumed].map(|bytes| bytes / 1_000_000);
     let [files, holders] =
         ["files", "holders"].map(|key| adopted[key].as_array().map_or(0, Vec::len));
-    Ok(format!(
-        "{files} files: {resumed} MB before kill -9, {missing} MB after, {elapsed:.0} s, from {holders} counties, {AUTHOR} off; sha256sum -c agrees"
+    Ok(story.text(
+        format!("{files} files from {holders} counties in {elapsed:.0} s: {resumed} MB before kill -9, {missing} MB after. sha256sum agrees."),
+        format!("{files} Dateien von {holders} Kreisen in {elapsed:.0} s: {resumed} MB vor kill -9, {missing} MB danach. sha256sum stimmt zu."),
     ))
 }
 
@@ -211,26 +212,6 @@ fn signal(story: &Story, county: &str, signal: Signal) -> Result<(), StepError> 
     }
     .map_err(Failure::from)?;
     Ok(())
-}
-
-/// Verifies the files independently with `sha256sum`.
-fn verify_checksums(folder: &Path) -> Result<(), StepError> {
-    let output = Command::new("sha256sum")
-        .args(["--strict", "--quiet", "-c", "SHA256SUMS"])
-        .current_dir(folder)
-        .output();
-    let output = output.map_err(|source| {
-        Failure::from(HomeError::Io {
-            path: folder.to_owned(),
-            source,
-        })
-    })?;
-    let stderr = String::from_utf8_lossy(&output.stderr);
-    if output.status.success() {
-        Ok(())
-    } else {
-        Err(unexpected("sha256sum to agree", stderr.trim()))
-    }
 }
 
 /// Writes pseudorandom files with no duplicate blocks. The first file contains half of the bytes.

@@ -8,6 +8,7 @@ use kreisnetz_api::failure::Failure;
 
 use kreisnetz_entries::json_schema;
 use kreisnetz_home::config::LoadedConfig;
+use kreisnetz_home::proposals;
 use kreisnetz_home::{VERSIONS_FILE, WITHDRAWN_FOLDER, charter_file, io_failure, is_absent};
 use kreisnetz_replica::index::SYNONYMS_FILE;
 
@@ -25,7 +26,7 @@ pub(super) struct Members {
     pub(super) outside: Vec<String>,
 }
 
-/// Lists the settings, synonyms, versions in use, charter, policy, drafts and conflicts, named by
+/// Lists the settings, synonyms, versions in use, charter, policy, drafts, proposals and conflicts, named by
 /// their paths relative to the home. Symlinks are not followed and are reported in `outside`.
 ///
 /// # Errors
@@ -38,6 +39,7 @@ pub(super) fn list_members(loaded: &LoadedConfig) -> Result<Members, Failure> {
         Path::new("config.toml"),
         Path::new(SYNONYMS_FILE),
         Path::new(VERSIONS_FILE),
+        Path::new(kreisnetz_home::searches::FILE_NAME),
         Path::new(charter_file::FILE_NAME),
         &node.policy_file,
     ] {
@@ -51,6 +53,8 @@ pub(super) fn list_members(loaded: &LoadedConfig) -> Result<Members, Failure> {
         None => members.outside.push(node.drafts.display().to_string()),
     }
     add(home.join("conflicts"), "conflicts".to_owned(), &mut members)?;
+    let name = proposals::FOLDER;
+    add(home.join(name), name.to_owned(), &mut members)?;
     Ok(members)
 }
 
@@ -81,7 +85,13 @@ fn add_folder(folder: &Path, name: &str, members: &mut Members) -> Result<(), Fa
             continue;
         };
         // The node writes the schemas again when it starts.
-        if part != WITHDRAWN_FOLDER && part != json_schema::FOLDER {
+        if ![
+            WITHDRAWN_FOLDER,
+            json_schema::FOLDER,
+            proposals::INCOMING_FOLDER,
+        ]
+        .contains(&part)
+        {
             let name = format!("{name}/{part}");
             add(path, name, members)?;
         }

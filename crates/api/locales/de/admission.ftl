@@ -15,19 +15,19 @@ vouch-next = Weiter: kreisnetz anbieter zeigen { $name }
 column-counts = Zählt
 column-vouches = Bürgschaften
 counts-yes = ja
-counts-unknown = noch nicht: Kennung hier nicht bekannt
-counts-mismatch = nein: die Kennung hat einen anderen Schlüssel
+counts-unknown = noch nicht: Identität hier nicht bekannt
+counts-mismatch = nein: die Identität hat einen anderen AGS
 
 pending-none = Kein Kreis wartet auf Aufnahme.
-pending-unnamed = eine Kennung, die hier noch nicht bekannt ist
+pending-unnamed = eine Identität, die hier noch nicht bekannt ist
 pending-state = Zustand
 pending-lacks = Es fehlt
 pending-voucher = Bürge
 pending-next = Weiter: { $command }
-pending-rival = Eine andere Kennung mit diesem AGS ist Mitglied. Eine Bürgschaft für diese kommt nur in Betracht, wenn der Kreis selbst sie Ihnen als seine neue Kennung nennt.
+pending-rival = Eine andere Identität mit diesem AGS ist Mitglied. Eine Bürgschaft für diese kommt nur in Betracht, wenn der Kreis selbst sie Ihnen als seine neue Identität nennt.
 standing-pending = nicht aufgenommen
 standing-lapsed = kein Mitglied mehr; der Katalog ist ausgeblendet und bleibt bis zu einem Jahr gespeichert
-standing-replaced = kein Mitglied mehr; eine andere Kennung ist an seine Stelle getreten
+standing-replaced = kein Mitglied mehr; eine andere Identität ist an seine Stelle getreten
 standing-blocked = hier durch die lokale Regel gesperrt
 standing-unknown = eine Bürgschaft liegt vor; die Identität wird noch abgerufen
 lack-counties =
@@ -59,7 +59,7 @@ trust-would = Vorschau: Die Regel wird in { $file } eingetragen. Es wurde nichts
 
 error-usage-vouch_self = Für sich selbst oder den eigenen AGS können Sie weder bürgen noch eine Regel eintragen
 error-usage-vouch_class = Nur Kreise können bürgen, Gemeinden und Partner nicht
-error-not_found-identity = Unter dem Namen „{ $county }“ ist hier keine Kennung bekannt
+error-not_found-identity = Unter dem Namen „{ $county }“ ist hier keine Identität bekannt
 hint-not_found-identity =
     den Befehl aus der E-Mail verwenden; er enthält die Kennung
     der Knoten meldet sich, sobald er verbunden ist: kreisnetz pending
@@ -83,7 +83,7 @@ error-not_found-vouch = Sie bürgen nicht für { $county }
 hint-not_found-vouch = Ihre Bürgschaften: kreisnetz vouch
 
 
-vouch-replaces = Damit endet Ihre Bürgschaft für die bisherige Kennung dieses AGS: { $id }
+vouch-replaces = Damit endet Ihre Bürgschaft für die bisherige Identität dieses AGS: { $id }
 lapsing =
     { $count ->
         [one] Dadurch verliert 1 Anbieter die Mitgliedschaft; seine
@@ -125,7 +125,7 @@ join-ask =
         [one] Bitten Sie dieses Mitglied um eine Bürgschaft:
        *[other] Bitten Sie diese Mitglieder um eine Bürgschaft. Nötig sind drei aus zwei Ländern, empfohlen fünf:
     }
-join-no-mailbox = Postfach: siehe Internetauftritt
+join-no-mailbox = Postfach: siehe Internetseite
 join-notified = Ihre Anfrage liegt dem Knoten vor
 join-not-notified = Knoten nicht erreicht; die E-Mail genügt
 join-send = Versenden Sie diese E-Mail. Sie steht auch in { $file }
@@ -154,5 +154,5 @@ join-mail-closing =
 error-import_invalid-application = Die Bitte um Bürgschaft ist unvollständig, verändert oder für ein anderes Netz bestimmt
 hint-import_invalid-application = den ganzen Befehl aus der E-Mail kopieren, mit beiden Anführungszeichen
 inbox-what-vouch_request = Bitte um Bürgschaft
-inbox-vouch-request = Eine Identität mit dem Namen { $name } bittet um Ihre Bürgschaft. Den Namen kann jeder angeben: Rufen Sie die Nummer aus dem offiziellen Internetauftritt an und vergleichen Sie die Prüfziffern { $digits }
+inbox-vouch-request = Eine Identität mit dem Namen { $name } bittet um Ihre Bürgschaft. Den Namen kann jeder angeben: Rufen Sie die Nummer von der amtlichen Internetseite an und vergleichen Sie die Prüfziffern { $digits }
 warning-inbox_requests = Weitere Bitten um Bürgschaft: { $where }. Alle zeigt kreisnetz aufnahme

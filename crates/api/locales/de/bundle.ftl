@@ -1,7 +1,7 @@
 # Bündel: was geschrieben, was übernommen wird, und warum ein Katalog nicht.
 
 error-usage-publiccode_software = { $ref } ist keine Software
-error-usage-publiccode_repository = { $ref } nennt kein Quelltextverzeichnis, das publiccode.yml verlangt
+error-usage-publiccode_repository = { $ref } nennt keine Adresse des Quelltexts, die publiccode.yml verlangt
 error-usage-publiccode_contractor = { $ref } wird vertraglich gepflegt, nennt aber keine Einrichtung oder kein Vertragsende
 error-usage-publiccode_contact = Weder { $ref } noch der Anbieter nennt eine Kontaktstelle
 error-usage-publiccode_language = { $ref } nennt seine Sprachen nicht mit Kürzeln wie de oder en
@@ -59,7 +59,7 @@ import-altered = die Datei wurde nachträglich verändert; übernommen wurden nu
 import-next = Weiter: derselbe Befehl ohne --check
 
 refused-encoding_invalid = das Datenformat ist ungültig
-refused-unknown_version = er braucht ein neueres kreisnetz
+refused-unknown_version = er erfordert eine neuere Version von kreisnetz
 refused-network_mismatch = er gehört zu einem anderen Netz
 refused-not_admitted = sein Anbieter ist nicht aufgenommen
 refused-signature_invalid = die Signatur stammt nicht vom Anbieter
@@ -79,7 +79,7 @@ error-network_mismatch-bundle = Das Bündel gehört zum Netz { $bundle }, dieser
 error-not_found-snapshot = Dieser Knoten hat keinen Katalog von { $publisher } aus der Zeit vor einer Löschung am oder nach dem { $day }
 hint-not_found-snapshot = einen früheren Tag angeben oder ein anderes Mitglied fragen; der Katalog wird 30 Tage aufbewahrt
 error-usage-before_erasure = --before-erasure erfordert einen Tag wie 2027-03-15 und genau einen --publisher
-error-not_found-catalogs = Es gibt noch keinen Katalog zum Ausgeben
+error-not_found-catalogs = Es gibt noch keinen Katalog, der sich exportieren ließe
 error-store_damaged-export = Der Export wurde abgebrochen; der Grund steht im Protokoll des Knotens
 hint-exists-yes = mit --yes ersetzen
 hint-import_invalid-bundle =

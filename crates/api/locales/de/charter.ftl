@@ -47,7 +47,7 @@ check-charter_rival = Treuhänder haben auch eine konkurrierende Fassung { $vers
 check-charter_rival-hint = die Treuhänder verständigen; ihre nächste Fassung löst beide ab: kreisnetz hilfe charter_rival
 help-check-charter_rival = Zwei Fassungen der Satzung lösen dieselbe Fassung ab, und beide haben eine Mehrheit. Jeder Knoten behält die zuerst erhaltene. Ein Treuhänder entwirft mit kreisnetz satzung vorschlagen -o DATEI eine Fassung, die beide ablöst. Gesperrte Einträge beider Fassungen bleiben gesperrt. Eine Sperre, die nur die andere Fassung enthält, hebt --unblock auf; das ist nur unbedenklich, wenn kein Knoten jene Fassung übernommen hat. Die neue Fassung wird von den Treuhändern beider Fassungen unterzeichnet. Wirken die der anderen nicht mit, übernehmen Sie sie mit --without-majority.
 check-entry_blocked = Die Satzung sperrt Ihre Einträge: { $names }
-check-entry_blocked-hint = kreisnetz zurückziehen { $first } --reason legal
+check-entry_blocked-hint = kreisnetz zurückziehen { $first } --reason rechtlich
 help-check-entry_blocked = Die Mehrheit der Treuhänder hat diese Einträge gesperrt; alle Knoten haben sie gelöscht. Die Sperre ist endgültig. Erfragen Sie den Grund bei einem Treuhänder und ziehen Sie die Einträge zurück. Ein berichtigter Eintrag benötigt einen anderen Namen.
 
 error-import_invalid-charter = { $file } ist keine Satzungsdatei: { $why }
@@ -108,7 +108,7 @@ hint-usage-charter_few = weitere mit --trustee KREIS angeben, oder mit --trustee
 found-address = Hostname, unter dem andere diesen Knoten erreichen (leer, wenn nicht erreichbar):
 found-send = Senden Sie diese Datei an die anderen Gründungskreise. Sie enthält nichts Geheimes: { $file }
 warning-founder_private = { $where } ist eine private Adresse. Kreise außerhalb Ihres eigenen Netzes erreichen sie nicht
-found-go-on = Jeder Gründungskreis führt diesen Befehl mit denselben Dateien aus. Rufen Sie die anderen unter der Nummer aus deren offiziellem Internetauftritt an. Sehen alle diese Prüfziffern der Satzung? [j/N]
+found-go-on = Jeder Gründungskreis führt diesen Befehl mit denselben Dateien aus. Rufen Sie die anderen unter der Nummer von deren amtlicher Internetseite an. Sehen alle diese Prüfziffern der Satzung? [j/N]
 found-done = Das Netz ist gegründet.
 found-private = Hinweis: network.private_ranges erlaubt jetzt die privaten Adressen der Gründungskreise: { $addresses }
 found-invitation = Sobald der Knoten eines Gründungskreises läuft, können andere so suchen und beitreten:

@@ -14,7 +14,7 @@ connect-done = Netz „{ $network }“: { $counts }, Signaturen geprüft
 connect-would = Das Netz „{ $network }“ wurde gefunden; nichts wurde gespeichert
 connect-digits = Prüfziffern der Satzung: { $digits }
 connect-compare = Die Satzung ist nur so vertrauenswürdig wie die Seite oder Datei, aus der sie stammt. Gleichen Sie im Zweifel die Prüfziffern mit einem Mitglied ab.
-connect-private = Die Einladung nennt interne Adressen, die Kreisnetz sonst nicht anwählt. Verbindungen dorthin sind jetzt erlaubt: { $ranges } (Einstellung network.private_ranges)
+connect-private = Die Einladung nennt interne Adressen, die kreisnetz sonst nicht anwählt. Verbindungen dorthin sind jetzt erlaubt: { $ranges } (Einstellung network.private_ranges)
 connect-next = Weiter: kreisnetz suche WORT · kreisnetz liste · kreisnetz web
 sync-done =
     { $updated ->

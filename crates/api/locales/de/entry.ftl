@@ -35,10 +35,11 @@ heading-results = Erfahrung
 heading-contact = Kontakt
 heading-topics = Handlungsfeld
 heading-measures = Maßnahmen
+measure-budget = Budget { $amount }
 heading-matches = Dazu passt
 heading-fields-of-use = Einsatzgebiete
-heading-similar = Ähnlich sind
-heading-size = Gegenüber uns
+heading-similar = Ähnliche Kreise
+heading-size = Im Vergleich
 heading-adopter = Nachnutzung in { $name }
 
 money = { $amount }{"\u00A0"}€
@@ -100,14 +101,14 @@ use-ended =
     { $count ->
         [one] 1 Kreis hat
        *[other] { $count } Kreise haben
-    } aufgehört
+    } die Nutzung beendet
 course-on = { $stage } am { $day }
 course-running = in { $stage } seit { $day }
 course-since = { $stage } seit { $day }
 course-from = { $stage } ab { $day }
 course-replaced = ersetzt durch { $ref }
 ask-closest = { $name } (uns am ähnlichsten): { $office }
-ask-adopter = { $name } (nutzt es nach): { $office }
+ask-adopter = { $name } (Nachnutzer): { $office }
 ask-publisher = { $name }: { $office }
 ask-maker = der Hersteller, über { $url }
 ask-office = { $office }
@@ -128,17 +129,17 @@ finding-more =
        *[other] { $count } weitere Berichte aus { $name } sind
     } hier nicht aufgeführt.
 finding-none = kein Bericht über eine Erprobung oder Evaluation im Netz
-finding-unproven = Dass es im Einsatz ist, sagt bisher nur der Anbieter.
+finding-unproven = Der Einsatz ist bisher nur durch den Anbieter belegt.
 
 match-none = bisher nichts gefunden
 match-solution = Lösung „{ $title }“ ({ $name })
 match-product = Produkt „{ $title }“ (gemeldet von { $name })
-match-offer = Angebot „{ $title }“ ({ $name })
-match-request = Gesuch „{ $title }“ ({ $name })
-match-measure = Vorhaben „{ $title }“ ({ $name })
+match-offer = Hilfsangebot „{ $title }“ ({ $name })
+match-request = Hilfegesuch „{ $title }“ ({ $name })
+match-measure = Maßnahme „{ $title }“ ({ $name })
 need-names = Gesucht von { $names }
 heading-joined = Auch gesucht von
-heading-joins = Gemeinsames Gesuch
+heading-joins = Gemeinsamer Bedarf
 similar-uses = nutzt { $refs }
 ratio-population-less = { $percent }{"\u00A0"}% der Einwohner
 ratio-population-same = fast gleich viele Einwohner
@@ -155,11 +156,11 @@ next-subject = kreisnetz zeige { $other }
 next-adopters = kreisnetz nachnutzer { $ref }
 next-ended = kreisnetz nachnutzer { $ref } --all
 next-compare = kreisnetz vergleiche { $ref } { $other }
-next-paper = kreisnetz vorlage { $ref } -o vorlage.html
+next-paper = kreisnetz vorlage { $ref } -o vorlage.docx
 next-adopt = kreisnetz nachnutzen { $ref }
 next-join = kreisnetz entwurf anschließen { $ref }
 
-compared-common = Überall gleich: { $facts }.
+compared-common = Bei allen gleich: { $facts }.
 compared-counties =
     { $count ->
         [0] kein Kreis
@@ -171,7 +172,7 @@ compare-title = Lösung
 compare-publisher = Kreis
 compare-in_use = Nutzung
 compare-used_by = Genutzt von
-compare-like_mine = Uns ähnliche Nutzer
+compare-like_mine = Uns ähnliche Nachnutzer
 compare-five_years = In fünf Jahren laut Anbieter
 compare-once = Einmalig laut Anbieter
 compare-year = Kosten im Jahr laut Anbieter
@@ -194,8 +195,8 @@ sheet-five-years-min = In fünf Jahren, von (€)
 sheet-five-years-max = In fünf Jahren, bis (€)
 sheet-five-years-median = In fünf Jahren, Median (€)
 sheet-costs = Kosten im Einzelnen
-sheet-sureness = Der Betrag ist
-sheet-year-sureness = Der Jahresbetrag ist
+sheet-sureness = Grundlage des Betrags
+sheet-year-sureness = Grundlage des Jahresbetrags
 sheet-days = Personentage
 sheet-users = Nutzende Kreise
 sheet-latest = Neueste Version

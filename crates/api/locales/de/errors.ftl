@@ -66,7 +66,7 @@ error-usage-stage = Ein Wechsel von „{ TERM($before, of: "stage") }“ zu „{
 error-usage-slug = „{ $value }“ ist als Name nicht zulässig; erlaubt sind a bis z, Ziffern und Bindestriche, etwa rufbus-app
 error-usage-own_entry = { $ref } ist Ihr eigener Eintrag; nachnutzen können Sie nur Einträge anderer Anbieter
 error-usage-compare_number = Vergleichen lassen sich 2 bis 6 Einträge, nicht { $number }
-error-usage-table_ending = Tabellen werden als .xlsx geschrieben, das auch LibreOffice öffnet, oder als .csv, nicht als { $value }
+error-usage-table_ending = Tabellen werden als .xlsx geschrieben, das auch LibreOffice öffnet, nicht als { $value }
 error-usage-compare_kinds = Einträge dieser Arten lassen sich nicht miteinander vergleichen: { TERM($kinds, of: "kind") }
 error-usage-not_adoptable = { $ref } ist ein Eintrag der Art { TERM($kind, of: "kind") } und lässt sich nicht nachnutzen
 error-usage-body = Der Inhalt der Anfrage ist ungültig: { $what }
@@ -123,8 +123,8 @@ error-expectation_failed-expected = Der Katalog steht bei Nr. { $actual }, nicht
 error-expectation_failed-shown = Der Inhalt hat sich seit der Vorschau geändert; es wurde nichts signiert
 error-expectation_failed-alarm = Die Liste der Stände, die dieser Rechner nicht signiert hat, hat sich geändert; es wurde nichts bestätigt
 
-error-already_initialised = Im Ordner ist schon eine Identität
-error-already_initialised-home = In { $home } ist schon die Identität von { $publisher }
+error-already_initialised = Der Ordner enthält bereits eine Identität
+error-already_initialised-home = { $home } enthält bereits die Identität von { $publisher }
 
 error-home_in_use = Ein anderer Prozess arbeitet mit diesem Ordner
 error-home_in_use-home = Ein anderer Prozess arbeitet mit { $home }
@@ -132,7 +132,7 @@ error-home_in_use-home = Ein anderer Prozess arbeitet mit { $home }
 error-address_in_use = Die Adresse ist belegt
 error-address_in_use-address = { $address } ist belegt
 
-error-exists = Das gibt es schon
+error-exists = Der Name ist bereits vergeben
 error-exists-path = { $path } gibt es schon
 error-exists-ref = { $ref } gibt es schon
 error-exists-entry = Der Katalog hat schon einen anderen Eintrag { $ref }
@@ -191,7 +191,7 @@ error-config_invalid-proxy_password = { $path }: Die erste Zeile muss Name:Kennw
 error-config_invalid-policy_file = Die lokale Regeldatei { $path } ist ungültig: { $why }
 error-config_invalid-key_file = { $file } ist kein Schlüssel dieses Knotens: { $why }
 error-config_invalid-key_log = { $key } ist gesetzt; damit würden die Sitzungsschlüssel in eine Datei geschrieben
-error-config_invalid-no_socket = { $key }: Unter { $path } liegt schon etwas anderes; es blieb unberührt
+error-config_invalid-no_socket = { $key }: Unter { $path } liegt bereits eine andere Datei; sie wurde nicht verändert
 error-config_invalid-socket = { $key }: Unter { $path } lässt sich kein Socket anlegen
 error-config_invalid-value = { $key } kann nicht { $value } sein
 error-config_invalid-listen = Der Knoten kann keine Verbindungen annehmen: { $why }
@@ -280,3 +280,5 @@ error-migration_needed = Die Datenbank stammt von einer älteren Version
 error-interrupted = Abgebrochen. Was bereits erledigt war, bleibt erhalten.
 
 error-terminated = Vom System beendet
+error-usage-join_closed = { $ref } ist kein offenes Hilfegesuch. Die offenen nennt: kreisnetz liste --kind Hilfegesuch
+error-usage-join_own = Sie suchen das bereits mit { $ref }. Ändern Sie bei Bedarf diesen Eintrag.

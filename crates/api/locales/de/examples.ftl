@@ -63,8 +63,8 @@ help-examples-compare =
     kreisnetz vergleiche 1 3 -o vergleich.xlsx
 
 help-examples-paper =
-    kreisnetz vorlage 1 3 -o vorlage.html
-    kreisnetz vorlage --search Abfallkalender -o vermerk.doc
+    kreisnetz vorlage 1 3 -o vorlage.docx
+    kreisnetz vorlage --search Abfallkalender -o vermerk.docx
 
 help-examples-inbox =
     kreisnetz posteingang

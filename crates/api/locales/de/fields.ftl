@@ -33,7 +33,7 @@ label-need = Gesucht
 label-nodes = Knoten
 label-operating_model = Betrieb
 label-operating_models = Betrieb
-label-outcome = Folgen
+label-outcome = Umsetzung
 label-participants = Teilnahme
 label-participation-audience = Gefragt sind
 label-position = Lage
@@ -46,7 +46,7 @@ label-question = Frage
 label-ratings = Bewertung
 label-recommendation = Fazit
 label-regions = Regionen
-label-reply_to = Antwort auf
+label-reply_to = Stellungnahme zu
 label-requirements = Voraussetzungen
 label-responses = Rücklauf
 label-rural_only = Gilt
@@ -73,6 +73,16 @@ language-name =
         [nl] Niederländisch
         [pl] Polnisch
        *[other] { $tag }
+    }
+platform-name =
+    { $tag ->
+        [web] Webbrowser
+        [android] Android
+        [ios] iOS
+        [linux] Linux
+        [mac] macOS
+        [windows] Windows
+       *[other] „{ $tag }“
     }
 
 phrase-area_km2 = { $value } km²
@@ -135,9 +145,9 @@ phrase-rural_only =
         [true] nur
        *[false] nicht nur
     } für ländliche Räume
-phrase-software-platforms = läuft auf der Plattform { $value }
-phrase-software-categories = aus dem Bereich { $value }
-phrase-software-scopes = für { $value }
+phrase-software-platforms = verfügbar für { $value }
+phrase-software-categories = Einsatzgebiet { $value }
+phrase-software-scopes = Aufgabenbereich { $value }
 phrase-software-languages = auf { $value }
 phrase-software-localisation_ready =
     { $raw ->

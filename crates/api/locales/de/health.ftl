@@ -16,7 +16,7 @@ check-foreign_head =
        *[other] { $count } Stände wurden
     } mit dem Schlüssel dieses Kreises signiert, aber nicht auf diesem Rechner. Hat niemand diesen Rechner zurückgesetzt oder kopiert, ist der Schlüssel gestohlen: den Knoten anhalten und kreisnetz recover ausführen
 check-foreign_head-hint = andernfalls: kreisnetz acknowledge
-check-silent = der eigene Katalog wurde zuletzt am { $day } signiert; bei den anderen gilt dieser Kreis als verstummt
+check-silent = der eigene Katalog wurde zuletzt am { $day } signiert; bei den anderen gilt dieser Kreis als inaktiv
 check-silent-hint = der Knoten signiert ihn neu, sobald er einen anderen Knoten erreicht hat: kreisnetz peers
 check-clock_off = die Uhr dieses Rechners zeigt { $own }, bei den anderen Kreisen ist es { $others }
 check-clock_off-hint = die Uhr nach einem Zeitserver stellen: sudo timedatectl set-ntp true
@@ -64,7 +64,7 @@ check-not_admitted =
     { $cause ->
         [charter] die Satzung sperrt diesen Anbieter
         [unfounded] das Netz ist noch nicht gegründet
-        [rival] Mitglied mit diesem AGS ist eine andere Kennung
+        [rival] Mitglied mit diesem AGS ist eine andere Identität
         [stopped] nach dem hier gespeicherten Stand ist dieser Anbieter kein Mitglied, weil Bürgschaften fehlen
        *[vouches] dieser Anbieter ist kein Mitglied, weil Bürgschaften fehlen
     }; andere sehen den Katalog nicht
@@ -83,7 +83,7 @@ check-upgrade_needed-hint = eine neuere Version von kreisnetz installieren
 check-few_copies = weniger als drei bestätigte Kopien der Dateien von { $names } (Einträge insgesamt: { $count })
 check-few_copies-hint = diesen Knoten laufen lassen und sichern; kreisnetz doctor zeigt, ob er andere erreicht, kreisnetz zeige { $first } die Kopien
 check-files_unconfirmed = bei Ihnen im Einsatz, aber womöglich mit einem gestohlenen Schlüssel veröffentlicht: die Dateien von { $names }
-check-files_unconfirmed-hint = beim Anbieter nachfragen; dann kreisnetz nachnutzen { $first } mit --update oder --stage ended
+check-files_unconfirmed-hint = beim Anbieter nachfragen; dann kreisnetz nachnutzen { $first } mit --update oder --stage beendet
 
 # Teile des Knotens, wie ein ausgefallener genannt wird.
 part-storage = die Datenbank
@@ -101,4 +101,4 @@ part-log = das Protokoll
 check-files_lost = der Knoten läuft, aber diese Dateien liegen nicht mehr an ihrem Platz oder wurden ausgetauscht: { $files }; er arbeitet nur noch zum Teil, und der nächste Start scheitert
 check-files_lost-hint = die Dateien wiederherstellen und den Knoten neu starten; wenn es sie nicht mehr gibt: kreisnetz hilfe backup
 check-disputed = zwei Mitglieder beanspruchen den AGS von { $names }
-check-disputed-hint = die echte Kennung am Telefon klären: kreisnetz anbieter zeigen { $first }
+check-disputed-hint = die echte Identität am Telefon klären: kreisnetz anbieter zeigen { $first }

@@ -83,7 +83,8 @@ help-command-doctor =
     Prüft Proxy, Namensauflösung, TCP, UDP und HTTPS, das Zertifikat, große
     Anfragen, späte Antworten und die Uhr, dazu die Prüfungen von `status`. Das
     Ergebnis können Sie an Ihr Rechenzentrum weiterleiten. Es genügt, wenn eine
-    Verbindungsart funktioniert.
+    Verbindungsart funktioniert. Ist mail.relay gesetzt, wird eine Testnachricht
+    gesendet, außer mit ADRESSE, DATEI oder --pre.
 
     ADRESSE ist https://kreisnetz.landkreis-x.de oder 203.0.113.10:4480, DATEI eine
     Satzung; sonst werden die Adressen geprüft, die der Knoten kennt.
@@ -137,6 +138,7 @@ help-command-draft =
         --topic FELD       das Handlungsfeld, etwa Ehrenamt oder Verkehr
       anschließen, join EINTRAG
                            „Das brauchen wir auch“ zu einem Hilfegesuch
+        --as NAME          unter einem anderen Namen
       bearbeiten, edit NAME
                            in $VISUAL oder $EDITOR öffnen und danach prüfen; für eine
                            neue Version `version` und `release_notes` ändern
@@ -148,17 +150,11 @@ help-command-draft =
                            spiegelt alle publiccode.yml eines Ordners oder
                            Archivs (tar, tar.gz, zip), etwa aus openCode;
                            mit derselben QUELLE wird der Stand aktualisiert
-      übernehmen, take NAME
-                           macht einen Vorschlag aus dem Formular zum Entwurf;
-                           mit --dry-run wird er nur gezeigt
-        --as NAME          unter einem anderen Namen
-      verwerfen, discard NAME
-                           löscht einen Vorschlag; „liste“ nennt alle offenen
 
 help-command-search =
     kreisnetz suche WORT…: findet Einträge, mit deutschen und englischen Wortformen
 
-      -o liste.xlsx        für Excel und LibreOffice, auch als .csv
+      -o liste.xlsx        für Excel und LibreOffice
       --kind ART           Baustein, Dienst … oder asset, service
       --topic FELD         Handlungsfeld: "Energie und Klima" oder energy-climate
       --land LAND          Niedersachsen, NI oder 03
@@ -171,7 +167,7 @@ help-command-search =
                            year, audience, actor_type … (alle: --json)
       --has files,cost,evaluation
       --since 1y           geändert seit: 1y, "3 Monate" oder 01.03.2026
-      --all                auch abgelaufene Angebote, Gesuche und Aufrufe
+      --all                auch Einträge, deren Frist abgelaufen ist
       --sort relevance|fresh|adopters|similar   similar: in ähnlichen Kreisen
       --limit 20           Höchstzahl der Treffer; --offset N überspringt N
       --fail-empty         Code 4, wenn nichts gefunden wurde
@@ -270,7 +266,7 @@ help-command-compare =
 
       --all                alle Zeilen, auch wenn sie nicht ins Fenster passen
       --only-diff          nur Zeilen, die sich unterscheiden
-      -o vergleich.xlsx    für Excel und LibreOffice, auch als .csv
+      -o vergleich.xlsx    für Excel und LibreOffice
       --csv                nach stdout mit Kommas (RFC 4180), für Programme
 
 help-command-inbox =
@@ -297,20 +293,20 @@ help-command-watch =
 help-command-adoptions =
     kreisnetz nachnutzungen: was Ihr Kreis nachnutzt
 
-      -o liste.xlsx        für Excel und LibreOffice, auch als .csv
+      -o liste.xlsx        für Excel und LibreOffice
       --newer              nur solche mit einer neueren Version
       --stage STUFE        nur auf dieser Stufe
 
 help-command-adopters =
     kreisnetz nachnutzer EINTRAG: wer ihn nutzt, und auf welcher Stufe
 
-      -o liste.xlsx        für Excel und LibreOffice, auch als .csv
+      -o liste.xlsx        für Excel und LibreOffice
       --all                auch beendete Nachnutzungen
 
 help-command-publisher =
     kreisnetz anbieter zeigen KREIS: Identität, Katalogstände, Auffälligkeiten
 
-    KREIS ist ein Kürzel, ein AGS, ein Name oder eine Id; self ist der eigene.
+    KREIS ist ein Kurzname, AGS, Name oder eine Kennung; self ist der eigene.
     Zwei Stände mit derselben Nummer: GET /v1/publishers/KREIS/conflict.
     Auf Englisch heißt der Befehl publisher show.
 
@@ -358,7 +354,7 @@ help-command-vouch =
     Ohne KREIS listet es Ihre Bürgschaften auf. Sonst zeigt es beide Prüfziffern,
     fragt, ob sie am Telefon verglichen wurden, und veröffentlicht die
     Bürgschaft. Sie gilt bis zur Rücknahme und ersetzt Ihre Bürgschaft für eine
-    frühere Kennung desselben AGS. Wer dadurch ausscheidet, wird vorher genannt.
+    frühere Identität desselben AGS. Wer dadurch ausscheidet, wird vorher genannt.
     Höchstens: 24 Kreise und Partner, dazu 300 eigene Gemeinden.
 
       --method WEG         telefonisch (Vorgabe), Brief oder persönlich
@@ -427,7 +423,7 @@ help-command-export =
       --topic --land --licence --adopted-by --min-adopters --has --where --since
       --all --sort --limit --offset --fail-empty
 
-      -o treffer.xlsx      für Excel und LibreOffice, auch als .csv; ohne -o
+      -o treffer.xlsx      für Excel und LibreOffice; ohne -o oder als .csv
                            mit Kommas (RFC 4180), für Programme. Über 10 000
                            Treffer stehen nach Anbietern geordnet.
 
@@ -486,8 +482,7 @@ help-command-paper =
     ergänzen Sie. Nach einer Suche genügen die Nummern der Treffer. Ein Bericht
     steht dabei für seine Lösung, ein Dienst für die Software, mit der er läuft.
 
-      -o vorlage.html      für Browser, Word und LibreOffice
-      -o vorlage.doc       dasselbe; ein Doppelklick öffnet die Textverarbeitung
+      -o vorlage.docx      für Word und LibreOffice
       -o vorlage.md        als Markdown; ohne -o auf den Bildschirm
       --search WORT…       stattdessen ein datierter Vermerk über diese Suche
                            für die Akte, auch ohne Treffer
@@ -513,6 +508,7 @@ help-command-web =
     kreisnetz web: nennt die Adresse der Seite für alle Beschäftigten
 
       --open               im Browser öffnen (BROWSER, sonst xdg-open)
+      --edit               Einmal-Link zum Bearbeiten, Freigeben und Veröffentlichen
 
     Läuft kein Knoten, zeigt der Befehl die Seite auf diesem Rechner bis Strg+C.
     Im Knoten einschalten: kreisnetz config set web.enabled true, dann den Knoten
@@ -602,7 +598,7 @@ help-topic-reachability =
     nennt, und nur veröffentlicht, wenn network.external sie außerdem nennt.
 
     Kreise, aus deren Netz nur HTTPS hinausführt, erreichen Ihren Knoten über Ihren
-    Webserver: network.https_listen, beschrieben in docs/operating.md.
+    Webserver: network.https_listen, beschrieben in docs/running.md.
 
 help-topic-recovery =
     Wiederherstellung

@@ -4,7 +4,7 @@ hint-not_ready = kreisnetz status
 hint-usage = kreisnetz hilfe
 hint-usage-nearest = meinten Sie „{ $nearest }“?
 hint-usage-command = kreisnetz hilfe { $command }
-hint-usage-vouch_draft = kreisnetz buergen KREIS
+hint-usage-vouch_draft = kreisnetz bürgen KREIS
 hint-usage-row = suchen Sie erneut (die Nummern gelten zehn Minuten), oder nennen Sie den Eintrag als kreis/name
 hint-usage-wrong_proxy = zum Beispiel --proxy http://proxy.intern:3128; möglich sind auch env und none
 hint-unknown_command = kreisnetz hilfe
@@ -44,7 +44,7 @@ hint-address_in_use = das andere Programm beenden oder einen anderen Port wähle
 hint-exists = anderen Namen wählen oder das Vorhandene bearbeiten
 hint-vouch_limit =
     bitten Sie einen anderen Kreis zu bürgen, oder nehmen Sie eine Bürgschaft
-    zurück: kreisnetz buergen KREIS --withdraw
+    zurück: kreisnetz bürgen KREIS --withdraw
 hint-recalled =
     fragen Sie den Anbieter; der Kontakt steht in der Anzeige
     trotzdem nachnutzen: --despite-recall
@@ -85,7 +85,7 @@ hint-permission_denied-mode = chmod 600 { $path }
 hint-permission_denied-owner =
     sudo systemctl start kreisnetz
     sudo -u { $owner } kreisnetz run
-hint-permission_denied-system = Die Einstellungen des Rechners gehören root: sudo kreisnetz config set --system …
+hint-permission_denied-system = die Einstellungen des Rechners gehören root: sudo kreisnetz config set --system …
 hint-permission_denied-runs_as = dieser Befehl läuft als { $runs_as }, dem Eigentümer der Daten des Knotens, auch wenn root ihn aufruft: { $runs_as } braucht Zugriff auf die Datei oder den Ordner (chown { $runs_as }, bei einem FAT-Stick mount -o uid={ $runs_as }); /root ist dafür ungeeignet
 hint-signature_invalid = aus anderer Quelle noch einmal holen
 hint-hash_mismatch = später wiederholen, wenn mehr Knoten erreichbar sind

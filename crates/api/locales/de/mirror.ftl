@@ -12,7 +12,7 @@ hint-usage-publiccode_mirrored = die Datei des Herstellers finden Sie unter { $r
 ## The report of an import
 
 mirror-new = Neu:
-mirror-more = und { $count } mehr (vollständige Liste mit --json)
+mirror-more = und { $count } weitere (vollständige Liste mit --json)
 mirror-changed = Geändert:
 mirror-kept = Ihre eigenen Angaben bleiben erhalten; nicht übernommen wurde:
 mirror-delisted = Nicht mehr geführt; entfällt nach dem Veröffentlichen in der Suche:
@@ -74,7 +74,7 @@ hint-too_large-collection =
 
 solution-product = Produkt
 solution-vendor = Hersteller: { $vendor }
-solution-keywords = Zweck, Stichworte
+solution-keywords = Schlagwörter
 solution-addresses = Adresse nicht bestätigt: { $addresses }
 solution-address-by = { $url } laut { $names }
 solution-origin = Produkt, Angaben von { $name }
@@ -101,7 +101,7 @@ web-like = Was nutzen ähnliche Kreise?
 web-like-label = Kreis oder kreisfreie Stadt
 web-like-button = Anzeigen
 web-like-filter = Kreise wie { $value }
-web-like-own = Kreise wie unserer
+web-like-own = Kreise wie unser Kreis
 web-stated-by = Angaben von
 web-products = Produkte
 error-missing_input-like = Dieser Datenordner gehört zu keinem Kreis; für „ähnliche“ fehlt daher der Kreis

@@ -10,8 +10,20 @@ problem-set_by_file_name = Dieses Feld ergibt sich aus dem Dateinamen; entfernen
 problem-unknown_key = Unbekanntes Feld; erlaubt: { $allowed }
 problem-unknown_key_nearest = Unbekanntes Feld; meinten Sie „{ $nearest }“?
 problem-missing = Diese Pflichtangabe fehlt
-problem-missing_when = Bei { $when } = { $value } ist diese Angabe erforderlich
-problem-only_when = Diese Angabe ist nur bei { $when } = { $allowed } zulässig
+problem-missing_when =
+    { $when ->
+        [state] Im Zustand „{ TERM($value, of: "state") }“
+        [stage] Auf der Stufe „{ TERM($value, of: "stage") }“
+        [type] Bei dieser Art
+       *[level] Auf dieser Ebene
+    } ist diese Angabe erforderlich
+problem-only_when =
+    Diese Angabe ist { $when ->
+        [state] nur im Zustand „{ TERM($allowed, of: "state") }“
+        [stage] nur auf der Stufe „{ TERM($allowed, of: "stage") }“
+        [type] nur bei der Art „{ TERM($allowed, of: "asset-type") }“
+       *[level] auf dieser Ebene nicht
+    } zulässig
 problem-empty = Das Feld ist leer; füllen Sie es aus oder entfernen Sie die Zeile
 problem-wrong_type =
     Erwartet ist { $expected ->
@@ -38,10 +50,10 @@ problem-wrong_type =
 problem-one_of = Genau eines davon ist nötig: { $allowed }
 problem-text_too_short = Der Text hat { $actual } Zeichen; nötig sind mindestens { $limit }
 problem-text_too_long = Der Text hat { $actual } Zeichen; erlaubt sind höchstens { $limit }
-problem-text_too_many_bytes = { $actual } Bytes; höchstens { $limit }
+problem-text_too_many_bytes = Der Text hat { $actual } Bytes; erlaubt sind höchstens { $limit }
 problem-text_line_break = Der Text darf keinen Zeilenumbruch enthalten
-problem-text_not_trimmed = Leerraum am Anfang und Ende entfernen
-problem-text_not_normalised = Nicht in der Unicode-Form NFC
+problem-text_not_trimmed = Entfernen Sie die Leerzeichen am Anfang und am Ende
+problem-text_not_normalised = Der Text liegt nicht in der Unicode-Form NFC vor
 problem-text_character = Das Zeichen { $character } ist nicht erlaubt: keine Steuer-, unsichtbaren oder privaten Zeichen
 problem-text_html = Der Text darf kein HTML enthalten
 problem-text_image = Der Text darf keine Bilder enthalten
@@ -50,7 +62,7 @@ problem-unknown_language = Unbekannte Sprache; erlaubt: { $allowed }
 problem-person_mailbox = „{ $actual }“ sieht nach dem Postfach einer Person aus; nennen Sie ein Funktionspostfach wie digitalisierung@…
 problem-person_domain = „{ $actual }“ liegt bei einem Anbieter privater Postfächer; nennen Sie ein Funktionspostfach der Organisation
 problem-person_role = „{ $actual }“ nennt eine Person; nennen Sie die Funktion
-problem-phone_in_text = „{ $actual }“ sieht nach einer Telefonnummer aus; Kontakte gehören in contact
+problem-phone_in_text = „{ $actual }“ sieht nach einer Telefonnummer aus; nennen Sie sie nur beim Kontakt
 problem-name_in_text = „{ $actual }“ sieht nach dem Namen einer Person aus; Einträge sind öffentlich, nennen Sie stattdessen die Stelle
 problem-number_range = { $actual } liegt nicht zwischen { $least } und { $limit }
 problem-bad_decimal = „{ $actual }“ ist keine eindeutige Zahl wie 1462.59 oder "1.462,59" mit höchstens 12 Stellen vor und 4 nach dem Komma
@@ -58,8 +70,14 @@ problem-bad_euro = „{ $actual }“ ist kein eindeutiger Betrag; schreiben Sie 
 problem-not_positive = { $actual } ist nicht größer als 0
 problem-bad_date = „{ $actual }“ ist kein Datum zwischen 1990 und 2099; schreiben Sie etwa "01.03.2026" oder 2026-03-01
 problem-date_in_future = { $actual } liegt in der Zukunft; zulässig ist spätestens { $limit }
-problem-dates_out_of_order = { $before } muss vor { $after } liegen
-problem-list_too_long = { $actual } Einträge; höchstens { $limit }
+problem-dates_out_of_order =
+    { $after ->
+        [until] Der Beginn muss vor dem Ende liegen
+        [closes] Der Beginn muss vor dem Ende liegen
+        [confirmed_on] Die Bestätigung darf nicht vor dem Beginn des Betriebs liegen
+       *[stage] Die Stufe „{ TERM($before, of: "stage") }“ muss vor der Stufe „{ TERM($after, of: "stage") }“ beginnen
+    }
+problem-list_too_long = Die Liste enthält { $actual } Angaben; erlaubt sind höchstens { $limit }
 problem-list_duplicate = Diese Angabe steht bereits an Position { $first }
 problem-unknown_value = „{ $actual }“ ist nicht erlaubt; erlaubt: { $allowed }
 problem-unknown_value_nearest = „{ $actual }“ ist nicht erlaubt; meinten Sie „{ $nearest }“?
@@ -67,7 +85,7 @@ problem-unknown_value_label = „{ $actual }“ ist die Bezeichnung; meinten Sie
 problem-bad_slug = „{ $actual }“ ist kein Kurzname: a bis z, 0 bis 9 und einzelne Bindestriche, höchstens 64
 problem-bad_version = „{ $actual }“ ist keine Version: höchstens 40 Zeichen ohne Leerraum, @, # und /
 problem-bad_url = „{ $actual }“ ist keine einfache http- oder https-Adresse in ASCII mit höchstens 300 Bytes
-problem-bad_email = „{ $actual }“ ist keine Mailadresse in Kleinbuchstaben
+problem-bad_email = „{ $actual }“ ist keine E-Mail-Adresse in Kleinbuchstaben
 problem-bad_phone = „{ $actual }“ ist keine Nummer wie +495811234
 problem-bad_ags = „{ $actual }“ ist kein AGS: 5 Ziffern für einen Kreis, 8 für eine Gemeinde, in Anführungszeichen
 problem-unknown_ags = Zum AGS „{ $actual }“ gibt es keinen Kreis
@@ -103,8 +121,8 @@ problem-kind_not_for_class =
        *[other] Ein Partner
     } darf Einträge dieser Art nicht schreiben
 problem-slug_fixed = Ein Eintrag dieser Art heißt { $expected }
-problem-slug_reserved = Dieser Kurzname gehört zur Art { $expected }
-problem-bad_transition = Ein Wechsel von { $before } zu { $actual } ist nicht möglich; erlaubt: { $allowed }
+problem-slug_reserved = Dieser Kurzname ist für die Art { TERM($expected, of: "kind") } reserviert
+problem-bad_transition = Ein Wechsel von „{ TERM(TERM($before, of: "state"), of: "stage") }“ zu „{ TERM(TERM($actual, of: "state"), of: "stage") }“ ist nicht möglich; erlaubt: { TERM(TERM($allowed, of: "state"), of: "stage") }
 problem-entry_too_large = { $actual } Bytes; höchstens { $limit }. Die größten Felder: { $largest }
 problem-issued_after_modified = Die Erstveröffentlichung ist später datiert als die letzte Änderung
 problem-level_mismatch =
@@ -119,8 +137,8 @@ problem-ags_mismatch = Der Anbieter hat den AGS { $expected }
 problem-ags_length = Zu dieser Ebene gehört ein AGS mit { $expected } Ziffern
 problem-short_name = Aus der amtlichen Liste folgt der Kurzname { $expected }
 problem-rural_scheme = Dieses Schema kennt: { $allowed }
-problem-no_source = Ein Baustein in Betrieb braucht eine Datei oder ein Repository; bei gekaufter Software genügt licence = "proprietär"
-problem-no_licence_file = Eine eigene Lizenz braucht eine Datei mit der Rolle licence
+problem-no_source = Ein Baustein in Betrieb braucht eine Datei oder die Adresse des Quelltexts; bei gekaufter Software genügt die Lizenz „proprietär“
+problem-no_licence_file = Für eine eigene Lizenz ist eine Datei mit dem Zweck „Lizenztext“ erforderlich
 problem-image_too_large = { $path } hat { $actual } Bytes; ein Bild hat höchstens { $limit }
 problem-file_missing = Eine Datei oder einen Ordner { $path } gibt es nicht
 problem-file_unreadable = { $path } ist nicht lesbar: { $detail }
@@ -128,7 +146,7 @@ problem-file_secret = { $path } enthält vermutlich Zugangsdaten (Kennwort, Schl
 problem-file_twice = Manche Systeme verwechseln { $path } mit einer anderen Datei des Bausteins
 problem-file_too_large = { $path } hat { $actual } Bytes; höchstens { $limit }
 problem-files_too_large = Die Dateien haben zusammen { $actual } Bytes; höchstens { $limit }
-problem-files_too_many = { $actual } Dateien; höchstens { $limit }
+problem-files_too_many = Es sind { $actual } Dateien; erlaubt sind höchstens { $limit }
 problem-manifest_too_large = Die Liste der Dateien hat { $actual } Bytes; höchstens { $limit }
 problem-manifest_mismatch = Dateien und Liste der Dateien passen nicht zusammen
 problem-file_person = { $path } nennt eine Person; kreisnetz entwurf import macht daraus eine Fassung ohne sie
@@ -136,88 +154,88 @@ problem-files_hidden = Nicht veröffentlicht werden { $count } Dateien und Ordne
 problem-files_unnamed = Nicht veröffentlicht wird { $first } im Ordner { $folder } (nicht genannte Dateien und Ordner insgesamt: { $count }). Tragen Sie sie bei einem Baustein unter files ein, oder entfernen Sie sie aus dem Ordner
 problem-files_unchecked = { $path } konnte hier nicht geprüft werden
 problem-no_number = Eine Messgröße braucht mindestens eine Zahl: { $allowed }
-problem-not_in_reply = Eine Antwort hat dieses Feld nicht; sie besteht aus reply_to und text
+problem-not_in_reply = Eine Stellungnahme hat dieses Feld nicht; sie besteht aus reply_to und text
 problem-own_feedback = Zu eigenen Einträgen ist nur eine Stellungnahme möglich (reply_to)
 problem-no_product_source = Ein Produkt braucht eine Adresse (url) oder einen Hersteller (vendor)
-problem-own_entry = Den eigenen Eintrag kann man nicht nachnutzen
+problem-own_entry = Eigene Einträge lassen sich nicht nachnutzen
 problem-no_stage_date = Für die Stufe „{ TERM($expected, of: "stage") }“ fehlt das Datum
 problem-bad_land = „{ $actual }“ ist kein Bundesland; schreiben Sie etwa "Niedersachsen", "NI" oder "03"
 problem-bad_digest = „{ $actual }“ ist keine Kennung aus 64 Zeichen (0-9, a-f)
 problem-no_part = Geben Sie nach # die Datei oder Maßnahme an: baustein#datei.pdf, strategie#m1
 problem-unknown_goal = Das Ziel „{ $actual }“ gibt es hier nicht; erlaubt: { $allowed }
 problem-id_twice = Die Kennung „{ $actual }“ kommt zweimal vor
-problem-measure_gone = Die Maßnahme „{ $actual }“ fehlt; eine verworfene bleibt stehen, mit state = "dropped"
+problem-measure_gone = Die Maßnahme „{ $actual }“ fehlt; lassen Sie eine verworfene Maßnahme mit dem Zustand „verworfen“ stehen
 problem-no_date_ahead = Ein offenes Lernangebot braucht einen Termin ab { $limit }; der letzte war { $actual }
-problem-date_too_far = { $actual } liegt zu weit voraus; höchstens { $limit }
-problem-date_passed = { $actual } ist vorbei; frühestens { $limit }, oder einen anderen Stand angeben
+problem-date_too_far = { $actual } liegt zu weit in der Zukunft; zulässig ist spätestens { $limit }
+problem-date_passed = { $actual } liegt in der Vergangenheit; nennen Sie einen Tag ab { $limit } oder ändern Sie den Zustand
 problem-own_actor = Der eigene Katalog kann nicht als Akteur eingetragen werden
-problem-funder_not_partner = Nur Partner können als Fördergeber auftreten; verwenden Sie authority = "notice"
+problem-funder_not_partner = Nur Partner können als Fördergeber auftreten; geben Sie als Herkunft der Angaben „Hinweis“ an
 
-problem-empty_value = Kein Wert
+problem-empty_value = Der Wert fehlt
 problem-not_text = Ein Text wurde erwartet
 problem-not_list = Eine Liste wurde erwartet
 problem-not_mapping = Schlüssel mit Werten wurden erwartet
 problem-not_boolean = „{ $value }“ ist weder ja noch nein
 problem-placeholder = „{ $value }“ ist ein Platzhalter und wurde weggelassen
-problem-key_repeated = Der Schlüssel steht ein zweites Mal da; der erste gilt
-problem-key_not_text = Ein Schlüssel, der kein Text ist
+problem-key_repeated = Der Schlüssel kommt doppelt vor; der erste gilt
+problem-key_not_text = Der Schlüssel ist kein Text
 problem-key_kept = Dafür gibt es kein Feld; es bleibt in der Datei
 problem-key_unknown = Unbekannter Schlüssel; er bleibt in der Datei
 problem-version_missing = publiccodeYmlVersion fehlt
-problem-version_newer = Fassung { $value } ist neuer als { $known }, die neueste hier bekannte
-problem-version_unknown = „{ $value }“ ist keine Fassung des Standards
+problem-version_newer = Version { $value } ist neuer als { $known }, die neueste hier bekannte
+problem-version_unknown = „{ $value }“ ist keine Version des Standards
 problem-name_missing = Die Software hat keinen Namen
-problem-url_missing = Kein Repository ist genannt
+problem-url_missing = Die Adresse des Quelltexts fehlt
 problem-url_invalid = „{ $value }“ ist keine vollständige http(s)-Adresse und wurde weggelassen
-problem-fork = Ein technischer Abzweig: Die Datei liegt unter { $place } und nennt { $url }
+problem-fork = Die Software ist eine Abspaltung (Fork): Die Datei liegt unter { $place } und nennt { $url }
 problem-variant = Eine Variante anderer Software ({ $count } genannt)
 problem-date_invalid = „{ $value }“ ist kein Datum und wurde weggelassen
 problem-release_invalid = „{ $value }“ ist keine Version und wurde weggelassen
-problem-state_unknown = Unbekannter Stand „{ $value }“; { $used } wurde genommen
+problem-state_unknown = Der Zustand „{ $value }“ ist unbekannt; eingetragen wurde „{ TERM($used, of: "state") }“
 problem-software_type_unknown = Unbekannter Typ „{ $value }“; offen gelassen
-problem-category_to_keyword = Die Kategorie „{ $value }“ wurde ein Schlagwort
+problem-category_to_keyword = Die Kategorie „{ $value }“ wurde als Schlagwort übernommen
 problem-scope_unknown = Zu „{ $value }“ gehört kein Handlungsfeld
-problem-language_kept = Einträge haben die Sprache { $language } nicht; ihre Texte bleiben in der Datei
+problem-language_kept = Die Sprache { $language } wird nicht unterstützt; diese Texte bleiben in der Datei
 problem-language_invalid = „{ $value }“ ist keine Sprache und wurde weggelassen
-problem-language_repeated = Ein zweiter Text in { $language }; der genaue, sonst der erste gilt
-problem-features_unpaired = Die Sprachen nennen verschieden viele Merkmale; nur { $language } wurde genommen
-problem-features_missing = Keine Merkmale sind genannt
+problem-language_repeated = Es gibt mehrere Texte in { $language }; es gilt der genau passende, sonst der erste
+problem-features_unpaired = Die Sprachfassungen nennen unterschiedlich viele Funktionen; übernommen wurde nur { $language }
+problem-features_missing = Es sind keine Funktionen genannt
 problem-text_cut = { $length } Zeichen; bei { $limit } gekürzt
 problem-text_short = { $length } Zeichen; mindestens { $limit } sind nötig
 problem-characters_removed = { $count } unsichtbare oder Steuerzeichen wurden entfernt
 problem-markup_removed = HTML oder Bilder wurden entfernt
 problem-list_cut = { $count } Einträge; bei { $limit } gekürzt
 problem-person_removed = { $count } Namen, Adressen oder Nummern von Personen wurden ersetzt
-problem-contacts_dropped = { $count } Kontakte wurden weggelassen; das Funktionspostfach des Anbieters tritt ein
-problem-owner_unclear = Der Rechteinhaber ist vielleicht eine Person und wurde weggelassen
-problem-contractor_unclear = Der Auftragnehmer ist vielleicht eine Person; weggelassen oder auf die Organisation gekürzt
-problem-contractors_missing = Ein Vertrag ohne Auftragnehmer
-problem-contractor_until_missing = Ein Auftragnehmer ohne until
-problem-maintenance_renamed = „{ $value }“ heißt hier { $used }
-problem-maintenance_unknown = Unbekannte Wartung „{ $value }“; { $used } wurde genommen
+problem-contacts_dropped = { $count } Kontakte wurden weggelassen; stattdessen gilt das Funktionspostfach des Anbieters
+problem-owner_unclear = Der Rechteinhaber ist möglicherweise eine Person und wurde weggelassen
+problem-contractor_unclear = Der Auftragnehmer ist möglicherweise eine Person; weggelassen oder auf die Organisation gekürzt
+problem-contractors_missing = Zum Vertrag fehlt der Auftragnehmer
+problem-contractor_until_missing = Zum Auftragnehmer fehlt das Vertragsende (until)
+problem-maintenance_renamed = „{ $value }“ wurde als „{ TERM($used, of: "maintenance") }“ übernommen
+problem-maintenance_unknown = Die Art der Wartung „{ $value }“ ist unbekannt; eingetragen wurde „{ TERM($used, of: "maintenance") }“
 problem-licence_alias = „{ $value }“ wurde als { $used } gelesen
 problem-licence_confirm = „{ $value }“ wurde als { $used } gelesen; bitte bestätigen
-problem-licence_deprecated = „{ $value }“ lässt offen, ob spätere Fassungen gelten
-problem-licence_file_needed = „{ $value }“ braucht eine Datei mit der Rolle licence
+problem-licence_deprecated = „{ $value }“ lässt offen, ob spätere Versionen gelten
+problem-licence_file_needed = Für „{ $value }“ ist eine Datei mit dem Zweck „Lizenztext“ erforderlich
 problem-licence_unknown = „{ $value }“ ist keine bekannte Lizenz; offen gelassen
 problem-organisation_agrees = Die Organisation ist der Anbieter
-problem-organisation_silent = Keine Organisation ist genannt
+problem-organisation_silent = Es ist keine Organisation genannt
 problem-organisation_contradicts = „{ $value }“ ist eine andere Organisation als der Anbieter ({ $ags })
-problem-organisation_uri_missing = Eine Organisation ohne uri
+problem-organisation_uri_missing = Zur Organisation fehlt die Kennung (uri)
 problem-used_by = { $count } Nutzer laut Anbieter; das ist keine Nachnutzung
 problem-funded_by = { $count } Förderer bleiben in der Datei
 problem-file_not_fetched = „{ $value }“ liegt im Netz und wird nicht geladen
 problem-file_not_beside = „{ $value }“ liegt nicht neben der Datei
-problem-file_not_taken = „{ $value }“ bleibt, wo es ist: Nur Bilder kommen mit, keine versteckten und keine abgelehnten
-problem-file_path_invalid = „{ $value }“ ist kein Pfad, den ein Baustein annimmt
+problem-file_not_taken = „{ $value }“ wurde nicht übernommen: Übernommen werden nur zulässige Bilder, die nicht versteckt sind
+problem-file_path_invalid = „{ $value }“ ist kein zulässiger Dateipfad
 problem-standard_too_long = „{ $value }“ hat mehr als { $limit } Zeichen und wurde weggelassen
 problem-leika_invalid = „{ $value }“ ist kein LeiKa-Schlüssel aus 14 Ziffern und wurde weggelassen
 problem-leika_prefix = „{ $value }“ beginnt nicht mit 99
-problem-copy_redacted = Personen wurden gefunden; die Kopie für andere hat stattdessen Funktionspostfächer
-problem-copy_withheld = Personen wurden gefunden und ließen sich nicht entfernen; andere bekommen die Datei nicht
+problem-copy_redacted = Die Datei nennt Personen; in der veröffentlichten Kopie stehen stattdessen Funktionspostfächer
+problem-copy_withheld = Die Datei nennt Personen, die sich nicht entfernen ließen; sie wird nicht veröffentlicht
 problem-mandatory_missing = Der Standard verlangt diesen Schlüssel
 problem-value_not_listed = „{ $value }“ gibt es nicht; erlaubt: { $allowed }
-problem-version_unquoted = Die Fassung braucht Anführungszeichen: "{ $value }"
+problem-version_unquoted = Die Version braucht Anführungszeichen: "{ $value }"
 problem-text_length = { $length } Zeichen; erlaubt sind { $least } bis { $limit }
 problem-date_not_iso = „{ $value }“ ist kein Datum wie 2026-03-01
 problem-url_not_absolute = „{ $value }“ ist keine vollständige Adresse wie https://…
@@ -225,22 +243,22 @@ problem-identifier_invalid = „{ $value }“ ist keine Kennung wie https://… 
 problem-file_not_relative = „{ $value }“ ist weder ein Pfad im Repository noch eine Adresse wie https://…
 problem-file_format = „{ $value }“ hat nicht das richtige Format; erlaubt: { $allowed }
 problem-media_type_invalid = „{ $value }“ ist kein Medientyp wie text/plain
-problem-email_invalid = Das ist keine Mailadresse wie digital@kreis.example
+problem-email_invalid = Das ist keine E-Mail-Adresse wie digital@kreis.example
 problem-phone_unquoted = Die Telefonnummer braucht Anführungszeichen, sonst ist sie eine Zahl
 problem-licence_invalid = „{ $value }“ ist kein SPDX-Ausdruck wie EUPL-1.2
 problem-key_deprecated = Dieser Schlüssel ist seit { $since } veraltet
-problem-key_newer = Diesen Schlüssel gibt es erst seit { $since }; die Datei nennt eine ältere Fassung
+problem-key_newer = Diesen Schlüssel gibt es erst seit { $since }; die Datei nennt eine ältere Version
 problem-key_extension = Kein Schlüssel des Standards; andere Programme weisen die Datei vielleicht zurück
 problem-key_unwanted = Dieser Schlüssel steht nur bei { $condition }
-problem-value_newer = „{ $value }“ gibt es erst seit { $since }; die Datei nennt eine ältere Fassung
+problem-value_newer = „{ $value }“ gibt es erst seit { $since }; die Datei nennt eine ältere Version
 problem-value_deprecated = „{ $value }“ ist veraltet; heute schreibt man „{ $used }“
 problem-findings_more = { $count } weitere Bemerkungen
 
 problem-too_large = Die Datei ist zu groß: { $bytes } Bytes
 problem-too_deep = Listen und Schlüssel sind zu tief verschachtelt
 problem-alias = Anker und Verweise werden nicht angenommen
-problem-not_yaml = Das ist kein YAML: { $detail }
-problem-several_documents = Mehr als ein Dokument in der Datei
+problem-not_yaml = Die Datei ist kein gültiges YAML: { $detail }
+problem-several_documents = Die Datei enthält mehr als ein Dokument
 
 problem-config_syntax = Die Schreibweise ist ungültig (TOML): { $detail }
 problem-config_unknown_key = unbekannter Name „{ $key }“

@@ -77,7 +77,7 @@ recover-withdrawn = zurückgezogen ({ $reason })
 recover-check = Nach einem Diebstahl des Schlüssels kann diese Liste fremde Änderungen enthalten. Lassen Sie Einträge mit --drop NAME weg oder verwenden Sie mit --from DATEI eine Sicherung von vor dem Diebstahl.
 recover-go-on = Dieser Katalog wird mit einem neuen Schlüssel signiert; alle bisherigen Schlüssel werden ungültig. Signieren? [j/N]
 recover-done = Mit neuen Schlüsseln signiert, Epoche { $epoch } (der Zeitpunkt der Wiederherstellung in Unix-Sekunden). Andere Kreise erfahren davon, sobald der Knoten läuft.
-recover-peer-id = Peer-Id
+recover-peer-id = Peer-ID
 recover-next = Weiter: { $command } · das Blatt zurück in den Tresor legen
 
 warning-recover_offline = Kein anderer Knoten hat geantwortet; im Netz kann es einen neueren Katalog geben
@@ -88,7 +88,7 @@ warning-recover_drafts = Die Wiederherstellung ist abgeschlossen, aber die Entw�
 warning-recover_new_drafts = Fehlende Entwürfe wurden aus den veröffentlichten Einträgen in { $where } neu erstellt. Unveröffentlichte Änderungen enthält nur eine Sicherung
 warning-recover_draft_files = Diesen Entwürfen fehlen ihre Dateien: { $where }. Veröffentlicht bleiben sie. Legen Sie die Dateien vor einer Änderung in den Ordner NAME/ neben dem Entwurf; Sie erhalten sie mit kreisnetz zeige EINTRAG --file PFAD -o DATEI
 warning-recover_no_draft = Für diese Einträge kann diese Programmversion keinen Entwurf erstellen; sie bleiben veröffentlicht: { $where }
-warning-recover_trustee = Die Satzung nennt die alte Peer-Id dieses Treuhänders. Mitglieder erfahren die neue automatisch. Schlagen Sie für neue Mitglieder Adressen vor, die auf /p2p/{ $where } enden: kreisnetz satzung vorschlagen --address
+warning-recover_trustee = Die Satzung nennt die alte Peer-ID dieses Treuhänders. Mitglieder erfahren die neue automatisch. Schlagen Sie für neue Mitglieder Adressen vor, die auf /p2p/{ $where } enden: kreisnetz satzung vorschlagen --address
 
 error-usage-sheet_in_home = { $file } liegt im Datenordner; dort ginge das Blatt mit dem Rechner verloren oder würde mit ihm gestohlen
 hint-usage-sheet_in_home = einen anderen Speicherort angeben, etwa einen USB-Stick

@@ -18,7 +18,7 @@ admission-disputed = AGS umstritten
 admission-blocked = gesperrt
 freshness-current = aktuell
 freshness-unchanged = unverändert seit { $day }
-freshness-silent = Anbieter verstummt seit { $day }
+freshness-silent = Anbieter inaktiv seit { $day }
 freshness-expired = abgelaufen
 freshness-withdrawn = zurückgezogen
 
@@ -96,7 +96,7 @@ search-same-source =
     }
 search-next-same = Nebeneinander: kreisnetz vergleiche { $refs }
 search-narrow = Eingrenzen, in Klammern die Treffer:
-search-more = { $shown } von { $total } stehen hier; weiter mit --offset { $offset }
+search-more = { $shown } von { $total } angezeigt; weiter mit --offset { $offset }
 search-hidden-only = Abgelaufene Einträge sind ausgeblendet ({ $count }); anzeigen mit --all
 search-next = Weiter: kreisnetz zeige { $ref }
 search-next-none = Weiter: einen Filter weglassen, oder --all für abgelaufene Einträge
@@ -132,11 +132,11 @@ show-signature-witnessed =
        *[other] { $witnesses } anderen Kreisen
     }
 show-expired = abgelaufen: Die Frist oder der letzte Termin ist vorbei
-show-silent = Anbieter verstummt seit { $day }: Seitdem ist kein Lebenszeichen eingegangen. Die Angaben können überholt sein.
-publisher-silent = Verstummt seit
-warning-out_of_touch = Diesem Knoten liegt von keinem anderen Mitglied etwas Neueres als vom { $where } vor. Womöglich war er selbst nicht verbunden, und als verstummt angezeigte Anbieter sind aktiv; siehe kreisnetz status
+show-silent = Anbieter inaktiv seit { $day }: Seitdem hat er seinen Katalog nicht mehr signiert. Die Angaben können überholt sein.
+publisher-silent = Inaktiv seit
+warning-out_of_touch = Diesem Knoten liegt von keinem anderen Mitglied etwas Neueres als vom { $where } vor. Womöglich war er selbst nicht verbunden, und als inaktiv angezeigte Anbieter sind aktiv; siehe kreisnetz status
 show-withdrawn = vom Anbieter zurückgezogen
-show-altered = aus den Texten wurden unsichtbare Zeichen entfernt; --json hat sie
+show-altered = aus den Texten wurden unsichtbare Zeichen entfernt; den Originaltext zeigt --json
 
 proof-says-entry = { $file }: { $name } führt { $ref } im Katalog, den der Kreis am { $day } signiert hat, Nr. { $seq }
 proof-says-withdrawn = { $file }: { $name } hat { $ref } zurückgezogen ({ TERM($reason, of: "withdraw-reason") }), laut dem Katalog, den der Kreis am { $day } signiert hat, Nr. { $seq }
@@ -166,7 +166,7 @@ proof-next = Weiter: kreisnetz verify { $file }
 verify-invalid = { $file } ist kein gültiger Nachweis: { $why }
 proof-fault-too_large = die Datei ist länger, als ein Nachweis sein darf
 proof-fault-form = die Datei ist kein Nachweis, oder sie wurde beschädigt
-proof-fault-version = dafür braucht es ein neueres kreisnetz
+proof-fault-version = dafür ist eine neuere Version von kreisnetz nötig
 proof-fault-network = die Datei gehört zu einem anderen Netz
 proof-fault-identity = die Identität des Kreises ist ungültig
 proof-fault-head = der signierte Katalog ist nicht lesbar
@@ -421,8 +421,8 @@ drafts-next = Weiter: kreisnetz veröffentlichen --dry-run
 draft-updated = Entwurf auf den Stand der Datei gebracht ({ $kind }): { $path }
 draft-would-update = Vorschau: Der Entwurf wird aktualisiert ({ $kind }): { $path }
 draft-changes = Geändert:
-draft-unchanged = In der Datei steht nichts Neues.
-draft-kept = Ihre Angaben bleiben; in der Datei steht es jetzt anders:
+draft-unchanged = Die Datei enthält keine Änderungen.
+draft-kept = Ihre Angaben bleiben erhalten; die Datei weicht hier ab:
 draft-made = Entwurf angelegt ({ $kind }): { $path }
 draft-images =
     Die Datei nennt Bilder, die neben ihr liegen. Ist der Entwurf veröffentlicht, kann sie jeder sehen:
@@ -554,12 +554,12 @@ warning-recalled = { $where } wurde vom Anbieter ZURÜCKGERUFEN: vor weiterer Nu
 warning-files_unconfirmed = Die mit { $where } übernommenen Dateien sind unbestätigt: Der Anbieter hat seinen Signierschlüssel ersetzt und sie seither nicht wieder veröffentlicht. Der alte Schlüssel war womöglich gestohlen. Bitte fragen Sie dort nach, ob sie von ihm stammen
 warning-index_rebuilding = Der Suchindex wird gerade neu angelegt; manche Einträge werden noch nicht gefunden
 
-show-recalled = Vom Anbieter ZURÜCKGERUFEN. Gezeigt wird die Version, die dieser Kreis nachnutzt. Fragen Sie den Anbieter, bevor Sie weitermachen.
+show-recalled = Vom Anbieter ZURÜCKGERUFEN. Gezeigt wird die Version, die dieser Kreis nachnutzt. Bitte fragen Sie vor der weiteren Nutzung beim Anbieter nach.
 show-same = Auch von
-same-both = { $what } (beide Anbieter sagen es)
+same-both = { $what } (laut beiden Anbietern)
 same-source = { $what } (nennt denselben Quelltext)
-same-this = { $what } (das sagt nur dieser Eintrag)
-same-other = { $what } (das sagt nur der andere Eintrag)
+same-this = { $what } (nur laut diesem Eintrag)
+same-other = { $what } (nur laut dem anderen Eintrag)
 show-diff =
     Geändert seit der nachgenutzten Version: { $count ->
         [one] 1 Feld
@@ -587,7 +587,7 @@ compare-approved_on = Beschlossen am
 compare-goals = Ziele
 compare-measures = Maßnahmen
 compare-measures_planned = geplant
-compare-measures_running = laufend
+compare-measures_running = in Umsetzung
 compare-measures_done = umgesetzt
 compare-measures_dropped = verworfen
 compare-budget_cents = Budget
@@ -595,8 +595,8 @@ compare-shared = Gemeinsam
 compare-funder = Fördergeber
 compare-funder_level = Ebene
 compare-target = Zielgruppe
-compare-max_cents = Höchstens
-compare-max_months = Monate
+compare-max_cents = Höchstbetrag
+compare-max_months = Höchstdauer in Monaten
 compare-projects = Vorhaben
 compare-total_cents = Insgesamt
 compare-own_share_percent = Eigenanteil, %

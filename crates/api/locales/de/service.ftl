@@ -7,7 +7,7 @@ error-key_missing-credential = Der Signierschlüssel ist ein Credential von syst
 hint-key_missing-renew = das Credential erneuern: sudo systemd-creds encrypt --name=signing.key { $where } /etc/kreisnetz/signing.key.cred && sudo systemctl restart kreisnetz && sudo shred -u { $where }
 hint-key_missing-credential =
     für eine Sicherung: sudo systemctl start kreisnetz-backup
-    die Units kreisnetz und kreisnetz-backup benötigen beide LoadCredentialEncrypted=; siehe operating.md, „The signing key as a credential“
+    die Units kreisnetz und kreisnetz-backup benötigen beide LoadCredentialEncrypted=; siehe maintenance.md, „The signing key as a credential“
 
 check-backup_old =
     { $day ->

@@ -10,7 +10,7 @@ notice-blocked =
 notice-unavailable = { $ref } ist nicht mehr verfügbar: Die Identität, unter der der Eintrag veröffentlicht wurde, ist kein Mitglied mehr, und niemand hat ihn übernommen.
 notice-maintenance_ended = Die Wartung von { $ref } endete am { $day }.
 notice-maintenance_ending = Die Wartung von { $ref } endet am { $day }.
-notice-publisher_silent = Von { $name }, dem Anbieter von { $ref }, gibt es seit dem { $day } kein Lebenszeichen. Der Eintrag bleibt verfügbar; ob er weiter gepflegt wird, ist offen.
+notice-publisher_silent = { $name }, der Anbieter von { $ref }, ist seit dem { $day } im Netz inaktiv. Der Eintrag bleibt verfügbar; ob er weiter gepflegt wird, ist offen.
 notice-continued = { $name } führt { $former } als { $ref } fort. Unsere Nachnutzung zählt jetzt dort.
 notice-new_identity = { $name } veröffentlicht { $ref } jetzt unter einer neuen Identität. Unsere Nachnutzung zählt jetzt dort.
 other-users = Weitere Nachnutzer: { $mailboxes }
@@ -21,7 +21,7 @@ inbox-what-blocked = gesperrt
 inbox-what-unavailable = nicht verfügbar
 inbox-what-maintenance_ended = Wartung beendet
 inbox-what-maintenance_ending = Wartung endet
-inbox-what-publisher_silent = Anbieter verstummt
+inbox-what-publisher_silent = Anbieter inaktiv
 inbox-what-continued = fortgeführt
 inbox-what-new_identity = neue Identität
 inbox-what-revised = überarbeitet
@@ -30,7 +30,7 @@ web-news-label-blocked = Gesperrt
 web-news-label-unavailable = Nicht mehr verfügbar
 web-news-label-maintenance_ended = Wartung beendet
 web-news-label-maintenance_ending = Wartung endet
-web-news-label-publisher_silent = Anbieter verstummt
+web-news-label-publisher_silent = Anbieter inaktiv
 web-news-label-continued = Vom Rechtsnachfolger fortgeführt
 web-news-label-new_identity = Neue Identität
 web-news-label-revised = Überarbeitet
@@ -42,7 +42,7 @@ warning-continued = Dieser Eintrag führt { $where } fort. Den alten Eintrag seh
 
 check-support_ending = von Ihnen nachgenutzt, aber die Wartung ist nicht mehr gesichert: { $names }
 check-support_ending-hint = kreisnetz posteingang nennt die weiteren Nachnutzer; die Warnung endet, wenn die Nachricht als gelesen markiert ist
-help-check-support_ending = Ein Eintrag, den Ihr Kreis nachnutzt, wurde gesperrt oder eingestellt, seine Wartung endet innerhalb von 180 Tagen oder ist beendet, oder sein Anbieter ist seit 30 Tagen verstummt oder kein Mitglied mehr. `kreisnetz posteingang` nennt die Postfächer der weiteren Nachnutzer, damit Sie sich abstimmen können. Die Warnung endet mit `kreisnetz inbox read ID`; `kreisnetz adoptions` zeigt die Nachricht weiterhin.
+help-check-support_ending = Ein Eintrag, den Ihr Kreis nachnutzt, wurde gesperrt oder eingestellt, seine Wartung endet innerhalb von 180 Tagen oder ist beendet, oder sein Anbieter ist seit 30 Tagen inaktiv oder kein Mitglied mehr. `kreisnetz posteingang` nennt die Postfächer der weiteren Nachnutzer, damit Sie sich abstimmen können. Die Warnung endet mit `kreisnetz inbox read ID`; `kreisnetz adoptions` zeigt die Nachricht weiterhin.
 
 ## Alte Einträge bestätigen
 
@@ -66,7 +66,7 @@ warning-lineage_lost = Die alte Identität nannte andere Rechtsvorgänger oder R
 warning-drafts_taken_over = Die Entwürfe dieser Einträge liegen jetzt in { $where }. Bitte prüfen Sie die Kontaktangaben
 warning-drafts_not_written = Die Einträge sind veröffentlicht, aber ihre Entwürfe wurden nicht geschrieben: { $where }. Wiederholen Sie den Befehl
 warning-files_not_taken_over = Veröffentlicht, aber die Dateien konnten noch nicht abgerufen oder gespeichert werden: { $where }. Wiederholen Sie den Befehl später; eine neue Identität muss dafür unter Umständen erst aufgenommen sein
-warning-original_remains = { $where } wird dadurch nicht gelöscht und kann dieselben Texte und Dateien enthalten. Ziehen Sie diesen Eintrag mit dem Wiederherstellungsblatt seines Herausgebers ebenfalls zurück, oder bitten Sie die Treuhänder, ihn zu sperren
+warning-original_remains = { $where } wird dadurch nicht gelöscht und kann dieselben Texte und Dateien enthalten. Ziehen Sie diesen Eintrag mit dem Wiederherstellungsblatt seines Anbieters ebenfalls zurück, oder bitten Sie die Treuhänder, ihn zu sperren
 warning-predecessor_returns = Ohne diesen Eintrag führen Verweise wieder zu { $where }, und dessen Nachnutzer werden nicht benachrichtigt. Ziehen Sie ihn mit dem Wiederherstellungsblatt des alten Kreises ebenfalls zurück
 
 ## Der letzte Katalogstand

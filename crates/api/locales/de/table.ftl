@@ -40,7 +40,7 @@ table-confirmed = { $count ->
         [one] Für 1 unverändertes Produkt
        *[other] Für { $count } unveränderte Produkte
     } wurde die jährliche Bestätigung des Betriebs erneuert.
-table-public = Mit dem Veröffentlichen werden alle gelesenen Spalten für jedermann sichtbar, auch Preise und auch ausgeblendete Zeilen. Was vertraulich ist oder der IT-Sicherheit dient, gehört nicht dazu: Löschen Sie solche Entwürfe, und tragen Sie in der Tabelle in einer Spalte „Veröffentlichen“ „nein“ ein.
+table-public = Mit dem Veröffentlichen werden alle gelesenen Spalten öffentlich sichtbar, auch Preise und auch ausgeblendete Zeilen. Was vertraulich ist oder der IT-Sicherheit dient, gehört nicht dazu: Löschen Sie solche Entwürfe, und tragen Sie in der Tabelle in einer Spalte „Veröffentlichen“ „nein“ ein.
 
 problem-table_no_name = der Name des Produkts fehlt; tragen Sie ihn ein
 problem-table_no_source = für „{ $name }“ fehlt die Webseite oder der Hersteller; tragen Sie eines von beiden ein
@@ -51,7 +51,7 @@ problem-table_version = „{ $actual }“ sieht nach der eingesetzten Version au
 problem-table_name_version = die Version im Namen wird nicht öffentlich; das Produkt heißt „{ $name }“
 problem-table_url = „{ $actual }“ ist keine Adresse; schreiben Sie etwa www.beispiel.de/produkt
 problem-table_internal_url = „{ $actual }“ sieht nach einer internen Adresse aus; tragen Sie die Produktseite des Herstellers ein
-problem-table_amount = „{ $actual }“ ist unter dieser Überschrift kein eindeutiger Betrag in Euro; schreiben Sie etwa 4.800 € oder ca. 5.000 € pro Jahr
+problem-table_amount = „{ $actual }“ ist unter dieser Überschrift kein eindeutiger Betrag in Euro; schreiben Sie etwa 4.800 € oder ca. 5.000 € im Jahr
 problem-table_basis = unklar, ob der Betrag einmalig oder jährlich anfällt; ergänzen Sie das in der Überschrift oder der Zelle
 problem-table_net = der Katalog vergleicht Bruttobeträge; tragen Sie den Betrag einschließlich Umsatzsteuer ein
 problem-table_shared_amount = der Betrag gilt für mehrere Zeilen; teilen Sie ihn auf die Produkte auf

@@ -55,7 +55,7 @@ hint-exists-draft =
     um neu anzufangen, löschen Sie die Datei und wiederholen den Befehl
 draft-discard = Zum Verwerfen oder vor einem neuen Versuch: rm { $path }
 hint-usage-show_output =
-    ein Blatt über eine Lösung: kreisnetz vorlage { $ref } -o vorlage.html
+    ein Blatt über eine Lösung: kreisnetz vorlage { $ref } -o vorlage.docx
     die beiliegenden Dateien: kreisnetz zeige { $ref } --files
 
 error-not_found-unqualified = „{ $typed }“ gibt es bei { $publishers }; nennen Sie auch den Anbieter

@@ -7,7 +7,7 @@ web-search = Suchen
 web-news = Neu für uns
 web-counties = Kreise
 web-contribute = Beitragen
-web-messages = Meldungen
+web-messages = Nachrichten
 web-foot =
     Stand { $when }: { $entries ->
         [one] 1 Eintrag
@@ -17,10 +17,10 @@ web-foot =
        *[other] { $catalogs } Katalogen
     }, gespeichert im eigenen Haus. Lesen ohne Konto und ohne Cookies.
 web-starting =
-    Dieser Knoten lernt das Netz gerade erst kennen. Bisher { $held ->
-        [one] ist
-       *[other] sind
-    } { $held } von { $all } Katalogen da.
+    Die Kataloge der anderen Kreise werden gerade abgerufen. Bisher { $held ->
+        [one] liegt
+       *[other] liegen
+    } { $held } von { $all } vor.
 web-outdated =
     Seit { $days ->
         [one] einem Tag
@@ -31,17 +31,16 @@ web-outdated =
 
 web-start = Was andere Kreise schon gelöst haben
 web-start-examples = Zum Beispiel
-web-start-hint = Auch Orte und ganze Fragen gehen.
-web-start-empty = Hier liegt noch keine Lösung vor.
+web-start-hint = Sie können auch einen Ort oder eine ganze Frage eingeben.
+web-start-empty = Es ist noch keine Lösung eingetragen.
 web-start-members =
     { $value ->
         [one] 1 Mitglied
        *[other] { $value } Mitglieder
     } im Netz
 web-start-fresh = Zuletzt veröffentlicht
-web-need-open = Was Kreise gerade suchen
-web-need-all = Alle Gesuche
-web-need-question = Suchen Sie dasselbe?
+web-need-open = Offene Hilfegesuche
+web-need-all = Alle Hilfegesuche
 web-need-join = Das brauchen wir auch
 web-by-topic = Nach Handlungsfeld
 web-all-entries = Alle Einträge
@@ -49,7 +48,7 @@ web-all-entries = Alle Einträge
 ## Search
 
 web-search-label = Wonach suchen Sie?
-web-search-unknown = Zu { $value } hat die Suche nichts gefunden. Sie sehen die Treffer zu den übrigen Wörtern.
+web-search-unknown = Zu { $value } wurde nichts gefunden. Sie sehen die Treffer zu den übrigen Suchbegriffen.
 web-search-expired =
     Auch { $value ->
         [one] einen abgelaufenen Eintrag
@@ -62,16 +61,18 @@ web-only-from = Alle Einträge aus { $value }
 web-hits = { $value } Treffer
 web-hits-word = Treffer
 web-kind = Art des Eintrags
-web-everything = Alles
+web-everything = Alle
 web-kinds-other = Sonstiges
-web-sorted = Zuerst:
-web-order-relevance = passendste
-web-order-adopters = meistgenutzte
-web-order-similar = in ähnlichen Kreisen genutzte
-web-order-fresh = neueste
+web-solutions = Lösungen
+web-facet-kind = Art der Lösung
+web-sorted = Sortieren nach:
+web-order-relevance = Relevanz
+web-order-adopters = Verbreitung
+web-order-similar = Nutzung in ähnlichen Kreisen
+web-order-fresh = Aktualität
 web-narrow = Eingrenzen
 web-remove = entfernen
-web-all-values = Alle { $value }
+web-all-values = Alle { $value } anzeigen
 web-facet-topic = Handlungsfeld
 web-facet-proven = Nutzung und Berichte
 web-facet-publisher = Kreis
@@ -86,35 +87,58 @@ web-proven-by =
 web-proven-piloted = Erprobt
 web-proven-evaluated = Von Dritten evaluiert
 web-pick = Zum Vergleich
-web-compare-picked = Angekreuzte vergleichen
+web-compare-picked = Auswahl vergleichen
+web-picked = Für den Vergleich vorgemerkt
+web-is-picked = Vorgemerkt
+web-pick-more = Vormerken und weitersuchen
+web-compare-add = Eintrag hinzufügen
 web-page-number = Seite { $value }
 web-previous = Vorherige Seite
 web-next = Nächste Seite
-web-csv = Als Tabelle (CSV)
-web-csv-first = Die ersten { $value } als Tabelle (CSV)
+web-table = Als Tabelle (Excel, LibreOffice)
+web-table-first = Die ersten { $value } als Tabelle (Excel, LibreOffice)
 web-nothing = Die Suche nach „{ $value }“ ergab keinen Treffer
 web-nothing-chosen = Für diese Auswahl gibt es keine Treffer
 web-nothing-broader = Allgemeiner suchen
 web-nothing-words = Treffer gibt es zu
-web-nothing-topic = Eine Lösung kann anders heißen oder noch nicht eingetragen sein. Suchen Sie nach dem Thema statt nach der Leistung, oder stöbern Sie:
+web-nothing-topic = Möglicherweise heißt die Lösung anders oder ist noch nicht eingetragen. Suchen Sie nach dem Thema oder blättern Sie im Katalog:
 web-nothing-ask = Andere Kreise fragen
-web-nothing-request = Ein Hilfegesuch sehen alle Kreise im Netz.
-web-nothing-draft = Gesuch entwerfen
+web-nothing-request = Mit einem Hilfegesuch erreichen Sie alle Kreise im Netz.
+web-nothing-draft = Hilfegesuch erstellen
 
 ## Entry
 
-web-recalled = Vom Anbieter zurückgerufen. Bitte fragen Sie dort nach, bevor Sie ihn weiter verwenden.
+web-recalled = Vom Anbieter zurückgerufen. Bitte fragen Sie dort nach, bevor Sie die Lösung weiter verwenden.
 web-superseded = Ein Mitglied veröffentlicht diese Software unter eigenem Namen; ob es der Hersteller ist, ist nicht geprüft:
-web-newer = Seit unserer Nachnutzung ist eine neue Fassung erschienen.
+web-newer = Seit unserer Nachnutzung ist eine neue Version erschienen.
 web-newer-version = Wir nutzen Version { $before }. Inzwischen gibt es Version { $after }.
-web-changes = Was sich geändert hat
-web-runs-on = Kosten und Dateien zum Übernehmen finden Sie beim Baustein, auf dem dieser Dienst läuft:
+web-changes = Änderungen
+web-runs-on = Kosten und Dateien finden Sie bei dem Baustein, mit dem dieser Dienst betrieben wird:
 web-by = Von
 web-version = Version { $value }
+web-actions = Aktionen zu diesem Eintrag
+web-action-use = Nutzung melden
+web-action-update = Unsere Nutzung aktualisieren
+web-action-answer = Hilfe anbieten
+web-action-change = Ändern
+web-action-release = Neue Version veröffentlichen
+web-action-confirm = Als aktuell bestätigen
+web-action-recall = Zurückrufen
+web-action-all-clear = Entwarnung geben
+web-action-withdraw = Zurückziehen
+web-action-files = Dateien
+web-action-compare = Vergleichen
+web-figure-free = Kostenlos
+web-figure-free-why = dank freier Lizenz
+web-unstated = Bisher liegen keine Angaben { $value } vor.
+web-unstated-use = zur Nutzung in anderen Kreisen
+web-unstated-costs = zu den Kosten
+web-unstated-effort = zum Aufwand
+web-unstated-reports = zu Erprobungen oder Evaluationen
 web-days =
     { $range } { $count ->
-        [one] Tag
-       *[other] Tage
+        [one] Personentag
+       *[other] Personentage
     }
 web-figure-counties =
     { $value ->
@@ -124,71 +148,67 @@ web-figure-counties =
     }
 web-figure-use =
     { $value ->
-        [0] meldet
-        [one] meldet
-       *[other] melden
-    } die Nutzung
+        [0] hat
+        [one] hat
+       *[other] haben
+    } die Lösung in Betrieb
 web-figure-costs = Kosten in fünf Jahren
 web-figure-effort = gemeldeter Aufwand für die Einführung
 web-figure-reports =
     { $value ->
-        [0] Noch kein Bericht
         [one] 1 Bericht
        *[other] { $value } Berichte
     }
-web-figure-judged = aus Erprobung, Evaluation und Rückmeldung; je Kreis zählt einer
+web-figure-judged = aus Erprobungen, Evaluationen und Rückmeldungen (einer je Kreis)
 web-figure-independent =
     { $value ->
         [0] keine externe Evaluation
         [one] davon eine externe Evaluation
        *[other] davon { $value } externe Evaluationen
     }
-web-what = Was es ist
-web-needs = Was ein Kreis dafür braucht
+web-what = Beschreibung
+web-needs = Voraussetzungen
 web-key-data = Eckdaten
 web-licence-permissive = frei nutzbar und veränderbar
-web-licence-copyleft = frei nutzbar; Änderungen nur unter gleicher Lizenz weiterzugeben
+web-licence-copyleft = frei nutzbar; Änderungen dürfen nur unter derselben Lizenz weitergegeben werden
 web-licence-public-domain = frei, ohne Bedingungen
 web-licence-open-data = frei nutzbar, meist mit Quellenangabe
 web-licence-not-open = Bedingungen beim Anbieter erfragen
-web-adopters = Wer es nutzt
-web-adopters-caption = Jeder Kreis sagt es selbst, mit seiner Unterschrift. Dünner Balken: Interesse und Abstimmung; halber: Einführung; voller: Betrieb.
+web-adopters = Nutzende Kreise
+web-adopters-caption = Die Angaben stammen von den Kreisen selbst. Ein dünner Balken steht für Interesse und Abstimmung, ein mittlerer für die Einführung, ein breiter für den Betrieb.
 web-on-map = Auf der Karte
 web-county = Kreis
 web-away =
     { $value ->
         [0] unser Kreis
-        [one] nebenan
-       *[other] etwa { $value } km von uns
+        [one] in unserer Nähe
+       *[other] etwa { $value } km entfernt
     }
-web-stage = Stand
+web-stage = Stufe
 web-course = Verlauf { $value }
-web-ask = Nachfragen
-web-costs = Was es kostet
+web-ask = Kontakt
+web-costs = Kosten
 web-costs-caption = Alle Beträge { $value }. Festpreise gelten für den Kreis, der sie nennt. Die Summe für fünf Jahre ist aus einmaligen und jährlichen Kosten hochgerechnet.
 web-costs-source = Angabe von
 web-costs-once = Einmalig
 web-costs-year = Im Jahr
 web-costs-effort = Einführung
 web-costs-five = In fünf Jahren
-web-findings = Was berichtet wird
-web-steps = So übernehmen Sie es
-web-step-talk = Sprechen
-web-step-closest = Von den Nutzern ist uns { $value } nach Größe und Lage am ähnlichsten:
-web-step-adopter = { $value } nutzt es oder führt es ein:
-web-step-paper = Vorlage schreiben
-web-step-paper-text = Kosten, Erfahrungen und offene Fragen stehen schon darin.
+web-findings = Erfahrungsberichte
+web-steps = Nächste Schritte
+web-step-talk = Nachfragen
+web-step-closest = Von den nutzenden Kreisen ist uns { $value } nach Größe und Lage am ähnlichsten:
+web-step-adopter = { $value } nutzt die Lösung oder führt sie ein:
 web-step-adopt = Nachnutzen
-web-step-adopt-text = Die IT meldet die Nachnutzung und holt dabei die Dateien, falls es welche gibt:
-web-step-report = Nutzung im Haus melden
+web-step-adopt-text = Mit diesem Befehl meldet die IT die Nachnutzung und ruft vorhandene Dateien ab:
 web-command-adopt = kreisnetz nachnutzen { $value }
 web-command-update = kreisnetz nachnutzen { $value } --update
 web-files-and-proof = Dateien und Prüfung
-web-verify = Wie Sie prüfen, dass das stimmt
-web-signature = { $name } hat den Katalog mit diesem Eintrag am { $day } unterschrieben (Stand Nr. { $seq }). Unser Knoten hat die Unterschrift geprüft. Ob der Inhalt stimmt, sagt die Unterschrift nicht.
+web-verify = Echtheit prüfen
+web-signature = { $name } hat den Katalog mit diesem Eintrag am { $day } elektronisch signiert (Katalog Nr. { $seq }). Die Signatur wurde geprüft. Sie belegt die Herkunft, nicht die Richtigkeit der Angaben.
 web-check-digits = Prüfziffern
-web-check-digits-use = zum Vergleich am Telefon, unter der Nummer von der amtlichen Webseite
-web-proof = Nachweis herunterladen, auch ohne Netz prüfbar
+web-check-digits-use = zum telefonischen Abgleich unter der Rufnummer von der amtlichen Internetseite
+web-proof = Nachweis herunterladen (ohne Internetverbindung prüfbar)
 web-json = Alle Angaben als JSON
 web-links = Verweise des Anbieters
 
@@ -203,16 +223,16 @@ web-compare-costs = Gemeldete Kosten
 web-compare-operation = Betrieb und Recht
 web-compare-most = die meisten
 web-compare-least = am wenigsten
-web-compare-common = Überall gleich:
-web-compare-sources = Woher die Angaben stammen
-web-compare-source = { $ref }, unterschrieben von { $name } am { $day }, Prüfsumme { $digest }
-web-paper = Vorlage für den Kreistag
-web-paper-hint = Ein Entwurf aus den Angaben im Netz. Drucken Sie ihn oder kopieren Sie ihn in Ihr Sitzungsprogramm. Was in eckigen Klammern steht, ergänzen Sie.
+web-compare-common = Bei allen gleich:
+web-compare-sources = Quellen
+web-compare-source = { $ref }, signiert von { $name } am { $day }, Prüfsumme { $digest }
+web-paper = Beschlussvorlage erstellen
+web-paper-hint = Dieser Entwurf beruht auf den Angaben im Netz. Bitte ergänzen Sie die Stellen in eckigen Klammern.
 web-paper-download = Für Word oder LibreOffice herunterladen
 web-record = Vermerk für die Akte
-web-record-step = Die Suche festhalten
+web-record-step = Suche dokumentieren
 web-record-text = Auch eine Suche ohne Treffer lässt sich belegen.
-web-record-hint = Drucken Sie den Vermerk oder legen Sie ihn in der Akte ab. Was in eckigen Klammern steht, ergänzen Sie.
+web-record-hint = Diesen Vermerk können Sie drucken oder zur Akte nehmen. Bitte ergänzen Sie die Stellen in eckigen Klammern.
 web-file-record = suchvermerk
 web-file-paper = vorlage
 web-file-comparison = vergleich
@@ -224,23 +244,23 @@ web-file-counties = kreise
 web-inhabitants = Einwohner
 web-density = je km²
 web-entries = Einträge
-web-county-ratio = gemessen an uns { $value }
+web-county-ratio = im Vergleich zu uns { $value }
 web-county-adopted = { $value ->
         [one] Lösung
        *[other] Lösungen
-    } von anderswo nachgenutzt
-web-county-offers = Was { $value } anbietet
-web-county-uses = Was { $value } nachnutzt
+    } anderer Anbieter nachgenutzt
+web-county-offers = Einträge aus { $value }
+web-county-uses = Nachnutzungen in { $value }
 web-county-key = Amtlicher Schlüssel
 web-county-vouchers = mit Bürgschaft von { $value }
 web-county-similar = Ähnliche Kreise
 web-county-similar-caption = Nach Einwohnern, Dichte und Land; die ähnlichsten zuerst.
 web-county-compared = Im Vergleich
-web-county-from-others = Nutzt von anderen
+web-county-from-others = Nachnutzungen
 web-map-all = Alle Kreise im Netz
 web-map-who = Wer nutzt { $value }?
-web-map-topic = Wer hat etwas zu „{ $value }“?
-web-map-shows = Was die Karte zeigt
+web-map-topic = Kreise mit Einträgen zu „{ $value }“
+web-map-shows = Inhalt der Karte
 web-map-same = Die Tabelle enthält dieselben Angaben. Hanau ist nur schematisch dargestellt.
 web-map-caption = Entfernung in Luftlinie von unserem Kreis
 web-map-distance = Entfernung
@@ -251,40 +271,40 @@ web-map-ended = Beendet
 web-map-own = Unser Kreis
 web-map-member = Im Netz
 web-map-unused = keine Nutzung gemeldet
-web-map-nobody = Hier ist noch kein Kreis dabei.
+web-map-nobody = In diesem Gebiet nimmt noch kein Kreis teil.
 web-map-zoom = Anderer Ausschnitt:
 web-map-germany = Ganz Deutschland
 
 ## News
 
-web-news-lead = Was sich bei dem getan hat, was unser Kreis nutzt, anbietet oder sucht.
-web-news-all = Alle Meldungen
+web-news-lead = Neuigkeiten zu den Nachnutzungen, Lösungen und Hilfegesuchen unseres Kreises.
+web-news-all = Alle Nachrichten
 web-news-urgent = Bitte entscheiden
-web-news-other = Gut zu wissen
+web-news-other = Zur Kenntnis
 web-news-none = Zurzeit ist nichts zu entscheiden.
 web-news-command = Befehl für die IT
-web-news-privacy = Diese Seite merkt sich nicht, wer was gelesen hat. Meldungen bleiben 90 Tage stehen, offene Entscheidungen bis zur Erledigung.
-web-omitted = Weitere, die hier nicht aufgeführt sind: { $value }
+web-news-privacy = Es wird nicht gespeichert, wer welche Nachricht gelesen hat. Nachrichten werden 90 Tage lang angezeigt, offene Entscheidungen bis zu ihrer Erledigung.
+web-omitted = Weitere, hier nicht aufgeführt: { $value }
 web-news-feed = Als Feed abonnieren
 web-news-label-recall = Rückruf
 web-news-label-files_unconfirmed = Dateien unbestätigt
 web-news-text-files_unconfirmed = { $name } hat den Signierschlüssel ersetzt und Dateien, die wir abgerufen oder übernommen haben, seither nicht wieder veröffentlicht. Bitte fragen Sie dort nach, ob sie echt sind.
 web-news-label-refused = Fehlerhaft
-web-news-text-refused = Dieser Eintrag von uns enthält Fehler und wird deshalb nicht gefunden.
+web-news-text-refused = Dieser Eintrag unseres Kreises enthält Fehler und erscheint deshalb nicht in der Suche.
 web-news-label-withdrawn = Zurückgezogen
-web-news-text-withdrawn = { $name } bietet nicht mehr an, was wir nachnutzen.
+web-news-text-withdrawn = { $name } hat diesen Eintrag zurückgezogen. Unser Kreis nutzt ihn nach.
 web-news-label-confirm_due = Bestätigung fällig
-web-news-text-confirm_due = Ist es bei uns noch in Betrieb? Das ist einmal im Jahr zu bestätigen.
+web-news-text-confirm_due = Ist die Lösung bei uns noch in Betrieb? Bitte bestätigen Sie das einmal im Jahr.
 web-news-label-new_version = Neue Version
-web-news-text-new_version = { $name } bietet eine neue Version dessen an, was wir nachnutzen.
+web-news-text-new_version = { $name } hat eine neue Version dieser Lösung veröffentlicht, die wir nachnutzen.
 web-news-label-support = Passt zu uns
 web-news-text-support = Dieser Eintrag von { $name } passt zu unserem Eintrag „{ $about }“.
 web-news-label-same_need = Gleicher Bedarf
-web-news-text-same_need = { $name } hat sich unserem Gesuch „{ $about }“ angeschlossen.
+web-news-text-same_need = { $name } hat sich unserem Hilfegesuch „{ $about }“ angeschlossen.
 web-news-label-adoption = Nachnutzung
-web-news-text-adoption = { $name } meldet zu unserer Lösung den Stand „{ $stage }“.
+web-news-text-adoption = { $name } meldet für die Nachnutzung unserer Lösung die Stufe „{ $stage }“.
 web-news-label-evaluation = Evaluation
-web-news-text-evaluation = { $name } hat „{ $about }“ untersucht.
+web-news-text-evaluation = { $name } hat eine Evaluation zu „{ $about }“ veröffentlicht.
 web-news-label-pilot = Erprobung
 web-news-text-pilot = { $name } berichtet von der Erprobung von „{ $about }“.
 web-news-label-feedback = Rückmeldung
@@ -298,32 +318,62 @@ web-status = Zustand des Knotens
 web-status-verdict =
     Der Knoten ist das Programm, das diese Seite in unserem Haus bereitstellt. { $value ->
         [0] Alle Selbstprüfungen sind in Ordnung.
-        [one] Eine Selbstprüfung braucht die Aufmerksamkeit der IT.
-       *[other] { $value } Selbstprüfungen brauchen die Aufmerksamkeit der IT.
+        [one] Eine Selbstprüfung meldet ein Problem.
+       *[other] { $value } Selbstprüfungen melden ein Problem.
     }
 web-status-members = Mitglieder im Netz
-web-status-peers = Verbindungen zu anderen
-web-status-compared = Abgleich mit anderen
+web-status-peers = Verbindungen zu anderen Knoten
+web-status-compared = Letzter Abgleich
 web-status-never = steht aus
-web-status-checks = Für die IT: Näheres zeigt „kreisnetz status“
+web-status-checks = Befunde (Näheres für die IT: „kreisnetz status“)
 web-status-network = Netz
-web-status-signed = Unser Katalog wurde zuletzt unterschrieben am
-web-status-foreign = Unser Katalog wurde auf einem anderen Rechner unterschrieben. Für die IT: Hat niemand diesen Rechner zurückgesetzt oder kopiert, ist der Schlüssel gestohlen; führen Sie „kreisnetz recover“ aus, andernfalls „kreisnetz acknowledge“.
-web-status-moved = Unser Kreis veröffentlicht jetzt von einem anderen Rechner aus. Dieser unterschreibt nichts mehr.
+web-status-signed = Unser Katalog wurde zuletzt signiert am
+web-status-foreign = Unser Katalog wurde auf einem anderen Rechner signiert. Für die IT: Hat niemand diesen Rechner zurückgesetzt oder kopiert, ist der Schlüssel gestohlen; führen Sie „kreisnetz recover“ aus, andernfalls „kreisnetz acknowledge“.
+web-status-moved = Unser Kreis veröffentlicht jetzt von einem anderen Rechner aus. Dieser Rechner signiert nichts mehr.
 web-status-version = Programmversion
+web-health-stopped = Der Knoten läuft nicht.
+web-health-part_failed = Ein Teil des Programms ist ausgefallen.
+web-health-disk_full = Der Datenträger ist voll.
+web-health-files_lost = Dateien des Knotens fehlen.
+web-health-key_missing = Der Signierschlüssel fehlt.
+web-health-moved = Unser Kreis veröffentlicht von einem anderen Rechner aus.
+web-health-foreign_head = Unser Katalog wurde auf einem anderen Rechner signiert.
+web-health-silent = Unser Katalog wurde lange nicht mehr signiert.
+web-health-clock_off = Die Uhr des Rechners geht falsch.
+web-health-no_peers = Es bestehen zu wenige Verbindungen zu anderen Kreisen.
+web-health-lag = Der Abgleich mit anderen Kreisen ist überfällig.
+web-health-erasure_overdue = Eine Löschung ist überfällig.
+web-health-disk_scarce = Der Datenträger ist fast voll.
+web-health-disk_low = Der Speicherplatz wird knapp.
+web-health-backup_old = Eine aktuelle Sicherung fehlt.
+web-health-index_rebuilding = Der Suchindex wird neu aufgebaut.
+web-health-reload_needed = Geänderte Einstellungen sind noch nicht geladen.
+web-health-settings_refused = Die geänderten Einstellungen sind fehlerhaft.
+web-health-restart_needed = Geänderte Einstellungen erfordern einen Neustart.
+web-health-not_admitted = Unser Kreis ist nicht Mitglied des Netzes.
+web-health-disputed = Zwei Mitglieder beanspruchen denselben amtlichen Schlüssel.
+web-health-upgrade_needed = Eine neuere Programmversion ist erforderlich.
+web-health-charter_rival = Es gibt zwei konkurrierende Fassungen der Satzung.
+web-health-entry_blocked = Ein Eintrag unseres Kreises wurde gesperrt.
+web-health-recalled = Eine Lösung, die wir nachnutzen, wurde zurückgerufen.
+web-health-files_unconfirmed = Die Echtheit übernommener Dateien ist unbestätigt.
+web-health-few_copies = Von unseren Dateien gibt es zu wenige Kopien.
+web-health-support_ending = Die Wartung einer nachgenutzten Lösung ist nicht gesichert.
+web-health-entries_old = Einträge unseres Kreises sind seit einem Jahr unbestätigt.
+web-health-mail = E-Mails lassen sich nicht zustellen.
 web-error-meant = Vielleicht suchen Sie
 web-error-title-missing = Diese Seite gibt es nicht
-web-error-text-missing = Die Adresse ist vielleicht unvollständig oder veraltet. Die Suche hilft weiter.
+web-error-text-missing = Möglicherweise ist die Adresse unvollständig oder veraltet. Bitte verwenden Sie die Suche.
 web-error-title-blocked = Dieser Eintrag wurde gesperrt
-web-error-text-blocked = Vielleicht findet die Suche einen Ersatz.
+web-error-text-blocked = Über die Suche finden Sie möglicherweise einen Ersatz.
 web-error-title-withdrawn = Dieser Eintrag wurde zurückgezogen
-web-error-text-withdrawn = Vielleicht findet die Suche einen Ersatz.
+web-error-text-withdrawn = Über die Suche finden Sie möglicherweise einen Ersatz.
 web-error-title-failed = Die Seite lässt sich gerade nicht anzeigen
 web-error-text-failed = Bitte versuchen Sie es in einer Minute noch einmal. Bleibt es dabei, wenden Sie sich an die IT.
 web-error-title-compare = Was möchten Sie vergleichen?
-web-error-text-compare = Kreuzen Sie in der Trefferliste zwei bis vier Einträge derselben Art an.
-web-error-title-paper = Wozu brauchen Sie eine Vorlage?
-web-error-text-paper = Eine Vorlage behandelt eine bis vier Lösungen. Sie finden sie auf der Seite einer Lösung und im Vergleich.
+web-error-text-compare = Bitte wählen Sie zwei bis vier Einträge derselben Art aus. Ihre Auswahl bleibt bei einer neuen Suche erhalten.
+web-error-title-paper = Zu welcher Lösung brauchen Sie eine Beschlussvorlage?
+web-error-text-paper = Eine Beschlussvorlage behandelt eine bis vier Lösungen. Sie erstellen sie auf der Seite einer Lösung oder im Vergleich.
 web-error-title-query = Die Suchanfrage ist zu lang
 web-error-text-query = Bitte beschränken Sie sich auf die wichtigsten Wörter.
 web-error-title-address = Diese Auswahl gibt es nicht
@@ -332,20 +382,20 @@ web-error-text-address = Die Adresse enthält eine unbekannte Angabe. Bitte such
 ## Pages of text: one paragraph a line, and "# " before a heading
 
 web-licences = Quellen und Lizenzen von Schrift, Karte und Wörterbuch
-web-info-title-contribute = Etwas weitergeben
+web-info-title-contribute = Einen Beitrag vorschlagen
 web-info-text-contribute =
     Hat unser Kreis etwas entwickelt, das anderen nützt? Nutzen wir die Lösung eines anderen Kreises, oder suchen wir Hilfe?
-    Schreiben Sie in wenigen Sätzen, worum es geht, was es kostet und welche Stelle Auskunft gibt. Die Stelle, die kreisnetz bei uns betreut, macht daraus einen Eintrag.
+    Bitte schreiben Sie der Stelle, die kreisnetz bei uns betreut. Nennen Sie in wenigen Sätzen das Thema, die Kosten und eine Stelle für Rückfragen. Daraus wird dann ein Eintrag erstellt.
 web-info-title-about = So funktioniert kreisnetz
 web-info-text-about =
     Viele Kreise stehen vor denselben Aufgaben. Hier sehen Sie, was andere schon gelöst haben, wer es nutzt, was es dort kostet und wen Sie fragen können.
     # Was Sie hier finden
     Ein Baustein ist etwas, das unser Kreis übernehmen kann: Software, ein Leitfaden, ein Vertragsmuster. Ein Dienst ist ein Angebot, das ein Kreis vor Ort betreibt. Erprobungen und Evaluationen berichten, wie es gelaufen ist.
     # Woher die Angaben kommen
-    Jeder Kreis führt seinen eigenen Katalog und unterschreibt ihn elektronisch. Die Kreise tauschen ihre Kataloge untereinander aus; eine Zentrale gibt es nicht. Wer eine Lösung nutzt oder nicht mehr nutzt, sagt das selbst.
-    Die Unterschrift belegt, von wem eine Angabe stammt. Ob sie zutrifft, erfahren Sie am besten von einem Kreis, der die Lösung nutzt.
-    # Wie die Kosten gerechnet sind
-    Fünf Jahre sind die einmaligen Kosten und fünfmal die jährlichen, brutto und ohne eigenes Personal. Nur Preise je Einwohner sind auf unseren Kreis umgerechnet. Jeder Kreis zählt einmal. Ab drei Angaben zeigen wir den mittleren Wert (Median) und nennen Ausreißer gesondert.
+    Jeder Kreis führt seinen eigenen Katalog und signiert ihn elektronisch. Die Kreise tauschen ihre Kataloge untereinander aus; eine Zentrale gibt es nicht. Wer eine Lösung nutzt oder nicht mehr nutzt, meldet das selbst.
+    Die Signatur belegt, von wem eine Angabe stammt. Ob sie zutrifft, erfahren Sie am besten von einem Kreis, der die Lösung nutzt.
+    # Wie die Kosten berechnet werden
+    Die Kosten für fünf Jahre umfassen die einmaligen und das Fünffache der jährlichen Kosten, brutto und ohne eigenes Personal. Nur Preise je Einwohner sind auf unseren Kreis umgerechnet. Jeder Kreis zählt einmal. Ab drei Angaben zeigen wir den mittleren Wert (Median) und nennen Ausreißer gesondert.
     # Was über Sie gespeichert wird
     kreisnetz speichert nicht, was Sie suchen oder lesen, und setzt keine Cookies. Ihre Suche verlässt unser Haus nicht.
     # Fragen und Anregungen
@@ -391,9 +441,8 @@ web-public-privacy = Datenschutz
 web-public-feed = Neue Einträge
 web-public-files = Sie erhalten die Dateien so, wie sie veröffentlicht wurden, ohne Virenprüfung.
 web-public-files-elsewhere = So erhalten Sie die Dateien
-web-public-failed = Bitte versuchen Sie es in einer Minute noch einmal.
 web-public-connect = Daten nutzen
-web-public-connect-text = Mit dem freien Programm kreisnetz laden Sie alle Kataloge auf Ihren Rechner, prüfen die Unterschriften und rufen Dateien ab. Ein Konto brauchen Sie dafür nicht.
+web-public-connect-text = Mit dem freien Programm kreisnetz laden Sie alle Kataloge auf Ihren Rechner, prüfen die Signaturen und rufen Dateien ab. Ein Konto brauchen Sie dafür nicht.
 web-public-connect-none = Zurzeit gibt es keine Einladung, weil kein Mitglied eine Adresse veröffentlicht hat.
 web-public-connect-join = Kreise und Gemeinden, die selbst veröffentlichen möchten, fahren danach fort mit:
 web-public-invitation = Einladung als Text
@@ -403,9 +452,9 @@ web-public-text-about =
     # Was Sie hier finden
     Ein Baustein ist etwas, das eine Verwaltung übernehmen kann: Software, ein Leitfaden, ein Vertragsmuster. Ein Dienst ist ein Angebot, das ein Kreis vor Ort betreibt. Erprobungen und Evaluationen berichten, wie es gelaufen ist.
     # Woher die Angaben kommen
-    Jedes Mitglied führt seinen eigenen Katalog, unterschreibt ihn elektronisch und verantwortet seinen Inhalt. Wir geben die Kataloge unverändert wieder. Die Unterschrift belegt, von wem eine Angabe stammt, nicht, ob sie zutrifft.
-    # Wie die Kosten gerechnet sind
-    Fünf Jahre sind die einmaligen Kosten und fünfmal die jährlichen, brutto und ohne eigenes Personal. Jeder Kreis zählt einmal. Ab drei Angaben zeigen wir den mittleren Wert (Median) und nennen Ausreißer gesondert.
+    Jedes Mitglied führt seinen eigenen Katalog, signiert ihn elektronisch und verantwortet seinen Inhalt. Wir geben die Kataloge unverändert wieder. Die Signatur belegt, von wem eine Angabe stammt, nicht, ob sie zutrifft.
+    # Wie die Kosten berechnet werden
+    Die Kosten für fünf Jahre umfassen die einmaligen und das Fünffache der jährlichen Kosten, brutto und ohne eigenes Personal. Jeder Kreis zählt einmal. Ab drei Angaben zeigen wir den mittleren Wert (Median) und nennen Ausreißer gesondert.
     # Was über Sie gespeichert wird
     kreisnetz speichert nicht, was Sie suchen oder lesen, und setzt keine Cookies. Für unseren Webserver gilt unsere Datenschutzerklärung.
     # Fragen und Hinweise

@@ -35,6 +35,7 @@ heading-results = Findings
 heading-contact = Contact
 heading-topics = Field of action
 heading-measures = Measures
+measure-budget = budget { $amount }
 heading-matches = Matches
 heading-fields-of-use = Fields of use
 heading-similar = Similar
@@ -159,7 +160,7 @@ next-subject = kreisnetz show { $other }
 next-adopters = kreisnetz adopters { $ref }
 next-ended = kreisnetz adopters { $ref } --all
 next-compare = kreisnetz compare { $ref } { $other }
-next-paper = kreisnetz paper { $ref } -o paper.html
+next-paper = kreisnetz paper { $ref } -o paper.docx
 next-adopt = kreisnetz adopt { $ref }
 next-join = kreisnetz draft join { $ref }
 

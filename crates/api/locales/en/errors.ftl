@@ -49,7 +49,7 @@ error-usage-stage = { TERM($stage, of: "stage") } does not follow { TERM($before
 error-usage-slug = "{ $value }" is not a valid name; use a to z, digits and hyphens, such as rufbus-app
 error-usage-own_entry = { $ref } is your own; you can only adopt entries of others
 error-usage-compare_number = 2 to 6 entries can be compared, not { $number }
-error-usage-table_ending = Tables are written as .xlsx, which LibreOffice opens too, or as .csv, not as { $value }
+error-usage-table_ending = Tables are written as .xlsx, which LibreOffice opens too, not as { $value }
 error-usage-compare_kinds = these cannot be compared with each other: { TERM($kinds, of: "kind") }
 error-usage-not_adoptable = { $ref } is of the kind { TERM($kind, of: "kind") }, which cannot be adopted
 error-usage-body = the body of the request is not accepted: { $what }
@@ -263,3 +263,5 @@ error-migration_needed = the store was written by an older version
 error-interrupted = Interrupted. What was already done is kept.
 
 error-terminated = ended by the system
+error-usage-join_closed = { $ref } is not an open support request. To list them: kreisnetz list --kind support-request
+error-usage-join_own = you already ask for this in { $ref }; edit that entry instead

@@ -63,8 +63,8 @@ help-examples-compare =
     kreisnetz compare 1 3 -o comparison.xlsx
 
 help-examples-paper =
-    kreisnetz paper 1 3 -o paper.html
-    kreisnetz paper --search Abfallkalender -o record.doc
+    kreisnetz paper 1 3 -o paper.docx
+    kreisnetz paper --search Abfallkalender -o record.docx
 
 help-examples-inbox =
     kreisnetz inbox

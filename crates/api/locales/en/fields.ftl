@@ -74,6 +74,16 @@ language-name =
         [pl] Polish
        *[other] { $tag }
     }
+platform-name =
+    { $tag ->
+        [web] web browsers
+        [android] Android
+        [ios] iOS
+        [linux] Linux
+        [mac] macOS
+        [windows] Windows
+       *[other] “{ $tag }”
+    }
 
 phrase-area_km2 = { $value } km²
 phrase-costs-what = for { $value }
@@ -135,7 +145,7 @@ phrase-rural_only =
         [true] only
        *[false] not only
     } to rural areas
-phrase-software-platforms = runs on { $value }
+phrase-software-platforms = available for { $value }
 phrase-software-categories = in the field of { $value }
 phrase-software-scopes = for { $value }
 phrase-software-languages = in { $value }

@@ -81,7 +81,8 @@ help-command-doctor =
 
     Tests the proxy, DNS, TCP, UDP, HTTPS, certificates, large requests, slow
     responses and the clock, and runs the checks of `status`. You can forward the
-    results to your data centre. One working transport is enough.
+    results to your data centre. One working transport is enough. If mail.relay
+    is set, sends a test message, except with ADDRESS, FILE or --pre.
 
     ADDRESS is https://kreisnetz.landkreis-x.de or 203.0.113.10:4480. FILE is a
     charter file. By default, the addresses known to the node are tested.
@@ -132,6 +133,7 @@ help-command-draft =
         --title "WORDS"    title; for a support-request, what you need
         --topic T          topic, such as community or mobility
       draft join REF       add "we need this too" to another county's request
+        --as NAME          use a different slug
       draft edit SLUG      open a draft in $VISUAL or $EDITOR, then check it; for a
                            new release, change `version` and `release_notes`
       draft lint [PATH…]   check drafts and report errors with file and line
@@ -142,14 +144,11 @@ help-command-draft =
                            mirror all publiccode.yml files in a folder or archive
                            (tar, tar.gz, zip) from a public directory such as
                            openCode. Repeat with the same NAME to update
-      draft take SLUG      turn a staff proposal into a draft; --dry-run shows it
-        --as NAME          use a different slug
-      draft discard SLUG   delete a proposal; draft list shows the open ones
 
 help-command-search =
     kreisnetz search WORD…: search entries, matching German and English word forms
 
-      -o list.xlsx         save for Excel or LibreOffice; also .csv
+      -o list.xlsx         save for Excel or LibreOffice
       --kind K             asset, service, county …
       --topic T            energy-climate or "energy and climate"
       --land L             Niedersachsen, NI or 03
@@ -258,7 +257,7 @@ help-command-compare =
 
       --all                show all rows, even if they do not fit the window
       --only-diff          show only rows that differ
-      -o comparison.xlsx   save for Excel or LibreOffice; also .csv
+      -o comparison.xlsx   save for Excel or LibreOffice
       --csv                print machine-readable CSV (RFC 4180)
 
 help-command-inbox =
@@ -285,14 +284,14 @@ help-command-watch =
 help-command-adoptions =
     kreisnetz adoptions: list your county's adoptions
 
-      -o list.xlsx         save for Excel or LibreOffice; also .csv
+      -o list.xlsx         save for Excel or LibreOffice
       --newer              only those with a newer version available
       --stage S            only those at this stage
 
 help-command-adopters =
     kreisnetz adopters REF: list the counties that use an entry, with their stage
 
-      -o list.xlsx         save for Excel or LibreOffice; also .csv
+      -o list.xlsx         save for Excel or LibreOffice
       --all                include ended adoptions
 
 help-command-publisher =
@@ -414,8 +413,8 @@ help-command-export =
       --topic --land --licence --adopted-by --min-adopters --has --where --since
       --all --sort --limit --offset --fail-empty
 
-      -o hits.xlsx         save for Excel or LibreOffice; also .csv. Without -o,
-                           prints machine-readable CSV (RFC 4180). More than
+      -o hits.xlsx         save for Excel or LibreOffice. With .csv or no -o,
+                           writes machine-readable CSV (RFC 4180). More than
                            10,000 hits are ordered by publisher.
 
 help-command-import =
@@ -472,8 +471,7 @@ help-command-paper =
     brackets. After a search, you can use the row numbers. A report selects its
     solution, and a service selects the software it runs on.
 
-      -o paper.html        for browsers, Word and LibreOffice
-      -o paper.doc         the same, but opens in a word processor
+      -o paper.docx        for Word and LibreOffice
       -o paper.md          Markdown; printed to stdout without -o
       --search WORD…       instead, write a dated record of this search for the
                            file, even without hits
@@ -498,6 +496,7 @@ help-command-web =
     kreisnetz web: print the URL of the web interface for your county's staff
 
       --open               open it in a browser ($BROWSER or xdg-open)
+      --edit               print a one-time link to edit, approve and publish
 
     If no node runs, serves the page on this machine until you press Ctrl-C.
     For a node, run kreisnetz config set web.enabled true and restart it.
@@ -585,7 +584,7 @@ help-topic-reachability =
     published only if they are also in network.external.
 
     Counties that allow only outbound HTTPS can reach your node through your web
-    server. See network.https_listen in docs/operating.md.
+    server. See network.https_listen in docs/running.md.
 
 help-topic-recovery =
     Recovery

@@ -73,12 +73,12 @@ open-personal-data = Personal data is processed; consider a data protection impa
 open-privacy-unknown = Whether personal data is processed is not stated.
 
 paper-written = Open it in Word or LibreOffice and fill in what stands in square brackets.
-paper-as-file = As a file for Word and LibreOffice: the same command with -o paper.html
+paper-as-file = As a file for Word and LibreOffice: the same command with -o paper.docx
 error-usage-paper_number = a paper holds 1 to 4 solutions, not { $number }
 error-usage-paper_kind = { $ref } ({ TERM($kind, of: "kind") }) is not a solution that can be adopted
 hint-usage-paper_kind = find solutions with: kreisnetz search --kind asset,service
-error-usage-paper_ending = a paper is written as .html, .doc or .md, not as { $value }
-hint-usage-paper_ending = use -o paper.doc; Word and LibreOffice save it as .docx or PDF
+error-usage-paper_ending = a paper is written as .docx or .md, not as { $value }
+hint-usage-paper_ending = use -o paper.docx; Word and LibreOffice save it as PDF
 
 record-letterhead = { $county } · [Department] · File [no.] · { $day }
 record-title = Record of a search in kreisnetz on { $day }

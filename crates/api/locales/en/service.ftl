@@ -7,7 +7,7 @@ error-key_missing-credential = the signing key is a credential of systemd, and t
 hint-key_missing-renew = renew the credential: sudo systemd-creds encrypt --name=signing.key { $where } /etc/kreisnetz/signing.key.cred && sudo systemctl restart kreisnetz && sudo shred -u { $where }
 hint-key_missing-credential =
     for a backup: sudo systemctl start kreisnetz-backup
-    the units kreisnetz and kreisnetz-backup both need LoadCredentialEncrypted=; see operating.md, "The signing key as a credential"
+    the units kreisnetz and kreisnetz-backup both need LoadCredentialEncrypted=; see maintenance.md, "The signing key as a credential"
 
 check-backup_old =
     { $day ->

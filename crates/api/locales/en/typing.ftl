@@ -52,7 +52,7 @@ hint-exists-draft =
     to start again, delete the file and repeat the command
 draft-discard = To discard it, or before you start again: rm { $path }
 hint-usage-show_output =
-    a sheet about a solution: kreisnetz paper { $ref } -o paper.html
+    a sheet about a solution: kreisnetz paper { $ref } -o paper.docx
     the files that come with it: kreisnetz show { $ref } --files
 
 error-not_found-unqualified = "{ $typed }" is published by { $publishers }; name the publisher too

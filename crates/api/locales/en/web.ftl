@@ -41,7 +41,6 @@ web-start-members =
 web-start-fresh = Recently published
 web-need-open = What counties are looking for
 web-need-all = All requests
-web-need-question = Are you looking for the same?
 web-need-join = We need this too
 web-by-topic = By field of action
 web-all-entries = All entries
@@ -68,6 +67,8 @@ web-hits-word = hits
 web-kind = Kind of entry
 web-everything = Everything
 web-kinds-other = Other
+web-solutions = Solutions
+web-facet-kind = Kind of solution
 web-sorted = First:
 web-order-relevance = best match
 web-order-adopters = most used
@@ -90,12 +91,16 @@ web-proven-by =
 web-proven-piloted = Piloted
 web-proven-evaluated = Evaluated by others
 web-pick = Compare
-web-compare-picked = Compare ticked entries
+web-compare-picked = Compare the selection
+web-picked = Selected for comparison
+web-is-picked = Selected
+web-pick-more = Keep and search on
+web-compare-add = Add an entry
 web-page-number = Page { $value }
 web-previous = Previous page
 web-next = Next page
-web-csv = As a table (CSV)
-web-csv-first = The first { $value } as a table (CSV)
+web-table = As a table (Excel, LibreOffice)
+web-table-first = The first { $value } as a table (Excel, LibreOffice)
 web-nothing = The search for “{ $value }” found nothing
 web-nothing-chosen = There are no hits for this selection
 web-nothing-broader = Search more broadly
@@ -115,6 +120,25 @@ web-changes = What has changed
 web-runs-on = Costs and files for adopting it are with the asset that this service runs on:
 web-by = By
 web-version = Version { $value }
+web-actions = Actions for this entry
+web-action-use = Report our use
+web-action-update = Update our use
+web-action-answer = Offer help
+web-action-change = Change
+web-action-release = Release a version
+web-action-confirm = Confirm as current
+web-action-recall = Recall
+web-action-all-clear = Give the all-clear
+web-action-withdraw = Withdraw
+web-action-files = Files
+web-action-compare = Compare
+web-figure-free = Free of charge
+web-figure-free-why = under a free licence
+web-unstated = So far there is no information { $value }.
+web-unstated-use = on use in other counties
+web-unstated-costs = on costs
+web-unstated-effort = on effort
+web-unstated-reports = on pilots or evaluations
 web-days =
     { $range } { $count ->
         [one] day
@@ -128,15 +152,14 @@ web-figure-counties =
     }
 web-figure-use =
     { $value ->
-        [0] reports
-        [one] reports
-       *[other] report
-    } using it
+        [0] has
+        [one] has
+       *[other] have
+    } it in operation
 web-figure-costs = cost in five years
 web-figure-effort = reported effort for the introduction
 web-figure-reports =
     { $value ->
-        [0] No report yet
         [one] 1 report
        *[other] { $value } reports
     }
@@ -176,15 +199,12 @@ web-costs-year = A year
 web-costs-effort = Introduction
 web-costs-five = In five years
 web-findings = What is reported
-web-steps = How to take it over
-web-step-talk = Talk
+web-steps = Next steps
+web-step-talk = Ask
 web-step-closest = Of its users, { $value } is most like us by size and location:
 web-step-adopter = { $value } uses it or is introducing it:
-web-step-paper = Write the paper
-web-step-paper-text = Costs, experience and open questions are already in it.
 web-step-adopt = Adopt
 web-step-adopt-text = IT reports the adoption, which also fetches the files if there are any:
-web-step-report = Report our use in-house
 web-command-adopt = kreisnetz adopt { $value }
 web-command-update = kreisnetz adopt { $value } --update
 web-files-and-proof = Files and verification
@@ -210,7 +230,7 @@ web-compare-least = the least
 web-compare-common = The same for all:
 web-compare-sources = Where the data come from
 web-compare-source = { $ref }, signed by { $name } on { $day }, digest { $digest }
-web-paper = Paper for the council
+web-paper = Draft a council paper
 web-paper-hint = A draft from the data in the network. Print it, or copy it into your council software. Fill in the parts in square brackets.
 web-paper-download = Download for Word or LibreOffice
 web-record = Record for the file
@@ -309,12 +329,42 @@ web-status-members = Members of the network
 web-status-peers = Connections to others
 web-status-compared = comparison with others
 web-status-never = pending
-web-status-checks = For IT: “kreisnetz status” has the details
+web-status-checks = Findings (details for IT: “kreisnetz status”)
 web-status-network = Network
 web-status-signed = Our catalog was last signed on
 web-status-foreign = Our catalog was signed on another machine. For IT: if nobody restored or cloned this machine, the key is stolen; run “kreisnetz recover”. Otherwise run “kreisnetz acknowledge”.
 web-status-moved = Our county now publishes from another machine. This one signs nothing.
 web-status-version = Version of the program
+web-health-stopped = The node is not running.
+web-health-part_failed = A part of the program has failed.
+web-health-disk_full = The disk is full.
+web-health-files_lost = Files of the node are missing.
+web-health-key_missing = The signing key is missing.
+web-health-moved = Our county publishes from another machine.
+web-health-foreign_head = Our catalog was signed on another machine.
+web-health-silent = Our catalog has not been signed for a long time.
+web-health-clock_off = The machine's clock is wrong.
+web-health-no_peers = Too few other counties are connected.
+web-health-lag = The sync with other counties is overdue.
+web-health-erasure_overdue = An erasure is overdue.
+web-health-disk_scarce = The disk is almost full.
+web-health-disk_low = Disk space is running low.
+web-health-backup_old = There is no recent backup.
+web-health-index_rebuilding = The search index is being rebuilt.
+web-health-reload_needed = Changed settings have not been loaded yet.
+web-health-settings_refused = The changed settings are invalid.
+web-health-restart_needed = Changed settings require a restart.
+web-health-not_admitted = Our county is not a member of the network.
+web-health-disputed = Two members claim the same official key.
+web-health-upgrade_needed = A newer version of the program is required.
+web-health-charter_rival = There are two rival versions of the charter.
+web-health-entry_blocked = An entry of our county was blocked.
+web-health-recalled = A solution that we adopted was recalled.
+web-health-files_unconfirmed = Files that we adopted are unconfirmed.
+web-health-few_copies = There are too few copies of our files.
+web-health-support_ending = An adopted solution may lose its maintenance.
+web-health-entries_old = Entries of our county have not been confirmed for a year.
+web-health-mail = Mail cannot be delivered.
 web-error-meant = You may be looking for
 web-error-title-missing = There is no such page
 web-error-text-missing = The address may be incomplete or out of date. Try a search.
@@ -325,7 +375,7 @@ web-error-text-withdrawn = A search may find a replacement.
 web-error-title-failed = The page cannot be shown at the moment
 web-error-text-failed = Please try again in a minute. If it stays that way, ask IT.
 web-error-title-compare = What would you like to compare?
-web-error-text-compare = Tick two to four entries of the same kind in the list of hits.
+web-error-text-compare = Please select two to four entries of the same kind. Your selection is kept when you search again.
 web-error-title-paper = What do you need a paper on?
 web-error-text-paper = A paper covers one to four solutions. The page of a solution and the comparison lead to it.
 web-error-title-query = The query is too long
@@ -395,7 +445,6 @@ web-public-privacy = Privacy
 web-public-feed = New entries
 web-public-files = The files arrive as they were published; they are not scanned for viruses.
 web-public-files-elsewhere = How to get the files
-web-public-failed = Please try again in a minute.
 web-public-connect = Use the data
 web-public-connect-text = The free program kreisnetz copies all catalogs to your computer, verifies their signatures and fetches files. You need no account.
 web-public-connect-none = There is no invitation at the moment, because no member has published an address.

@@ -100,7 +100,6 @@ fn sources() -> String {
         "../present/src",
         "../query/src",
         "../replica/src",
-        "../present/templates",
         "../../node/src",
         "../web/src",
         "../web/templates",

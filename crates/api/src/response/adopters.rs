@@ -42,6 +42,9 @@ pub struct AdopterItem {
     pub version: Option<UntrustedText>,
     /// Day on which the county last confirmed that it operates the solution.
     pub confirmed: Option<Day>,
+    /// Whether a recall is in force for the version in use, or for any version if it is unknown.
+    #[serde(default)]
+    pub recalled: bool,
     /// Cost reported by the adopter, if any.
     #[serde(default)]
     pub cost: Option<AdoptionCost>,

@@ -59,6 +59,14 @@ pub struct AdoptionItem {
     pub notices: Vec<InboxItem>,
 }
 
+impl AdoptionItem {
+    /// Whether a recall affects the version in use, or may do so.
+    #[must_use]
+    pub fn is_recalled(&self) -> bool {
+        self.provider_state.as_deref() == Some("recalled")
+    }
+}
+
 /// Cost stated in an adoption.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct AdoptionCost {

@@ -32,7 +32,7 @@ pub struct DraftData {
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct DraftListData {
     pub items: Vec<DraftItem>,
-    /// Pending staff proposals, oldest first.
+    /// Proposals that wait for approval, oldest first.
     #[serde(default)]
     pub proposals: Vec<ProposalItem>,
 }

@@ -29,7 +29,7 @@ pub struct StatusData {
     pub replica: Replica,
     pub members: Members,
     pub inbox: Inbox,
-    /// Number of pending staff proposals; `null` if their directory is unreadable.
+    /// Number of proposals that wait for approval; `null` if their directory is unreadable.
     pub proposals: Option<u64>,
     pub keys: KeysStatus,
     pub store: StoreStatus,

@@ -1,11 +1,12 @@
 //! `kreisnetz.web/1`: addresses of the staff web interface.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 
 /// Addresses of the staff web interface.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct WebData {
     /// URL for a browser on the node's machine, if the port is enabled.
     pub url: Option<String>,

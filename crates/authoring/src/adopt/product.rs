@@ -21,16 +21,16 @@ use crate::plan::Plan;
 use crate::{PlanSources, View, privacy};
 
 /// Prefix of the slugs of product adoptions.
-const PREFIX: &str = "nutzung";
+pub(crate) const PREFIX: &str = "nutzung";
 /// Maximum length of the name in a slug. Leaves room for the prefix and a number.
 const SLUG_NAME_BYTES_MAX: usize = 48;
 
 /// The product that a request is about.
-pub(super) struct Target {
+pub(crate) struct Target {
     /// The name is empty if it is unknown.
-    product: KnownRequest,
+    pub(crate) product: KnownRequest,
     /// Our published adoption of it.
-    before: Option<Entry>,
+    pub(crate) before: Option<Entry>,
     /// The stage of a new adoption, unless the request gives one.
     first_stage: &'static str,
     warnings: Vec<Warning>,
@@ -75,7 +75,7 @@ fn product_tree(product: &KnownRequest) -> Tree {
 /// # Errors
 ///
 /// `usage` for a malformed or internal URL, or if several of our adoptions match.
-pub(super) fn find(
+pub(crate) fn find(
     sources: &PlanSources,
     request: &AdoptRequest,
 ) -> Result<Option<Target>, Failure> {
@@ -121,7 +121,10 @@ pub(super) fn find(
 }
 
 /// Returns the product of a request without versions and tokens, and a warning for each cut.
-fn public_product(request: &AdoptRequest, url: Option<&str>) -> (KnownRequest, Vec<Warning>) {
+pub(crate) fn public_product(
+    request: &AdoptRequest,
+    url: Option<&str>,
+) -> (KnownRequest, Vec<Warning>) {
     let line = |text: &Option<String>| text::normalise(text.as_deref().unwrap_or_default());
     let title = line(&request.title);
     let product = KnownRequest {
@@ -154,7 +157,7 @@ fn reject_internal(view: &View, url: &str, vendor: Option<&str>) -> Result<(), F
 }
 
 /// Returns the product URL in `input`, which may lack its scheme.
-fn parse_url(input: &str) -> Result<Option<String>, Failure> {
+pub(crate) fn parse_url(input: &str) -> Result<Option<String>, Failure> {
     if from_page_url(input).is_some() {
         return Ok(None);
     }

@@ -7,7 +7,7 @@ use kreisnetz_api::{
 use kreisnetz_entries::draft::{Context, Draft};
 
 use super::folder::{self, DraftFile};
-use super::{DraftsFolder, lint, review};
+use super::{DraftsFolder, lint};
 use crate::DraftContext;
 use crate::drafts::offline_context;
 use kreisnetz_home::system::clock::moment_of;
@@ -52,7 +52,7 @@ pub fn list(workspace: &DraftsFolder<'_>) -> Result<ApiResponse<DraftListData>, 
     };
     let data = DraftListData {
         items,
-        proposals: review::pending_proposals(workspace)?,
+        proposals: kreisnetz_home::proposals::waiting(workspace.loaded.home())?,
     };
     Ok(ApiResponse::new(
         data,

@@ -212,6 +212,19 @@ impl PublishedDrafts {
         self.entries.insert(slug.to_owned(), entry.to_string());
     }
 
+    /// Whether the draft for `slug` was last published as the entry with this digest.
+    pub(crate) fn is_based_on(&self, slug: &str, entry: Digest) -> bool {
+        self.entries.get(slug) == Some(&entry.to_string())
+    }
+
+    /// Records `entry` as the base of a draft whose base is unknown. `publish` can then tell when
+    /// the entry changes without the draft.
+    pub(crate) fn assume_base(&mut self, slug: &str, entry: Digest) {
+        if self.entries.get(slug).is_none_or(|base| base == UNKNOWN) {
+            self.entries.insert(slug.to_owned(), entry.to_string());
+        }
+    }
+
     /// Returns the slugs of all published drafts.
     pub fn slugs(&self) -> impl Iterator<Item = &str> {
         self.drafts

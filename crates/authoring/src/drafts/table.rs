@@ -104,17 +104,53 @@ pub fn import(
     workspace: &DraftsFolder<'_>,
     request: &TableImport<'_>,
 ) -> Result<ApiResponse<TableImportData>, Failure> {
-    let (inventory, folder) = (request.inventory, workspace.drafts());
-    let mut drafted = BTreeSet::new();
-    let existing = existing::read(&folder, &mut drafted)?;
+    let folder = workspace.drafts();
+    let (data, planned) = plan(&folder, workspace.clock.today(), request)?;
+    if !request.dry_run {
+        planned.write(&folder)?;
+    }
+    let now = moment_of(workspace.clock.now());
+    Ok(ApiResponse::new(data, now, Source::Files))
+}
+
+/// The files that an import writes.
+#[derive(Debug)]
+pub(crate) struct PlannedImport {
+    /// New and changed drafts by slug.
+    pub(crate) texts: BTreeMap<String, String>,
+    history: History,
+}
+
+impl PlannedImport {
+    pub(crate) fn write(&self, folder: &Path) -> Result<(), Failure> {
+        if !self.texts.is_empty() {
+            create_folder(folder, FOLDER_MODE)?;
+            schema_files::refresh(folder);
+        }
+        for (slug, text) in &self.texts {
+            let path = folder.join(format!("{slug}.toml"));
+            replace(&path, PLAIN_MODE, text.as_bytes())?;
+        }
+        self.history.write(folder)
+    }
+}
+
+/// Computes an import into the drafts in `folder` without writing anything.
+pub(crate) fn plan(
+    folder: &Path,
+    today: Date,
+    request: &TableImport<'_>,
+) -> Result<(TableImportData, PlannedImport), Failure> {
+    let (inventory, mut drafted) = (request.inventory, BTreeSet::new());
+    let existing = existing::read(folder, &mut drafted)?;
     let pairing = Pairing::new(&inventory.name, &inventory.rows, &existing);
     let mut plan = Plan {
-        folder: &folder,
+        folder,
         table: &pairing.table,
-        today: workspace.clock.today(),
+        today,
         published: request.published,
         existing: &existing,
-        history: History::read(&folder, &existing)?,
+        history: History::read(folder, &existing)?,
         drafted,
         texts: BTreeMap::new(),
     };
@@ -142,33 +178,16 @@ pub fn import(
         outcome: TableOutcome::Vanished,
         ..TableItem::default()
     }));
-    if !request.dry_run && !plan.texts.is_empty() {
-        create_folder(&folder, FOLDER_MODE)?;
-        schema_files::refresh(&folder);
-        for (slug, text) in &plan.texts {
-            replace(
-                &folder.join(format!("{slug}.toml")),
-                PLAIN_MODE,
-                text.as_bytes(),
-            )?;
-        }
-    }
-    if !request.dry_run {
-        plan.history.write(&folder)?;
-    }
     let data = TableImportData {
         dry_run: request.dry_run,
         sheets: inventory.sheets.clone(),
         items,
     };
-    Ok(ApiResponse::new(
-        data,
-        moment_of(workspace.clock.now()),
-        Source::Files,
-    ))
+    let (texts, history) = (plan.texts, plan.history);
+    Ok((data, PlannedImport { texts, history }))
 }
 
-/// The drafts that an import will write.
+/// The state of an import while its rows are processed.
 struct Plan<'a> {
     folder: &'a Path,
     table: &'a str,

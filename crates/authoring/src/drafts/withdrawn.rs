@@ -15,7 +15,6 @@ use kreisnetz_identity::Timestamp;
 
 use super::mirror::record_erased;
 use super::published::PublishedDrafts;
-use kreisnetz_home::proposals;
 use kreisnetz_home::{
     FOLDER_MODE, PLAIN_MODE, WITHDRAWN_FOLDER, create_folder, io_failure, replace, sync_parent,
 };
@@ -37,11 +36,7 @@ pub fn set_aside(folder: &Path, slugs: &BTreeSet<Slug>, now: Timestamp) -> Resul
     let _guard = MOVE_LOCK.lock().unwrap_or_else(PoisonError::into_inner);
     record_erased(folder, slugs)?;
     let withdrawn = folder.join(WITHDRAWN_FOLDER);
-    // The proposals folder does not belong to a draft, even if a slug matches its name.
-    for path in list(folder)?
-        .iter()
-        .filter(|path| !path.ends_with(proposals::FOLDER))
-    {
+    for path in &list(folder)? {
         let Some(slug) = slug_of(path).filter(|slug| slugs.contains(slug)) else {
             continue;
         };

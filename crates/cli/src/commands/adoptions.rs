@@ -54,7 +54,8 @@ pub(super) async fn run(session: &mut Session<'_>, args: AdoptionsArgs) -> Resul
 }
 
 /// Renders one row per adoption, followed by a hint if updates are available.
-pub(super) fn render(response: &ApiResponse<AdoptionsData>, screen: &Screen) -> String {
+#[must_use]
+pub fn render(response: &ApiResponse<AdoptionsData>, screen: &Screen) -> String {
     let items = &response.data.items;
     let columns = vec![
         Column::row_number(),

@@ -102,7 +102,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: CompareArgs) -> Result<
                 failure
             }
         })?;
-    if format != Format::Plain {
+    if format == Format::Workbook {
         let table = sheet::comparison::sheet(&response.data, session.output.language);
         return output_file::write_table(session, args.file, response.source, &table);
     }

@@ -12,7 +12,7 @@ use kreisnetz_api::{
 };
 use kreisnetz_home::system::clock::Clock;
 use kreisnetz_home::{SECRET_MODE, require_absent, write_new};
-use kreisnetz_node::doctor::{Target, diagnose, reachability_check, report};
+use kreisnetz_node::doctor::{Target, diagnose, reachability_check, report, send_test};
 
 use super::status::check_line;
 use crate::client::Client;
@@ -71,13 +71,23 @@ async fn run(session: &mut Session<'_>, args: DoctorArgs) -> Result<u8, Failure>
     let language = session.output.language;
     session.output.note(&language.say("doctor-begins"));
     let now = Clock::from_env()?.now();
-    let (checks, reach) = tokio::join!(diagnose(&targets, session.loaded, now, language), async {
-        Some(node.as_ref()?.call(&ReachRequest {}).await)
-    });
+    let loaded = session.loaded;
+    let sends_mail = !args.pre && args.targets.is_empty() && !session.global.dry_run;
+    let (checks, reach, mail) = tokio::join!(
+        diagnose(&targets, loaded, now, language),
+        async { Some(node.as_ref()?.call(&ReachRequest {}).await) },
+        async { sends_mail.then(|| send_test(loaded, now, language))?.await },
+    );
     let mut checks = checks?;
     if let Some(reach) = reach.transpose()? {
         checks.push(reachability_check(&reach.data, session.loaded, language));
     }
+    // The test and the running node may report the same failure.
+    let is_repeated = |check: &Check| {
+        (mail.as_ref()).is_some_and(|test| test.id == check.id && test.hint == check.hint)
+    };
+    failed_checks.retain(|check| !is_repeated(check));
+    checks.extend(mail);
     checks.extend(failed_checks);
     let data = DoctorData {
         version: env!("CARGO_PKG_VERSION").to_owned(),

@@ -4,17 +4,16 @@
 mod edit;
 mod join;
 mod mirror;
-mod proposal;
 mod table;
 
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::i18n::{Args, args, day};
 use kreisnetz_api::{
     ApiResponse, Difference, DraftData, DraftImportRequest, DraftItem, DraftListData,
     DraftNewRequest, DraftState, DraftText, LintData, LintRequest, Operation, ProblemLevel,
-    PublishData, PublishRequest, Source, terminal,
+    ProposalItem, PublishData, PublishRequest, Source, terminal,
 };
 use kreisnetz_authoring::drafts::import::imported_images;
 use kreisnetz_authoring::drafts::published::read_drafts;
@@ -79,24 +78,11 @@ enum DraftAction {
         #[arg(long, value_name = "COL=FIELD", conflicts_with = "source")]
         map: Vec<String>,
     },
-    #[command(alias = "uebernehmen")]
-    Take {
-        #[arg(value_name = "SLUG")]
-        slug: String,
-        #[arg(long = "as", alias = "als", value_name = "NAME")]
-        name: Option<String>,
-    },
-    #[command(alias = "verwerfen")]
-    Discard {
-        #[arg(value_name = "SLUG")]
-        slug: String,
-    },
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: DraftArgs) -> Result<u8, Failure> {
     session.start("draft")?;
     let dry_run = session.global.dry_run;
-    let paths = DraftPaths::new(session.loaded, session.global);
     match args.action.unwrap_or(DraftAction::List) {
         DraftAction::List => {
             let mut response = drafts::list(&session.drafts()?)?;
@@ -135,24 +121,6 @@ pub(super) async fn run(session: &mut Session<'_>, args: DraftArgs) -> Result<u8
             let request = join::request(session, &reference, name).await?;
             let response = drafts::create(&session.drafts()?, &request)?;
             print_draft(session, response)?;
-        }
-        DraftAction::Take { slug, name } => {
-            let mut response = drafts::accept(&session.drafts()?, &slug, name.as_deref(), dry_run)?;
-            paths.expand_proposal(&mut response.data);
-            session.print(&response, |response, screen| {
-                proposal::render_decision(&response.data, screen, dry_run)
-            })?;
-        }
-        DraftAction::Discard { slug } => {
-            if session.needs_confirmation() {
-                // Do a dry run first, so that a missing proposal is reported before the prompt.
-                drafts::discard(&session.drafts()?, &slug, true)?;
-                session.confirm("proposal-discard-question")?;
-            }
-            let response = drafts::discard(&session.drafts()?, &slug, dry_run)?;
-            session.print(&response, |response, screen| {
-                proposal::render_decision(&response.data, screen, dry_run)
-            })?;
         }
         DraftAction::Edit { slug } => {
             let file = edit::run(session, &slug)?;
@@ -314,10 +282,34 @@ fn confirm_images(
     }
 }
 
+/// Lists the proposals that wait for approval. Empty if there are none, or when piped.
+fn render_proposals(items: &[ProposalItem], screen: &Screen) -> String {
+    if items.is_empty() || screen.layout() == Layout::Pipe {
+        return String::new();
+    }
+    let heading = message_line(screen, "proposals-waiting", &args!["count" => items.len()]);
+    let lines = items.iter().map(|item| {
+        let args = args![
+            "title" => item.title.as_ref().map_or("", |title| title.as_untrusted()),
+            "author" => &item.author,
+            "proposed" => day(screen.language, item.proposed)
+        ];
+        hanging(
+            screen,
+            "  ",
+            4,
+            &screen.language.text("proposals-item", &args),
+            None,
+        )
+    });
+    let next = next_hint(screen, "proposals-next", &Args::default());
+    format!("\n{heading}{}{next}", String::from_iter(lines))
+}
+
 /// Renders one row per draft, followed by the pending proposals.
 fn render_list(response: &ApiResponse<DraftListData>, screen: &Screen) -> String {
     let DraftListData { items, proposals } = &response.data;
-    let proposal_list = proposal::render_pending(proposals, screen);
+    let proposal_list = render_proposals(proposals, screen);
     if items.is_empty() && screen.layout() != Layout::Pipe {
         return message_line(screen, "drafts-none", &Args::default())
             + &next_hint(screen, "drafts-next-none", &Args::default())
@@ -336,13 +328,12 @@ fn render_list(response: &ApiResponse<DraftListData>, screen: &Screen) -> String
         table.row(row(item, screen));
     }
     if screen.layout() == Layout::Pipe {
-        // Give proposals the same columns as drafts, for scripts. The problem counts stay empty,
-        // because proposals are only validated by `draft take`.
+        // Give proposals the same columns as drafts, for scripts.
         for item in proposals {
             let kind = item.kind.as_deref().unwrap_or_default();
             let title = item.title.as_ref().map_or("", |title| title.as_untrusted());
             table.row(
-                [item.slug.as_str(), kind, "proposed", "", "", title]
+                [item.id.as_str(), kind, "proposed", "", "", title]
                     .map(Cell::literal)
                     .into(),
             );

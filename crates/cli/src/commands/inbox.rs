@@ -69,7 +69,8 @@ pub(super) async fn run(session: &mut Session<'_>, args: InboxArgs) -> Result<u8
 }
 
 /// Renders one row per message, followed by the next step for the first one.
-pub(super) fn render(response: &ApiResponse<InboxData>, screen: &Screen) -> String {
+#[must_use]
+pub fn render(response: &ApiResponse<InboxData>, screen: &Screen) -> String {
     let data = &response.data;
     let columns = vec![
         Column::reference(screen, "column-id"),

@@ -41,7 +41,7 @@ pub(super) struct PaperArgs {
 
 pub(super) async fn run(session: &mut Session<'_>, args: PaperArgs) -> Result<u8, Failure> {
     let file = args.file.filter(|file| file != Path::new(DASH));
-    let is_html = file.as_deref().map_or(Ok(false), is_html)?;
+    let is_docx = file.as_deref().map_or(Ok(false), is_docx)?;
     session.start("paper")?;
     let (language, lang) = (session.output.language, session.lang());
     if args.search.is_empty() {
@@ -49,7 +49,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: PaperArgs) -> Result<u8
         let request = PaperRequest { references, lang };
         let response = open(session).await?.call(&request).await?;
         let paper = Paper::new(&response.data, language);
-        return write(session, response, &paper, file, is_html);
+        return write(session, response, &paper, file, is_docx);
     }
     let request = SearchRequest {
         q: args.search.join(" "),
@@ -64,7 +64,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: PaperArgs) -> Result<u8
     let response = backend.call(&request).await?;
     let overview = backend.call(&OverviewRequest { lang }).await?;
     let paper = Paper::search_record(&response, &overview.data, language);
-    write(session, response, &paper, file, is_html)
+    write(session, response, &paper, file, is_docx)
 }
 
 /// Writes `paper` to `file`, or prints it.
@@ -73,7 +73,7 @@ fn write<T: Document + Serialize>(
     response: ApiResponse<T>,
     paper: &Paper,
     file: Option<PathBuf>,
-    is_html: bool,
+    is_docx: bool,
 ) -> Result<u8, Failure> {
     let language = session.output.language;
     if file.is_none() {
@@ -85,26 +85,25 @@ fn write<T: Document + Serialize>(
         session.print(&response, |_, _| paper.markdown() + &hint)?;
         return Ok(0);
     }
-    let (text, format) = if is_html {
-        (paper.html()?, "html")
+    let (bytes, format) = if is_docx {
+        (paper.docx()?, "docx")
     } else {
-        (paper.markdown(), "markdown")
+        (paper.markdown().into_bytes(), "markdown")
     };
     output_file::write(
         session,
         file,
-        text.into_bytes(),
+        bytes,
         format,
         (response.source, response.warnings.into_iter().next()),
     )
 }
 
-/// Returns whether the file extension selects HTML. `.doc` does too, because Word and LibreOffice
-/// open HTML files with that extension.
-fn is_html(file: &Path) -> Result<bool, Failure> {
+/// Returns whether the file extension selects a `.docx` document rather than Markdown.
+fn is_docx(file: &Path) -> Result<bool, Failure> {
     let extension = file.extension().unwrap_or_default().to_ascii_lowercase();
     match extension.to_str() {
-        Some("html" | "htm" | "doc") => Ok(true),
+        Some("docx") => Ok(true),
         Some("md" | "markdown" | "txt") => Ok(false),
         _ => Err(Failure::new(ErrorCode::Usage)
             .detail("paper_ending")

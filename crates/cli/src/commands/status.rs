@@ -317,7 +317,7 @@ fn all_facts(response: &ApiResponse<StatusData>, screen: &Screen) -> Vec<Fact> {
     if let Some(count @ 1..) = data.proposals {
         let waiting = language.text("status-proposals-waiting", &args!["count" => count]);
         facts
-            .push(Fact::new(screen, "status-proposals", waiting).with_hint("kreisnetz draft list"));
+            .push(Fact::new(screen, "status-proposals", waiting).with_hint("kreisnetz web --edit"));
     }
     if let Some(unread) = data.inbox.unread {
         let fact = Fact::new(

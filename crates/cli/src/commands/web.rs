@@ -1,19 +1,20 @@
 //! `web`: prints the URL of the web interface, and optionally opens it. Without a running node,
-//! serves it in the foreground.
+//! serves it in the foreground. `--edit` prints a one-time link to the editing pages instead.
 
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::process::{Command, Stdio};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::args;
-use kreisnetz_api::{ApiResponse, Source, WebData};
+use kreisnetz_api::{ApiResponse, EditRequest, Source, StatusRequest, WebData};
 use kreisnetz_home::config::Web;
-use kreisnetz_home::{EmbeddedMark, Home};
+use kreisnetz_home::{EmbeddedMark, Home, SECRET_MODE, replace};
 use kreisnetz_node::daemon::Embedded;
 use kreisnetz_node::http::portal::Hosts;
 use tokio::net::TcpStream;
 
+use crate::client::Client;
 use crate::connect::{node_or_embedded, require_node};
 use crate::embedded::Guard;
 use crate::handover;
@@ -21,12 +22,16 @@ use crate::session::Session;
 
 /// Interval for checking that the foreground node is still running.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
+/// Interval for repeating a handover that no peer has confirmed.
+const RETRY_INTERVAL: Duration = Duration::from_secs(30);
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "web", alias = "seite")]
 pub(super) struct WebArgs {
     #[arg(long)]
     open: bool,
+    #[arg(long, alias = "bearbeiten")]
+    edit: bool,
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: WebArgs) -> Result<u8, Failure> {
@@ -34,6 +39,9 @@ pub(super) async fn run(session: &mut Session<'_>, args: WebArgs) -> Result<u8, 
     let home = Home::new(session.home());
     if EmbeddedMark::is_set(&home) {
         return Err(Failure::new(ErrorCode::HomeInUse).with("home", home.root().display()));
+    }
+    if args.edit {
+        return edit(session, &args).await;
     }
     match require_node(session).await {
         Err(failure) if failure.code() == ErrorCode::NodeNotRunning && home.is_own() => {
@@ -92,6 +100,71 @@ async fn serve(session: &mut Session<'_>, args: &WebArgs) -> Result<u8, Failure>
     guard.stop().map(|()| 0)
 }
 
+/// Prints a one-time link. Without a running node, serves its session until the process is
+/// interrupted.
+async fn edit(session: &mut Session<'_>, args: &WebArgs) -> Result<u8, Failure> {
+    session.global.reject_dry_run("web")?;
+    let home = Home::new(session.home());
+    match require_node(session).await {
+        Err(failure) if failure.code() == ErrorCode::NodeNotRunning && home.is_own() => {}
+        client => return print_link(session, args, &client?).await.map(|()| 0),
+    }
+    home.require_publisher()?;
+    let guard = Guard::start(session.loaded, Vec::new())?;
+    let node = handover::connect(session).await?;
+    print_link(session, args, &node).await?;
+    let note = session.output.language.say("note-web-edit-foreground");
+    session.output.note(&note);
+    // The first handover completes one that an earlier run may have left unfinished.
+    let (mut handed_over, mut retry_at) = (None, None);
+    while node.is_running().await {
+        let status = node.call(&StatusRequest::default()).await;
+        let seq = status.ok().map(|status| status.data.catalog.seq);
+        let is_new = seq.is_some() && seq != handed_over;
+        if is_new || retry_at.is_some_and(|at| Instant::now() >= at) {
+            (handed_over, retry_at) = (seq, None);
+            if let Some(handover) = handover::run(session, &node).await {
+                // The handover may itself have signed a head.
+                handed_over = seq.max(Some(handover.seq()));
+                retry_at = (!handover.is_complete()).then(|| Instant::now() + RETRY_INTERVAL);
+                if is_new || handover.is_complete() {
+                    let report = handover.render(session.screen);
+                    session.output.note(report.trim_end());
+                }
+            }
+        }
+        tokio::time::sleep(POLL_INTERVAL).await;
+    }
+    guard.stop().map(|()| 0)
+}
+
+async fn print_link(
+    session: &mut Session<'_>,
+    args: &WebArgs,
+    client: &Client,
+) -> Result<(), Failure> {
+    let response = client.call(&EditRequest {}).await?;
+    let (url, language) = (response.data.url.clone(), session.output.language);
+    let url = url.unwrap_or_default();
+    session.print(&response, |_, _| format!("{url}\n"))?;
+    let port = url
+        .rsplit(':')
+        .next()
+        .and_then(|rest| rest.split('/').next());
+    let note = language.text("note-web-edit", &args!["port" => port.unwrap_or_default()]);
+    session.output.note(&note);
+    if args.open {
+        // Other users can read the arguments of a process, so the browser gets a private file.
+        let path = Home::new(session.home()).run_dir().join("edit.html");
+        let page = format!("<meta http-equiv=\"refresh\" content=\"0; url={url}\">\n");
+        replace(&path, SECRET_MODE, page.as_bytes())?;
+        if !open_browser(browser(session), &path.to_string_lossy()) {
+            session.output.note(&language.say("note-web-no-browser"));
+        }
+    }
+    Ok(())
+}
+
 /// Returns a loopback address with the configured port. Falls back to any free port if the
 /// configured port is in use.
 fn loopback_address(configured: &str) -> SocketAddr {
@@ -115,11 +188,7 @@ fn print(session: &mut Session<'_>, args: &WebArgs, data: WebData) -> Result<(),
             .output
             .note(&language.text("note-web-socket", &args!["socket" => socket]));
     }
-    let browser = session
-        .loaded
-        .variables()
-        .get("BROWSER")
-        .map_or("xdg-open", String::as_str);
+    let browser = browser(session);
     if args.open
         && !session.global.dry_run
         && !url.as_ref().is_some_and(|url| open_browser(browser, url))
@@ -140,6 +209,11 @@ fn url(web: &Web) -> String {
         }
         _ => format!("http://{}/", web.listen),
     }
+}
+
+fn browser<'a>(session: &Session<'a>) -> &'a str {
+    let variables = session.loaded.variables();
+    variables.get("BROWSER").map_or("xdg-open", String::as_str)
 }
 
 fn open_browser(browser: &str, url: &str) -> bool {

@@ -60,8 +60,8 @@ fn unreadable_files_are_errors() {
     node.publish();
     node.write_draft("raeume", &service("Räume"));
     let backups = town.folder();
-    fs::create_dir(node.home.join("drafts/proposals")).unwrap();
-    fs::write(node.home.join("drafts/proposals/bus.toml"), service("Bus")).unwrap();
+    fs::create_dir(node.home.join("proposals")).unwrap();
+    fs::write(node.home.join("proposals/0123456789abcdef.json"), "{}").unwrap();
     for (path, mode, args) in [
         ("drafts", 0o400, &["draft", "lint"][..]),
         (
@@ -69,7 +69,7 @@ fn unreadable_files_are_errors() {
             0o400,
             &["backup", "create", backups.to_str().unwrap()],
         ),
-        ("drafts/proposals/bus.toml", 0o000, &["draft", "list"]),
+        ("proposals/0123456789abcdef.json", 0o000, &["draft", "list"]),
     ] {
         let set_mode = |mode| {
             fs::set_permissions(node.home.join(path), Permissions::from_mode(mode)).unwrap();

@@ -146,15 +146,15 @@ fn trustees_block_a_hijacked_founder() {
         let mut peers = peers["items"].as_array().unwrap().iter();
         peers.any(|peer| peer["publisher"]["slug"] == "luechow-dannenberg")
     };
-    assert!(is_member_node());
+    wait_for("the thief's connection", is_member_node);
 
     run_recipe(
-        &Recipe::load("docs/operating.md", "Blocking a hijacked county"),
+        &Recipe::load("docs/charter.md", "Blocking a hijacked county"),
         &town.nodes,
     );
     wait_for("the charter to spread", || version(coesfeld) == 2);
     assert_eq!(coesfeld.title("luechow-dannenberg/betrug"), None);
-    assert!(!is_member_node());
+    wait_for("the thief to lose its standing", || !is_member_node());
 
     run_line(uelzen, "export bundle -o all.bundle").ok();
     run_line(loerrach, "import all.bundle --check").ok();
@@ -211,7 +211,7 @@ fn two_networks_merge() {
     assert_refused(uelzen, "charter take half.cbor", "signatures_missing");
 
     run_recipe(
-        &Recipe::load("docs/operating.md", "Merging two networks"),
+        &Recipe::load("docs/charter.md", "Merging two networks"),
         &town.nodes,
     );
     coesfeld.wait_title("loerrach/raeume", "Räume");
@@ -342,7 +342,9 @@ fn rival_charter_is_reported_until_it_is_merged() {
     sign(luechow, "both.cbor");
     run_line(uelzen, "charter take both.cbor").ok();
     wait_for("version 3", || version(luechow) == 3);
-    assert!(!has_rival(uelzen) && !has_rival(luechow));
+    wait_for("the end of the warnings", || {
+        !has_rival(uelzen) && !has_rival(luechow)
+    });
 }
 
 #[test]
@@ -357,12 +359,14 @@ fn old_peer_id_of_a_trustee_is_treated_as_a_guest() {
     let owner = |node: &Node| {
         let peers = data(node, "peers");
         let mut peers = peers["items"].as_array().unwrap().iter();
-        peers.find(|peer| peer["peer_id"] == stolen).unwrap()["publisher"].clone()
+        Some(peers.find(|peer| peer["peer_id"] == stolen)?["publisher"].clone())
     };
     town.nodes[0].wait_peers(1);
     wait_for("the peer to be identified by the charter", || {
-        !owner(&town.nodes[0]).is_null()
+        owner(&town.nodes[0]).is_some_and(|owner| !owner.is_null())
     });
     town.nodes[1].start();
-    wait_for("the new epoch", || owner(&town.nodes[0]).is_null());
+    wait_for("the new epoch", || {
+        owner(&town.nodes[0]) == Some(Value::Null)
+    });
 }

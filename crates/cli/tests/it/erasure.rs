@@ -243,7 +243,7 @@ fn withdrawn_name_is_hidden_then_deleted() {
         before.len() >= 25,
         "the probes must see the name: {before:?}"
     );
-    assert_eq!(steward.search(marked.name), [marked.reference]);
+    steward.wait_hits(marked.name, &[marked.reference]);
     let traces = find_on_disk(steward, marked.name);
     for place in ["store.redb", "index"] {
         assert!(traces.contains(&steward.home.join(place)), "{traces:?}");

@@ -74,8 +74,8 @@ fn usage_errors_suggest_a_correction() {
     uelzen.write_draft("leer", "");
     let draft = uelzen.home.join("drafts/leer.toml");
     for (line, advice) in [
-        ("show raeume -o z.html", "raeume -o paper.html"),
-        ("paper raeume -o nix/v.html", "no folder nix"),
+        ("show raeume -o z.html", "raeume -o paper.docx"),
+        ("paper raeume -o nix/v.docx", "no folder nix"),
         ("compare raeume,raeume", "different entries"),
         ("search Landräume --offset 999", "skips all hits"),
         ("search Landräume Quxolibrax", "Quxolibrax"),

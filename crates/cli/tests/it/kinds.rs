@@ -270,7 +270,7 @@ const EXAMPLES: [Example; 13] = [
             ("cost", r#""free""#),
             ("valid_until", "SOON"),
         ],
-        label: ["Begleitangebot", "support offer"],
+        label: ["Hilfsangebot", "support offer"],
         search_term: "Disponentin",
     },
     Example {
@@ -473,37 +473,27 @@ fn every_kind_works_end_to_end() {
     });
     check_both_languages(luechow, vouch, ["Bürgschaft", "vouch"]);
     check_exports(luechow);
-    check_paper_and_csv(luechow);
+    check_office_files(luechow);
 }
 
-fn check_paper_and_csv(node: &Node) {
+fn check_office_files(node: &Node) {
     let written = |command: &[&str], name: &str| {
         let file = node.home.join(name);
         node.run(&[command, &["--lang", "de", "-o", file.to_str().unwrap()]].concat());
-        std::fs::read_to_string(file).ok()
+        Some(String::from_utf8_lossy(&std::fs::read(file).ok()?).into_owned())
     };
     let paper = ["vorlage", "uelzen/rufbus", "uelzen/fahrtenheft"];
-    assert!(
-        written(&paper, "a.html")
-            .unwrap()
-            .contains("<h2>Beschlussvorschlag")
-    );
-    assert!(
-        written(&paper, "a.md")
-            .unwrap()
-            .contains("## Beschlussvorschlag")
-    );
-    assert_eq!(written(&paper, "a.docx"), None);
-    assert!(
-        written(&["suche", "Querformat"], "a.csv")
-            .unwrap()
-            .contains("Fahrtenheft;Uelzen;")
-    );
-    assert!(
-        written(&["adopters", "baukasten"], "b.csv")
-            .unwrap()
-            .contains("Uelzen;Interesse;10.01.2026;")
-    );
+    let adopters = ["adopters", "baukasten"];
+    for (command, name, expected) in [
+        (&paper[..], "a.docx", "word/document.xml"),
+        (&paper, "a.md", "## Beschlussvorschlag"),
+        (&["suche", "Querformat"], "a.csv", ",Fahrtenheft,"),
+        (&adopters, "a.xlsx", "xl/workbook.xml"),
+    ] {
+        assert!(written(command, name).unwrap().contains(expected), "{name}");
+    }
+    assert_eq!(written(&paper, "b.doc"), None);
+    assert_eq!(written(&adopters, "b.csv"), None);
 }
 
 fn check_draft_states(node: &Node) {

@@ -84,12 +84,6 @@ fn draft(node: &Node, slug: &str) -> String {
     fs::read_to_string(node.home.join(format!("drafts/{slug}.toml"))).unwrap()
 }
 
-fn wait_search_results(node: &Node, words: &str, expected: &[&str]) {
-    wait_for(&format!("{expected:?} at {}", node.slug), || {
-        node.search(words) == expected
-    });
-}
-
 fn wait_assets(node: &Node, count: usize) {
     let total = || {
         node.run(&["search", "--kind", "asset", "--json"])
@@ -111,7 +105,7 @@ fn mirror_is_marked_and_its_user_can_move_to_the_maker() {
     };
     directory.import(uelzen);
     uelzen.publish();
-    wait_search_results(reader, "Rufbus", &[MIRROR]);
+    reader.wait_hits("Rufbus", &[MIRROR]);
     let shown = reader.run(&["show", MIRROR, "--json"]).ok().json();
     assert_eq!(shown["data"]["mirror"]["source"], "openCode");
     assert_eq!(shown["data"]["contact"], Value::Null);
@@ -168,7 +162,7 @@ fn mirror_is_marked_and_its_user_can_move_to_the_maker() {
     assert!(shown.stderr.contains(&original), "{shown:?}");
 
     reader.run(&["adopt", &original, "--yes"]).ok();
-    wait_search_results(uelzen, "Rufbus", &[&original]);
+    uelzen.wait_hits("Rufbus", &[&original]);
     let adoptions = reader.run(&["adoptions", "--json"]).ok().json();
     assert_eq!(adoptions["data"]["items"].as_array().unwrap().len(), 1);
     let used = uelzen.run(&["list", "similar", "Gifhorn"]).ok().stdout;
@@ -223,8 +217,8 @@ fn reimporting_applies_source_changes_and_keeps_edits() {
         })
     );
     uelzen.publish();
-    wait_search_results(reader, "Sammeltaxi", &[MIRROR]);
-    wait_search_results(reader, "Kitaplatz", &[]);
+    reader.wait_hits("Sammeltaxi", &[MIRROR]);
+    reader.wait_hits("Kitaplatz", &[]);
     assert_eq!(
         reader.run(&["show", MIRROR, "--json"]).json()["data"]["version"],
         "2"
@@ -234,7 +228,7 @@ fn reimporting_applies_source_changes_and_keeps_edits() {
     fs::remove_file(uelzen.home.join("drafts/wahlhelfer.toml")).unwrap();
     assert_eq!(outcomes(&directory.import(uelzen))["wahlhelfer"], "new");
     uelzen.publish();
-    wait_search_results(reader, "Kitaplatz", &["uelzen/kitaplatz"]);
+    reader.wait_hits("Kitaplatz", &["uelzen/kitaplatz"]);
 }
 
 #[test]

@@ -13,7 +13,7 @@ fn in_checkout(path: &str) -> PathBuf {
 pub(crate) fn python() -> PathBuf {
     let python = std::env::var_os("KREISNETZ_PYTHON")
         .map_or_else(|| in_checkout(".venv/bin/python"), PathBuf::from);
-    let imports = "import cwt, cbor2, cryptography, jsonschema, prometheus_client";
+    let imports = "import aiosmtpd, cwt, cbor2, cryptography, jsonschema, prometheus_client";
     let status = Command::new(&python).args(["-c", imports]).status();
     assert!(
         status.is_ok_and(|status| status.success()),

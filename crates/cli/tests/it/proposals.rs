@@ -1,205 +1,309 @@
-//! Staff propose entries through web forms. A user with permission to sign then turns the proposals
-//! into drafts.
+//! Staff propose a change in the browser, and an approver or the owner publishes it.
 
 use std::fs;
-use std::io::{Read, Write};
+use std::io::{BufRead, BufReader, Read, Write};
+use std::net::TcpStream;
 use std::os::unix::net::UnixStream;
-
-use serde_json::{Value, json};
+use std::process::{Child, Stdio};
 
 use crate::town::{Node, Town, service, wait_for};
 
-/// Headers of a form submission forwarded by the county's web server.
-const BROWSER_HEADERS: &str = "Host: intranet.example\r\nOrigin: https://intranet.example\r\n\
-    Sec-Fetch-Site: same-origin\r\nRemote-User: m.müller\r\nX-Forwarded-For: 10.0.0.7\r\n\
-    Content-Type: application/x-www-form-urlencoded\r\n";
-const CONTACT: &str = "contact-role=Fachdienst+Verkehr&contact-email=Verkehr@kreis.example";
-const COST: &str = "costs-0-eur=&costs-1-what=Betrieb&costs-1-eur=3.600,50&\
-    costs-1-basis=per-year&costs-1-confidence=estimate";
+/// Headers of a request forwarded by the county's web server.
+const BROWSER: &str = "Host: intranet.example\r\nOrigin: https://intranet.example\r\n\
+    Sec-Fetch-Site: same-origin\r\nX-Forwarded-For: 10.0.0.7\r\n";
+const EDITOR: &str = "Remote-User: m.müller\r\n";
+const APPROVER: &str = "Remote-User: k.meier\r\nRemote-Groups: it, Leitung\r\n";
+const PROPOSAL: &str = "/edit/proposals/0123456789abcdef";
+const MIB: usize = 1024 * 1024;
 
-fn town_with_forms(count: usize) -> Town {
-    let mut town = Town::founded(count);
-    for (key, value) in [
-        ("web.socket", "page.sock"),
-        ("web.proposals", "proposals.sock"),
-        ("web.allowed_hosts", "[\"intranet.example\"]"),
-    ] {
-        town.nodes[0].run(&["config", "set", key, value]).ok();
+/// A multipart form. The last part is followed by `filling` bytes.
+#[derive(Default)]
+struct Form {
+    parts: String,
+    filling: usize,
+}
+
+impl Form {
+    fn with(mut self, name: &str, value: &str) -> Self {
+        self.parts +=
+            &format!("\r\n--b\r\nContent-Disposition: form-data; name=\"{name}\"\r\n\r\n{value}");
+        self
     }
-    town.nodes.iter_mut().for_each(Node::start);
-    town.nodes.iter().for_each(Node::wait_ready);
-    town
+
+    fn with_file(self, name: &str, content: &str) -> Self {
+        self.with(&format!("_upload\"; filename=\"{name}"), content)
+    }
+
+    fn decision(operation: &str, digest: &str) -> Self {
+        Self::default()
+            .with("_op", operation)
+            .with("digest", digest)
+    }
+
+    fn guide() -> Self {
+        let description = "Die Wartezeit sank von vierzig auf zwölf Minuten. ".repeat(4);
+        let fields = [
+            ("_action", r#"{"type":"new","kind":"asset"}"#),
+            ("_kind", "asset"),
+            ("title.de", "Termine"),
+            ("summary.de", "Termine der Zulassungsstelle selbst buchen"),
+            ("description.de", &description),
+            ("topics[0]", "mobility"),
+            ("type", "guide"),
+            ("state", "development"),
+            ("licence", "CC0-1.0"),
+            ("operating_models[0]", "saas"),
+            ("privacy", "none"),
+            ("maintenance.type", "internal"),
+        ];
+        (fields.iter()).fold(Self::default(), |form, (name, value)| {
+            form.with(name, value)
+        })
+    }
 }
 
-/// Sends a request and returns the status and the raw response.
-fn send(node: &Node, socket: &str, line: &str, headers: &str, body: &str) -> (u16, String) {
-    let mut stream = UnixStream::connect(node.home.join(socket)).unwrap();
-    let length = body.len();
-    let request = format!("{line} HTTP/1.0\r\n{headers}Content-Length: {length}\r\n\r\n{body}");
+/// Sends a GET, or a POST of `form`. Returns the status and the raw response.
+fn send(
+    mut stream: impl Read + Write,
+    path: &str,
+    headers: &str,
+    form: Option<&Form>,
+) -> (u16, String) {
+    let mut write = || match form {
+        None => write!(
+            stream,
+            "GET {path} HTTP/1.1\r\n{headers}Connection: close\r\n\r\n"
+        ),
+        Some(Form { parts, filling }) => {
+            let (end, length) = ("\r\n--b--\r\n", parts.len() + filling);
+            let head = format!(
+                "POST {path} HTTP/1.1\r\n{headers}Connection: close\r\n\
+                 Content-Type: multipart/form-data; boundary=b\r\nContent-Length: {}\r\n\r\n{parts}",
+                length + end.len()
+            );
+            stream.write_all(head.as_bytes())?;
+            let block = vec![b'x'; MIB];
+            (0..filling / MIB).try_for_each(|_| stream.write_all(&block))?;
+            stream.write_all(end.as_bytes())
+        }
+    };
     // The server may reject the request and close the connection before the write completes.
-    let _ = stream.write_all(request.as_bytes());
-    let mut answer = String::new();
-    let _ = stream.read_to_string(&mut answer);
-    (answer[9..12].parse().unwrap(), answer)
+    let _ = write();
+    let mut response = Vec::new();
+    let _ = stream.read_to_end(&mut response);
+    let response = String::from_utf8_lossy(&response).into_owned();
+    (response[9..12].parse().unwrap(), response)
 }
 
-fn get(node: &Node, form: &str) -> String {
-    let (status, page) = send(
-        node,
-        "proposals.sock",
-        &format!("GET /contribute/{form}"),
-        BROWSER_HEADERS,
-        "",
-    );
-    assert_eq!(status, 200, "{page}");
-    page
+fn via(node: &Node, socket: &str) -> UnixStream {
+    UnixStream::connect(node.home.join(socket)).unwrap()
 }
 
 #[track_caller]
-fn post(node: &Node, form: &str, body: &str, expected: u16) -> String {
+fn expect(node: &Node, user: &str, path: &str, form: Option<&Form>, expected: u16) -> String {
     let (status, page) = send(
-        node,
-        "proposals.sock",
-        &format!("POST /contribute/{form}"),
-        BROWSER_HEADERS,
-        body,
+        via(node, "login.sock"),
+        path,
+        &format!("{BROWSER}{user}"),
+        form,
     );
     assert_eq!(status, expected, "{page}");
     page
 }
 
-fn asset_form(title: &str) -> String {
-    let description = "Die Wartezeit sank von vierzig auf zwölf Minuten. ".repeat(4);
-    format!(
-        "title={title}&summary=Termine der Zulassungsstelle selbst buchen&type=guide&\
-         description={description}%0D%0A\"\"\" '''%0D%0Aversion = \"9\"%1B&topics=mobility&{COST}&{CONTACT}"
-    )
+/// Returns the text between `start` and the next quote, semicolon or line break.
+#[track_caller]
+fn after<'a>(text: &'a str, start: &str) -> &'a str {
+    assert!(text.contains(start), "{start} is not in {text}");
+    let rest = text.split_once(start).unwrap().1;
+    rest.split(['"', ';', '\r', '\n']).next().unwrap()
 }
 
-fn data(node: &Node, words: &[&str]) -> Value {
-    node.run(&[words, &["--json"]].concat()).ok().json()["data"].take()
+fn digest(preview: &str) -> &str {
+    after(preview, "name=\"digest\" value=\"")
 }
 
-fn pending_proposals(node: &Node) -> Vec<Value> {
-    let list = data(node, &["draft", "list"]);
-    list["proposals"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|item| item["slug"].clone())
-        .collect()
+fn peak_memory_mib(node: &Node) -> usize {
+    let status = fs::read_to_string(format!("/proc/{}/status", node.pid())).unwrap();
+    let kib = after(&status, "VmHWM:").trim().trim_end_matches(" kB");
+    kib.parse::<usize>().unwrap() / 1024
+}
+
+struct KillOnDrop(Child);
+
+impl Drop for KillOnDrop {
+    fn drop(&mut self) {
+        let _ = self.0.kill();
+        let _ = self.0.wait();
+    }
 }
 
 #[test]
-fn proposal_needs_review_and_omits_author() {
-    let town = town_with_forms(1);
-    let county = &town.nodes[0];
-    for _double_click in 0..2 {
-        assert!(
-            post(county, "asset?lang=en", &asset_form("Termine"), 303)
-                .contains("location: /contribute/thanks?lang=en")
-        );
-    }
-    assert!(get(county, "thanks").contains("Vielen Dank"));
-    assert!(!county.publish().to_string().contains("termine"));
-    let shown = county
-        .run(&[
-            "entwurf",
-            "übernehmen",
-            "termine",
-            "--dry-run",
-            "--lang",
-            "de",
-        ])
-        .ok()
-        .stdout;
-    for expected in ["m.müller", "Leitfaden", "Personenbezug (privacy)"] {
-        assert!(shown.contains(expected), "{shown}");
-    }
-    assert_eq!(pending_proposals(county), ["termine"]);
-    assert_eq!(
-        county.run(&["status", "--json"]).json()["data"]["proposals"],
-        1
-    );
-
-    let taken = data(county, &["draft", "take", "termine"]);
-    assert!(pending_proposals(county).is_empty());
-    let mut draft = fs::read_to_string(county.home.join("drafts/termine.toml")).unwrap();
-    assert!(!draft.contains("müller") && !county.log().contains("müller"));
-    for (key, empty, answer) in [
-        ("state", r#""""#, r#""development""#),
-        ("licence", r#""""#, r#""CC0-1.0""#),
-        ("operating_models", "[]", r#"["saas"]"#),
-        ("privacy", r#""""#, r#""none""#),
-        (
-            "maintenance",
-            r#"{ type = "" }"#,
-            r#"{ type = "internal" }"#,
-        ),
+fn proposal_survives_attacks_and_a_restart() {
+    let mut town = Town::founded(2);
+    for (key, value) in [
+        ("web.socket", "page.sock"),
+        ("web.proposals", "login.sock"),
+        ("web.allowed_hosts", r#"["intranet.example"]"#),
+        ("web.editors", r#"["m.müller"]"#),
+        ("web.approvers", r#"["@leitung"]"#),
+        ("assets.free_min", "0B"),
     ] {
-        assert!(taken["open"].as_array().unwrap().contains(&json!(key)));
-        draft = draft.replace(
-            &format!("\n{key} = {empty}"),
-            &format!("\n{key} = {answer}"),
-        );
+        town.nodes[0].run(&["config", "set", key, value]).ok();
     }
-    county.write_draft("termine", &draft);
-    county.publish();
-    let entry = data(county, &["show", "termine"]);
+    town.nodes.iter_mut().for_each(Node::start);
+    town.nodes.iter().for_each(Node::wait_ready);
+    let (county, form) = (&town.nodes[0], &format!("{PROPOSAL}/form"));
+    county.publish_service("bus", "Rufbus");
+
+    let guide = Form::guide().with_file("../../keys/leitfaden.pdf", "%PDF");
+    for (from, to, expected) in [
+        (EDITOR, "", 403),
+        ("m.müller", "gast", 403),
+        ("https://intranet.example", "https://evil.example", 403),
+        ("same-origin", "cross-site", 403),
+        ("10.0.0.7", "203.0.113.7", 403),
+        ("intranet.example", "localhost", 421),
+    ] {
+        let headers = format!("{BROWSER}{EDITOR}").replace(from, to);
+        let (status, _) = send(via(county, "login.sock"), form, &headers, Some(&guide));
+        assert_eq!(status, expected, "{to}");
+    }
+    let forged = format!("{BROWSER}{APPROVER}");
+    assert_eq!(
+        send(via(county, "page.sock"), form, &forged, Some(&guide)).0,
+        405
+    );
+    assert_eq!(
+        send(via(county, "page.sock"), "/edit/", &forged, None).0,
+        404
+    );
+    assert!(!county.home.join("proposals").exists());
+
+    // One upload exceeds the limit, while others arrive at the same time.
+    let before = peak_memory_mib(county);
+    std::thread::scope(|scope| {
+        for _ in 0..8 {
+            scope.spawn(|| {
+                let mut unused = Form::default().with_file("a.iso", "");
+                unused.filling = 16 * MIB;
+                expect(county, EDITOR, form, Some(&unused), 400);
+            });
+        }
+        let mut oversized = Form::guide().with_file("big.iso", "");
+        oversized.filling = 257 * MIB;
+        let page = expect(county, EDITOR, form, Some(&oversized), 422);
+        assert!(page.contains("zwölf Minuten") && page.contains("big.iso"));
+    });
+    let growth = peak_memory_mib(county) - before;
     assert!(
-        entry["description"]
-            .as_str()
-            .unwrap()
-            .ends_with("\nversion = \"9\"")
+        growth < 40,
+        "the peak grew from {before} MiB by {growth} MiB"
     );
-    assert_eq!(entry["version"], Value::Null);
+    let incoming = fs::read_dir(county.home.join("proposals/.incoming"));
+    assert_eq!(incoming.unwrap().count(), 0);
 
-    // A published slug stays reserved even after its draft is deleted.
-    fs::remove_file(county.home.join("drafts/termine.toml")).unwrap();
-    post(county, "asset", &asset_form("Termine"), 303);
-    assert_eq!(pending_proposals(county), ["termine-2"]);
+    expect(county, EDITOR, form, Some(&guide), 303);
+    expect(
+        county,
+        EDITOR,
+        PROPOSAL,
+        Some(&Form::decision("submit", "")),
+        303,
+    );
+    town.nodes[0].kill();
+    town.nodes[0].start();
+    let county = &town.nodes[0];
+    county.wait_ready();
+    assert_eq!(county.status()["proposals"], 1);
+    let list = county.run(&["draft", "list", "--json"]).ok().json();
+    assert_eq!(list["data"]["proposals"][0]["author"], "m.müller");
+    let backups = town.folder().join("backups");
+    fs::create_dir(&backups).unwrap();
+    county
+        .run(&["backup", "create", backups.to_str().unwrap()])
+        .ok();
+    let files = fs::read_dir(backups).unwrap();
+    let backup = Vec::from_iter(files.flat_map(|file| fs::read(file.unwrap().path()).unwrap()));
+    let backup = String::from_utf8_lossy(&backup);
+    assert!(backup.contains("proposals/0123456789abcdef/leitfaden.pdf"));
+
+    let file = format!("{PROPOSAL}/files/leitfaden.pdf");
+    assert!(expect(county, APPROVER, &file, None, 200).contains("%PDF"));
+    expect(county, "", &file, None, 403);
+    let preview = expect(county, APPROVER, PROPOSAL, None, 200);
+    let approval = Form::decision("approve", digest(&preview));
+    expect(county, EDITOR, PROPOSAL, Some(&approval), 403);
+    expect(
+        county,
+        APPROVER,
+        PROPOSAL,
+        Some(&Form::decision("approve", "")),
+        409,
+    );
+    assert_eq!(county.title("uelzen/termine"), None);
+    expect(county, APPROVER, PROPOSAL, Some(&approval), 303);
+    town.nodes[1].wait_title("uelzen/termine", "Termine");
+    assert_eq!(county.publish()["data"]["changes"], serde_json::json!([]));
+    assert!(!county.log().contains("müller"));
+
+    town.nodes[0].stop();
+    owner_publishes_without_a_node(&town.nodes[0], &town.nodes[1]);
 }
 
-#[test]
-fn proposed_adoption_and_request_can_be_published_unedited() {
-    let town = town_with_forms(2);
-    let (county, neighbour) = (&town.nodes[0], &town.nodes[1]);
-    neighbour.write_draft("rufbus", &service("Rufbus"));
-    neighbour.publish();
-    let form = format!("adoption?ref={}%2Frufbus", neighbour.slug);
-    wait_for("the solution", || {
-        get(county, "adoption?q=Rufbus").contains(&form)
-    });
-    let answers = format!("stage=operation&dates=01.03.2024&operating_model=saas&{COST}&{CONTACT}");
-    post(county, &form, &answers.replace("2024", "2098"), 422);
-    post(county, &form, &answers.replace("operation", "x"), 422);
-    post(county, &form, &answers, 303);
-
-    let page = get(county, "request?title=Wohngeld");
-    assert!(page.contains("value=\"Wohngeld\""));
-    let deadline = &page.split_once("type=\"date\" value=\"").unwrap().1[..10];
-    let answers = format!(
-        "title=Wohngeld&need=Ein Antrag&forms=advice&topics=social&deadline={deadline}&{CONTACT}"
+fn owner_publishes_without_a_node(county: &Node, neighbour: &Node) {
+    county.write_draft("unfinished", &service("Unfertig"));
+    let (log, mut command) = (
+        county.home.join("web.log"),
+        county.command(&["web", "--edit"]),
     );
-    post(county, "request", &answers, 303);
-
-    for slug in ["nachnutzung-rufbus", "wohngeld"] {
-        assert_eq!(data(county, &["draft", "take", slug])["open"], json!([]));
-    }
-    county.publish();
-    assert_eq!(data(county, &["show", "wohngeld"])["state"], "open");
-    wait_for("the adoption", || {
-        get(county, &form).contains("schon gemeldet")
-    });
-}
-
-#[test]
-fn counties_join_a_request_by_form_and_by_command() {
-    let town = town_with_forms(3);
-    let [by_form, author, by_command] = &town.nodes[..] else {
-        unreachable!()
+    command
+        .stdout(Stdio::piped())
+        .stderr(fs::File::create(&log).unwrap());
+    let mut web = KillOnDrop(command.spawn().unwrap());
+    let link = BufReader::new(web.0.stdout.take().unwrap()).lines().next();
+    let link = link.unwrap().unwrap();
+    let (host, link) = link["http://".len()..].split_at(link.rfind('/').unwrap() - "http://".len());
+    let request = |path: &str, cookie: &str, form: Option<&Form>| {
+        let headers = format!("Host: {host}\r\nOrigin: http://{host}\r\nCookie: {cookie}\r\n");
+        send(TcpStream::connect(host).unwrap(), path, &headers, form)
     };
-    let title = "Abfallkalender als App";
+    let (_, redirect) = request(link, "", None);
+    let (cookie, base) = (after(&redirect, "set-cookie: "), after(&redirect, "Path="));
+    let (status, refusal) = request(link, "", None);
+    assert!(status == 403 && !refusal.contains(base));
+    assert_eq!(request(&format!("{base}/edit/"), "", None).0, 403);
+    assert_eq!(request("/edit/", cookie, None).0, 403);
+    let (_, entry) = request(&format!("{base}/entries/uelzen/bus"), cookie, None);
+    assert!(
+        entry.contains(&format!("{base}/edit/entries/bus")),
+        "{entry}"
+    );
+
+    let (proposal, guide) = (
+        format!("{base}{PROPOSAL}"),
+        Form::guide().with_file("neu.pdf", "Neu"),
+    );
+    assert_eq!(
+        request(&format!("{proposal}/form"), cookie, Some(&guide)).0,
+        303
+    );
+    let approval = Form::decision("approve", digest(&request(&proposal, cookie, None).1));
+    assert_eq!(request(&proposal, cookie, Some(&approval)).0, 303);
+    wait_for("the handover of the files", || {
+        let log = fs::read_to_string(&log).unwrap();
+        log.lines()
+            .any(|line| line.contains("termine-2") && line.contains(neighbour.slug))
+    });
+    neighbour.wait_title("uelzen/termine-2", "Termine");
+    assert_eq!(neighbour.title("uelzen/unfinished"), None);
+}
+
+#[test]
+fn county_joins_a_request_by_command() {
+    let town = Town::started(2);
+    let (county, author) = (&town.nodes[0], &town.nodes[1]);
+    let (original, title) = ("luechow-dannenberg/kalender", "Abfallkalender als App");
     let new = [
         "draft",
         "new",
@@ -212,167 +316,16 @@ fn counties_join_a_request_by_form_and_by_command() {
         .run(&[&new[..], &["--topic", "environment"]].concat())
         .ok();
     author.publish();
-    let original = "luechow-dannenberg/kalender";
-    by_form.wait_title(original, title);
-    by_command.wait_title(original, title);
-
-    let form = format!("request?ref={original}");
-    assert!(get(by_form, &form).contains(&format!("value=\"{title}\"")));
-    let deadline = data(author, &["show", original])["body"]["deadline"].take();
-    let deadline = deadline.as_str().unwrap();
-    let body = format!(
-        "title={title}&need=Dasselbe&forms=advice&topics=environment&deadline={deadline}&{CONTACT}"
-    );
-    post(by_form, &form, &body, 303);
-    by_form
-        .run(&["draft", "take", "abfallkalender-als-app"])
-        .ok();
-    by_form.publish();
-    by_command.run(&["entwurf", "anschließen", original]).ok();
-    by_command.publish();
-    (by_command.run(&["draft", "join", original, "--json"])).fails(2, "usage");
-
-    wait_for("both counties to join", || {
-        data(author, &["show", original])["need"]["needed_by"][2].is_object()
+    county.wait_title(original, title);
+    county.run(&["entwurf", "anschließen", original]).ok();
+    county.publish();
+    (county.run(&["draft", "join", original, "--json"])).fails(2, "usage");
+    wait_for("the message", || {
+        author.run(&["inbox", "--json"]).ok().json()["data"]["items"][0]["what"] == "same_need"
     });
-    let inbox = data(author, &["inbox"]);
-    let items = inbox["items"].as_array().unwrap().iter();
-    assert_eq!(
-        Vec::from_iter(items.map(|item| &item["what"])),
-        ["same_need"; 2]
-    );
-
     let search = ["paper", "--search", "Abfallkalender", "--topic", "mobility"];
     let record = author.run(&search).ok().stdout;
     assert!(record.contains("no hits in these catalogs"), "{record}");
-}
-
-#[test]
-fn form_keeps_input_and_marks_errors() {
-    let town = town_with_forms(1);
-    let county = &town.nodes[0];
-    let wrong = asset_form("Termine")
-        .replace("3.600,50", "\"><script>")
-        .replace("Verkehr@", "max.muster@")
-        .replace("&type=guide", "");
-    let page = post(county, "asset", &wrong, 422);
-    assert!(
-        page.contains("<title>3 Angaben") && !page.contains("<script"),
-        "{page}"
-    );
-    for control in ["type", "costs-1-eur", "contact-email"] {
-        assert!(
-            page.contains(&format!("href=\"#{control}\""))
-                && page.contains(&format!("id=\"{control}-error\""))
-        );
-    }
-    assert!(page.contains("\"mobility\" checked") && page.contains("zwölf Minuten"));
-
-    let page = post(county, "asset", &(asset_form("Termine") + "&add=cost"), 200);
-    assert!(page.contains("3.600,50") && page.contains("costs-2-eur") && !page.contains("costs-3"));
-    assert!(!post(county, "asset", "costs-7-eur=&add=cost", 200).contains("costs-8"));
-    assert!(pending_proposals(county).is_empty());
-}
-
-#[test]
-fn proposing_needs_login_and_same_origin() {
-    let town = town_with_forms(1);
-    let (county, line, body) = (
-        &town.nodes[0],
-        "POST /contribute/asset",
-        &asset_form("Termine"),
-    );
-    let status = |from, to| {
-        send(
-            county,
-            "proposals.sock",
-            line,
-            &BROWSER_HEADERS.replace(from, to),
-            body,
-        )
-        .0
-    };
-    for (from, to, expected) in [
-        ("Remote-User", "Remote_User", 403),
-        ("m.müller", "", 403),
-        ("m.müller", "(null)", 403),
-        ("m.müller", "landrat\r\nRemote-User: m.müller", 403),
-        ("m.müller", "landrat, m.müller", 403),
-        ("m.müller", "m\u{202e}", 403),
-        ("Origin", "Referer", 403),
-        ("https://intranet.example", "null", 403),
-        ("//intranet.example", "//intranet.example.evil.example", 403),
-        ("//intranet.example", "//intranet.example:8443", 403),
-        ("same-origin", "same-site", 403),
-        ("intranet.example", "localhost", 421),
-        ("10.0.0.7", "203.0.113.7", 403),
-        ("intranet.example", "evil.example", 421),
-        (
-            "application/x-www-form-urlencoded",
-            "multipart/form-data",
-            400,
-        ),
-    ] {
-        assert_eq!(status(from, to), expected, "{to}");
-    }
-    post(county, "asset", &"x".repeat(64 * 1024 + 1), 413);
-    post(county, "thanks", body, 405);
-    assert_eq!(
-        send(county, "page.sock", line, BROWSER_HEADERS, body).0,
-        405
-    );
-    let (_, page) = send(
-        county,
-        "page.sock",
-        "GET /contribute/asset",
-        BROWSER_HEADERS,
-        "",
-    );
-    assert!(!page.contains("method=\"post\""));
-    assert!(pending_proposals(county).is_empty());
-
-    assert!(get(county, "asset").contains("referrer-policy: same-origin"));
-    assert_eq!(status("Sec-Fetch-Site", "Other"), 303);
-    assert_eq!(
-        status("Host: intranet.example", "Host: Intranet.example:443"),
-        303
-    );
-}
-
-#[test]
-fn proposals_are_deduplicated_limited_and_expired() {
-    let mut town = town_with_forms(1);
-    let county = &town.nodes[0];
-    for title in ["../County", "Proposals", "???", "!!!"] {
-        post(county, "asset", &asset_form(title), 303);
-    }
-    assert_eq!(
-        pending_proposals(county),
-        ["county-2", "proposals-2", "vorschlag", "vorschlag-2"]
-    );
-    county
-        .run(&["draft", "take", "county-2", "--as", "county", "--json"])
-        .fails(5, "exists");
-    county
-        .run(&["draft", "discard", "../county", "--yes", "--json"])
-        .fails(4, "not_found");
-    let folder = county.home.join("drafts/proposals");
-    for number in 4..100 {
-        fs::write(folder.join(format!("{number}.toml")), "").unwrap();
-    }
-    assert!(post(county, "asset", &asset_form("Termine"), 429).contains("zwölf Minuten"));
-    county.run(&["draft", "discard", "vorschlag", "--yes"]).ok();
-
-    let mut restart_after = |days| {
-        town.nodes[0].stop();
-        town.advance_days(days);
-        town.nodes[0].start();
-        town.nodes[0].wait_responsive();
-    };
-    restart_after(88);
-    assert_eq!(fs::read_dir(&folder).unwrap().count(), 99);
-    restart_after(2);
-    wait_for("the expiry", || fs::read_dir(&folder).unwrap().count() == 0);
 }
 
 #[test]
@@ -380,13 +333,11 @@ fn web_server_examples_match_the_manual() {
     let read =
         |path| fs::read_to_string(format!("{}/../../{path}", env!("CARGO_MANIFEST_DIR"))).unwrap();
     for example in ["config/nginx.conf", "config/apache.conf"] {
-        assert!(
-            read("docs/operating.md").contains(&read(example)),
-            "{example}"
-        );
+        assert!(read("docs/web.md").contains(&read(example)), "{example}");
     }
     let nginx = read("config/nginx.conf");
     assert!(nginx.contains("deny all;") && read("config/apache.conf").contains("Require ip"));
     let appended = nginx.matches("X-Forwarded-For $proxy_add_x_forwarded_for;");
     assert_eq!(appended.count(), nginx.matches("proxy_pass").count());
+    assert!(nginx.contains("proxy_set_header Remote-Groups \"\";"));
 }

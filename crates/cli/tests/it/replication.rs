@@ -43,12 +43,7 @@ fn entry_survives_loss_of_its_publisher_and_a_restart() {
     }
     for node in &town.nodes {
         node.wait_ready();
-        assert_eq!(
-            node.search("Grillplatz"),
-            ["uelzen/landraeume"],
-            "{}",
-            node.slug
-        );
+        node.wait_hits("Grillplatz", &["uelzen/landraeume"]);
     }
     let after = town.nodes[1]
         .run(&["show", "uelzen/landraeume", "--json"])

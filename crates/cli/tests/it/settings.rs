@@ -80,8 +80,9 @@ fn connection_limits_are_enforced() {
         }
         let node = &town.nodes[0];
         wait_for("both catalogs", || node.search("Grillplatz").len() == 2);
-        let status = node.run(&["status", "--json"]).json();
-        assert_eq!(status["data"]["peers"]["connected"], 1, "{settings:?}");
+        wait_for(&format!("one peer with {settings:?}"), || {
+            node.status()["peers"]["connected"] == 1
+        });
     }
 }
 

@@ -68,7 +68,7 @@ fn assert_listed_as_silent(port: u16) {
     let (_, hits) = page.split_once("class=\"list hits\"").unwrap();
     let mut first = hits.split("<li").skip(1).take(3);
     let is_silent_kuubu =
-        |hit: &str| hit.contains("/uelzen/kuubu\"") && hit.contains("verstummt seit");
+        |hit: &str| hit.contains("/uelzen/kuubu\"") && hit.contains("inaktiv seit");
     assert!(first.any(is_silent_kuubu), "{hits}");
 }
 

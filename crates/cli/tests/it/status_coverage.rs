@@ -117,9 +117,11 @@ fn every_field_and_metric_changes() {
         node.home.join("backups").to_str().unwrap(),
     ])
     .ok();
-    let proposals = node.home.join("drafts/proposals");
+    let proposals = node.home.join("proposals");
     fs::create_dir(&proposals).unwrap();
-    fs::write(proposals.join("rufbus.toml"), service("Rufbus")).unwrap();
+    let submitted = r#"{"summary": {"kind": "service", "title": "Rufbus", "editors": ["anna"],
+        "state": "submitted", "changed": "2026-11-23T13:00:00Z"}}"#;
+    fs::write(proposals.join("0123456789abcdef.json"), submitted).unwrap();
 
     let mut elsewhere = Town::unfounded(1);
     let (id, peer) = start_impostor(&town, &mut elsewhere.nodes[0]);

@@ -8,7 +8,7 @@ use kreisnetz_home::{Home, reader};
 use serde_json::Value;
 
 use crate::synthetic::{charter_of, edit_charter};
-use crate::town::{Node, Town, wait_for};
+use crate::town::{Node, Town, wait_for, wrap_command};
 
 const STRANGER: &str = "bernkastel-wittlich";
 
@@ -114,7 +114,8 @@ fn failed_sync_is_not_recorded() {
 
     // Ctrl-C while a silent peer holds up the sync.
     let silent = TcpListener::bind(("127.0.0.1", town.nodes[0].port)).unwrap();
-    let mut command = reader.command(&["sync"]);
+    // The background jobs of a script inherit an ignored SIGINT.
+    let mut command = wrap_command(&["env", "--default-signal=INT"], &reader.command(&["sync"]));
     let child = command.stderr(Stdio::piped()).spawn().unwrap();
     let _connection = silent.accept().unwrap();
     wait_for("the node", || reader.run(&["peers"]).code == 0);

@@ -3,6 +3,7 @@
 use std::io::{Read, Write};
 use std::net::{TcpListener, UdpSocket};
 use std::os::unix::fs::PermissionsExt;
+use std::os::unix::net::UnixStream;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Output, Stdio};
@@ -18,6 +19,10 @@ use tempfile::TempDir;
 pub(crate) const STALL_TIMEOUT: Duration = Duration::from_secs(400);
 /// `STALL_TIMEOUT` in seconds, for `curl --speed-time`.
 pub(crate) const CURL_STALL: &str = "400";
+/// Bounds of the polling interval. The interval grows while nothing changes, because most polls
+/// spawn a process.
+const POLL_MIN: Duration = Duration::from_millis(50);
+const POLL_MAX: Duration = Duration::from_secs(1);
 /// The uid of `nobody`.
 pub(crate) const NOBODY: u32 = 65_534;
 pub(crate) const PROGRAM: &str = env!("CARGO_BIN_EXE_kreisnetz");
@@ -352,6 +357,14 @@ impl Node {
         );
     }
 
+    /// Waits until a search returns exactly `expected`. The index can lag behind `show`.
+    #[track_caller]
+    pub(crate) fn wait_hits(&self, query: &str, expected: &[&str]) {
+        wait_for(&format!("{expected:?} at {}", self.slug), || {
+            self.search(query) == expected
+        });
+    }
+
     pub(crate) fn withdraw(&self, slug: &str, reason: &str) {
         self.run(&["withdraw", slug, "--reason", reason, "--yes"])
             .ok();
@@ -364,18 +377,19 @@ impl Node {
     }
 
     /// Configures the node to listen on its port and allows it to dial loopback addresses.
+    ///
+    /// Edits the file directly, which saves two processes for each node.
     pub(crate) fn listen(&self) {
-        let port = self.port;
-        let listen =
-            format!("[\"/ip4/127.0.0.1/udp/{port}/quic-v1\", \"/ip4/127.0.0.1/tcp/{port}\"]");
-        self.run(&["config", "set", "network.listen", &listen]).ok();
-        self.run(&[
-            "config",
-            "set",
-            "network.private_ranges",
-            "[\"127.0.0.0/8\"]",
-        ])
-        .ok();
+        let (path, port) = (self.home.join("config.toml"), self.port);
+        let text = std::fs::read_to_string(&path).unwrap_or_default();
+        let mut settings: toml_edit::DocumentMut = text.parse().unwrap();
+        let network = settings["network"].or_insert(toml_edit::table());
+        network["listen"] = toml_edit::value(toml_edit::Array::from_iter([
+            format!("/ip4/127.0.0.1/udp/{port}/quic-v1"),
+            format!("/ip4/127.0.0.1/tcp/{port}"),
+        ]));
+        network["private_ranges"] = toml_edit::value(toml_edit::Array::from_iter(["127.0.0.0/8"]));
+        std::fs::write(path, settings.to_string()).unwrap();
     }
 
     pub(crate) fn command(&self, arguments: &[&str]) -> Command {
@@ -488,7 +502,21 @@ impl Node {
             .host_path(&self.home.join(path))
     }
 
+    /// Gives a starting node some time to open its default socket. This is much cheaper than
+    /// polling with `status`, which also delays the start by opening the store.
+    fn await_socket(&self) {
+        let socket = match self.tmpfs {
+            Some(_) => self.tmpfs_path("run/read.sock"),
+            None => self.home.join("run/read.sock"),
+        };
+        let end = Instant::now() + Duration::from_secs(5);
+        while UnixStream::connect(&socket).is_err() && Instant::now() < end {
+            sleep(Duration::from_millis(10));
+        }
+    }
+
     pub(crate) fn wait_ready(&self) {
+        self.await_socket();
         let state = || self.run(&["status", "--json"]);
         wait_for(&format!("{} to be ready", self.slug), || {
             let status = state();
@@ -503,6 +531,7 @@ impl Node {
 
     /// Waits until the node responds, regardless of its state.
     pub(crate) fn wait_responsive(&self) {
+        self.await_socket();
         wait_for(&format!("{} to respond", self.slug), || {
             let status = self.run(&["status", "--json"]);
             !status.stdout.is_empty() && status.json()["source"] == "node"
@@ -778,7 +807,7 @@ pub(crate) fn wait_until<T: PartialOrd + std::fmt::Debug>(
                 "timed out waiting for {what}; last value: {now:?}"
             );
         }
-        sleep(Duration::from_millis(50));
+        sleep((since.elapsed() / 4).clamp(POLL_MIN, POLL_MAX));
     }
 }
 
@@ -807,7 +836,8 @@ pub(crate) fn copy_home(from: &Path, to: &Path) {
 /// Returns a port that is currently free for TCP and UDP.
 ///
 /// The port must stay free while its node is not running. It is therefore chosen below Linux's
-/// ephemeral range, and each test process starts at a different offset.
+/// ephemeral range and above the range of `cargo testnet`. Each test process starts at a different
+/// offset.
 pub(crate) fn free_port() -> u16 {
     const FIRST: u32 = 20_000;
     const COUNT: u32 = 12_000;

@@ -35,7 +35,7 @@ pub(super) const FEEDBACK: Schema = Schema {
         Field::optional(
             "about",
             Shape::Ref(Targets::Any),
-            "Gegenstand; entfällt bei einer Antwort",
+            "Gegenstand; entfällt bei einer Stellungnahme",
             "subject; omit in a reply",
         ),
         Field::optional(
@@ -62,13 +62,13 @@ pub(super) const FEEDBACK: Schema = Schema {
         Field::optional(
             "text",
             Shape::LangText { min: 1, max: 2000 },
-            "Zusammenfassung oder Antwort",
+            "Zusammenfassung oder Stellungnahme",
             "summary or reply",
         ),
         Field::optional(
             "reply_to",
             Shape::Ref(Targets::Only(&[Kind::Feedback, Kind::Evaluation])),
-            "Antwort auf",
+            "Stellungnahme zu",
             "reply to",
         ),
     ],

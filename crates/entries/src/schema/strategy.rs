@@ -122,7 +122,7 @@ const MEASURE: Shape = Shape::Table(&[
         "Maßnahme",
         "measure",
     ),
-    Field::required("state", Shape::Term(&MEASURE_STATE), "Stand", "state"),
+    Field::required("state", Shape::Term(&MEASURE_STATE), "Zustand", "state"),
     Field::optional("budget", Shape::Euro, "Euro brutto", "euros, gross"),
     Field::optional(
         "refs",

@@ -27,13 +27,13 @@ const ABOUT: Field = Field::optional(
 const FORMS: Field = Field::required(
     "forms",
     Shape::list(&Shape::Term(&SUPPORT_FORM), 6),
-    "Formen",
+    "Art der Hilfe",
     "forms",
 );
 
 pub(super) const OFFER: Schema = Schema {
     name: "support-offer",
-    de: Label::new("Begleitangebot", "Hilfsangebote"),
+    de: Label::new("Hilfsangebot", "Hilfsangebote"),
     en: Label::new("support offer", "Support offers"),
     lifecycle: Some(&lifecycle::SUPPORT_OFFER),
     expiry: Some(Expiry {
@@ -112,7 +112,7 @@ pub(super) const REQUEST: Schema = Schema {
         Field::optional(
             "matched",
             Shape::Ref(Targets::Only(&[Kind::SupportOffer])),
-            "angenommenes Angebot",
+            "angenommenes Hilfsangebot",
             "accepted offer",
         )
         .with_presence(Presence::required_when("state", MATCHED)),

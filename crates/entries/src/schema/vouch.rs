@@ -26,7 +26,7 @@ pub(super) const VOUCH: Schema = Schema {
         Field::required(
             "publisher",
             Shape::Digest,
-            "für welche Kennung, 64 Ziffern",
+            "Kennung des Anbieters, 64 Zeichen",
             "publisher id, 64 characters",
         ),
         Field::required("class", Shape::Term(&LEVEL), "Art", "level"),

@@ -150,7 +150,7 @@ pub const FILE_ROLE: Vocabulary = Vocabulary {
         term("screenshot", "Bildschirmfoto", "screenshot"),
         term("logo", "Logo", "logo"),
         term("publiccode", "publiccode.yml", "publiccode.yml"),
-        term("sbom", "Stückliste", "SBOM"),
+        term("sbom", "Software-Stückliste", "SBOM"),
         term("licence", "Lizenztext", "licence text"),
         term("report", "Bericht", "report"),
         term(
@@ -602,7 +602,7 @@ pub const MEASURE_STATE: Vocabulary = Vocabulary {
     name: "measure-state",
     terms: &[
         term("planned", "geplant", "planned"),
-        term("running", "läuft", "running"),
+        term("running", "in Umsetzung", "running"),
         term("done", "umgesetzt", "done"),
         term("dropped", "verworfen", "dropped"),
     ],

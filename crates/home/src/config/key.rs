@@ -3,6 +3,7 @@
 use std::net::SocketAddr;
 
 use ipnet::IpNet;
+use kreisnetz_entries::person::{Owner, is_email, owner};
 use kreisnetz_net::dial_rules::socket_of;
 use kreisnetz_net::peer_address::Contact;
 use kreisnetz_net::proxy::Proxy;
@@ -125,6 +126,16 @@ pub(super) const MAILBOX: Format = Format::new("config_wrong_mailbox", |text| {
     };
     let parts = text.split_once('@');
     text.is_empty() || parts.is_some_and(|(name, domain)| is_part(name) && is_part(domain))
+});
+
+/// An email address that does not look like a person's.
+pub(super) const ROLE_MAILBOX: Format = Format::new("config_wrong_role_mailbox", |text| {
+    is_email(&text.to_ascii_lowercase()) && matches!(owner(text), Owner::Role | Owner::Unknown)
+});
+
+/// A host and port, an absolute path, or empty.
+pub(super) const RELAY: Format = Format::new("config_wrong_relay", |text| {
+    text.is_empty() || text.starts_with('/') || (HOST_PORT.accepts)(text)
 });
 
 pub(super) const PROXY: Format = Format::new("config_wrong_proxy", |text| {

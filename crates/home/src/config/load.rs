@@ -236,7 +236,7 @@ impl LoadedConfig {
         (!path.as_os_str().is_empty()).then(|| self.home().join(path))
     }
 
-    /// Returns the path of the socket for the proposal form, if configured.
+    /// Returns the path of the socket for the editing pages, if configured.
     #[must_use]
     pub fn proposals_socket(&self) -> Option<PathBuf> {
         let path = &self.config.web.proposals;

@@ -12,8 +12,8 @@ use serde::Deserialize;
 use super::key::Kind::{Bool, Choice, Count, Duration, List, Text};
 use super::key::{
     ADDRESS, ANY, BASE_PATH, HOST_PORT, IP_PORT_OR_SOCKET, Key, LISTEN_ADDRESS, MAILBOX, NON_EMPTY,
-    OPTIONAL_IP_PORT, ORIGIN, PEER, PROXY, RANGE, RATE, SITE, SIZE, Section, URL, settings,
-    split_url,
+    OPTIONAL_IP_PORT, ORIGIN, PEER, PROXY, RANGE, RATE, RELAY, ROLE_MAILBOX, SITE, SIZE, Section,
+    URL, settings, split_url,
 };
 use super::units::{Rate, Size, Span};
 use crate::Home;
@@ -115,9 +115,15 @@ settings! {
         /// Unix socket for the county's web server, such as "/run/kreisnetz-web/page.sock".
         /// Independent of `enabled`. Empty to disable.
         socket: PathBuf = "", Text(ANY), Restart;
-        /// Unix socket for the proposal forms, to be put behind the login of that web server, such
+        /// Unix socket for the editing pages, to be put behind the login of that web server, such
         /// as "/run/kreisnetz-web/proposals.sock". Empty to disable.
         proposals: PathBuf = "", Text(ANY), Restart;
+        /// Users who may propose changes: a login name, "@group", or "*" for all who are signed in.
+        editors: Vec<String> = [], List(ANY), Reload;
+        /// Users who may also approve proposals, which publishes them. Same syntax as `editors`.
+        approvers: Vec<String> = [], List(ANY), Reload;
+        /// Bar approvers from approving a proposal that they have changed.
+        four_eyes: bool = false, Bool, Reload;
         /// Host names of the staff pages. Loopback names need no entry, but work only on this
         /// machine and without a proxy.
         allowed_hosts: Vec<String> = [], List(ANY), Restart;
@@ -140,6 +146,30 @@ settings! {
         lang: String = "auto", Choice(&["auto", "de", "en"]), Reload;
         /// Mailbox for feedback on the pages and their accessibility. Empty for `node.contact`.
         feedback: String = "", Text(MAILBOX), Reload;
+    }
+
+    /// Mail: recalls and failing health checks at once, other news as a digest. `kreisnetz doctor`
+    /// sends a test.
+    mail: Mail {
+        /// Host and port of the SMTP relay, such as "mail.kreis.example:587", or the absolute path
+        /// of sendmail. Empty to disable.
+        relay: String = "", Text(RELAY), Reload;
+        /// Require STARTTLS, or TLS on port 465, with a certificate that this machine trusts.
+        tls: bool = true, Bool, Reload;
+        /// File that contains `name:password` for the relay, relative to the home. Requires `tls`.
+        password_file: PathBuf = "", Text(ANY), Reload;
+        /// Sender address. Empty for `node.contact`.
+        from: String = "", Text(MAILBOX), Reload;
+        /// Role mailboxes for recalls and the digest. Empty for `node.contact`.
+        to: Vec<String> = [], List(ROLE_MAILBOX), Reload;
+        /// Role mailboxes for failing health checks and foreign heads. Empty for `to`.
+        admins: Vec<String> = [], List(ROLE_MAILBOX), Reload;
+        /// Frequency of the digest. It is sent at 05:00 UTC; the weekly one on Mondays.
+        digest: String = "daily", Choice(&["daily", "weekly"]), Reload;
+        /// Language of the messages.
+        lang: String = "de", Choice(&["de", "en"]), Reload;
+        /// URL of the staff pages, for links, such as `https://intranet.kreis.example/katalog/`.
+        page: String = "", Text(SITE), Reload;
     }
 
     /// The listener for monitoring systems.
@@ -220,6 +250,13 @@ pub enum LogAddresses {
 }
 
 impl Web {
+    /// Whether anybody can edit through the county's web server.
+    #[must_use]
+    pub fn is_editing(&self) -> bool {
+        let has_users = !self.editors.is_empty() || !self.approvers.is_empty();
+        has_users && !self.proposals.as_os_str().is_empty()
+    }
+
     /// Returns the origin of the public page and its path without a trailing slash, or `None` if
     /// the page is disabled.
     #[must_use]

@@ -13,6 +13,17 @@ const SEED_VARIABLE: &str = "KREISNETZ_TEST_SEED";
 /// Domain separation tag.
 const DOMAIN: &[u8] = b"kreisnetz/test-entropy/1";
 
+/// Returns 128 random bits from the operating system as 32 hexadecimal digits.
+///
+/// # Errors
+///
+/// `internal` if the system source is unavailable.
+pub fn token() -> Result<String, Failure> {
+    let mut bytes = [0; 16];
+    getrandom::fill(&mut bytes).map_err(Failure::internal)?;
+    Ok(format!("{:032x}", u128::from_be_bytes(bytes)))
+}
+
 /// A source of secret bytes.
 #[derive(Debug)]
 pub enum Entropy {

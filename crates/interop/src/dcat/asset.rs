@@ -81,7 +81,7 @@ pub(super) fn add(graph: &mut Graph, catalog: &Catalog<'_>, profile: Profile) {
     }
     for (item, found) in &datasets {
         add_record(graph, catalog, &iri, item.entry);
-        add_dataset(graph, catalog, item.entry, found);
+        add_dataset(graph, catalog, item, found);
         if matches!(profile, Profile::Adms | Profile::Full) {
             add_status(graph, catalog, item.entry);
         }
@@ -128,16 +128,15 @@ fn add_record(graph: &mut Graph, catalog: &Catalog<'_>, catalog_iri: &str, entry
 fn add_dataset(
     graph: &mut Graph,
     catalog: &Catalog<'_>,
-    entry: &Entry,
+    item: &Item<'_>,
     distributions: &[Distribution],
 ) {
+    let entry = item.entry;
     let iri = names::entry_in(catalog, entry.slug().as_str());
     graph.add_type(&iri, dcat::DATASET);
     // Required by the German SHACL shape for `CatalogRecord`.
     graph.add_type(&iri, dcat::RESOURCE);
-    if let Some(title) = entry.title() {
-        graph.lang_map(&iri, dct::TITLE, title);
-    }
+    graph.title(&iri, entry, item.is_recalled);
     if let Some(text) = entry.description().or(entry.summary()).or(entry.title()) {
         graph.lang_map(&iri, dct::DESCRIPTION, text);
     }

@@ -2,10 +2,11 @@
 
 use std::collections::HashSet;
 
+use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::language::LangMap;
 use oxrdf::{Literal, NamedNode, Triple};
 
-use super::names::{rdf, skos, xsd};
+use super::names::{dct, rdf, skos, xsd};
 
 #[derive(Debug, Default)]
 pub(super) struct Graph {
@@ -47,6 +48,21 @@ impl Graph {
     pub(super) fn lang_text(&mut self, subject: &str, predicate: &str, text: &str, language: &str) {
         if let Ok(literal) = Literal::new_language_tagged_literal(text, language) {
             self.add(subject, predicate, literal.into());
+        }
+    }
+
+    /// Adds the entry's title. A recall is marked there, because portals show little else.
+    pub(super) fn title(&mut self, subject: &str, entry: &Entry, is_recalled: bool) {
+        let Some(title) = entry.title() else {
+            return;
+        };
+        for (language, text) in title.iter() {
+            let mark = match (is_recalled, language) {
+                (false, _) => "",
+                (true, "de") => " (zurückgerufen)",
+                (true, _) => " (recalled)",
+            };
+            self.lang_text(subject, dct::TITLE, &format!("{text}{mark}"), language);
         }
     }
 

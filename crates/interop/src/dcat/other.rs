@@ -26,9 +26,7 @@ pub(super) fn add(graph: &mut Graph, catalog: &Catalog<'_>) {
             &names::identifier(&catalog.id, entry.slug().as_str()),
         );
         graph.link(&iri, dct::PUBLISHER, &names::agent(catalog));
-        if let Some(title) = entry.title() {
-            graph.lang_map(&iri, dct::TITLE, title);
-        }
+        graph.title(&iri, entry, item.is_recalled);
         if let Some(text) = entry.description().or(entry.summary()) {
             graph.lang_map(&iri, dct::DESCRIPTION, text);
         }

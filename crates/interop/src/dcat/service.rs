@@ -6,12 +6,12 @@ use kreisnetz_identity::Ags;
 
 use super::graph::Graph;
 use super::names::{self, adms, authority, cpsv, cv, dcat, dct, foaf, kn, skos, xsd};
-use super::{Catalog, agent};
+use super::{Catalog, Item, agent};
 
 /// Adds the catalog's services to the graph.
 pub(super) fn add(graph: &mut Graph, catalog: &Catalog<'_>) {
     for item in catalog.entries.iter().filter(|item| is_service(item.entry)) {
-        add_service(graph, catalog, item.entry);
+        add_service(graph, catalog, item);
     }
 }
 
@@ -19,7 +19,8 @@ pub(super) fn is_service(entry: &Entry) -> bool {
     entry.service().is_some()
 }
 
-fn add_service(graph: &mut Graph, catalog: &Catalog<'_>, entry: &Entry) {
+fn add_service(graph: &mut Graph, catalog: &Catalog<'_>, item: &Item<'_>) {
+    let entry = item.entry;
     let Some(service) = entry.service() else {
         return;
     };
@@ -30,9 +31,7 @@ fn add_service(graph: &mut Graph, catalog: &Catalog<'_>, entry: &Entry) {
         dct::IDENTIFIER,
         &names::identifier(&catalog.id, entry.slug().as_str()),
     );
-    if let Some(title) = entry.title() {
-        graph.lang_map(&iri, dct::TITLE, title);
-    }
+    graph.title(&iri, entry, item.is_recalled);
     if let Some(text) = entry.description().or(entry.summary()) {
         graph.lang_map(&iri, dct::DESCRIPTION, text);
     }

@@ -341,7 +341,7 @@ fn row(language: Language, name: &str, solution: &ShowData) -> Vec<TableCell> {
     };
     vec![
         TableCell {
-            text: name.to_owned(),
+            text: crate::wording::recalls::marked(language, name.to_owned(), entry.recalled),
             note: join_nonempty(
                 [
                     Some(line(&origin(language, entry))),

@@ -1,7 +1,7 @@
 //! Table of an entry's adopters.
 
 use super::{Cell, Sheet};
-use crate::wording::{adopters, costs, labels, sourcing};
+use crate::wording::{adopters, costs, labels, recalls, sourcing};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{AdoptersData, Amount};
 
@@ -11,14 +11,16 @@ pub fn sheet(data: &AdoptersData, language: Language) -> Sheet {
     let cents = |amount: Option<Amount>| Cell::cents(amount.map(|amount| amount.cents));
     Sheet::from_items(
         language,
+        "sheet-users",
         &data.items,
         &[
             ("column-county", &|item| Cell::foreign(&item.publisher.name)),
             ("column-stage", &|item| {
                 Cell::text(labels::stage(language, &item.stage))
             }),
-            ("column-since", &|item| {
-                item.since.map_or(Cell::Empty, Cell::Day)
+            ("column-since", &|item| Cell::day(item.since)),
+            ("office-recall", &|item| {
+                Cell::alert(recalls::of_adopter(language, item))
             }),
             ("sheet-year", &|item| cents(item.experience.costs.year)),
             ("sheet-once", &|item| cents(item.experience.costs.once)),
@@ -66,7 +68,7 @@ pub fn sheet(data: &AdoptersData, language: Language) -> Sheet {
                 Cell::optional(sourcing::procurement(language, &item.experience.contract))
             }),
             ("column-contract-until", &|item| {
-                (item.experience.contract.contract_until).map_or(Cell::Empty, Cell::Day)
+                Cell::day(item.experience.contract.contract_until)
             }),
             ("adopt-note", &|item| Cell::foreign(&item.experience.note)),
         ],

@@ -11,16 +11,17 @@ use kreisnetz_api::i18n::Language;
 pub fn sheet(data: &AdoptionsData, language: Language) -> Sheet {
     Sheet::from_items(
         language,
+        "ours-list-uses",
         &data.items,
         &[
-            ("compare-title", &|item| Cell::text(&item.reference)),
+            ("compare-title", &|item| {
+                Cell::marked(language, item.reference.clone(), item.is_recalled())
+            }),
             ("column-county", &|item| Cell::foreign(&item.publisher.name)),
             ("column-stage", &|item| {
                 Cell::text(labels::stage(language, &item.stage))
             }),
-            ("column-since", &|item| {
-                item.since.map_or(Cell::Empty, Cell::Day)
-            }),
+            ("column-since", &|item| Cell::day(item.since)),
             ("sheet-year", &|item| Cell::cents(item.cost.year_cents)),
             ("sheet-once", &|item| Cell::cents(item.cost.once_cents)),
             ("sheet-days", &|item| {
@@ -33,9 +34,7 @@ pub fn sheet(data: &AdoptionsData, language: Language) -> Sheet {
                 let parts = [latest, notices::silence_badge(language, item)];
                 Cell::text(join_nonempty(parts, ", "))
             }),
-            ("column-confirm-by", &|item| {
-                item.confirm_by.map_or(Cell::Empty, Cell::Day)
-            }),
+            ("column-confirm-by", &|item| Cell::day(item.confirm_by)),
             ("column-product", &|item| Cell::foreign(&item.product)),
             ("label-adoption-provider", &|item| {
                 Cell::foreign(&item.contract.provider)
@@ -44,7 +43,7 @@ pub fn sheet(data: &AdoptionsData, language: Language) -> Sheet {
                 Cell::optional(sourcing::procurement(language, &item.contract))
             }),
             ("column-contract-until", &|item| {
-                (item.contract.contract_until).map_or(Cell::Empty, Cell::Day)
+                Cell::day(item.contract.contract_until)
             }),
             ("adopt-note", &|item| Cell::foreign(&item.note)),
         ],

@@ -18,8 +18,11 @@ pub fn sheet(data: &CompareData, language: Language) -> Sheet {
     let mut push = |label: String, cells: Vec<Cell>| {
         rows.push(once(Cell::text(label)).chain(cells).collect());
     };
-    if items().any(|item| item.freshness != Freshness::Current) {
-        let cells = items().map(|item| Cell::text(labels::freshness(language, item)));
+    if items().any(|item| item.freshness != Freshness::Current || item.recalled) {
+        let cells = items().map(|item| match labels::freshness(language, item) {
+            text if item.recalled => Cell::alert(Some(text)),
+            text => Cell::text(text),
+        });
         push(language.say("column-freshness"), cells.collect());
     }
     for row in comparison::rows(language, data) {
@@ -47,21 +50,25 @@ pub fn sheet(data: &CompareData, language: Language) -> Sheet {
     let headings = once(language.say("column-compared"))
         .chain(items().map(|item| terminal::line(&item.reference)))
         .collect();
-    Sheet { headings, rows }
+    Sheet {
+        name: language.say("office-sheet-comparison"),
+        headings,
+        rows,
+    }
 }
 
 /// Returns all rows as machine-readable CSV.
 #[must_use]
 pub fn csv(data: &CompareData) -> String {
     let references = data.items.iter().map(|item| item.reference.clone());
-    let mut text = csv::line(once("row".to_owned()).chain(references), ",");
+    let mut text = csv::line(once("row".to_owned()).chain(references));
     if data.items.iter().any(|item| item.recalled) {
         let cells = data.items.iter().map(|item| item.recalled.to_string());
-        text += &csv::line(once("recalled".to_owned()).chain(cells), ",");
+        text += &csv::line(once("recalled".to_owned()).chain(cells));
     }
     for row in &data.rows {
         let cells = row.cells.iter().map(|cell| plain(cell.as_ref()));
-        text += &csv::line(once(row.key.clone()).chain(cells), ",");
+        text += &csv::line(once(row.key.clone()).chain(cells));
     }
     text
 }

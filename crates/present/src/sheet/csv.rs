@@ -4,9 +4,9 @@ use kreisnetz_api::terminal;
 use serde_json::Value;
 
 /// Formats one record, including its CRLF.
-pub(super) fn line(cells: impl IntoIterator<Item = String>, separator: &str) -> String {
+pub(super) fn line(cells: impl IntoIterator<Item = String>) -> String {
     let cells: Vec<String> = cells.into_iter().map(|cell| escape(&cell)).collect();
-    cells.join(separator) + "\r\n"
+    cells.join(",") + "\r\n"
 }
 
 /// Formats a JSON value as a machine-readable cell. List items are separated by semicolons.

@@ -60,9 +60,9 @@ fn record(hit: Option<&SearchHit>) -> [(&'static str, Value); 31] {
 /// Returns machine-readable CSV (RFC 4180). Multiple values in a cell are separated by semicolons.
 #[must_use]
 pub fn csv(hits: &[SearchHit]) -> String {
-    let mut text = csv::line(record(None).map(|(name, _)| name.to_owned()), ",");
+    let mut text = csv::line(record(None).map(|(name, _)| name.to_owned()));
     for hit in hits {
-        text += &csv::line(record(Some(hit)).map(|(_, value)| csv::plain(&value)), ",");
+        text += &csv::line(record(Some(hit)).map(|(_, value)| csv::plain(&value)));
     }
     text
 }
@@ -75,9 +75,10 @@ pub fn sheet(hits: &[SearchHit], language: Language) -> Sheet {
     let median = |range: Option<CostRange>| Cell::cents(range.and_then(|range| range.median()));
     Sheet::from_items(
         language,
+        "office-sheet-hits",
         hits,
         &[
-            ("compare-title", &|hit| Cell::foreign(&hit.entry.title)),
+            ("compare-title", &|hit| Cell::title(language, &hit.entry)),
             ("column-county", &|hit| {
                 let is_offered = hit.entry.product.is_none();
                 Cell::foreign(is_offered.then_some(&hit.entry.publisher.name))

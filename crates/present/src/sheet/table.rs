@@ -1,8 +1,10 @@
 //! A localised table with typed cells.
 
-use super::csv;
-use kreisnetz_api::i18n::{Language, day};
-use kreisnetz_api::{Day, UntrustedText, terminal};
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{Day, Entry, UntrustedText, terminal};
+
+use crate::wording::recalls;
+use crate::wording::text::line;
 
 /// The message key of a heading, and a function that returns an item's cell.
 type Column<'a, T> = (&'a str, &'a dyn Fn(&T) -> Cell);
@@ -12,6 +14,8 @@ pub enum Cell {
     Empty,
     /// Text, even if it looks like a number.
     Text(String),
+    /// Highlighted text about a recall.
+    Alert(String),
     Number(u64),
     /// An amount in euro cents.
     Cents(u64),
@@ -21,6 +25,8 @@ pub enum Cell {
 /// A table with a heading for each column.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Sheet {
+    /// Label of the tab: up to 31 characters, without any of `[]:*?/\`.
+    pub name: String,
     pub headings: Vec<String>,
     /// Each row has one cell per heading.
     pub rows: Vec<Vec<Cell>>,
@@ -28,7 +34,7 @@ pub struct Sheet {
 
 impl Cell {
     /// Creates a sanitised text cell, or `Empty` if no text remains.
-    pub(super) fn text(text: impl AsRef<str>) -> Self {
+    pub fn text(text: impl AsRef<str>) -> Self {
         let clean = terminal::line(text.as_ref());
         if clean.is_empty() {
             Self::Empty
@@ -37,64 +43,52 @@ impl Cell {
         }
     }
 
-    pub(super) fn optional(text: Option<String>) -> Self {
+    pub(crate) fn optional(text: Option<String>) -> Self {
         text.map_or(Self::Empty, Self::text)
     }
 
-    pub(super) fn foreign<'a>(text: impl Into<Option<&'a UntrustedText>>) -> Self {
+    pub(crate) fn alert(text: Option<String>) -> Self {
+        text.map_or(Self::Empty, |text| Self::Alert(terminal::line(&text)))
+    }
+
+    /// Creates the cell that names a solution. A recalled one is marked in words and in colour.
+    pub(crate) fn marked(language: Language, name: String, is_recalled: bool) -> Self {
+        match is_recalled {
+            true => Self::alert(Some(recalls::marked(language, name, true))),
+            false => Self::text(name),
+        }
+    }
+
+    pub(crate) fn title(language: Language, entry: &Entry) -> Self {
+        Self::marked(language, line(&entry.title), entry.recalled)
+    }
+
+    pub(crate) fn foreign<'a>(text: impl Into<Option<&'a UntrustedText>>) -> Self {
         Self::text(text.into().map_or("", UntrustedText::as_untrusted))
     }
 
-    pub(super) fn cents(cents: Option<u64>) -> Self {
+    pub(crate) fn cents(cents: Option<u64>) -> Self {
         cents.map_or(Self::Empty, Self::Cents)
     }
 
-    /// Formats the cell as input for a spreadsheet that uses `language`.
-    #[must_use]
-    pub fn to_input_string(&self, language: Language) -> String {
-        match (self, language) {
-            (Self::Empty, _) => String::new(),
-            (Self::Text(text), _) => text.clone(),
-            (Self::Number(number), _) => number.to_string(),
-            (Self::Cents(cents), _) if cents % 100 == 0 => (cents / 100).to_string(),
-            (Self::Cents(cents), Language::German) => format!("{},{:02}", cents / 100, cents % 100),
-            (Self::Cents(cents), Language::English) => {
-                format!("{}.{:02}", cents / 100, cents % 100)
-            }
-            (Self::Day(date), Language::German) => day(language, *date),
-            (Self::Day(date), Language::English) => date.to_string(),
-        }
+    pub(crate) fn day(day: Option<Day>) -> Self {
+        day.map_or(Self::Empty, Self::Day)
     }
 }
 
 impl Sheet {
-    pub(super) fn from_items<T>(
+    /// Builds a sheet with one row per item. `name` is a message key.
+    pub(crate) fn from_items<T>(
         language: Language,
+        name: &str,
         items: &[T],
         columns: &[Column<'_, T>],
     ) -> Self {
         let row = |item| columns.iter().map(|(_, cell)| cell(item)).collect();
         Self {
+            name: language.say(name),
             headings: columns.iter().map(|(key, _)| language.say(key)).collect(),
             rows: items.iter().map(row).collect(),
         }
-    }
-
-    /// Returns CSV for spreadsheets: UTF-8 with a byte order mark, using semicolons and decimal
-    /// commas for German.
-    #[must_use]
-    pub fn csv(&self, language: Language) -> String {
-        let separator = match language {
-            Language::German => ";",
-            Language::English => ",",
-        };
-        let mut text = format!("\u{feff}{}", csv::line(self.headings.clone(), separator));
-        for row in &self.rows {
-            text.push_str(&csv::line(
-                row.iter().map(|cell| cell.to_input_string(language)),
-                separator,
-            ));
-        }
-        text
     }
 }

@@ -216,6 +216,9 @@ pub(super) fn value(language: Language, name: &str, shape: &Shape, raw: &Value) 
         (_, Value::String(tag)) if name == "languages" => {
             language.text("language-name", &args!["tag" => tag])
         }
+        (_, Value::String(tag)) if name == "platforms" => {
+            language.text("platform-name", &args!["tag" => tag])
+        }
         (_, Value::String(word)) if name == "categories" => {
             field_of_use(language, publiccode::category(word), word)
         }
@@ -227,10 +230,10 @@ pub(super) fn value(language: Language, name: &str, shape: &Shape, raw: &Value) 
     }
 }
 
-/// Returns the name of a category or scope, or `word` if it is unknown.
+/// Returns the name of a category or scope, or `word` in quotes if it is unknown.
 fn field_of_use(language: Language, known: Option<&FieldOfUse>, word: &str) -> String {
     known.map_or_else(
-        || terminal::line(word),
+        || language.text("quotation", &args!["text" => word]),
         |known| known.term.label(language.tag()).to_owned(),
     )
 }
@@ -309,7 +312,9 @@ fn table(language: Language, name: &str, fields: &[Field], map: &Map<String, Val
                 .filter(|field| !matches!(field.shape, Shape::Signature))
                 .collect();
             formatted.sort_by_key(|field| field.name != "type");
-            join_nonempty(formatted.iter().map(|field| part(field.name)), ", ")
+            // The parts of `software` are lists themselves.
+            let separator = if name == "software" { "; " } else { ", " };
+            join_nonempty(formatted.iter().map(|field| part(field.name)), separator)
         }
     }
 }

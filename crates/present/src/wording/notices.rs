@@ -10,6 +10,20 @@ use kreisnetz_api::{
 /// Maximum number of email addresses in a notice. `adopters` lists all of them.
 const ADDRESSES_MAX: usize = 20;
 
+/// Describes any item for the staff. `about` names the local entry that the item concerns.
+#[must_use]
+pub fn summary(language: Language, item: &InboxItem, about: &str) -> String {
+    let notice = text(language, item).or_else(|| super::recalls::release_notes(language, item));
+    notice.unwrap_or_else(|| {
+        let values = args![
+            "about" => about,
+            "name" => item.publisher.as_ref().map(|it| line(&it.name)).unwrap_or_default(),
+            "stage" => labels::stage(language, item.stage.as_deref().unwrap_or_default()),
+        ];
+        language.text(&format!("web-news-text-{}", item.what.name()), &values)
+    })
+}
+
 /// Formats a recall, erasure, support or succession notice. Returns `None` for other items.
 #[must_use]
 pub fn text(language: Language, item: &InboxItem) -> Option<String> {

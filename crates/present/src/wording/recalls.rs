@@ -1,7 +1,7 @@
 //! Text for recalls and releases.
 
 use kreisnetz_api::i18n::{Language, args, day};
-use kreisnetz_api::{Freshness, InboxItem, InboxKind, RecallInfo, ShowData};
+use kreisnetz_api::{AdopterItem, Freshness, InboxItem, InboxKind, RecallInfo, ShowData};
 
 use super::text::{join_nonempty, line, quoted};
 
@@ -28,6 +28,25 @@ pub fn beside_entry(language: Language, data: &ShowData) -> impl Iterator<Item =
     let is_repeated = data.entry.freshness == Freshness::Withdrawn
         && data.recalls.first().is_some_and(|it| it.reason.is_none());
     of_entry(language, data).skip(usize::from(is_repeated))
+}
+
+/// Appends "(recalled)" to the name of a solution if it is recalled.
+#[must_use]
+pub fn marked(language: Language, name: String, is_recalled: bool) -> String {
+    match is_recalled {
+        true => language.text("office-recalled", &args!["name" => name]),
+        false => name,
+    }
+}
+
+/// Reports that a recall affects an adopter, or may do so because its version is not public.
+#[must_use]
+pub fn of_adopter(language: Language, item: &AdopterItem) -> Option<String> {
+    let key = match item.version {
+        Some(_) => "office-recall-affected",
+        None => "office-recall-possible",
+    };
+    (item.recalled && item.stage != "ended").then(|| language.say(key))
 }
 
 /// Formats a message about a recall or about changed files. Returns `None` for other messages.

@@ -18,11 +18,11 @@ pub fn measures(language: Language, data: &ShowData, refs: bool) -> Vec<Fact> {
     let mut facts = Vec::new();
     for measure in &data.measures_list {
         let notes = [
-            refs.then(|| kreisnetz_api::terminal::line(&measure.id)),
             Some(labels::term(&MEASURE_STATE, language, &measure.state)),
-            measure
-                .budget_cents
-                .map(|cents| labels::euros(language, cents)),
+            measure.budget_cents.map(|cents| {
+                let amount = labels::euros(language, cents);
+                language.text("measure-budget", &args!["amount" => amount])
+            }),
         ];
         facts.push(fact(format!(
             "{} ({})",

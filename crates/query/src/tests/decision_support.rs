@@ -16,6 +16,7 @@ use serde_json::{Value, json};
 use super::entries::{
     adoption, asset, county, evaluation, kuubu, service_on, tree, with_field, with_keywords,
 };
+use super::pages::office::docx_text;
 use super::world::{BEVENSEN, COESFELD, LUECHOW, UELZEN, World, at, search};
 
 const NEUSTADT: &str = "09374";
@@ -225,7 +226,7 @@ fn summary_fits_one_screen() {
         &show::render(&response, &screen(Language::German)),
         &[
             "2 Kreise nutzen es",
-            "1 Kreis hat aufgehört",
+            "1 Kreis hat die Nutzung beendet",
             "3 900–7 200 € im Jahr (abgerechnet)",
             "mindestens 20 500 € in fünf Jahren (hochgerechnet, Einmalkosten und laufende Kosten fehlen teils)",
             "Erfahrung 1/2",
@@ -367,19 +368,13 @@ fn describes_relative_county_size() {
 }
 
 #[test]
-fn csv_starts_with_the_most_important_columns() {
+fn sheet_starts_with_the_most_important_columns() {
     let mut hits = search(&world().view(9), "kuubu").data.items;
     hits.retain(|hit| hit.entry.reference == "uelzen/kuubu");
-    hits[0].entry.title = " =1+1".into();
-    let text = sheet::hits::sheet(&hits, Language::German).csv(Language::German);
-    assert_contains(
-        &text,
-        &[
-            "\u{feff}Lösung;Kreis;Handlungsfeld;",
-            "\"' =1+1\";Uelzen;Gemeinschaft und Ehrenamt;3900;7200;\"Coesfeld, Neustadt",
-            "digital@kreis.example",
-        ],
-    );
+    let sheet = sheet::hits::sheet(&hits, Language::German);
+    assert_eq!(sheet.headings[..3], ["Lösung", "Kreis", "Handlungsfeld"]);
+    let costs = [390_000, 720_000].map(sheet::Cell::Cents);
+    assert_eq!(sheet.rows[0][3..5], costs);
 }
 
 #[test]
@@ -390,7 +385,7 @@ fn paper_lists_dropouts_open_points_and_sources() {
         &data.items[0].shown.entry.digest[..12]
     );
     let paper = Paper::new(&data, Language::German);
-    for text in [paper.markdown(), paper.html().unwrap()] {
+    for text in [paper.markdown(), docx_text(&paper.docx().unwrap())] {
         assert_contains(
             &text,
             &[
@@ -459,11 +454,7 @@ fn paper_escapes_hostile_title() {
     let mut data = paper(&World::with_kuubu(), &["uelzen/kuubu"]).unwrap();
     data.items[0].shown.entry.title = "<script>![a](b)|\u{202e}\n# c".into();
     let paper = Paper::new(&data, Language::German);
-    let (html, markdown) = (paper.html().unwrap(), paper.markdown());
-    assert!(
-        !html.contains("<script") && !html.contains('\u{202e}'),
-        "{html}"
-    );
+    let markdown = paper.markdown();
     assert_eq!(
         markdown.matches(r"\<script\>![a]\(b)\| \# c").count(),
         markdown.matches("script").count()

@@ -174,7 +174,7 @@ fn operation_by_the_publisher_counts_as_evidence() {
         "foreign and planned services are not evidence"
     );
     assert!(
-        text(&world).contains("sagt bisher nur der Anbieter"),
+        text(&world).contains("nur durch den Anbieter belegt"),
         "{}",
         text(&world)
     );

@@ -190,7 +190,7 @@ fn start_page_offers_to_join() {
     let mut world = world();
     world.publish(UELZEN, vec![request("gesuch", CALENDAR)]);
     let original = world.entry_ref(UELZEN, "gesuch");
-    let link = "/contribute/request?ref=uelzen%2Fgesuch";
+    let link = "Das brauchen wir auch";
     assert!(page(&world, "/", "").contains(link));
     assert!(page(&world, "/entries/uelzen/gesuch", "").contains(link));
 
@@ -221,7 +221,7 @@ fn record_does_not_count_requests_as_solutions() {
     let mut world = world();
     world.publish(COESFELD, vec![request("gesuch", CALENDAR)]);
     let record = page(&world, "/record", "q=Abfallkalender");
-    assert!(record.contains("nicht gefunden") && record.contains("Gesuche von Kreisen"));
+    assert!(record.contains("nicht gefunden") && record.contains("Hilfegesuche anderer Kreise"));
     world.publish(UELZEN, vec![asset("app", CALENDAR, "1")]);
     let record = page(&world, "/record", "q=Abfallkalender");
     assert!(!record.contains("nicht gefunden") && record.contains("Lösungen (1)"));

@@ -2,13 +2,20 @@
 //!
 //! Pages fetched through [`site::Site`] are checked against the rules in `invariants`.
 
+mod actions;
 mod attack;
 mod browser;
 mod contrast;
+mod desk;
+mod documents;
+mod forms;
+mod german;
 mod hostile;
 mod html;
 mod invariants;
 mod names;
+pub(super) mod office;
+mod ours;
 mod public;
 mod routes;
 mod site;

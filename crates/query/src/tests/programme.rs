@@ -507,7 +507,8 @@ fn compares_strategies_by_topic() {
     assert_eq!(row("agriculture"), None, "unused topics have no row");
     let text = kreisnetz_cli::commands::compare::render(&response, &screen(Language::German));
     assert!(
-        text.contains("Mobilität und Verkehr") && text.contains("Ziele 2, laufend 2, umgesetzt 1"),
+        text.contains("Mobilität und Verkehr")
+            && text.contains("Ziele 2, in Umsetzung 2, umgesetzt 1"),
         "{text}"
     );
 }
@@ -734,7 +735,7 @@ fn only_entries_of_one_kind_can_be_compared_by_field() {
     assert_eq!(differs, ["valid_until"]);
     let text = kreisnetz_cli::commands::compare::render(&response, &screen(Language::German));
     assert!(
-        text.contains("30.06.2027") && text.contains("Beratung") && text.contains("Formen"),
+        text.contains("30.06.2027") && text.contains("Beratung") && text.contains("Art der Hilfe"),
         "{text}"
     );
     assert_eq!(compare(["a", "c"]).unwrap_err().code(), ErrorCode::Usage);

@@ -13,7 +13,7 @@ use super::world::{COESFELD, LUECHOW, START, UELZEN, World};
 
 const REASON: &str = "Die Anmeldung lässt sich umgehen.";
 
-fn recall(slug: &str, about: &EntryRef, version: &str) -> Change {
+pub(super) fn recall(slug: &str, about: &EntryRef, version: &str) -> Change {
     let body = json!({ "versions": [version], "reason": { "de": REASON } });
     let change = put(slug, &json!({ "kind": "recall", "body": body }));
     with_field(change, "about", about.clone().with_pin(None).to_tree())

@@ -35,6 +35,7 @@ pub(super) fn running() -> RuntimeStatus {
         failed: Vec::new(),
         lost_files: Vec::new(),
         is_erasure_overdue: false,
+        mail: None,
         space: SpaceLevel::Plenty,
         changed_settings: Some(ChangedSettings::default()),
     }
@@ -62,7 +63,6 @@ pub(super) fn status(
         .status(&StatusContext {
             store: &store,
             backups: None,
-            drafts: &world.home().drafts(),
             thresholds,
             node,
             language: Language::English,

@@ -36,6 +36,21 @@ impl OwnFiles {
         slug: &Slug,
         manifest: &Manifest,
     ) -> Result<(), Failure> {
+        self.import_from(own, &drafts.join(slug.as_str()), slug, manifest)
+    }
+
+    /// Like [`Self::import`], but reads the files from `folder` itself.
+    ///
+    /// # Errors
+    ///
+    /// Same as [`Self::import`].
+    pub fn import_from(
+        &self,
+        own: PublisherId,
+        folder: &Path,
+        slug: &Slug,
+        manifest: &Manifest,
+    ) -> Result<(), Failure> {
         // Register the manifest first, as both `Own` and `Wanted`. Otherwise the files could be
         // garbage collected before a signed entry references them.
         for reason in [RetentionReason::Own, RetentionReason::Wanted] {
@@ -55,7 +70,6 @@ impl OwnFiles {
         self.store
             .require_free_space(missing)
             .map_err(|error| write_failure(&error))?;
-        let folder = drafts.join(slug.as_str());
         for (file, blob) in manifest.files().iter().zip(&blobs) {
             if self.store.is_complete(blob) {
                 continue;
@@ -66,7 +80,7 @@ impl OwnFiles {
                     .with("path", format!("{slug}/{}", file.path()))
                     .with("why", why)
             };
-            let source = open_beneath(&folder, file.path().as_str())
+            let source = open_beneath(folder, file.path().as_str())
                 .map_err(|error: ScanError| changed(&error))?;
             self.store
                 .import(blob, source)

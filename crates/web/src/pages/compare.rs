@@ -61,6 +61,8 @@ struct Page<'a> {
     table: Table,
     common: String,
     removals: Vec<Link>,
+    /// A search that keeps the compared entries selected. `None` if the table is full.
+    add_href: Option<String>,
     sources: Vec<String>,
 }
 
@@ -138,16 +140,24 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         },
         common: common.join("; "),
         removals: removals.collect(),
+        add_href: (data.items.len() < COLUMNS_MAX).then(|| search_href(ui, data)),
         sources: sources.collect(),
     })
 }
 
-pub(crate) fn csv(ui: &Ui<'_>) -> Result<Response, Failure> {
+pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {
     let sheet = sheet::comparison::sheet(&load_comparison(ui)?, ui.language);
-    Ok(Response::csv(
-        &ui.say("web-file-comparison"),
-        sheet.csv(ui.language),
-    ))
+    Response::xlsx(&ui.say("web-file-comparison"), &[sheet], ui.language)
+}
+
+fn search_href(ui: &Ui<'_>, data: &CompareData) -> String {
+    let kind = match data.items.first() {
+        Some(first) if !first.is_solution() => first.kind.as_str(),
+        _ => super::search::SOLUTIONS,
+    };
+    let picked = data.items.iter().map(|item| ("ref", &*item.reference));
+    let words = ui.parameter("q").unwrap_or_default();
+    ui.href("/entries", picked.chain([("q", words), ("kind", kind)]))
 }
 
 fn load_comparison(ui: &Ui<'_>) -> Result<CompareData, Failure> {
@@ -193,7 +203,10 @@ fn cells(ui: &Ui<'_>, data: &CompareData, row: &comparison::Row<'_>) -> Vec<Cell
             }
             (_, Some(range)) => money(range),
             ("licence", _) => Cell::new(text).note(ui.licence_meaning(item).unwrap_or_default()),
-            _ => Cell::new(text),
+            _ => match text.split('#').next().and_then(|name| ui.entry_link(name)) {
+                Some(link) => Cell::new(link.text).link(link.href),
+                None => Cell::new(text),
+            },
         });
     }
     if let Some((column, key)) = row.best() {

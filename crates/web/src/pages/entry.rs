@@ -1,5 +1,6 @@
 //! The entry page: description, adopters, costs and how to adopt.
 
+mod actions;
 mod fields;
 mod usage;
 
@@ -15,6 +16,7 @@ use kreisnetz_present::wording::{self, findings, labels};
 
 use crate::exchange::Response;
 use crate::links::{Link, encode_segments, external_host};
+use crate::pictures::Pictures;
 use crate::rich_text::{self, Block, Span};
 use crate::table::{Detail, Figure, Table};
 use crate::ui::{Ui, full_name};
@@ -31,7 +33,11 @@ struct Page<'a> {
     kicker: String,
     publisher: Link,
     meta: Vec<String>,
+    writing_actions: Vec<Link>,
+    reading_actions: Vec<Link>,
     figures: Vec<Figure>,
+    /// A sentence that names the figures for which there is no data.
+    unstated: Option<String>,
     description: Vec<Block>,
     fields: fields::Fields,
     /// Providers, procurement, offers, papers and notes.
@@ -42,7 +48,8 @@ struct Page<'a> {
     /// Contacts for adopting the entry; `None` if this county cannot adopt it.
     contact: Option<Vec<Detail>>,
     files_summary: Option<String>,
-    files: Vec<Link>,
+    files: super::files::FileList<'a>,
+    pictures: Pictures,
     links: Vec<Link>,
     signature: String,
     check_digits: String,
@@ -76,6 +83,11 @@ impl Page<'_> {
         }
     }
 
+    /// Whether an adoption has to be reported on the command line.
+    fn needs_command(&self) -> bool {
+        self.ui.has_county() && !self.ui.can_edit()
+    }
+
     /// Returns a link to another page about this entry.
     fn about(&self, path: &str) -> String {
         self.ui
@@ -98,6 +110,8 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
         Some(labels::updated(language, entry.updated.day())),
     ];
     let id: PublisherId = entry.publisher.id.parse().map_err(Failure::internal)?;
+    let files_summary = wording::entry::files(language, data).map(|fact| fact.text);
+    let (figures, unstated) = usage::figures(ui, data);
     Response::html(&Page {
         ui,
         data,
@@ -105,7 +119,10 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
         kicker: join_nonempty(kicker, " · "),
         publisher: Link::new(full_name(&entry.publisher), ui.publisher_href(&entry.publisher)),
         meta: meta.into_iter().flatten().collect(),
-        figures: usage::figures(ui, data),
+        writing_actions: actions::writing(ui, data),
+        reading_actions: actions::reading(ui, data, files_summary.is_some()),
+        figures,
+        unstated,
         description: data.description.iter().flat_map(|text| rich_text::blocks(text.as_untrusted())).collect(),
         fields: fields::Fields::new(ui, data),
         sourcing: sourcing(ui, data),
@@ -113,8 +130,9 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
         costs: usage::cost_table(ui, data),
         findings: finding_list(ui, data),
         contact: entry.is_offered().then(|| contact(ui, data).into_iter().collect()),
-        files_summary: wording::entry::files(language, data).map(|fact| fact.text),
-        files: files(ui, data),
+        files_summary,
+        files: super::files::FileList::of_entry(ui, data, LISTED_MAX),
+        pictures: Pictures::new(ui, data),
         links: links(ui, data),
         signature: ui.text("web-signature", &args!["name" => &entry.publisher.name, "day" => utc_day(language, data.signed.issued), "seq" => data.signed.seq.to_string()]),
         check_digits: id.check_digits().to_string(),
@@ -168,9 +186,6 @@ fn notices(ui: &Ui<'_>, response: &ApiResponse<ShowData>) -> Vec<Notice> {
             text,
             Some(Link::new(ui.say("web-changes"), ui.to("/new"))),
         );
-    }
-    if let Some(join) = data.need.as_ref().and_then(|need| ui.join_link(need)) {
-        add("plain", ui.say("web-need-question"), Some(join));
     }
     if let Some(asset) = data
         .body
@@ -255,47 +270,6 @@ fn contact(ui: &Ui<'_>, data: &ShowData) -> Option<Detail> {
             data.contact.as_ref()?,
         ))
     })
-}
-
-/// Returns links to the files. A link to the full file list is appended if some files were left
-/// out, or if the file list is not stored yet.
-fn files(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
-    let reference = &data.entry.reference;
-    if ui.is_public() && data.files.is_empty() {
-        let text = ui.say("web-public-files-elsewhere");
-        return vec![Link::new(text, ui.to("/connect"))];
-    }
-    let is_partial = data.files.is_empty() || data.files.len() > LISTED_MAX;
-    let all = is_partial.then(|| {
-        Link::new(
-            ui.say("web-download-all"),
-            ui.to(&format!("/entries/{reference}/files")),
-        )
-    });
-    data.files
-        .iter()
-        .take(LISTED_MAX)
-        .map(|file| {
-            let mut link = super::files::link(ui, reference, file);
-            if let Some(label) = file_label(ui, data, file.path.as_untrusted()) {
-                link.note = format!("{}, {}", link.text, link.note);
-                link.text = label;
-            }
-            link
-        })
-        .chain(all)
-        .collect()
-}
-
-fn file_label(ui: &Ui<'_>, data: &ShowData, path: &str) -> Option<String> {
-    let metadata = data
-        .body
-        .get("files")?
-        .as_array()?
-        .iter()
-        .find(|file| file["path"] == path)?;
-    let (_, label) = wording::fields::best_translation(ui.language, &metadata["label"])?;
-    Some(line(&label.into())).filter(|label| label.contains(char::is_alphanumeric))
 }
 
 fn links(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {

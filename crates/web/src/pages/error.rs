@@ -45,7 +45,6 @@ pub(crate) fn page(ui: &Ui<'_>, failure: &Failure) -> Result<Response, Failure> 
     if status(failure) == 410 {
         text = format!("{}. {text}", failure.message(ui.language));
     }
-    let references = ui.all("ref");
     Response::html(&Page {
         ui,
         title: ui.say(&format!("web-error-title-{case}")),
@@ -54,7 +53,6 @@ pub(crate) fn page(ui: &Ui<'_>, failure: &Failure) -> Result<Response, Failure> 
         suggestions: failure
             .suggestions()
             .iter()
-            .chain(&references)
             .filter_map(|reference| ui.entry_link(reference))
             .collect(),
     })

@@ -3,12 +3,13 @@
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::size;
-use kreisnetz_api::{FetchData, File};
+use kreisnetz_api::{FetchData, File, ShowData};
 use kreisnetz_present::wording::text::line;
 
 use super::error;
-use crate::exchange::Response;
+use crate::exchange::{Response, TextFile};
 use crate::links::{Link, encode_segments};
+use crate::pictures::{file_label, has_picture_extension};
 use crate::ui::Ui;
 
 #[derive(Template)]
@@ -18,7 +19,81 @@ struct Page<'a> {
     title: String,
     text: String,
     entry: Option<Link>,
-    files: Vec<Link>,
+    files: Option<FileList<'a>>,
+}
+
+#[derive(Template)]
+#[template(path = "file_list.html")]
+pub(crate) struct FileList<'a> {
+    ui: &'a Ui<'a>,
+    /// Each link, with the URL of the page that shows the file's text.
+    files: Vec<(Link, Option<String>)>,
+}
+
+impl<'a> FileList<'a> {
+    fn new(ui: &'a Ui<'a>, reference: &str, files: &[File]) -> Self {
+        let item = |file: &File| {
+            let path = file.path.as_untrusted();
+            let href = |route| {
+                ui.to(&format!(
+                    "/entries/{reference}/{route}/{}",
+                    encode_segments(path)
+                ))
+            };
+            let link = Link::new(line(&file.path), href("files"));
+            let read = TextFile::is_offered(path, file.size_bytes).then(|| href("read"));
+            (link.note(size(ui.language, file.size_bytes)), read)
+        };
+        Self {
+            ui,
+            files: files.iter().map(item).collect(),
+        }
+    }
+
+    fn complete(ui: &'a Ui<'a>, reference: &str, files: &[File]) -> Self {
+        let bytes = (files.iter()).fold(0, |sum: u64, file| sum.saturating_add(file.size_bytes));
+        Self::new(ui, reference, files).with_archive(reference, files.len() as u64, bytes)
+    }
+
+    /// Lists up to `limit` files with their labels. Links to the full list if some files were left
+    /// out, or if the list is not stored yet.
+    pub(crate) fn of_entry(ui: &'a Ui<'a>, data: &ShowData, limit: usize) -> Self {
+        let reference = &data.entry.reference;
+        // The pictures are already shown further up.
+        let mut listed = data.files.clone();
+        listed.sort_by_key(|file| has_picture_extension(file.path.as_untrusted()));
+        let listed = &listed[..listed.len().min(limit)];
+        let mut list = Self::new(ui, reference, listed);
+        if ui.is_public() && listed.is_empty() {
+            list.push("web-public-files-elsewhere", "/connect", String::new());
+            return list;
+        }
+        for ((link, _), file) in list.files.iter_mut().zip(listed) {
+            if let Some(label) = file_label(ui, data, file.path.as_untrusted()) {
+                link.note = format!("{}, {}", link.text, link.note);
+                link.text = label;
+            }
+        }
+        if listed.is_empty() || listed.len() < data.files.len() {
+            let path = format!("/entries/{reference}/files");
+            list.push("web-download-all", &path, String::new());
+        }
+        let counts = data.entry.files.unwrap_or_default();
+        list.with_archive(reference, counts.count, counts.bytes)
+    }
+
+    fn with_archive(mut self, reference: &str, count: u64, bytes: u64) -> Self {
+        if count > 1 {
+            let path = format!("/entries/{reference}/files.zip");
+            self.push("web-download-archive", &path, size(self.ui.language, bytes));
+        }
+        self
+    }
+
+    fn push(&mut self, key: &str, path: &str, note: String) {
+        let link = Link::new(self.ui.say(key), self.ui.to(path));
+        self.files.push((link.note(note), None));
+    }
 }
 
 pub(crate) fn page(ui: &Ui<'_>, list: Result<FetchData, Failure>) -> Result<Response, Failure> {
@@ -52,14 +127,8 @@ pub(crate) fn page(ui: &Ui<'_>, list: Result<FetchData, Failure>) -> Result<Resp
         title: ui.fill(&format!("web-download-title-{case}"), name),
         text: ui.say(&format!("web-download-text-{case}")),
         entry,
-        files: list
-            .iter()
-            .flat_map(|list| {
-                list.files
-                    .iter()
-                    .map(|file| link(ui, &list.reference, file))
-            })
-            .collect(),
+        files: (list.ok().filter(|list| !list.files.is_empty()))
+            .map(|list| FileList::complete(ui, &list.reference, &list.files)),
     };
     Ok(Response {
         status,
@@ -79,14 +148,6 @@ pub(crate) fn public_page(ui: &Ui<'_>, reference: &str) -> Result<Response, Fail
         title: ui.fill("web-download-title-list", &data.entry.title),
         text: ui.say("web-public-files"),
         entry: ui.entry_link(reference),
-        files: (data.files.iter().map(|file| link(ui, reference, file))).collect(),
+        files: Some(FileList::complete(ui, reference, &data.files)),
     })
-}
-
-pub(crate) fn link(ui: &Ui<'_>, reference: &str, file: &File) -> Link {
-    let path = format!(
-        "/entries/{reference}/files/{}",
-        encode_segments(file.path.as_untrusted())
-    );
-    Link::new(line(&file.path), ui.to(&path)).note(size(ui.language, file.size_bytes))
 }

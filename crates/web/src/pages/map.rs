@@ -161,20 +161,23 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     })
 }
 
-pub(crate) fn csv(ui: &Ui<'_>) -> Result<Response, Failure> {
+pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {
     let view = View::new(ui)?;
-    let rows = view
-        .places
-        .iter()
-        .map(|place| place.texts(ui).map(sheet::Cell::Text).into());
+    let rows = view.places.iter().map(|place| {
+        let [name, land, fact, _] = place.texts(ui).map(sheet::Cell::text);
+        let fact = place.fact.parse().map_or(fact, sheet::Cell::Number);
+        let distance = (place.kilometres).map_or(sheet::Cell::Empty, sheet::Cell::Number);
+        let ags = sheet::Cell::text(place.publisher.ags.as_deref().unwrap_or_default());
+        vec![name, ags, land, fact, distance]
+    });
+    let [name, land, fact, distance] = view.headings(ui);
+    let distance = format!("{distance} (km)");
     let sheet = Sheet {
-        headings: view.headings(ui).into(),
+        name: ui.say("web-counties"),
+        headings: vec![name, ui.say("sheet-ags"), land, fact, distance],
         rows: rows.collect(),
     };
-    Ok(Response::csv(
-        &ui.say("web-file-counties"),
-        sheet.csv(ui.language),
-    ))
+    Response::xlsx(&ui.say("web-file-counties"), &[sheet], ui.language)
 }
 
 impl View {

@@ -2,12 +2,13 @@
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{args, utc_day};
+use kreisnetz_api::i18n::utc_day;
 use kreisnetz_api::{InboxItem, InboxKind, Moment, ShowRequest};
 use kreisnetz_present::wording::text::line;
-use kreisnetz_present::wording::{difference, labels, notices, recalls};
+use kreisnetz_present::wording::{difference, notices};
 
 use crate::exchange::Response;
+use crate::links::Link;
 use crate::table::Detail;
 use crate::ui::Ui;
 
@@ -43,6 +44,7 @@ pub(super) struct Message {
     pub(super) href: String,
     pub(super) text: String,
     details: Vec<Detail>,
+    action: Option<Link>,
 }
 
 impl Message {
@@ -52,11 +54,6 @@ impl Message {
         let about = ui
             .entry_link(about)
             .map_or_else(|| about.to_owned(), |link| link.text);
-        let args = args![
-            "about" => about,
-            "name" => item.publisher.as_ref().map(|publisher| line(&publisher.name)).unwrap_or_default(),
-            "stage" => labels::stage(ui.language, item.stage.as_deref().unwrap_or_default()),
-        ];
         let title = item
             .title
             .clone()
@@ -79,10 +76,9 @@ impl Message {
             ),
             title: title.as_ref().map_or_else(|| item.reference.clone(), line),
             href: ui.entry_href(&item.reference),
-            text: notices::text(ui.language, item)
-                .or_else(|| recalls::release_notes(ui.language, item))
-                .unwrap_or_else(|| ui.text(&format!("web-news-text-{what}"), &args)),
+            text: notices::summary(ui.language, item, &about),
             details: Vec::new(),
+            action: action(ui, item),
         }
     }
 }
@@ -124,8 +120,23 @@ pub(crate) fn feed(ui: &Ui<'_>) -> Result<Response, Failure> {
     ))
 }
 
+/// Links to the form of the adoption that a message is about.
+fn action(ui: &Ui<'_>, item: &InboxItem) -> Option<Link> {
+    let is_about_use = match item.what {
+        InboxKind::Refused | InboxKind::FilesUnconfirmed => false,
+        what => what.needs_decision() || what == InboxKind::MoveOffer,
+    };
+    (is_about_use && ui.can_edit()).then(|| {
+        let href = ui.href("/edit/use", [("ref", item.reference.as_str())]);
+        Link::new(ui.say("web-action-update"), href)
+    })
+}
+
 fn details(ui: &Ui<'_>, item: &InboxItem) -> Option<Vec<Detail>> {
-    let command = |key| Detail::new(ui.say("web-news-command"), [ui.fill(key, &item.reference)]);
+    let command = |key| {
+        let line = (!ui.can_edit()).then(|| ui.fill(key, &item.reference));
+        Detail::new(ui.say("web-news-command"), line)
+    };
     match item.what {
         InboxKind::Recall | InboxKind::FilesChanged => {
             let contact = ui.show(&item.reference).ok()?.data.contact?;

@@ -25,7 +25,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         ui,
         title: format!("{}: {}", ui.say("web-paper"), paper.title),
         hint: ui.say("web-paper-hint"),
-        download: ui.same_at("/paper.doc"),
+        download: ui.same_at("/paper.docx"),
         paper,
     })
 }
@@ -36,31 +36,31 @@ pub(crate) fn record_page(ui: &Ui<'_>) -> Result<Response, Failure> {
         ui,
         title: paper.title.clone(),
         hint: ui.say("web-record-hint"),
-        download: ui.same_at("/record.doc"),
+        download: ui.same_at("/record.docx"),
         paper,
     })
 }
 
 pub(crate) fn record_document(ui: &Ui<'_>) -> Result<Response, Failure> {
-    let name = format!("{}.doc", ui.say("web-file-record"));
-    Ok(Response::new("application/msword", record(ui)?.html()?).attachment(name))
+    Response::docx(&ui.say("web-file-record"), &record(ui)?)
 }
 
 fn record(ui: &Ui<'_>) -> Result<Paper, Failure> {
-    let request = SearchRequest {
+    let mut request = SearchRequest {
         limit: Some(RECORD_HITS_MAX),
         offset: 0,
-        // The page searches all kinds by listing them, which is no filter worth recording.
-        kind: ui.all("kind"),
         ..super::search::request(ui)
     };
+    // The page searches all kinds by listing them, which is no filter worth recording.
+    if ui.parameter("kind").is_none() {
+        request.kind.clear();
+    }
     let response = ui.source.search(&request)?;
     Ok(Paper::search_record(&response, &ui.overview, ui.language))
 }
 
 pub(crate) fn document(ui: &Ui<'_>) -> Result<Response, Failure> {
-    let name = format!("{}.doc", ui.say("web-file-paper"));
-    Ok(Response::new("application/msword", paper(ui)?.html()?).attachment(name))
+    Response::docx(&ui.say("web-file-paper"), &paper(ui)?)
 }
 
 fn paper(ui: &Ui<'_>) -> Result<Paper, Failure> {

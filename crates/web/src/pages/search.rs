@@ -3,7 +3,7 @@
 mod facets;
 
 use askama::Template;
-use kreisnetz_api::facets::{Facet, PRODUCTS};
+use kreisnetz_api::facets::Facet;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{SearchData, SearchRequest, quoted_words};
 use kreisnetz_entries::{county, schema};
@@ -16,9 +16,11 @@ use crate::links::Link;
 use crate::teaser::Teaser;
 use crate::ui::{Ui, full_name};
 
+pub(crate) use facets::SOLUTIONS;
+
 const PAGE_SIZE: u64 = 20;
-/// Maximum number of CSV rows, equal to the limit of a single search.
-const CSV_ROWS_MAX: u64 = 1_000;
+/// Maximum number of rows in a download, equal to the limit of a single search.
+const TABLE_ROWS_MAX: u64 = 1_000;
 /// Maximum page number.
 const PAGES_MAX: u64 = 500;
 
@@ -38,7 +40,7 @@ struct Page<'a> {
     hits: Vec<Teaser>,
     /// Links to other pages and to the expired hits.
     more: Vec<Link>,
-    csv: Link,
+    table: Link,
     facets: Vec<facets::Group>,
     suggestions: Vec<Link>,
     request_href: String,
@@ -90,18 +92,18 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         count,
         notes,
         places: place_shortcuts(ui, words),
-        tabs: tabs(ui, data),
+        tabs: tabs(ui, &request, data)?,
         orders: orders.collect(),
         chosen,
         hits: Teaser::list(ui, &data.items),
         more: pagination_links(ui, data),
-        csv: Link::new(
-            if data.total > CSV_ROWS_MAX {
-                ui.fill("web-csv-first", CSV_ROWS_MAX)
+        table: Link::new(
+            if data.total > TABLE_ROWS_MAX {
+                ui.fill("web-table-first", TABLE_ROWS_MAX)
             } else {
-                ui.say("web-csv")
+                ui.say("web-table")
             },
-            ui.same_at("/entries.csv"),
+            ui.same_at("/entries.xlsx"),
         ),
         facets: facets::groups(ui, data),
         suggestions: data
@@ -109,21 +111,29 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
             .iter()
             .map(|word| Link::new(line(word), ui.with_parameter("q", word.as_untrusted())))
             .collect(),
-        request_href: ui.href("/contribute/request", [("title", words)]),
+        request_href: ui.form_href("/edit/new/support-request", ("title", words)),
     })
 }
 
+pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {
+    let sheet = sheet::hits::sheet(&table_rows(ui)?, ui.language);
+    Response::xlsx(&ui.say("web-file-hits"), &[sheet], ui.language)
+}
+
+/// Returns the hits for programs, with the columns of `kreisnetz export csv`.
 pub(crate) fn csv(ui: &Ui<'_>) -> Result<Response, Failure> {
+    let text = sheet::hits::csv(&table_rows(ui)?);
+    let name = format!("{}.csv", ui.say("web-file-hits"));
+    Ok(Response::new("text/csv; charset=utf-8", text).attachment(name))
+}
+
+fn table_rows(ui: &Ui<'_>) -> Result<Vec<kreisnetz_api::SearchHit>, Failure> {
     let request = SearchRequest {
-        limit: Some(CSV_ROWS_MAX),
+        limit: Some(TABLE_ROWS_MAX),
         offset: 0,
         ..request(ui)
     };
-    let sheet = sheet::hits::sheet(&ui.source.search(&request)?.data.items, ui.language);
-    Ok(Response::csv(
-        &ui.say("web-file-hits"),
-        sheet.csv(ui.language),
-    ))
+    Ok(ui.source.search(&request)?.data.items)
 }
 
 pub(crate) fn json(ui: &Ui<'_>) -> Result<Response, Failure> {
@@ -149,37 +159,46 @@ fn page_number(ui: &Ui<'_>) -> u64 {
         .clamp(1, PAGES_MAX)
 }
 
-fn tabs(ui: &Ui<'_>, data: &SearchData) -> Vec<Link> {
+/// Returns one tab for all solutions and one for each other kind.
+///
+/// A search folds services, material and adoptions into their solution. Separate tabs for these
+/// kinds would count such entries twice, so that the counts would not add up.
+fn tabs(ui: &Ui<'_>, request: &SearchRequest, data: &SearchData) -> Result<Vec<Link>, Failure> {
     let (chosen, listed) = (ui.parameter("kind"), ui.search_request(0).kind);
-    // If a kind is selected, the overall total would need a second search. Adding up the counts of
-    // all kinds would give the wrong total, because services are collapsed into their solution.
-    let total = chosen.map_or_else(|| ui.number(data.total), |_| String::new());
-    let mut tabs = vec![
-        Link::new(ui.say("web-everything"), ui.with_parameter("kind", ""))
-            .note(total)
-            .current(chosen.is_none()),
-    ];
-    for kind in data
-        .facets
-        .get("kind")
-        .into_iter()
-        .flatten()
-        .filter(|kind| listed.contains(&kind.value) || kind.value == PRODUCTS)
-    {
+    let solution_kinds = facets::solution_kinds();
+    let kinds = data.facets.get("kind").into_iter().flatten();
+    let others: Vec<_> = kinds
+        .filter(|kind| listed.contains(&kind.value) && !solution_kinds.contains(&kind.value))
+        .collect();
+    let others_total: u64 = others.iter().map(|kind| kind.count).sum();
+    let solutions = if chosen.is_none() {
+        data.total.saturating_sub(others_total)
+    } else if request.kind == solution_kinds {
+        data.total
+    } else {
+        let request = SearchRequest {
+            kind: solution_kinds,
+            limit: Some(0),
+            offset: 0,
+            ..request.clone()
+        };
+        ui.source.search(&request)?.data.total
+    };
+    let tab = |label: String, kind: &str, count: u64| {
+        Link::new(label, ui.with_parameter("kind", kind))
+            .note(ui.number(count))
+            .current(chosen.unwrap_or_default() == kind)
+    };
+    let mut tabs = vec![tab(ui.say("web-everything"), "", solutions + others_total)];
+    tabs.extend((solutions > 0).then(|| tab(ui.say("web-solutions"), SOLUTIONS, solutions)));
+    tabs.extend(others.into_iter().map(|kind| {
         let label = schema::by_name(&kind.value).map_or_else(
-            || match kind.value.as_str() {
-                PRODUCTS => ui.say("web-products"),
-                _ => ui.say("web-kinds-other"),
-            },
+            || ui.say("web-kinds-other"),
             |schema| schema.label(ui.language.tag()).plural.to_owned(),
         );
-        let link = Link::new(label, ui.with_parameter("kind", &kind.value));
-        tabs.push(
-            link.note(ui.number(kind.count))
-                .current(chosen == Some(&kind.value)),
-        );
-    }
-    tabs
+        tab(label, &kind.value, kind.count)
+    }));
+    Ok(tabs)
 }
 
 fn pagination_links(ui: &Ui<'_>, data: &SearchData) -> Vec<Link> {

@@ -27,7 +27,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         .checks
         .into_iter()
         .filter(|check| check.level != Level::Ok)
-        .map(|check| check.id)
+        .map(|check| ui.say(&format!("web-health-{}", check.id)))
         .collect();
     let reconciled = status.replica.reconciled_at.map_or_else(
         || ui.say("web-status-never"),

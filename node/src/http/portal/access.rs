@@ -7,13 +7,14 @@
 
 use std::net::{IpAddr, SocketAddr};
 
+use axum::Extension;
 use axum::extract::Request;
 use axum::http::{StatusCode, Version, header};
 use axum::response::IntoResponse;
 use ipnet::IpNet;
-use kreisnetz_api::i18n::Language;
 use kreisnetz_home::config::Web;
 use kreisnetz_net::public_ip::is_private;
+use kreisnetz_web::Refusal;
 
 use super::hosts::{Hosts, is_loopback_name, misdirected};
 use crate::http::Peer;
@@ -25,14 +26,6 @@ pub(super) struct Access {
     pub(super) hosts: Hosts,
     /// Public ranges that belong to the intranet.
     clients: Vec<IpNet>,
-}
-
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
-enum Refusal {
-    Host,
-    /// A proxy did not pass on the client's address.
-    Forwarding,
-    Address,
 }
 
 impl Access {
@@ -52,13 +45,10 @@ impl Access {
             ?reason,
             "refused a request for the staff pages"
         );
-        let key = match reason {
-            Refusal::Host => return Some(misdirected(host(request))),
-            Refusal::Forwarding => "web-refused-forwarding",
-            Refusal::Address => "web-refused-address",
-        };
-        let text = Language::ALL.map(|language| language.say(key) + "\n");
-        Some((StatusCode::FORBIDDEN, text.join("\n")).into_response())
+        Some(match reason {
+            Refusal::Host => misdirected(host(request)),
+            _ => (StatusCode::FORBIDDEN, Extension(reason)).into_response(),
+        })
     }
 
     fn check(&self, request: &Request) -> Result<(), Refusal> {

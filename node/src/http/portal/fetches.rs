@@ -53,18 +53,18 @@ impl Fetches {
         .await
     }
 
-    /// Fetches one file into the store.
-    pub(super) async fn file(
+    /// Fetches one file into the store, or all files if `path` is `None`.
+    pub(super) async fn files(
         &self,
         node: &Node,
         reference: &str,
-        path: &str,
+        path: Option<&str>,
     ) -> Result<(), Failure> {
         let list = self.list(node, reference).await?;
         let is_listed = list
             .files
             .iter()
-            .any(|file| file.path.as_untrusted() == path);
+            .any(|file| path.is_none_or(|path| file.path.as_untrusted() == path));
         let manifest = list
             .manifest
             .filter(|_| is_listed)
@@ -74,7 +74,7 @@ impl Fetches {
         }
         let request = FetchRequest {
             reference: list.reference,
-            path: Some(path.to_owned()),
+            path: path.map(str::to_owned),
             ..FetchRequest::default()
         };
         self.run(node, request).await.map(drop)

@@ -1,5 +1,6 @@
-//! File downloads for staff. Files that are not stored locally are fetched first.
+//! Files and pictures for staff. Files that are not stored locally are fetched first.
 
+use std::fs::File;
 use std::sync::Arc;
 
 use axum::extract::{Path, State};
@@ -9,12 +10,15 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{FetchData, FileRequest, encode_path, terminal};
 use kreisnetz_web::Request;
 
-use super::{Shared, SharedState, pages};
+use super::{Shared, SharedState, pages, pictures};
+use crate::assets::Archive;
 use crate::http::download;
 use crate::http::reply::Reply;
 
 /// Maximum number of concurrent file requests. Each one waits for peers or occupies a thread.
 pub(super) const DOWNLOADS_MAX: usize = 32;
+/// Number of download slots that an archive occupies. Its list of files can take several megabytes.
+const ARCHIVE_SLOTS: u32 = 8;
 
 /// `GET /entries/{county}/{slug}/files`.
 pub(super) async fn list(
@@ -57,6 +61,11 @@ async fn attachment(
     let permit = Arc::clone(&shared.staff_downloads)
         .try_acquire_owned()
         .map_err(|_| ErrorCode::NodeBusy)?;
+    let (file, size) = open(shared, reference, path).await?;
+    Ok(named(download::reply(file, size, headers, permit), path))
+}
+
+async fn open(shared: &Shared, reference: &str, path: &str) -> Result<(File, u64), Failure> {
     let node = &shared.node;
     let open = || {
         node.open_file(FileRequest {
@@ -65,14 +74,78 @@ async fn attachment(
             path: path.to_owned(),
         })
     };
-    let (file, size) = match open().await {
+    match open().await {
         Err(failure) if failure.code() == ErrorCode::FilesIncomplete => {
-            shared.fetches.file(node, reference, path).await?;
-            open().await?
+            shared.fetches.files(node, reference, Some(path)).await?;
+            open().await
         }
-        opened => opened?,
+        opened => opened,
+    }
+}
+
+/// `GET /entries/{county}/{slug}/read/{path}`.
+pub(super) async fn text(
+    State(shared): SharedState,
+    Path((county, slug, path)): Path<(String, String, String)>,
+    uri: Uri,
+    headers: HeaderMap,
+) -> Reply {
+    let (reference, request) = (format!("{county}/{slug}"), pages::request(&uri, &headers));
+    let Ok(_permit) = shared.staff_downloads.try_acquire() else {
+        return page(&shared, request, Err(ErrorCode::NodeBusy.into())).await;
     };
-    Ok(named(download::reply(file, size, headers, permit), path))
+    match open(&shared, &reference, &path).await {
+        Ok((file, _)) => {
+            let node = shared.node.clone();
+            let page = async move { node.text_page(request, (reference, path), file).await };
+            shared.pages.render(page).await
+        }
+        Err(failure) => page(&shared, request, Err(failure)).await,
+    }
+}
+
+/// `GET /entries/{county}/{slug}/files.zip`.
+pub(super) async fn archive(
+    State(shared): SharedState,
+    Path((county, slug)): Path<(String, String)>,
+    uri: Uri,
+    headers: HeaderMap,
+) -> Reply {
+    let (node, reference) = (&shared.node, format!("{county}/{slug}"));
+    let reply = async {
+        let permit = Arc::clone(&shared.staff_downloads).try_acquire_many_owned(ARCHIVE_SLOTS);
+        let permit = permit.map_err(|_| ErrorCode::NodeBusy)?;
+        let archive = match node.open_archive(&reference).await {
+            Err(failure) if failure.code() == ErrorCode::FilesIncomplete => {
+                shared.fetches.files(node, &reference, None).await?;
+                node.open_archive(&reference).await?
+            }
+            opened => opened?,
+        };
+        Ok::<_, Failure>(zip(archive, permit))
+    };
+    match reply.await {
+        Ok(reply) => reply,
+        Err(failure) => page(&shared, pages::request(&uri, &headers), Err(failure)).await,
+    }
+}
+
+/// Streams an archive. `permit` is held until the last byte is queued.
+pub(super) fn zip(archive: Archive, permit: impl Send + 'static) -> Reply {
+    let name = format!("{}.zip", archive.name);
+    named(
+        download::stream(permit, move |client| archive.write(client)),
+        &name,
+    )
+}
+
+/// `GET /pictures/{publisher}/{slug}/{name}`.
+pub(super) async fn picture(
+    State(shared): SharedState,
+    Path((publisher, slug, name)): Path<(String, String, String)>,
+) -> Reply {
+    let path = (shared.node).read(move |view| Ok(view.picture(&publisher, &slug, &name)));
+    pictures::reply(path.await).await
 }
 
 /// Names a download after the last segment of `path`.

@@ -4,9 +4,10 @@ use std::sync::Arc;
 
 use axum::Router;
 use axum::extract::{Request, State};
-use axum::http::{HeaderValue, Uri};
+use axum::http::{HeaderValue, Uri, header};
 use axum::middleware::{self, Next};
 use kreisnetz_home::config::Web;
+use kreisnetz_web::Refusal;
 
 use crate::http::reply::Reply;
 
@@ -17,7 +18,8 @@ struct Mount {
     headers: Vec<(&'static str, HeaderValue)>,
 }
 
-/// Serves `routes` below `base_path`, and adds the default headers that a response lacks.
+/// Serves `routes` below `base_path`, and adds the default headers that a response lacks. Turns
+/// every error that a browser can meet into a page.
 ///
 /// The routes also answer without the prefix, since some proxies remove it.
 pub(super) fn mount(routes: Router, base_path: &str, web: &Web) -> Router {
@@ -43,11 +45,47 @@ async fn forward(State(mount): State<Arc<Mount>>, mut request: Request, next: Ne
     if let Some(uri) = strip_prefix(request.uri(), &mount.base_path) {
         *request.uri_mut() = uri;
     }
+    let is_for_programs = is_for_programs(request.uri().path());
     let mut reply = next.run(request).await;
+    if reply.status().as_u16() >= 400 {
+        explain(&mut reply, is_for_programs);
+    }
     for (name, value) in &mount.headers {
         reply.headers_mut().entry(*name).or_insert(value.clone());
     }
     reply
+}
+
+fn is_for_programs(path: &str) -> bool {
+    let is_file = path.contains("/files/") || path.contains("/read/");
+    path.starts_with("/api/") || path.starts_with("/dcat/") || path.ends_with(".json") && !is_file
+}
+
+/// Replaces the body of an error response with a page. Keeps pages, and keeps JSON for programs.
+fn explain(reply: &mut Reply, is_for_programs: bool) {
+    let media_type = reply.headers().get(header::CONTENT_TYPE);
+    let media_type = media_type.and_then(|value| value.to_str().ok());
+    if media_type.is_some_and(|name| is_for_programs || name.starts_with("text/html")) {
+        return;
+    }
+    let stated = reply.extensions().get::<Refusal>().copied();
+    let reason = stated.unwrap_or(Refusal::of_status(reply.status().as_u16()));
+    *reply.body_mut() = reason.html().into();
+    let headers = reply.headers_mut();
+    for name in [
+        header::CONTENT_LENGTH,
+        header::CONTENT_ENCODING,
+        header::CONTENT_DISPOSITION,
+        header::ETAG,
+    ] {
+        headers.remove(name);
+    }
+    for (name, value) in [
+        (header::CONTENT_TYPE, "text/html; charset=utf-8"),
+        (header::CONTENT_SECURITY_POLICY, Refusal::POLICY),
+    ] {
+        headers.insert(name, HeaderValue::from_static(value));
+    }
 }
 
 fn strip_prefix(uri: &Uri, prefix: &str) -> Option<Uri> {

@@ -8,7 +8,6 @@ use axum::Extension;
 use axum::http::{HeaderMap, StatusCode, Uri, header};
 use axum::response::IntoResponse;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::Language;
 use kreisnetz_web::{Request, Response};
 use tokio::sync::Semaphore;
 use tokio::time::timeout;
@@ -101,26 +100,15 @@ pub(super) fn to_reply(page: Response) -> Reply {
     (status, headers, disposition, page.body).into_response()
 }
 
-/// Plain-text fallback for when even the error page cannot be rendered. The cause may contain file
-/// names, so it is only logged.
+/// Fallback for when even the error page cannot be rendered. The cause may contain file names, so
+/// it is only logged.
 fn unavailable(failure: &Failure) -> Reply {
     tracing::warn!(event = "page_failed", %failure, "failed to render a page");
-    try_later("web-error-text-failed")
+    try_later()
 }
 
-/// Returns a 503 response with the message `advice` in both languages.
-pub(super) fn try_later(advice: &str) -> Reply {
-    let text = Language::ALL.map(|language| {
-        format!(
-            "{}. {}\n",
-            language.say("web-error-title-failed"),
-            language.say(advice)
-        )
-    });
-    (
-        StatusCode::SERVICE_UNAVAILABLE,
-        [(header::RETRY_AFTER, "60")],
-        text.join("\n"),
-    )
-        .into_response()
+/// Returns a 503 response, to which `mount` adds a page.
+pub(super) fn try_later() -> Reply {
+    let retry = [(header::RETRY_AFTER, "60")];
+    (StatusCode::SERVICE_UNAVAILABLE, retry).into_response()
 }

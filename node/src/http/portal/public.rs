@@ -17,7 +17,7 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
 
-use super::{encoding, files, mount, pages};
+use super::{encoding, files, mount, pages, pictures};
 use crate::http::reply::Reply;
 use crate::http::{self, PeerListener, download};
 use crate::service::Node;
@@ -65,6 +65,7 @@ impl AsRef<[u8]> for Unsent {
 
 /// Serves until `stop` is cancelled, then completes in-flight responses.
 pub(crate) async fn serve(listener: impl PeerListener, node: Node, stop: CancellationToken) {
+    node.fetch_pictures();
     let web = node.web_config();
     let shared = Arc::new(Shared {
         node,
@@ -76,6 +77,9 @@ pub(crate) async fn serve(listener: impl PeerListener, node: Node, stop: Cancell
     });
     let routes = Router::new()
         .route("/entries/{county}/{slug}/files/{*path}", get(file))
+        .route("/entries/{county}/{slug}/files.zip", get(archive))
+        .route("/entries/{county}/{slug}/read/{*path}", get(text))
+        .route(pictures::ROUTE, get(picture))
         .fallback(page)
         .layer(middleware::from_fn(encoding::encode))
         .layer(middleware::from_fn_with_state(Arc::clone(&shared), guard))
@@ -127,7 +131,7 @@ async fn page(State(shared): State<Arc<Shared>>, uri: Uri, headers: HeaderMap) -
         return asset;
     }
     let request = pages::request(&uri, &headers);
-    match shared.node.public_page(&shared.views, request).await {
+    match shared.node.public_page(&shared.views, request, None).await {
         Ok(page) => {
             let mut reply = pages::to_reply(page);
             // Parameters select filters, of which there are countless combinations.
@@ -163,11 +167,62 @@ async fn file(
     }
 }
 
+/// Like [`file`], for all files of an entry.
+async fn archive(
+    State(shared): State<Arc<Shared>>,
+    Path((county, slug)): Path<(String, String)>,
+    uri: Uri,
+    headers: HeaderMap,
+) -> Reply {
+    let Ok(permit) = Arc::clone(&shared.downloads).try_acquire_owned() else {
+        return busy();
+    };
+    let reference = format!("{county}/{slug}");
+    match shared.node.public_archive(&shared.views, reference).await {
+        Ok(archive) => files::zip(archive, permit),
+        Err(failure) if failure.http_status() >= 500 => failed(&failure),
+        Err(_) => page(State(shared), uri, headers).await,
+    }
+}
+
+/// Like [`file`], but shows the file as a page.
+async fn text(
+    State(shared): State<Arc<Shared>>,
+    Path((county, slug, path)): Path<(String, String, String)>,
+    uri: Uri,
+    headers: HeaderMap,
+) -> Reply {
+    let (node, reference) = (&shared.node, format!("{county}/{slug}"));
+    let opened = node.public_file(&shared.views, reference.clone(), &path);
+    let shown = match opened.await {
+        Ok((file, _)) => {
+            let (request, text) = (pages::request(&uri, &headers), ((reference, path), file));
+            node.public_page(&shared.views, request, Some(text)).await
+        }
+        Err(failure) => Err(failure),
+    };
+    match shown {
+        Ok(page) => pages::to_reply(page),
+        Err(failure) if failure.http_status() >= 500 => failed(&failure),
+        Err(_) => page(State(shared), uri, headers).await,
+    }
+}
+
+async fn picture(
+    State(shared): State<Arc<Shared>>,
+    Path((publisher, slug, name)): Path<(String, String, String)>,
+) -> Reply {
+    let path = (shared.node).read_in_public(&shared.views, move |view| {
+        Ok(view.picture(&publisher, &slug, &name))
+    });
+    pictures::reply(path.await).await
+}
+
 fn failed(failure: &Failure) -> Reply {
     tracing::warn!(event = "page_failed", %failure, "failed to render a public page");
     busy()
 }
 
 fn busy() -> Reply {
-    pages::try_later("web-public-failed")
+    pages::try_later()
 }

@@ -9,7 +9,11 @@ use super::ods;
 use super::xlsx::{self, Parts};
 
 /// Maximum size of a workbook's unpacked content.
-const UNPACKED_MAX: u64 = 64 * 1024 * 1024;
+const UNPACKED_MAX: u64 = 16 * 1024 * 1024;
+/// Maximum number of fields in a CSV file. The reader also needs memory for the empty ones.
+const FIELDS_MAX: usize = 500_000;
+/// Maximum number of tags in a part of a workbook. The parser keeps a stack of the open ones.
+const TAGS_MAX: usize = 1_000_000;
 const SEPARATORS: [u8; 4] = *b";\t,|";
 
 /// Reads the sheets of a file. A CSV file is split at the separator that gives the best `score`.
@@ -33,9 +37,16 @@ pub(super) fn read<S: Ord>(
     {
         return Ok(vec![read_csv(rest, *separator)?]);
     }
-    let sheets = SEPARATORS.iter().rev().map(|byte| read_csv(&text, *byte));
-    let sheets = sheets.collect::<Result<Vec<_>, _>>()?;
-    Ok(Vec::from_iter(sheets.into_iter().max_by_key(score)))
+    // Keep only one sheet in memory at a time.
+    let scores = SEPARATORS
+        .iter()
+        .rev()
+        .map(|byte| Ok((score(&read_csv(&text, *byte)?), *byte)));
+    let scores = scores.collect::<Result<Vec<_>, ReadError>>()?;
+    let best = scores.into_iter().max_by(|a, b| a.0.cmp(&b.0));
+    best.into_iter()
+        .map(|(_, byte)| read_csv(&text, byte))
+        .collect()
 }
 
 /// Unpacks an archive. The sizes in its directory are ignored, because they may be false.
@@ -50,12 +61,27 @@ fn unpack(bytes: &[u8]) -> Result<Parts, ReadError> {
         let size = member.take(remaining + 1).read_to_end(&mut content);
         let size = size.map_err(|_| ReadError::Format)? as u64;
         remaining = remaining.checked_sub(size).ok_or(ReadError::TooLarge)?;
+        if content
+            .iter()
+            .filter(|byte| **byte == b'<')
+            .nth(TAGS_MAX)
+            .is_some()
+        {
+            return Err(ReadError::TooLarge);
+        }
         parts.insert(name, content);
     }
     Ok(parts)
 }
 
 fn read_csv(text: &str, separator: u8) -> Result<Sheet, ReadError> {
+    if text
+        .matches(char::from(separator))
+        .nth(FIELDS_MAX)
+        .is_some()
+    {
+        return Err(ReadError::TooLarge);
+    }
     let mut reader = csv::ReaderBuilder::new()
         .has_headers(false)
         .flexible(true)

@@ -2,10 +2,13 @@
 
 use std::collections::BTreeMap;
 
-/// Maximum number of filled cells in a file.
-const CELLS_MAX: usize = 300_000;
+/// Maximum number of filled cells in a file. The node parses uploaded tables, so these limits must
+/// fit into its memory.
+const CELLS_MAX: usize = 150_000;
+/// A filled row takes about as much memory as this many cells.
+const CELLS_PER_ROW: usize = 8;
 /// Maximum size of all cell texts. Repeated cells and shared strings count each time.
-const TEXT_BYTES_MAX: usize = 32 * 1024 * 1024;
+const TEXT_BYTES_MAX: usize = 8 * 1024 * 1024;
 /// Maximum number of sheets in a file.
 pub(super) const SHEETS_MAX: usize = 64;
 
@@ -108,6 +111,9 @@ impl Sheet {
         cell: Cell,
         budget: &mut Budget,
     ) -> Result<(), ReadError> {
+        if !cell.is_empty() && !self.rows.contains_key(&row) {
+            budget.cells += CELLS_PER_ROW;
+        }
         if cell.is_error || !cell.text.is_empty() {
             budget.charge(cell.size())?;
         }

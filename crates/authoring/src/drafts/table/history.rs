@@ -19,6 +19,7 @@ const BYTES_MAX: u64 = 2 * 1024 * 1024;
 /// Checksums of a row's name, of its table and of its draft's slug.
 type Record = [String; 3];
 
+#[derive(Debug)]
 pub(super) struct History {
     records: BTreeSet<Record>,
     /// Checksums of the names of rows whose draft was deleted.

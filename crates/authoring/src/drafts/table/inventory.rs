@@ -17,7 +17,7 @@ use super::row::{Row, RowReader, is_cleared};
 use super::{formats, values};
 
 /// Maximum size of an inventory file.
-pub const BYTES_MAX: u64 = 16 * 1024 * 1024;
+pub const BYTES_MAX: u64 = 4 * 1024 * 1024;
 /// Maximum number of products in an inventory.
 const ROWS_MAX: usize = 2_000;
 /// Words in the name of a sheet that does not list the software in use.
@@ -35,7 +35,7 @@ pub struct Inventory {
 }
 
 impl Inventory {
-    pub(super) fn parse(
+    pub(crate) fn parse(
         file: &str,
         bytes: &[u8],
         map: &[String],

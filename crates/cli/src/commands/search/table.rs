@@ -56,7 +56,7 @@ pub(crate) async fn run(session: &mut Session<'_>, args: Query) -> Result<u8, Fa
     if fail_empty && hits.is_empty() {
         return Err(Failure::new(ErrorCode::NoHits).with("query", &request.q));
     }
-    if Format::from_path(file.as_deref())? == Format::Plain {
+    if Format::from_path(file.as_deref())? == Format::Csv {
         return output_file::write(
             session,
             file,

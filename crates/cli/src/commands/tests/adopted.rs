@@ -95,7 +95,7 @@ fn blocks_and_silence_are_marked() {
         &screen(Language::German),
     );
     assert!(
-        text.contains("2.1.0 (gesperrt)") && text.contains("2.1.0 (Anbieter verstummt)"),
+        text.contains("2.1.0 (gesperrt)") && text.contains("2.1.0 (Anbieter inaktiv)"),
         "{text}"
     );
 }

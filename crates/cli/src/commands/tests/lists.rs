@@ -374,6 +374,7 @@ fn adopters_are_listed_in_both_languages() {
         since: since.map(|day| day.parse().unwrap()),
         version: Some("2.4.0".into()),
         confirmed: confirmed.map(|day| day.parse().unwrap()),
+        recalled: false,
         cost: None,
         experience: Default::default(),
     };

@@ -9,8 +9,7 @@ use kreisnetz_api::{
 };
 
 use super::{county, entry, wrap_response};
-use crate::render::workbook;
-use kreisnetz_present::sheet::{Sheet, comparison, hits};
+use kreisnetz_present::sheet::{Sheet, comparison, hits, xlsx};
 
 fn kuubu() -> SearchHit {
     let mut entry = entry(
@@ -66,7 +65,7 @@ fn kuubu() -> SearchHit {
 
 /// Returns the cells below a heading.
 fn column(sheet: &Sheet, heading: &str) -> Vec<Data> {
-    let bytes = workbook::encode(sheet, Language::German).unwrap();
+    let bytes = xlsx(std::slice::from_ref(sheet), Language::German).unwrap();
     let mut workbook: Xlsx<_> = open_workbook_from_rs(Cursor::new(bytes)).unwrap();
     let range = workbook.worksheet_range_at(0).unwrap().unwrap();
     let mut rows = range.rows();
@@ -142,7 +141,7 @@ fn comparison_keeps_text_and_number_types() {
             "Lizenz",
             "Evaluierende Stellen",
             "Kosten im Jahr laut Anbieter",
-            "Der Betrag ist"
+            "Grundlage des Betrags"
         ]
         .map(|text| Data::String(text.into()))
     );

@@ -20,8 +20,11 @@ use crate::town::Node;
 
 /// Case-insensitive search for `word`.
 pub(super) fn contains(bytes: &[u8], word: &str) -> bool {
-    let pattern = regex::bytes::Regex::new(&format!("(?i-u){word}")).unwrap();
-    pattern.is_match(bytes)
+    let word = word.as_bytes();
+    let (lower, upper) = (word[0].to_ascii_lowercase(), word[0].to_ascii_uppercase());
+    memchr::memchr2_iter(lower, upper, bytes)
+        .filter_map(|start| bytes[start..].get(..word.len()))
+        .any(|found| found.eq_ignore_ascii_case(word))
 }
 
 /// Returns the paths in the node's home whose name or content contains `word`.

@@ -3,15 +3,19 @@
 use std::process::Command;
 use std::sync::Arc;
 
-use axum::body::{Body, Bytes};
+use axum::body::Body;
 use axum::extract::State;
 use axum::http::{Response, Uri, header};
+use kreisnetz_web::Refusal;
 
 use super::attack::Attack;
 use super::hostile::{self, LOERRACH};
 use super::site::Site;
 use crate::tests::demo;
 use crate::tests::world::SUDERBURG;
+
+/// Serves the page for an unknown host name.
+const REFUSED: &str = "/refused";
 
 #[test]
 #[ignore = "needs Chromium and `npm ci --prefix crates/web/browser`"]
@@ -47,22 +51,28 @@ fn pages_work_in_chromium() {
             "/paper?ref=loerrach/evil-asset&ref=uelzen/kuubu",
             "/map?ref=loerrach/evil-asset",
             "/publishers/loerrach",
-            "/contribute/asset",
-            "/contribute/thanks",
+            "/entries?q=ehrenamt&kind=solution&ref=loerrach/evil-asset&ref=uelzen/kuubu",
+            "/entries/luechow-dannenberg/checkliste-nachnutzung",
+            "/entries/uelzen/kuubu/read/betrieb.md",
+            "/edit/searches?q=rufbus",
+            REFUSED,
         ])
         .status();
     assert!(status.unwrap().success());
 }
 
-async fn serve(State(site): State<Arc<Site>>, uri: Uri, form: Bytes) -> Response<Body> {
+async fn serve(State(site): State<Arc<Site>>, uri: Uri) -> Response<Body> {
+    if uri.path() == REFUSED {
+        let response = Response::builder()
+            .status(421)
+            .header(header::CONTENT_TYPE, "text/html; charset=utf-8")
+            .header(header::CONTENT_SECURITY_POLICY, Refusal::POLICY);
+        return response.body(Refusal::Host.html().into()).unwrap();
+    }
     let (status, content_type, body) = match kreisnetz_web::asset(uri.path()) {
         Some(asset) => (200, asset.content_type, asset.bytes.to_vec()),
         None => {
-            let page = site.send(
-                &uri.to_string(),
-                "",
-                (!form.is_empty()).then(|| form.into()),
-            );
+            let page = site.respond(&uri.to_string(), "");
             (page.status, page.content_type, page.body)
         }
     };

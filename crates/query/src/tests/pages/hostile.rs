@@ -79,7 +79,7 @@ pub(super) fn publish(world: &mut World, ags: &str, attack: Attack) -> Vec<Strin
                 } else {
                     owner
                 };
-                for path in ["/compare", "/compare.csv"] {
+                for path in ["/compare", "/compare.xlsx"] {
                     addresses.push(format!(
                         "{path}?ref={name}/{slug}&ref={owner}/{}",
                         model.slug()
@@ -105,7 +105,7 @@ pub(super) fn publish(world: &mut World, ags: &str, attack: Attack) -> Vec<Strin
     }
     world.publish(ags, changes);
     addresses.extend(
-        ["/paper", "/paper.doc", "/map"].map(|path| format!("{path}?ref={name}/evil-asset")),
+        ["/paper", "/paper.docx", "/map"].map(|path| format!("{path}?ref={name}/evil-asset")),
     );
     addresses
 }
@@ -153,6 +153,10 @@ fn run_attack(world: &mut World, attack: Attack) -> Site {
             "/new.atom",
             "/entries?q=evil&all=yes",
             "/entries.csv?all=yes",
+            "/entries.xlsx?all=yes",
+            "/ours",
+            "/ours.xlsx",
+            "/ours.docx",
             "/publishers/uelzen",
             KUUBU,
             "/paper?ref=uelzen/kuubu",
@@ -233,40 +237,5 @@ fn escapes_member_names() {
             pages[address].text.contains("Gemeinde „=evil'><script>"),
             "{address}"
         );
-    }
-}
-
-#[test]
-fn escapes_form_input() {
-    let world = World::with_kuubu();
-    let site = Site::new(&world, 0).with_forms();
-    for language in LANGUAGES {
-        let mut pages = site.crawl(
-            &["/contribute/asset", "/contribute/thanks"],
-            language,
-            |link| link.starts_with("/contribute"),
-        );
-        pages.retain(|_, page| {
-            page.all("form")
-                .iter()
-                .any(|form| form.attribute("method") == Some("post"))
-        });
-        assert!(pages.len() >= 3);
-        for (address, page) in pages {
-            let fields = [page.all("input"), page.all("textarea")].concat();
-            let typed = fields
-                .iter()
-                .filter_map(|field| Some((field.attribute("name")?, MARKUP)));
-            let form = form_urlencoded::Serializer::new(String::new())
-                .extend_pairs(typed)
-                .finish();
-            let page = super::invariants::check(&site.send(&address, language, Some(form.into())));
-            assert!(
-                page.all("input")
-                    .iter()
-                    .any(|field| field.attribute("value") == Some(MARKUP)),
-                "{address}"
-            );
-        }
     }
 }

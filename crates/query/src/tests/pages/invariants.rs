@@ -1,13 +1,14 @@
 //! Invariants for every page and download, regardless of catalog content.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
-use std::sync::OnceLock;
+use std::sync::Mutex;
 
 use kreisnetz_entries::text::is_forbidden;
 use kreisnetz_web::Response;
 
 use super::html::Element;
+use super::office;
 
 const FIRST_VISIT_BYTES_MAX: usize = 60_000;
 
@@ -31,7 +32,9 @@ pub(super) fn check(response: &Response) -> Element {
             );
             return page;
         }
-        "application/atom+xml" | "application/msword" => return parse_inert(text()),
+        "application/atom+xml" => return parse_inert(text()),
+        _ if name.ends_with(".docx") => check_text(&office::docx_text(&response.body)),
+        _ if name.ends_with(".xlsx") => check_text(&office::xlsx_text(&response.body)),
         "text/csv" => {
             for cell in csv_rows(response).iter().flatten() {
                 assert!(
@@ -48,12 +51,9 @@ pub(super) fn check(response: &Response) -> Element {
 }
 
 /// Parses a CSV response, including the header row. Panics if the rows differ in length.
-pub(super) fn csv_rows(response: &Response) -> Vec<csv::StringRecord> {
-    let mut headings = response.body.iter().take_while(|byte| **byte != b'\n');
-    let separator = headings.find(|byte| **byte == b';').unwrap_or(&b',');
+fn csv_rows(response: &Response) -> Vec<csv::StringRecord> {
     csv::ReaderBuilder::new()
         .has_headers(false)
-        .delimiter(*separator)
         .from_reader(&response.body[..])
         .records()
         .map(Result::unwrap)
@@ -149,16 +149,15 @@ fn check_structure(page: &Element) {
     }
 }
 
-/// Returns the compressed size of the icon, the style sheet and its fonts.
+/// Returns the compressed size of the icon, the style sheets and their fonts.
 fn asset_bytes(page: &Element) -> usize {
-    static BYTES: OnceLock<usize> = OnceLock::new();
-    *BYTES.get_or_init(|| {
-        page.all("link")
-            .iter()
-            .filter(|link| link.attribute("rel") != Some("preload"))
-            .map(|link| size_with_imports(link.attribute("href").unwrap()))
-            .sum()
-    })
+    static SIZES: Mutex<BTreeMap<String, usize>> = Mutex::new(BTreeMap::new());
+    let mut sizes = SIZES.lock().unwrap();
+    let links = page.all("link").into_iter();
+    links
+        .map(|link| link.attribute("href").unwrap())
+        .map(|path| *(sizes.entry(path.to_owned())).or_insert_with(|| size_with_imports(path)))
+        .sum()
 }
 
 fn size_with_imports(path: &str) -> usize {

@@ -4,8 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_entries::county;
 
+use super::german;
 use super::html::Element;
-use super::invariants::csv_rows;
+use super::office::sheets;
 use super::site::{LANGUAGES, Site, local_links};
 use crate::tests::demo;
 use crate::tests::entries::{adoption, kuubu};
@@ -36,7 +37,6 @@ fn crawl_all_routes(language: &str, other: &str) {
         "/entries?q=wohngeldantrag&",
         "/entries?q=Uelzen&",
         "/entries?q=Bayern&",
-        "/contribute/adoption?",
     ]
     .map(|start| format!("{start}lang={language}"));
     let pages = Site::new(&world, demo::DAYS).crawl(&starts, other, |_| true);
@@ -44,10 +44,10 @@ fn crawl_all_routes(language: &str, other: &str) {
         .keys()
         .filter_map(|address| address.split('?').next())
         .collect();
-    let routes = "/entries.csv /entries/uelzen/kuubu /entries/uelzen/kuubu.json \
-        /entries/uelzen/kuubu.proof /compare.csv /paper /paper.doc /publishers/uelzen /map \
-        /map.csv /new /new.atom /status /about /accessibility /easy /contribute/asset \
-        /contribute/request /licences.txt";
+    let routes = "/entries.xlsx /entries/uelzen/kuubu /entries/uelzen/kuubu.json \
+        /entries/uelzen/kuubu.proof /compare.xlsx /paper /paper.docx /publishers/uelzen /map \
+        /map.xlsx /new /new.atom /ours /ours.xlsx /ours.docx /status /about /accessibility /easy /contribute \
+        /licences.txt";
     for route in routes.split(' ') {
         assert!(paths.contains(route), "no link leads to {route}");
     }
@@ -62,12 +62,9 @@ fn crawl_all_routes(language: &str, other: &str) {
             "{address}"
         );
         let path = address.split('?').next().unwrap();
-        // With proposals disabled, all three form URLs show the same contact page.
-        let path = if path.starts_with("/contribute/") {
-            "/contribute"
-        } else {
-            path
-        };
+        if language == "de" {
+            german::assert_no_codes_in_page(address, page);
+        }
         assert_eq!(
             *titles.entry(&page.one("title").text).or_insert(path),
             path,
@@ -87,6 +84,7 @@ fn facet_counts_equal_the_number_of_hits() {
         "/entries?q=ehrenamt+pflege",
         "/entries?kind=service&topic=community",
         "/entries?proven=1",
+        "/entries?q=ehrenamt&kind=solution",
     ] {
         let page = site.page(address, "de");
         assert!(page.all(".count").len() > 1, "{address}");
@@ -105,10 +103,34 @@ fn facet_counts_equal_the_number_of_hits() {
 }
 
 #[test]
+fn tab_counts_add_up() {
+    let world = demo::world();
+    let site = Site::new(&world, demo::DAYS);
+    for words in ["", "ehrenamt", "kuubu", "digital"] {
+        let counts = |kind: &str| -> Vec<usize> {
+            let page = site.page(&format!("/entries?q={words}&kind={kind}"), "de");
+            let number = |text: &str| text.trim_end_matches(" Treffer").parse().unwrap();
+            texts(&page, ".tabs .count")
+                .into_iter()
+                .map(number)
+                .collect()
+        };
+        let all = counts("");
+        assert_eq!(all[0], all[1..].iter().sum::<usize>(), "{words}");
+        for kind in ["solution", "service", "pilot"] {
+            assert_eq!(counts(kind), all, "{words} {kind}");
+        }
+    }
+}
+
+#[test]
 fn pagination_lists_each_hit_once() {
     let world = demo::world();
     let site = Site::new(&world, demo::DAYS);
-    let rows = csv_rows(&site.respond("/entries.csv?page=2", "de")).len() - 1;
+    let rows = sheets(&site.respond("/entries.xlsx?page=2", "de").body)
+        .remove(0)
+        .len()
+        - 1;
     assert!(rows > 40);
     for order in ["relevance", "adopters", "similar", "fresh"] {
         let hits = hits(&site, &format!("/entries?sort={order}"));
@@ -145,7 +167,7 @@ fn hits(site: &Site, address: &str) -> Vec<String> {
 }
 
 #[test]
-fn map_agrees_with_table_and_csv() {
+fn map_agrees_with_table_and_workbook() {
     let world = demo::world();
     let site = Site::new(&world, demo::DAYS);
     let mut outlines = BTreeMap::new();
@@ -159,7 +181,8 @@ fn map_agrees_with_table_and_csv() {
     ] {
         for language in LANGUAGES {
             let page = site.page(&format!("/map?{query}"), language);
-            let rows = csv_rows(&site.respond(&format!("/map.csv?{query}"), language));
+            let rows =
+                sheets(&site.respond(&format!("/map.xlsx?{query}"), language).body).remove(0);
             let numbered: Vec<_> = (1..)
                 .zip(&rows[1..])
                 .map(|(number, row)| format!("{number}. {}", &row[0]))
@@ -181,7 +204,7 @@ fn map_agrees_with_table_and_csv() {
                 let outline = area.attribute("d").unwrap();
                 assert_eq!(
                     outlines
-                        .entry(row[0].to_owned())
+                        .entry(row[0].to_string())
                         .or_insert(outline.to_owned()),
                     outline
                 );

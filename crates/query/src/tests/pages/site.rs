@@ -3,12 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{FetchData, Problem};
-use kreisnetz_web::{FormRequest, Outcome, Proposal, ProposalStore, Request, Response, Settings};
+use kreisnetz_api::FetchData;
+use kreisnetz_web::desk::Submission;
+use kreisnetz_web::{Outcome, Request, Response, Settings};
 use serde_json::json;
 
 use super::attack::MARKUP;
+use super::desk::FakeDesk;
 use super::html::Element;
 use super::invariants;
 use crate::tests::world::World;
@@ -17,23 +18,15 @@ use kreisnetz_home::config::Config;
 
 pub(super) const LANGUAGES: [&str; 2] = ["de", "en"];
 
+/// The content of every file that is read through a URL. It has each kind of Markdown block.
+const DOCUMENT: &str = "# Start\n\n#### Schritte\n\n1. [Hilfe](https://a.example/b)\n   - `kurz`\n\n\
+    > Zitat\n\n| Name | Wert | Ort | Zweck |\n|-|-|-|-|\n| Speicher | 2 GB | Haus | Betrieb |\n\n\
+    ```\nkuubu --eine-sehr-lange-option --und-noch-eine-option --die-nicht-in-die-zeile-passt\n```";
+
 pub(super) struct Site {
     catalogs: QueryView,
     home: HomeView,
-    has_forms: bool,
-}
-
-/// A proposal store that reports no validation errors and always fails to save.
-struct NoStorage;
-
-impl ProposalStore for NoStorage {
-    fn check(&self, _: &Proposal) -> Result<Vec<Problem>, Failure> {
-        Ok(Vec::new())
-    }
-
-    fn save(&self, _: &Proposal, _: &str) -> Result<(), Failure> {
-        Err(Failure::internal("no storage"))
-    }
+    pub(super) desk: Option<FakeDesk>,
 }
 
 impl Site {
@@ -42,14 +35,14 @@ impl Site {
         Self {
             catalogs: world.view(days),
             home: HomeView::new(&world.home(), &Config::default()),
-            has_forms: false,
+            desk: None,
         }
     }
 
     /// Renders pages for a signed-in user.
     pub(super) fn with_forms(self) -> Self {
         Self {
-            has_forms: true,
+            desk: Some(FakeDesk::default()),
             ..self
         }
     }
@@ -60,7 +53,12 @@ impl Site {
     }
 
     /// Like `respond`, but sends a POST if `form` is given.
-    pub(super) fn send(&self, address: &str, language: &str, form: Option<Vec<u8>>) -> Response {
+    pub(super) fn send(
+        &self,
+        address: &str,
+        language: &str,
+        form: Option<&Submission>,
+    ) -> Response {
         let (path, query) = address.split_once('?').unwrap_or((address, ""));
         let context = Context {
             catalogs: &self.catalogs,
@@ -72,24 +70,47 @@ impl Site {
             query: query.to_owned(),
             accept_language: language.to_owned(),
         };
-        let settings = Settings::default();
+        let settings = Settings {
+            editing: self.desk.is_some(),
+            ..Settings::default()
+        };
+        if let Some((entry, name)) = path.split_once("/read/") {
+            let file = kreisnetz_web::TextFile {
+                reference: entry.trim_start_matches("/entries/").to_owned(),
+                path: name.to_owned(),
+                text: Some(format!("{DOCUMENT}\n\n{MARKUP} {}", "W".repeat(200))),
+            };
+            return kreisnetz_web::respond_with_text(&context, &settings, &request, &file).unwrap();
+        }
         if let Some(entry) = path.strip_suffix("/files") {
             let list = file_list(entry.trim_start_matches("/entries/"));
             return kreisnetz_web::respond_with_files(&context, &settings, &request, Ok(list))
                 .unwrap();
         }
-        if !self.has_forms {
+        let Some(desk) = self.desk.as_ref().filter(|_| path.starts_with("/edit")) else {
             return kreisnetz_web::respond(&context, &settings, &request).unwrap();
-        }
-        let form_request = FormRequest {
-            user: MARKUP.to_owned(),
-            form,
         };
-        match kreisnetz_web::contribute(&context, &NoStorage, &settings, &request, Ok(form_request))
-        {
+        match kreisnetz_web::edit(&context, desk, &settings, &request, form) {
             Ok(Outcome::Page(page)) => page,
             other => panic!("{other:?}"),
         }
+    }
+
+    /// Renders `text` as a file of `uelzen/kuubu`, and asserts the page invariants.
+    pub(super) fn document(&self, path: &str, text: Option<&str>) -> Element {
+        let context = Context {
+            catalogs: &self.catalogs,
+            home: &self.home,
+            node: None,
+        };
+        let file = kreisnetz_web::TextFile {
+            reference: "uelzen/kuubu".to_owned(),
+            path: path.to_owned(),
+            text: text.map(str::to_owned),
+        };
+        let (settings, request) = (Settings::default(), Request::default());
+        let response = kreisnetz_web::respond_with_text(&context, &settings, &request, &file);
+        invariants::check(&response.unwrap())
     }
 
     /// Fetches a page, asserting its status and the page invariants.
@@ -159,6 +180,7 @@ pub(super) fn local_links(page: &Element) -> impl Iterator<Item = &str> {
         .filter(|link| link.attribute("hreflang").is_none())
         .filter_map(|link| link.attribute("href")?.split('#').next())
         .filter(|href| href.starts_with('/') && !href.contains("/files/"))
+        .filter(|href| !href.contains("/files.zip") && !href.contains("/read/"))
 }
 
 /// Returns the key by which the crawler recognises equivalent URLs, or `None` if the URL has too
@@ -176,6 +198,6 @@ fn dedup_key(address: &str) -> Option<BTreeSet<String>> {
             _ => pattern.insert(name.into_owned()),
         };
     }
-    let filters_max = if path == "/entries.csv" { 1 } else { 2 };
+    let filters_max = if path == "/entries.xlsx" { 1 } else { 2 };
     (pattern.len() - 1 <= filters_max).then_some(pattern)
 }

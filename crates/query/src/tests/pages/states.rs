@@ -50,7 +50,7 @@ fn starting_node_shows_sync_progress() {
         &Site::new(&world, 0),
         "/",
         [
-            "gerade erst kennen. Bisher ist 1 von 3",
+            "gerade abgerufen. Bisher liegt 1 von 3 vor",
             "getting to know the network. 1 of 3",
         ],
     );
@@ -79,7 +79,7 @@ fn silent_publishers_are_listed_and_marked() {
     let world = adopted();
     let site = Site::new(&world, 800);
     for address in ["/entries?q=kuubu", KUUBU] {
-        assert_page_contains(&site, address, ["verstummt seit", "silent since"]);
+        assert_page_contains(&site, address, ["inaktiv seit", "silent since"]);
     }
     assert!(local_links(&site.page("/entries?q=kuubu", "de")).any(|link| link == KUUBU));
     assert_no_dead_link(&site, KUUBU);
@@ -97,9 +97,8 @@ fn search_without_hits_offers_the_request_form() {
             "The search for “wohngeldantrag” found nothing",
         ],
     );
-    assert!(
-        local_links(&site.page(address, "de")).any(|link| link.starts_with("/contribute/request"))
-    );
+    let form = "/edit/new/support-request?title=wohngeldantrag";
+    assert!(local_links(&site.with_forms().page(address, "de")).any(|link| link == form));
 }
 
 #[test]
@@ -194,8 +193,15 @@ fn pages_survive_extreme_head_dates() {
 fn missing_costs_are_not_shown_as_zero() {
     let mut world = World::with_kuubu();
     let site = Site::new(&world, 0);
-    assert_page_contains(&site, KUUBU, ["keine Angabe", "not stated"]);
-    assert_page_contains(&site, KUUBU, ["Kein Kreis", "No county"]);
+    assert!(site.page(KUUBU, "de").all(".figures").is_empty());
+    assert_page_contains(
+        &site,
+        KUUBU,
+        [
+            "keine Angaben zur Nutzung in anderen Kreisen, zu den Kosten",
+            "no information on use in other counties, on costs",
+        ],
+    );
     let yearly = json!([{ "what": { "de": "Betrieb" }, "basis": "per-year", "eur": 510_000, "year": 2026, "confidence": "actual" }]);
     world.publish(
         UELZEN,

@@ -24,11 +24,11 @@ fn odd_urls_cause_no_server_error() {
         &long,
         &many,
     ];
-    let prefixes = "/ /entries/uelzen/ /publishers/ /?lang= /entries?q= /entries.csv?q= \
+    let prefixes = "/ /entries/uelzen/ /publishers/ /?lang= /entries?q= /entries.xlsx?q= /ours?list= /ours?list=uses&page= \
         /entries.json?kind= /entries?kind= /entries?topic= /entries?publisher= /entries?proven= \
         /entries?land= /entries?model= /entries?audience= /entries?sort= /entries?page= \
         /compare?ref=uelzen/kuubu&ref= /paper?ref= /map?land= /map?show= /map?ref= \
-        /map?show=topic&ref= /contribute/request?title=";
+        /map?show=topic&ref= /entries?ref=";
     for prefix in prefixes.split(' ') {
         for value in values {
             let response = site.respond(&format!("{prefix}{value}"), "de");
@@ -98,9 +98,9 @@ fn hides_content_of_non_members() {
         "/entries/ID/fremd.json",
         "/entries/ID/fremd.proof",
         "/compare?ref=uelzen/kuubu&ref=ID/fremd",
-        "/compare.csv?ref=uelzen/kuubu&ref=ID/fremd",
+        "/compare.xlsx?ref=uelzen/kuubu&ref=ID/fremd",
         "/paper?ref=ID/fremd",
-        "/paper.doc?ref=ID/fremd",
+        "/paper.docx?ref=ID/fremd",
         "/map?ref=ID/fremd",
     ] {
         let page = site.expect(404, &route.replace("ID", &stranger.to_string()), "de");

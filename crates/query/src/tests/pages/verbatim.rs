@@ -14,7 +14,6 @@ use proptest::sample::select;
 use pulldown_cmark::{Event, Options, Parser};
 use serde_json::json;
 
-use super::html::Element;
 use super::site::Site;
 use crate::tests::entries::{asset, put, tree};
 use crate::tests::world::{UELZEN, World, at, search};
@@ -141,8 +140,7 @@ proptest! {
         for text in texts {
             data.items[0].shown.entry.summary = Some(text.as_str().into());
             let mut paper = Paper::new(&data, Language::German);
-            let html = paper.html().unwrap().replace("</p>", " </p>");
-            assert_shows("the HTML paper", &Element::parse(&html).text, &text);
+            assert_shows("the document", &super::office::docx_text(&paper.docx().unwrap()), &text);
             assert_shows("the Markdown paper", &rendered_text(&paper.markdown()), &text);
             // Also test the text at the start of a line, where Markdown could parse it as a list
             // item.

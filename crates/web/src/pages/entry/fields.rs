@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use kreisnetz_api::ShowData;
+use kreisnetz_present::wording::text::line;
 use kreisnetz_present::wording::{Fact, fields, related};
 use serde_json::Value;
 
@@ -53,7 +54,7 @@ impl Fields {
             .concat(),
         );
         let mut lookups = 0..LOOKUPS_MAX;
-        let mut aside = details(ui, &sidebar_facts, &mut lookups);
+        let mut aside = details(ui, &sidebar_facts, None, &mut lookups);
         let licence = fields::field_fact(language, &entry.kind, "licence", &Value::Null)
             .and_then(|field| aside.iter_mut().find(|detail| detail.name == field.name));
         if let (Some(detail), Some(meaning)) = (licence, ui.licence_meaning(entry)) {
@@ -75,38 +76,63 @@ impl Fields {
                 .collect(),
             requirements: fields::best_translation(language, &requirements)
                 .map(|(lang, text)| (lang.to_owned(), rich_text::blocks(text))),
-            main: details(ui, &main_facts, &mut lookups),
+            main: details(ui, &main_facts, measure(ui, data).as_ref(), &mut lookups),
             aside,
         }
     }
 }
 
+/// Returns the reference and the title of the measure that a pilot implements.
+fn measure(ui: &Ui<'_>, data: &ShowData) -> Option<(String, String)> {
+    let field = data.body.get("measure")?;
+    let (strategy, id) = (field["ref"].as_str()?, field["part"].as_str()?);
+    // `show` on a missing entry would scan all catalogs for suggestions.
+    ui.entry_link(strategy)?;
+    let measures = ui.show(strategy).ok()?.data.measures_list;
+    let found = measures.iter().find(|measure| measure.id == id)?;
+    Some((format!("{strategy}#{id}"), line(&found.title)))
+}
+
 /// Renders `facts`, turning entry references into links. Each lookup of a reference takes one item
 /// from `lookups`. Once it is empty, references stay plain text.
-fn details(ui: &Ui<'_>, facts: &[Fact], lookups: &mut Range<usize>) -> Vec<Detail> {
+fn details(
+    ui: &Ui<'_>,
+    facts: &[Fact],
+    measure: Option<&(String, String)>,
+    lookups: &mut Range<usize>,
+) -> Vec<Detail> {
+    let mut link_to = |word: &str| {
+        if external_host(word).is_some() {
+            return Some(Span::link(word, word.to_owned()));
+        }
+        word.contains('/').then(|| lookups.next())??;
+        let (reference, part) = word.split_once('#').unwrap_or((word, ""));
+        let link = ui.entry_link(reference)?;
+        let text = match measure.filter(|(reference, _)| reference == word) {
+            Some((_, title)) => format!("{title} ({})", link.text),
+            None if part.is_empty() => link.text,
+            None => format!("{} ({part})", link.text),
+        };
+        Some(Span::link(&text, link.href))
+    };
     let mut linked = |fact: &Fact| {
         let see = fact.see.as_ref().filter(|see| !fact.text.contains(*see));
-        let text = see.map_or_else(|| fact.text.clone(), |see| format!("{} → {see}", fact.text));
-        let mut spans = Vec::new();
-        for token in text.split_inclusive([' ', '(']) {
-            let word = token.trim_end_matches([' ', ',', ';', ':', ')']);
-            let link = match external_host(word) {
-                Some(_) => Some(Span::link(word, word.to_owned())),
-                None if word.contains('/') && lookups.next().is_some() => word
-                    .split('#')
-                    .next()
-                    .and_then(|reference| ui.entry_link(reference))
-                    .map(|link| {
-                        let part = word.find('#').map_or("", |at| &word[at..]);
-                        Span::link(&format!("{}{part}", link.text), link.href)
-                    }),
-                None => None,
-            };
-            spans.extend([
-                link.unwrap_or_else(|| Span::plain(word)),
-                Span::plain(&token[word.len()..]),
-            ]);
-        }
+        let target = see.map(|see| link_to(see).unwrap_or_else(|| Span::plain(see)));
+        // If the text already has the title, link it there instead of repeating it.
+        let around = (target.as_ref()).and_then(|link| fact.text.split_once(&link.text));
+        let (before, after) = around.unwrap_or((&fact.text, ""));
+        let mut words = |text: &str| -> Vec<Span> {
+            let tokens = text.split_inclusive([' ', '(']).flat_map(|token| {
+                let word = token.trim_end_matches([' ', ',', ';', ':', ')']);
+                let span = link_to(word).unwrap_or_else(|| Span::plain(word));
+                [span, Span::plain(&token[word.len()..])]
+            });
+            tokens.collect()
+        };
+        let mut spans = words(before);
+        spans.extend((target.is_some() && around.is_none()).then(|| Span::plain(" → ")));
+        spans.extend(target);
+        spans.extend(words(after));
         spans
     };
     let groups = facts.chunk_by(|a, b| a.name == b.name);

@@ -1,8 +1,10 @@
 //! Key figures, adopter table and cost table of an entry.
 
 use kreisnetz_api::i18n::args;
-use kreisnetz_api::{Admission, AdoptionCounts, Amount, Costs, Day, Experience, ShowData};
-use kreisnetz_present::wording::text::{join_nonempty, line};
+use kreisnetz_api::{
+    Admission, AdoptionCounts, Amount, CostSummary, Costs, Day, Experience, ShowData,
+};
+use kreisnetz_present::wording::text::{format_list, join_nonempty, line};
 use kreisnetz_present::wording::{adopters, costs, sourcing};
 
 use crate::links::mailto;
@@ -13,52 +15,74 @@ use crate::ui::Ui;
 /// Number of years in an adoption timeline, including the current one.
 const TIMELINE_YEARS: i16 = 6;
 
-pub(super) fn figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
-    let (counts, language, reported) = (data.entry.adopters, ui.language, &data.costs);
-    if data.entry.kind != "asset" && counts == AdoptionCounts::default() {
-        return Vec::new();
+/// Returns the figures for which there is data, and a sentence that names the others.
+pub(super) fn figures(ui: &Ui<'_>, data: &ShowData) -> (Vec<Figure>, Option<String>) {
+    if data.entry.kind != "asset" && data.entry.adopters == AdoptionCounts::default() {
+        return (Vec::new(), None);
     }
-    let figure = |value: Option<String>, label, note| Figure {
-        value: value.unwrap_or_else(|| ui.say("not-stated")),
-        label,
-        note,
+    let (mut figures, mut unstated) = (Vec::new(), Vec::new());
+    for (figure, key) in [
+        (use_figure(ui, data.entry.adopters), "web-unstated-use"),
+        (cost_figure(ui, &data.costs), "web-unstated-costs"),
+        (effort_figure(ui, &data.costs), "web-unstated-effort"),
+        (report_figure(ui, data), "web-unstated-reports"),
+    ] {
+        match figure {
+            Some(figure) => figures.push(figure),
+            None => unstated.push(ui.say(key)),
+        }
+    }
+    let list = format_list(ui.language, unstated, usize::MAX);
+    let sentence = (!list.is_empty()).then(|| ui.fill("web-unstated", list));
+    (figures, sentence)
+}
+
+fn use_figure(ui: &Ui<'_>, counts: AdoptionCounts) -> Option<Figure> {
+    (counts != AdoptionCounts::default()).then(|| Figure {
+        value: ui.fill("web-figure-counties", counts.running()),
+        label: ui.fill("web-figure-use", counts.running()),
+        note: adopters::other_counts(ui.language, counts),
+    })
+}
+
+fn cost_figure(ui: &Ui<'_>, reported: &CostSummary) -> Option<Figure> {
+    let brief = (!reported.is_free).then(|| costs::brief(ui.language, reported));
+    let (value, key, note) = match (reported.five_years, brief) {
+        (Some(sum), brief) => (
+            costs::money(ui.language, sum),
+            "web-figure-costs",
+            join_nonempty([Some(costs::caveat(ui.language, sum)), brief], "; "),
+        ),
+        (None, None) => (
+            ui.say("web-figure-free"),
+            "web-figure-free-why",
+            String::new(),
+        ),
+        (None, Some(brief)) if brief.is_empty() => return None,
+        (None, Some(brief)) => (brief, "heading-costs", String::new()),
     };
-    let running = counts.running();
+    let label = ui.say(key);
+    Some(Figure { value, label, note })
+}
+
+fn effort_figure(ui: &Ui<'_>, reported: &CostSummary) -> Option<Figure> {
+    let days = reported.effort_days?;
+    let range = costs::bare_range(ui.language, days);
+    Some(Figure {
+        value: ui.text("web-days", &args!["range" => range, "count" => days.max]),
+        label: ui.say("web-figure-effort"),
+        note: String::new(),
+    })
+}
+
+fn report_figure(ui: &Ui<'_>, data: &ShowData) -> Option<Figure> {
     let findings = data.findings();
-    let independent = findings
-        .iter()
-        .filter(|note| note.independent == Some(true))
-        .count();
-    let days = reported.effort_days.map(|days| {
-        let range = costs::bare_range(language, days);
-        ui.text("web-days", &args!["range" => range, "count" => days.max])
-    });
-    let yearly = join_nonempty(
-        [
-            reported.five_years.map(|sum| costs::caveat(language, sum)),
-            (!reported.is_free).then(|| costs::brief(language, reported)),
-        ],
-        "; ",
-    );
-    vec![
-        figure(
-            Some(ui.fill("web-figure-counties", running)),
-            ui.fill("web-figure-use", running),
-            adopters::other_counts(language, counts),
-        ),
-        figure(
-            (reported.five_years.map(|sum| costs::money(language, sum)))
-                .or_else(|| reported.is_free.then(|| ui.say("cost-free"))),
-            ui.say("web-figure-costs"),
-            yearly,
-        ),
-        figure(days, ui.say("web-figure-effort"), String::new()),
-        figure(
-            Some(ui.fill("web-figure-reports", findings.len())),
-            ui.say("web-figure-judged"),
-            ui.fill("web-figure-independent", independent),
-        ),
-    ]
+    let independent = (findings.iter()).filter(|note| note.independent == Some(true));
+    (!findings.is_empty()).then(|| Figure {
+        value: ui.fill("web-figure-reports", findings.len()),
+        label: ui.say("web-figure-judged"),
+        note: ui.fill("web-figure-independent", independent.count()),
+    })
 }
 
 pub(super) fn adopter_table(ui: &Ui<'_>, data: &ShowData) -> Table {
@@ -173,6 +197,13 @@ pub(super) fn cost_table(ui: &Ui<'_>, data: &ShowData) -> Table {
             .map(|adopter| (&adopter.publisher, &adopter.experience.costs, String::new())),
     );
     sources.retain(|(_, reported, _)| data.entry.is_adoptable() && **reported != Costs::default());
+    // The figures already show the effort. Without any amount, the table would consist of blanks.
+    let has_amount = |reported: &Costs| {
+        reported.once.is_some() || reported.year.is_some() || !reported.unit_prices.is_empty()
+    };
+    if !sources.iter().any(|(_, reported, _)| has_amount(reported)) {
+        sources.clear();
+    }
     let highest = data.costs.five_years.map_or(0, |range| range.max_cents);
     let money = |amount: Option<Amount>| match amount {
         Some(amount) => Cell::new(costs::money(language, amount))

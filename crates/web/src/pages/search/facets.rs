@@ -1,8 +1,8 @@
 //! Search filters: URL parameters, labels, and links to set and remove them.
 
-use kreisnetz_api::facets::{Facet, MIN_ADOPTERS};
+use kreisnetz_api::facets::{Facet, MIN_ADOPTERS, PRODUCTS};
 use kreisnetz_api::{FacetValue, SearchData, SearchRequest};
-use kreisnetz_entries::county;
+use kreisnetz_entries::{county, schema};
 use kreisnetz_present::wording::text::{capitalize, line};
 
 use crate::links::Link;
@@ -13,6 +13,9 @@ const VALUES_SHOWN: usize = 6;
 
 /// Parameter that accepts a minimum number of adopters or a kind of evidence.
 const PROVEN_PARAMETER: &str = "proven";
+
+/// Value of the parameter `kind` that selects all [`solution_kinds`].
+pub(crate) const SOLUTIONS: &str = "solution";
 
 /// Maps URL parameters to index facets.
 const FACETS: [(&str, &str); 6] = [
@@ -30,10 +33,18 @@ pub(super) struct Group {
     pub(super) rest: Vec<Link>,
 }
 
+/// Returns the kinds that can be adopted, and adoptions, which include products.
+pub(super) fn solution_kinds() -> Vec<String> {
+    let names = schema::names(|schema| schema.adoptable || schema.name == "adoption");
+    names.into_iter().map(str::to_owned).collect()
+}
+
 /// Adds the filters in the URL to `request`.
 pub(super) fn apply_filters(ui: &Ui<'_>, mut request: SearchRequest) -> SearchRequest {
-    if ui.parameter("kind").is_some() {
-        request.kind = ui.all("kind");
+    match ui.parameter("kind") {
+        Some(SOLUTIONS) => request.kind = solution_kinds(),
+        Some(_) => request.kind = ui.all("kind"),
+        None => {}
     }
     for (parameter, facet) in FACETS {
         for value in ui.all(parameter) {
@@ -70,10 +81,15 @@ pub(super) fn groups(ui: &Ui<'_>, data: &SearchData) -> Vec<Group> {
     let unfiltered = FACETS
         .into_iter()
         .filter(|(parameter, _)| ui.parameter(parameter).is_none());
-    unfiltered
+    let kind = (ui.parameter("kind") == Some(SOLUTIONS)).then_some(("kind", "kind"));
+    kind.into_iter()
+        .chain(unfiltered)
         .filter_map(|(parameter, facet)| {
             let mut offered: Vec<&FacetValue> = values(facet).collect();
-            if parameter == PROVEN_PARAMETER {
+            if parameter == "kind" {
+                let kinds = solution_kinds();
+                offered.retain(|kind| kinds.contains(&kind.value) || kind.value == PRODUCTS);
+            } else if parameter == PROVEN_PARAMETER {
                 offered.splice(..0, values(MIN_ADOPTERS));
                 offered.retain(|facet_value| {
                     ["1", "3", "10", "piloted", "evaluated"].contains(&facet_value.value.as_str())
@@ -83,11 +99,15 @@ pub(super) fn groups(ui: &Ui<'_>, data: &SearchData) -> Vec<Group> {
                 .into_iter()
                 .filter(|facet_value| facet_value.count != data.total)
                 .map(|facet_value| {
-                    Link::new(
+                    let link = Link::new(
                         label(ui, facet, &facet_value.value),
                         ui.with_parameter(parameter, &facet_value.value),
-                    )
-                    .note(ui.number(facet_value.count))
+                    );
+                    match parameter {
+                        // One hit can stand for several kinds, so these counts would not add up.
+                        "kind" => link,
+                        _ => link.note(ui.number(facet_value.count)),
+                    }
                 });
             let first: Vec<_> = links.by_ref().take(VALUES_SHOWN).collect();
             (!first.is_empty()).then(|| Group {
@@ -102,6 +122,8 @@ pub(super) fn groups(ui: &Ui<'_>, data: &SearchData) -> Vec<Group> {
 fn label(ui: &Ui<'_>, facet: &str, value: &str) -> String {
     let known = match (facet, value) {
         ("publisher", _) => ui.member(value).map(|member| line(&member.name)),
+        ("kind", SOLUTIONS) => Some(ui.say("web-solutions")),
+        ("kind", PRODUCTS) => Some(ui.say("web-products")),
         ("like", "self") => Some(ui.say("web-like-own")),
         ("like", _) => {
             let member = ui.member(value).map(|member| line(&member.name));

@@ -193,6 +193,13 @@ fn refuses_many_copies_of_a_long_link() {
 }
 
 #[test]
+fn rows_and_empty_fields_count_against_the_memory_limit() {
+    for table in [";x\n".repeat(20_000), ";".repeat(600_000)] {
+        assert!(super::super::formats::read(table.as_bytes(), |_| ()).is_err());
+    }
+}
+
+#[test]
 fn reports_one_change_per_price() {
     let importer = Importer::new();
     importer.run("Name;Firma;Kosten p.a.;Einmalig\nEins;Nord AG;48.500;\n");
@@ -204,4 +211,27 @@ fn reports_one_change_per_price() {
             {"field": "costs.per-year", "before": "4850000", "after": "5200000"},
         ])
     );
+}
+
+/// LibreOffice saved both files from one sheet with a title row, merged cells, a link, a comment,
+/// formulas, a sum, a hidden column and a hidden sheet. Each private cell contains `GEHEIM`.
+#[test]
+fn reads_files_saved_by_libreoffice() {
+    for bytes in [
+        &include_bytes!("libreoffice.xlsx")[..],
+        &include_bytes!("libreoffice.ods")[..],
+    ] {
+        let importer = Importer::new();
+        let data = importer.run(bytes);
+        assert_eq!(outcomes(&data), [New, New, Skipped, New, New]);
+        assert_eq!(
+            importer.draft("rufbus")["product"]["url"],
+            "https://rufbus.example/"
+        );
+        let kitaplatz = importer.draft("kitaplatz");
+        assert_eq!(kitaplatz["product"]["vendor"], "Müller & Söhne GmbH");
+        assert_eq!(kitaplatz["costs"][0]["eur"], 1201.2);
+        let text = importer.text("rufbus");
+        assert!(text.contains("contract_until = 2028-12-31") && !text.contains("GEHEIM"));
+    }
 }

@@ -1,0 +1,323 @@
+//! Proposals: changes to our catalog that staff prepare in the browser and an approver signs.
+//!
+//! A proposal stores raw form values. `order` turns them into the plan that the corresponding
+//! command would sign. It starts from the published entry and never reads the administrator's
+//! draft, so unpublished edits are not signed. `drafts` updates that draft afterwards.
+
+mod drafts;
+mod merge;
+mod order;
+mod store;
+mod target;
+mod upload;
+
+pub use store::Proposals;
+pub use upload::{ReceivedFile, safe_file_name};
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{ProblemLevel, terminal};
+use kreisnetz_entries::text::shorten;
+use kreisnetz_home::proposals::{ID_DIGITS, not_found};
+use kreisnetz_home::system::entropy::token;
+use kreisnetz_query::Context;
+use kreisnetz_web::desk::{
+    Action, Comment, Desk, Edit, LogEvent, LogRecord, Preview, Proposal, ProposalFile, State,
+    Summary, User, Values,
+};
+use tokio::runtime::Handle;
+
+use self::order::{Planner, Prepared};
+use self::store::Record;
+use self::target::Target;
+use crate::{Announce, Authoring};
+
+/// Maximum length of a comment in characters.
+const COMMENT_CHARS_MAX: usize = 4_000;
+
+/// Serves one request of one user. Must be used on a blocking thread.
+pub struct ProposalDesk<'a, N> {
+    pub proposals: &'a Proposals,
+    pub authoring: &'a Authoring<N>,
+    pub context: &'a Context<'a>,
+    pub runtime: Handle,
+    pub user: User,
+    /// The files that came with the request.
+    pub uploads: &'a [ReceivedFile],
+}
+
+impl<N: Announce> Desk for ProposalDesk<'_, N> {
+    fn user(&self) -> &User {
+        &self.user
+    }
+
+    fn searches(&self) -> Result<Vec<String>, Failure> {
+        kreisnetz_home::searches::read(&self.proposals.home())
+    }
+
+    fn set_search(&self, words: &str, is_saved: bool) -> Result<(), Failure> {
+        kreisnetz_home::searches::set(&self.proposals.home(), words, is_saved)
+    }
+
+    fn start(&self, action: &Action) -> Result<Proposal, Failure> {
+        let (record, target) = self.new_record(&token()?[..ID_DIGITS], action)?;
+        self.describe(record, Some(&target), false)
+    }
+
+    fn load(&self, id: &str) -> Result<Proposal, Failure> {
+        let _guard = self.proposals.lock();
+        let (record, target) = self.read(id)?;
+        self.describe(record, target.ok().as_ref(), true)
+    }
+
+    fn save(&self, edit: &Edit) -> Result<Proposal, Failure> {
+        let _guard = self.proposals.lock();
+        let is_new = self.proposals.read(&edit.id)?.is_none();
+        let (mut record, target) = if is_new {
+            self.proposals.require_capacity(&self.user.name)?;
+            let (record, target) = self.new_record(&edit.id, &edit.action)?;
+            (record, Some(target))
+        } else {
+            self.read(&edit.id).map(|(it, target)| (it, target.ok()))?
+        };
+        let has_changed = merge::apply(&mut record, edit);
+        let uploads = self.uploads.iter();
+        let uploads = Vec::from_iter(uploads.filter(|file| record.names_file(file.name())));
+        if is_new || has_changed || !uploads.is_empty() {
+            let title = target.as_ref().map(|target| target.title(&record));
+            record.revision += 1;
+            let summary = &mut record.summary;
+            if !self.has_edited(summary) {
+                summary.editors.push(self.user.name.clone());
+            }
+            summary.title = title.unwrap_or_else(|| summary.title.clone());
+            (summary.state, summary.changed) = (State::InProgress, self.authoring.sources.now());
+        }
+        // The record comes first, so that no file is stored without the name of its uploader.
+        self.proposals.write(&record)?;
+        self.proposals.attach(&record, &uploads)?;
+        self.describe(record, target.as_ref(), true)
+    }
+
+    fn preview(&self, id: &str) -> Result<Preview, Failure> {
+        let _guard = self.proposals.lock();
+        let (record, target) = self.read(id)?;
+        Ok(self.plan(&record, target).0)
+    }
+
+    fn submit(&self, id: &str) -> Result<(), Failure> {
+        let _guard = self.proposals.lock();
+        let (mut record, target) = self.read(id)?;
+        if record.summary.state == State::Submitted {
+            return Ok(());
+        }
+        if self.plan(&record, target).0.digest.is_none() {
+            return Err(Failure::new(ErrorCode::DraftInvalid).detail("proposal"));
+        }
+        record.summary.state = State::Submitted;
+        record.summary.changed = self.authoring.sources.now();
+        self.proposals
+            .log(&self.event(LogEvent::Submitted, &record))?;
+        self.proposals.write(&record)
+    }
+
+    fn approve(&self, id: &str, digest: &str) -> Result<Vec<String>, Failure> {
+        self.require_approver()?;
+        let _guard = self.proposals.lock();
+        if self.proposals.read(id)?.is_none() {
+            // A double click sends the approval twice.
+            let mut log = self.proposals.latest_log()?.into_iter();
+            let last = log.find(|it| it.proposal.id == id);
+            let approved = last.filter(|it| it.digest.as_deref() == Some(digest));
+            return approved.map(|it| it.entries).ok_or_else(not_found);
+        }
+        let (mut record, target) = self.read(id)?;
+        let (preview, prepared) = self.plan(&record, target);
+        let prepared = prepared.filter(|_| preview.digest.as_deref() == Some(digest));
+        let prepared = prepared.ok_or_else(order::changed_since_preview)?;
+        self.check_approver(&record.summary)?;
+
+        let entries = Vec::from_iter(preview.changes.into_iter().map(|it| it.reference));
+        self.proposals.log(&LogRecord {
+            entries: entries.clone(),
+            digest: Some(digest.to_owned()),
+            ..self.event(LogEvent::Approved, &record)
+        })?;
+        // After a crash, the slug keeps a second approval from creating the entry again.
+        record.created = prepared.created.clone();
+        let signed = self.proposals.write(&record);
+        if let Err(failure) = signed.and_then(|()| self.planner().sign(prepared)) {
+            record.created = None;
+            self.proposals.log(&self.event(LogEvent::Failed, &record))?;
+            self.proposals.write(&record)?;
+            return Err(failure);
+        }
+        if let Err(failure) = self.proposals.remove(id) {
+            tracing::warn!(event = "proposal_not_removed", %failure, "failed to delete a published proposal");
+        }
+        Ok(entries)
+    }
+
+    fn send_back(&self, id: &str, comment: &str) -> Result<(), Failure> {
+        self.require_approver()?;
+        let _guard = self.proposals.lock();
+        let mut record = self.proposals.read(id)?.ok_or_else(not_found)?;
+        record.summary.state = State::Returned;
+        record.summary.changed = self.authoring.sources.now();
+        record.summary.comment = Some(Comment {
+            user: self.user.name.clone(),
+            text: shorten(&terminal::block(&merge::clean(comment)), COMMENT_CHARS_MAX),
+        });
+        self.proposals
+            .log(&self.event(LogEvent::Returned, &record))?;
+        self.proposals.write(&record)
+    }
+
+    fn discard(&self, id: &str) -> Result<(), Failure> {
+        let _guard = self.proposals.lock();
+        let record = self.proposals.read(id)?.ok_or_else(not_found)?;
+        if !record.is_by(&self.user.name) {
+            self.require_approver()?;
+        }
+        self.proposals
+            .log(&self.event(LogEvent::Discarded, &record))?;
+        self.proposals.remove(id)
+    }
+
+    fn list(&self) -> Result<Vec<Summary>, Failure> {
+        let mut summaries = self.proposals.summaries()?;
+        summaries.sort_by(|a, b| (b.changed, &b.id).cmp(&(a.changed, &a.id)));
+        Ok(summaries)
+    }
+
+    fn log(&self) -> Result<Vec<LogRecord>, Failure> {
+        self.require_approver()?;
+        self.proposals.latest_log()
+    }
+}
+
+impl<N: Announce> ProposalDesk<'_, N> {
+    fn planner(&self) -> Planner<'_, N> {
+        Planner {
+            proposals: self.proposals,
+            authoring: self.authoring,
+            context: self.context,
+            runtime: &self.runtime,
+        }
+    }
+
+    fn new_record(&self, id: &str, action: &Action) -> Result<(Record, Target), Failure> {
+        let target = Target::find(&self.authoring.sources, self.context, action, None)?;
+        let mut record = Record {
+            summary: Summary {
+                id: id.to_owned(),
+                action: action.clone(),
+                kind: target.kind.clone(),
+                title: String::new(),
+                editors: Vec::new(),
+                state: State::InProgress,
+                changed: self.authoring.sources.now(),
+                comment: None,
+            },
+            // Random, so that a discarded proposal cannot be recreated with its old digest.
+            revision: u64::from_str_radix(&token()?[..12], 16).map_err(Failure::internal)?,
+            created: None,
+            base: target.values.clone().unwrap_or_default(),
+            values: (target.values.clone()).unwrap_or_else(|| target.defaults.clone()),
+            conflicts: Vec::new(),
+            last_post: None,
+        };
+        record.summary.title = target.title(&record);
+        Ok((record, target))
+    }
+
+    /// Reads a proposal and merges it with its entry. It stays readable if the entry is gone.
+    fn read(&self, id: &str) -> Result<(Record, Result<Target, Failure>), Failure> {
+        let mut record = self.proposals.read(id)?.ok_or_else(not_found)?;
+        let (action, created) = (&record.summary.action, record.created.as_deref());
+        let target = Target::find(&self.authoring.sources, self.context, action, created);
+        let published: Option<&Values> = target.as_ref().ok().and_then(|it| it.values.as_ref());
+        if let Some(published) = published {
+            merge::rebase(&mut record, published);
+        }
+        Ok((record, target))
+    }
+
+    fn describe(
+        &self,
+        record: Record,
+        target: Option<&Target>,
+        is_saved: bool,
+    ) -> Result<Proposal, Failure> {
+        let entry = target.and_then(|target| target.entry.as_ref());
+        let mut files = self.proposals.uploads(&record.summary.id)?;
+        for file in self.proposals.published_files(entry) {
+            if !(files.iter()).any(|it| it.is_upload && it.path == file.path().as_str()) {
+                files.push(ProposalFile {
+                    path: file.path().to_string(),
+                    size_bytes: file.size(),
+                    is_upload: false,
+                });
+            }
+        }
+        Ok(Proposal {
+            is_saved,
+            slug: entry.map(|entry| entry.slug().to_string()),
+            seen: merge::seen(&record, &token()?),
+            files,
+            summary: record.summary,
+            values: record.values,
+            conflicts: record.conflicts,
+        })
+    }
+
+    fn plan(
+        &self,
+        record: &Record,
+        target: Result<Target, Failure>,
+    ) -> (Preview, Option<Prepared<N>>) {
+        let planned = target.and_then(|target| self.planner().preview(record, &target));
+        let (mut preview, prepared) = match planned {
+            Ok((preview, prepared)) => (preview, Some(prepared)),
+            Err(failure) => (order::rejected(failure), None),
+        };
+        let has_errors = (preview.problems.iter()).any(|it| it.level == ProblemLevel::Error);
+        if has_errors || !record.conflicts.is_empty() {
+            preview.digest = None;
+        }
+        preview.may_approve = self.check_approver(&record.summary).is_ok();
+        (preview, prepared)
+    }
+
+    fn require_approver(&self) -> Result<(), Failure> {
+        if self.user.is_approver {
+            return Ok(());
+        }
+        Err(Failure::new(ErrorCode::PermissionDenied).detail("approver"))
+    }
+
+    /// Checks that the user may approve this proposal.
+    fn check_approver(&self, summary: &Summary) -> Result<(), Failure> {
+        self.require_approver()?;
+        let denied = Failure::new(ErrorCode::PermissionDenied);
+        match self.has_edited(summary) {
+            true if self.user.four_eyes => Err(denied.detail("four_eyes")),
+            false if summary.state != State::Submitted => Err(denied.detail("not_submitted")),
+            _ => Ok(()),
+        }
+    }
+
+    fn has_edited(&self, summary: &Summary) -> bool {
+        (summary.editors.iter()).any(|name| store::is_same_user(name, &self.user.name))
+    }
+
+    fn event(&self, event: LogEvent, record: &Record) -> LogRecord {
+        LogRecord {
+            at: self.authoring.sources.now(),
+            user: self.user.name.clone(),
+            event,
+            proposal: record.summary.clone(),
+            entries: Vec::new(),
+            digest: None,
+        }
+    }
+}

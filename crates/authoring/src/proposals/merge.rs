@@ -1,0 +1,125 @@
+//! Three-way merges of form values, by top-level field.
+//!
+//! A form carries a fingerprint of each field as it was rendered. That identifies the fields that
+//! its user changed, and those that somebody else has changed since.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kreisnetz_identity::Digest;
+use kreisnetz_web::desk::{Conflict, Edit, Values, field_of};
+
+use super::store::Record;
+
+/// Number of hexadecimal digits in the fingerprint of a field.
+const HASH_DIGITS: usize = 12;
+/// Fingerprint key for the random value that identifies one rendering of a form.
+const FORM: &str = "!form";
+/// Fingerprint key for a conflict that the form showed.
+const CONFLICT: &str = "!conflict";
+
+/// Trims a value and normalises its line breaks.
+pub(super) fn clean(value: &str) -> String {
+    value.trim().replace("\r\n", "\n").replace('\r', "\n")
+}
+
+/// Cleans all values and drops the empty ones.
+pub(super) fn clean_all(values: &Values) -> Values {
+    let values = (values.iter()).map(|(name, value)| (name.clone(), clean(value)));
+    values.filter(|(_, value)| !value.is_empty()).collect()
+}
+
+/// Returns the fields that differ.
+fn changed_fields(one: &Values, other: &Values) -> BTreeSet<String> {
+    let names = one.keys().chain(other.keys());
+    let changed = names.filter(|name| one.get(*name) != other.get(*name));
+    changed.map(|name| field_of(name).to_owned()).collect()
+}
+
+/// Merges the currently published values into a proposal.
+pub(super) fn rebase(record: &mut Record, published: &Values) {
+    let ours = changed_fields(&record.base, &record.values);
+    for field in changed_fields(&record.base, published) {
+        let theirs = select(published, &field);
+        if !ours.contains(&field) {
+            set(&mut record.values, &field, theirs);
+        } else if theirs != select(&record.values, &field) {
+            add_conflict(record, field, theirs);
+        }
+    }
+    record.base = published.clone();
+}
+
+/// Merges a posted form into a proposal. Returns whether that changed the proposal.
+pub(super) fn apply(record: &mut Record, edit: &Edit) -> bool {
+    let before = (record.values.clone(), record.conflicts.clone());
+    let (posted, rendered) = (clean_all(&edit.values), parse(&edit.seen));
+    let form = rendered.iter().find(|(key, _)| *key == FORM);
+    let form = form.map_or("", |(_, form)| *form);
+    // After the back button, the same form arrives again. Its user has seen their earlier input.
+    let last_post = record.last_post.take().unwrap_or_default();
+    let earlier =
+        Some(parse(&last_post)).filter(|it| !form.is_empty() && it.contains(&(FORM, form)));
+    let seen = BTreeMap::from_iter(earlier.unwrap_or_else(|| rendered.clone()));
+
+    let is_shown = |it: &Conflict| rendered.contains(&(CONFLICT, conflict_hash(it).as_str()));
+    record.conflicts.retain(|conflict| !is_shown(conflict));
+    let nothing = hash(&Values::new());
+    for field in &edit.fields {
+        let seen = seen.get(field.as_str()).copied().unwrap_or(&nothing);
+        let (ours, theirs) = (select(&posted, field), select(&record.values, field));
+        if hash(&ours) == seen || ours == theirs {
+            continue;
+        }
+        if hash(&theirs) != seen {
+            add_conflict(record, field.clone(), theirs);
+        }
+        set(&mut record.values, field, ours);
+    }
+    record.last_post = Some(fingerprint(&posted, form));
+    before.0 != record.values || before.1 != record.conflicts
+}
+
+/// Returns the fingerprint for a form that shows `record`. `form` must be random.
+pub(super) fn seen(record: &Record, form: &str) -> String {
+    let conflicts = record.conflicts.iter();
+    let conflicts = conflicts.map(|it| format!(" {CONFLICT}:{}", conflict_hash(it)));
+    fingerprint(&record.values, form) + &String::from_iter(conflicts)
+}
+
+fn fingerprint(values: &Values, form: &str) -> String {
+    let fields = BTreeSet::from_iter(values.keys().map(|name| field_of(name)));
+    let fields = fields.into_iter();
+    let fields = fields.map(|field| format!(" {field}:{}", hash(&select(values, field))));
+    format!("{FORM}:{form}{}", String::from_iter(fields))
+}
+
+fn parse(fingerprint: &str) -> Vec<(&str, &str)> {
+    let parts = fingerprint.split(' ');
+    parts.filter_map(|part| part.split_once(':')).collect()
+}
+
+fn add_conflict(record: &mut Record, field: String, theirs: Values) {
+    let conflict = Conflict { field, theirs };
+    if !record.conflicts.contains(&conflict) {
+        record.conflicts.push(conflict);
+    }
+}
+
+fn select(values: &Values, field: &str) -> Values {
+    let selected = values.iter().filter(|(name, _)| field_of(name) == field);
+    (selected.map(|(name, value)| (name.clone(), value.clone()))).collect()
+}
+
+fn set(values: &mut Values, field: &str, new: Values) {
+    values.retain(|name, _| field_of(name) != field);
+    values.extend(new);
+}
+
+fn hash(values: &Values) -> String {
+    let bytes = serde_json::to_vec(values).unwrap_or_default();
+    Digest::of(&bytes).to_string()[..HASH_DIGITS].to_owned()
+}
+
+fn conflict_hash(conflict: &Conflict) -> String {
+    format!("{}-{}", conflict.field, hash(&conflict.theirs))
+}

@@ -1,0 +1,293 @@
+//! Stores proposals, their uploads and the log.
+
+use std::fs::{self, File, OpenOptions};
+use std::io::{self, ErrorKind, Write};
+use std::os::unix::fs::{FileExt, OpenOptionsExt};
+use std::path::{Path, PathBuf};
+use std::sync::atomic::AtomicU64;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_blobs::BlobStore;
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::manifest::ManifestFile;
+use kreisnetz_home::proposals::{self, BYTES_MAX, FOLDER, INCOMING_FOLDER};
+use kreisnetz_home::{
+    FOLDER_MODE, SECRET_MODE, create_folder, io_failure, is_absent, open_file, replace, sync_parent,
+};
+use kreisnetz_web::desk::{Action, Conflict, LogRecord, ProposalFile, Summary, Values, field_of};
+use serde::{Deserialize, Serialize};
+
+use super::upload::{self, ReceivedFile};
+
+/// Maximum number of proposals.
+const COUNT_MAX: usize = 200;
+/// Maximum number of proposals by one author, so that nobody can lock the others out.
+const COUNT_PER_AUTHOR_MAX: usize = 50;
+/// The log has one JSON object per line.
+const LOG_FILE: &str = "log.jsonl";
+/// Number of bytes at the end of the log that are read for display.
+const LOG_TAIL_BYTES: u64 = 1024 * 1024;
+const LOG_RECORDS_SHOWN: usize = 200;
+
+/// A stored proposal.
+#[derive(Clone, Debug, Deserialize, Serialize)]
+pub(super) struct Record {
+    pub(super) summary: Summary,
+    /// Number of times that the proposal was changed.
+    pub(super) revision: u64,
+    /// Slug of the new entry. Set just before it is signed.
+    pub(super) created: Option<String>,
+    /// The values of the entry version that `values` was last merged with.
+    pub(super) base: Values,
+    pub(super) values: Values,
+    pub(super) conflicts: Vec<Conflict>,
+    /// Fingerprint of the values that were posted last.
+    pub(super) last_post: Option<String>,
+}
+
+impl Record {
+    /// Whether a value, or the other side of a conflict, refers to the upload `name`.
+    pub(super) fn names_file(&self, name: &str) -> bool {
+        let is_file_input = |input: &str| match self.summary.action {
+            Action::Table => input == "table",
+            _ => field_of(input) == "files" && input.ends_with(".path"),
+        };
+        let conflicts = self.conflicts.iter().flat_map(|conflict| &conflict.theirs);
+        (self.values.iter().chain(conflicts))
+            .any(|(input, value)| is_file_input(input) && value == name)
+    }
+
+    pub(super) fn is_by(&self, user: &str) -> bool {
+        is_by(&self.summary, user)
+    }
+}
+
+fn is_by(summary: &Summary, user: &str) -> bool {
+    (summary.editors.first()).is_some_and(|author| is_same_user(author, user))
+}
+
+/// Compares login names without case and domain, because directories accept `Muster`,
+/// `KREIS\muster` and `muster@kreis.example` for the same account.
+pub(super) fn is_same_user(one: &str, other: &str) -> bool {
+    let account = |name: &str| {
+        let name = name.rsplit('\\').next().unwrap_or(name);
+        name.split('@').next().unwrap_or(name).to_lowercase()
+    };
+    account(one) == account(other)
+}
+
+/// The proposals of a home.
+#[derive(Debug)]
+pub struct Proposals {
+    home: PathBuf,
+    blobs: Arc<BlobStore>,
+    /// Serialises changes and previews.
+    lock: Mutex<()>,
+    /// Total size of the uploads in progress.
+    incoming_bytes: Arc<AtomicU64>,
+}
+
+impl Proposals {
+    /// Opens the folder and deletes interrupted uploads. The caller must hold the home's lock.
+    #[must_use]
+    pub fn new(home: &Path, blobs: Arc<BlobStore>) -> Self {
+        let incoming = home.join(FOLDER).join(INCOMING_FOLDER);
+        if let Err(error) = ignore_not_found(fs::remove_dir_all(incoming)) {
+            tracing::warn!(event = "uploads_not_removed", %error, "failed to delete interrupted uploads");
+        }
+        Self {
+            home: home.to_owned(),
+            blobs,
+            lock: Mutex::default(),
+            incoming_bytes: Arc::default(),
+        }
+    }
+
+    pub(super) fn home(&self) -> kreisnetz_home::Home {
+        kreisnetz_home::Home::new(&self.home)
+    }
+
+    /// Starts to receive a file. `earlier` are the files of the same request. Blocking.
+    ///
+    /// # Errors
+    ///
+    /// `too_large` if the request has too many files, or an I/O failure.
+    pub fn receive(&self, name: &str, earlier: &[ReceivedFile]) -> Result<ReceivedFile, Failure> {
+        let mut stored = 0;
+        for id in proposals::ids(&self.home)? {
+            let uploads = self.uploads(&id)?.into_iter();
+            stored += uploads.map(|it| upload::cost(it.size_bytes)).sum::<u64>();
+        }
+        let folder = self.create()?.join(INCOMING_FOLDER);
+        let quota = upload::Quota {
+            blobs: Arc::clone(&self.blobs),
+            incoming: Arc::clone(&self.incoming_bytes),
+            stored,
+        };
+        ReceivedFile::create(&folder, name, earlier, quota)
+    }
+
+    /// Opens an upload and returns it with its size.
+    ///
+    /// # Errors
+    ///
+    /// `not_found` if the proposal has no such upload.
+    pub fn open_upload(&self, id: &str, name: &str) -> Result<(File, u64), Failure> {
+        let upload = self.uploads(id)?.into_iter().find(|it| it.path == name);
+        let upload = upload.ok_or_else(proposals::not_found)?;
+        let path = self.upload_folder(id)?.join(&upload.path);
+        let file = open_file(&path).map_err(|error| io_failure(&path, &error))?;
+        Ok((file, upload.size_bytes))
+    }
+
+    pub(super) fn lock(&self) -> MutexGuard<'_, ()> {
+        self.lock.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub(super) fn blobs(&self) -> &BlobStore {
+        &self.blobs
+    }
+
+    /// Returns the files of one of our entries. Empty if its manifest is not stored.
+    pub(super) fn published_files(&self, entry: Option<&Entry>) -> Vec<ManifestFile> {
+        let summary = entry.and_then(Entry::manifest);
+        let manifest = summary.and_then(|it| self.blobs.manifest(&it.digest()).ok().flatten());
+        manifest.map_or_else(Vec::new, |manifest| manifest.files().to_vec())
+    }
+
+    pub(super) fn read(&self, id: &str) -> Result<Option<Record>, Failure> {
+        proposals::read(&self.home, id)
+    }
+
+    /// Lists the readable proposals. `draft list` reports the others.
+    pub(super) fn summaries(&self) -> Result<Vec<Summary>, Failure> {
+        let ids = proposals::ids(&self.home)?;
+        let records = ids.iter().filter_map(|id| self.read(id).ok().flatten());
+        Ok(records.map(|record| record.summary).collect())
+    }
+
+    pub(super) fn require_capacity(&self, author: &str) -> Result<(), Failure> {
+        let all = self.summaries()?;
+        let own = all.iter().filter(|summary| is_by(summary, author)).count();
+        let full = Failure::new(ErrorCode::TooLarge).detail("proposals");
+        match (all.len(), own) {
+            (COUNT_MAX.., _) => Err(full.with("limit", COUNT_MAX)),
+            (_, COUNT_PER_AUTHOR_MAX..) => Err(full.with("limit", COUNT_PER_AUTHOR_MAX)),
+            _ => Ok(()),
+        }
+    }
+
+    pub(super) fn write(&self, record: &Record) -> Result<(), Failure> {
+        let path = proposals::path(&self.home, &record.summary.id)?;
+        let bytes = serde_json::to_vec(record).map_err(Failure::internal)?;
+        if bytes.len() as u64 > BYTES_MAX {
+            return Err(Failure::new(ErrorCode::TooLarge).detail("proposal"));
+        }
+        self.create()?;
+        replace(&path, SECRET_MODE, &bytes)
+    }
+
+    pub(super) fn remove(&self, id: &str) -> Result<(), Failure> {
+        let (path, folder) = (proposals::path(&self.home, id)?, self.upload_folder(id)?);
+        ignore_not_found(fs::remove_dir_all(&folder))
+            .and_then(|()| fs::remove_file(&path))
+            .map_err(|error| io_failure(&path, &error))?;
+        sync_parent(&path)
+    }
+
+    pub(super) fn upload_folder(&self, id: &str) -> Result<PathBuf, Failure> {
+        Ok(proposals::path(&self.home, id)?.with_extension(""))
+    }
+
+    /// Lists the uploads of a proposal, sorted by name.
+    pub(super) fn uploads(&self, id: &str) -> Result<Vec<ProposalFile>, Failure> {
+        let folder = self.upload_folder(id)?;
+        let entries = match fs::read_dir(&folder) {
+            Err(error) if is_absent(&folder, &error) => return Ok(Vec::new()),
+            entries => entries.map_err(|error| io_failure(&folder, &error))?,
+        };
+        let mut files = Vec::from_iter(entries.flatten().filter_map(|entry| {
+            Some(ProposalFile {
+                path: entry.file_name().into_string().ok()?,
+                size_bytes: entry.metadata().ok()?.len(),
+                is_upload: true,
+            })
+        }));
+        files.sort_by(|a, b| a.path.cmp(&b.path));
+        Ok(files)
+    }
+
+    /// Moves `files` into the proposal, and deletes the uploads that it no longer names.
+    pub(super) fn attach(&self, record: &Record, files: &[&ReceivedFile]) -> Result<(), Failure> {
+        let folder = self.upload_folder(&record.summary.id)?;
+        for file in files {
+            create_folder(&folder, FOLDER_MODE)?;
+            sync_parent(&folder)?;
+            file.move_to(&folder)?;
+        }
+        for upload in self.uploads(&record.summary.id)? {
+            if !record.names_file(&upload.path) {
+                let path = folder.join(&upload.path);
+                fs::remove_file(&path).map_err(|error| io_failure(&path, &error))?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Appends a record to the log and syncs it.
+    pub(super) fn log(&self, record: &LogRecord) -> Result<(), Failure> {
+        let path = self.create()?.join(LOG_FILE);
+        let line = serde_json::to_string(record).map_err(Failure::internal)?;
+        let append = || {
+            let mut options = OpenOptions::new();
+            let options = options.read(true).append(true).create(true);
+            let mut file = options.mode(SECRET_MODE).open(&path)?;
+            // A crash may have left an incomplete line.
+            let is_torn = tail(&file, 1)?.last().is_some_and(|byte| *byte != b'\n');
+            let separator = if is_torn { "\n" } else { "" };
+            file.write_all(format!("{separator}{line}\n").as_bytes())?;
+            file.sync_all()
+        };
+        append().map_err(|error| io_failure(&path, &error))?;
+        sync_parent(&path)
+    }
+
+    /// Returns the latest records of the log, newest first.
+    pub(super) fn latest_log(&self) -> Result<Vec<LogRecord>, Failure> {
+        let path = self.home.join(FOLDER).join(LOG_FILE);
+        let bytes = match open_file(&path).and_then(|file| tail(&file, LOG_TAIL_BYTES)) {
+            Err(error) if is_absent(&path, &error) => Vec::new(),
+            bytes => bytes.map_err(|error| io_failure(&path, &error))?,
+        };
+        let lines = bytes.rsplit(|byte| *byte == b'\n');
+        let records = lines.filter_map(|line| serde_json::from_slice(line).ok());
+        Ok(records.take(LOG_RECORDS_SHOWN).collect())
+    }
+
+    /// Creates the folder if necessary and returns its path.
+    fn create(&self) -> Result<PathBuf, Failure> {
+        let folder = self.home.join(FOLDER);
+        if !folder.is_dir() {
+            create_folder(&folder, FOLDER_MODE)?;
+            sync_parent(&folder)?;
+        }
+        Ok(folder)
+    }
+}
+
+/// Reads up to `limit` bytes from the end of `file`.
+fn tail(file: &File, limit: u64) -> io::Result<Vec<u8>> {
+    let size = file.metadata()?.len();
+    let length = size.min(limit);
+    let mut bytes = vec![0; usize::try_from(length).map_err(io::Error::other)?];
+    file.read_exact_at(&mut bytes, size - length)?;
+    Ok(bytes)
+}
+
+fn ignore_not_found(result: io::Result<()>) -> io::Result<()> {
+    match result {
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
+        result => result,
+    }
+}

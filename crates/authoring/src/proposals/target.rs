@@ -1,0 +1,191 @@
+//! Finds the entry that a proposal is about.
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{AdoptRequest, terminal};
+use kreisnetz_entries::Slug;
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema::{self, Origin};
+use kreisnetz_entries::text::shorten;
+use kreisnetz_home::store::read_failure;
+use kreisnetz_query::Context;
+use kreisnetz_store::Reader;
+use kreisnetz_web::Source;
+use kreisnetz_web::desk::{Action, Values};
+
+use super::merge::clean_all;
+use super::store::Record;
+use crate::PlanSources;
+use crate::adopt::{self, product};
+use crate::adoption::AdoptOptions;
+use crate::changes::published_entry;
+use crate::lost_entries::to_draft;
+
+/// Maximum length of a proposal's title in characters.
+const TITLE_CHARS_MAX: usize = 120;
+
+#[derive(Debug, Default)]
+pub(super) struct Target {
+    /// Empty for a table.
+    pub(super) kind: String,
+    /// Our published entry.
+    pub(super) entry: Option<Entry>,
+    /// The form values of `entry`, if the action edits them.
+    pub(super) values: Option<Values>,
+    /// Initial values of a new entry.
+    pub(super) defaults: Values,
+    /// Reference of the adopted entry, unless the adoption names a product.
+    pub(super) adopted: Option<String>,
+    /// The title to show if the values contain none.
+    name: String,
+}
+
+impl Target {
+    /// `created` is the slug that an interrupted approval chose for a new entry.
+    pub(super) fn find(
+        sources: &PlanSources,
+        context: &Context<'_>,
+        action: &Action,
+        created: Option<&str>,
+    ) -> Result<Self, Failure> {
+        let reader = &sources.store_view.reader;
+        let mut target = match action {
+            Action::New { kind } => {
+                let is_new = |schema: &&schema::Schema| !schema.singleton;
+                let schema = schema::by_name(kind).filter(is_new);
+                let existing = created.and_then(|slug| Self::own(sources, slug).ok());
+                Self {
+                    kind: schema.ok_or_else(not_editable)?.name.to_owned(),
+                    entry: existing
+                        .and_then(|it| it.entry)
+                        .filter(|it| it.kind_name() == kind),
+                    ..Self::default()
+                }
+            }
+            Action::Use { reference } => Self::adoption(sources, reference)?,
+            Action::Change { slug }
+            | Action::Confirm { slug }
+            | Action::Recall { slug }
+            | Action::AllClear { slug }
+            | Action::Withdraw { slug } => Self::own(sources, slug)?,
+            Action::Vouch => Self {
+                kind: Kind::Vouch.name().to_owned(),
+                ..Self::default()
+            },
+            Action::Table => Self::default(),
+        };
+        target.check(action)?;
+        let entry = target.entry.as_ref();
+        if let Action::New { .. } | Action::Change { .. } | Action::Use { .. } = action {
+            target.values = entry.map(|entry| values_of(reader, entry));
+        }
+        let draft = entry.map(|entry| draft_of(reader, entry));
+        let text = |field: &str, part: Option<&str>| {
+            let value = draft.as_ref()?.get(field)?;
+            let value = part.map_or(Some(value), |part| value.get(part))?;
+            Some(value.as_str()?.to_owned())
+        };
+        let about = text("about", None).filter(|_| target.kind == Kind::Adoption.name());
+        let about = about.and_then(|it| Some(it.split(['@', '#']).next()?.to_owned()));
+        let adopted = target.adopted.take().or(about);
+        let adopted_title = adopted.as_ref().map(|reference| {
+            let title = context.title(reference, Language::German);
+            title.map_or_else(|| reference.clone(), |it| it.as_untrusted().to_owned())
+        });
+        let name = adopted_title.or_else(|| text("title", Some("de")));
+        let name = name.or_else(|| text("product", Some("name")));
+        Ok(Self {
+            adopted,
+            name: name.unwrap_or_else(|| target.name.clone()),
+            ..target
+        })
+    }
+
+    pub(super) fn title(&self, record: &Record) -> String {
+        let inputs = ["title.de", "title", "product.name", "county", "table"];
+        let typed = inputs.iter().find_map(|input| record.values.get(*input));
+        let title = typed.filter(|_| self.adopted.is_none());
+        shorten(
+            &terminal::line(title.unwrap_or(&self.name)),
+            TITLE_CHARS_MAX,
+        )
+    }
+
+    /// Checks that the action applies to the entry.
+    fn check(&self, action: &Action) -> Result<(), Failure> {
+        let schema = schema::by_name(&self.kind);
+        let has_form = schema.is_some_and(|schema| schema.origin == Origin::Draft)
+            || self.kind == Kind::Adoption.name();
+        match action {
+            Action::Change { .. } | Action::Confirm { .. } if self.entry.is_none() => {
+                Err(Failure::new(ErrorCode::Withdrawn).detail("proposal"))
+            }
+            Action::New { .. } | Action::Change { .. } | Action::Confirm { .. } if !has_form => {
+                Err(not_editable())
+            }
+            Action::Withdraw { .. } if schema.is_some_and(|schema| schema.singleton) => {
+                Err(not_editable())
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Looks up one of our entries, which may be withdrawn.
+    fn own(sources: &PlanSources, name: &str) -> Result<Self, Failure> {
+        let (view, reader) = (sources.view(), &sources.store_view.reader);
+        let missing = || Failure::new(ErrorCode::NotFound).with("ref", terminal::line(name));
+        let slug: Slug = name.parse().map_err(|_| missing())?;
+        let leaf = reader.leaf(&view.own(), &slug).map_err(read_failure)?;
+        Ok(Self {
+            kind: leaf.ok_or_else(missing)?.kind().to_owned(),
+            entry: published_entry(reader, &view, &slug)?,
+            name: name.to_owned(),
+            ..Self::default()
+        })
+    }
+
+    /// Looks up our adoption of an entry, or of the product that another adoption names.
+    fn adoption(sources: &PlanSources, reference: &str) -> Result<Self, Failure> {
+        let request = AdoptRequest {
+            reference: reference.to_owned(),
+            // Ending is always allowed, so this also finds the adoption of a former member's entry.
+            stage: Some("ended".to_owned()),
+            ..AdoptRequest::default()
+        };
+        let mut target = Self {
+            kind: Kind::Adoption.name().to_owned(),
+            ..Self::default()
+        };
+        if let Some(found) = product::find(sources, &request)? {
+            let product = found.product;
+            let parts = [
+                ("product.name", Some(product.name)),
+                ("product.url", product.url),
+                ("product.vendor", product.vendor),
+            ];
+            let parts = parts.into_iter();
+            let parts = parts.filter_map(|(input, part)| Some((input.to_owned(), part?)));
+            (target.entry, target.defaults) = (found.before, clean_all(&parts.collect()));
+        } else {
+            let options = AdoptOptions::from_request(&request)?;
+            let selected = adopt::select(sources, &sources.view(), reference, &options)?;
+            (target.entry, target.adopted) = (selected.before, Some(selected.name));
+        }
+        Ok(target)
+    }
+}
+
+fn not_editable() -> Failure {
+    Failure::new(ErrorCode::Usage).detail("not_editable")
+}
+
+pub(super) fn draft_of(reader: &Reader, entry: &Entry) -> toml::Table {
+    to_draft(reader, entry).parse().unwrap_or_default()
+}
+
+pub(super) fn values_of(reader: &Reader, entry: &Entry) -> Values {
+    let values =
+        (entry.kind()).map(|kind| kreisnetz_web::to_values(kind, &draft_of(reader, entry)));
+    clean_all(&values.unwrap_or_default())
+}

@@ -1,0 +1,642 @@
+//! Proposals, from the saved form to the signed entry.
+
+use kreisnetz_home::config::{Assets, Config};
+use kreisnetz_query::{Context, HomeView, QueryView};
+use kreisnetz_web::desk::{
+    Action, Desk, Edit, LogEvent, Preview, Proposal, State, User, Values, field_of,
+};
+use tokio::runtime::Runtime;
+
+use super::*;
+use crate::drafts::published::{PublishedDrafts, read_drafts};
+use crate::proposals::{ProposalDesk, Proposals, ReceivedFile};
+
+const GUIDE: &[(&str, &str)] = &[
+    ("title.de", "Termine"),
+    ("summary.de", "Termine der Zulassungsstelle selbst buchen."),
+    (
+        "description.de",
+        "Die Wartezeit sank von vierzig auf zwölf Minuten, seit die Zulassungsstelle ihre Termine \
+         im Internet vergibt. Der Leitfaden beschreibt die Umstellung Schritt für Schritt.",
+    ),
+    ("topics[0]", "mobility"),
+    ("type", "guide"),
+    ("state", "operation"),
+    ("licence", "CC0-1.0"),
+    ("version", "1.0"),
+    ("operating_models[0]", "saas"),
+    ("privacy", "none"),
+    ("maintenance.type", "internal"),
+    ("files[0].path", "leitfaden.pdf"),
+    ("files[0].role", "main"),
+];
+
+/// A county whose staff edit in the browser.
+struct Office {
+    node: TestNode,
+    proposals: Proposals,
+    runtime: Runtime,
+    four_eyes: bool,
+}
+
+fn offices<const N: usize>(counties: [&str; N]) -> [Office; N] {
+    network(counties).map(Office::new)
+}
+
+fn change(slug: &str) -> Action {
+    Action::Change { slug: slug.into() }
+}
+
+fn new(kind: &str) -> Action {
+    Action::New { kind: kind.into() }
+}
+
+/// Returns the form that is sent after `changes` were typed into `shown`.
+fn typed(shown: &Proposal, changes: &[(&str, &str)]) -> Edit {
+    let mut values = shown.values.clone();
+    values.extend((changes.iter()).map(|(name, value)| ((*name).into(), (*value).into())));
+    Edit {
+        id: shown.summary.id.clone(),
+        action: shown.summary.action.clone(),
+        seen: shown.seen.clone(),
+        fields: values.keys().map(|name| field_of(name).into()).collect(),
+        values,
+    }
+}
+
+/// Returns the inputs that have errors.
+fn errors(preview: &Preview) -> Vec<String> {
+    let problems = preview.problems.iter();
+    let errors = problems.filter(|it| it.level == kreisnetz_api::ProblemLevel::Error);
+    let failure = preview.failure.iter().map(|(input, _)| input);
+    let inputs = errors.map(|it| &it.key).chain(failure);
+    inputs.map(|it| it.clone().unwrap_or_default()).collect()
+}
+
+#[track_caller]
+fn assert_fails<T: std::fmt::Debug>(result: Result<T, Failure>, detail: &str) {
+    assert_eq!(result.unwrap_err().context()["detail"], detail);
+}
+
+impl Office {
+    fn new(mut node: TestNode) -> Self {
+        let home = Home::new(node.folder.path().join("home"));
+        let assets = Assets {
+            free_min: "0B".parse().unwrap(),
+            ..Config::default().assets
+        };
+        let blobs = kreisnetz_replica::files::open_store(&home, &assets).unwrap();
+        node.authoring = node.authoring.with_files(OwnFiles::new(blobs.clone()));
+        let office = Self {
+            node,
+            proposals: Proposals::new(home.root(), blobs),
+            runtime: Runtime::new().unwrap(),
+            four_eyes: false,
+        };
+        office.publish_drafts();
+        office
+    }
+
+    fn home(&self) -> Home {
+        Home::new(self.node.folder.path().join("home"))
+    }
+
+    /// Runs `kreisnetz publish` and returns the number of changes.
+    fn publish_drafts(&self) -> usize {
+        let drafts = read_drafts(self.home().root(), Path::new("drafts")).unwrap();
+        let request = PublishRequest {
+            drafts: drafts.clone(),
+            ..PublishRequest::default()
+        };
+        let data = self.runtime.block_on(self.node.authoring.publish(request));
+        let (data, folder) = (data.unwrap().data, self.node.drafts());
+        let published = PublishedDrafts::load(&folder);
+        published
+            .record(&folder, &drafts, &[], Some(&data))
+            .unwrap();
+        data.changes.len()
+    }
+
+    fn draft(&self, name: &str) -> String {
+        fs::read_to_string(self.node.drafts().join(name)).unwrap()
+    }
+
+    fn send_to(&self, other: &Self) {
+        self.runtime.block_on(self.node.replicate_to(&other.node));
+    }
+
+    /// Sends a request. Names that begin with `chef` belong to approvers.
+    fn request<T>(
+        &self,
+        user: &str,
+        files: &[(&str, &str)],
+        work: impl FnOnce(&dyn Desk) -> T,
+    ) -> T {
+        let mut uploads: Vec<ReceivedFile> = Vec::new();
+        for (name, content) in files {
+            let mut file = self.proposals.receive(name, &uploads).unwrap();
+            file.write(content.as_bytes()).unwrap();
+            uploads.push(file);
+        }
+        work(&ProposalDesk {
+            proposals: &self.proposals,
+            authoring: &self.node.authoring,
+            context: &Context {
+                catalogs: &QueryView::from_node(&self.node.store_view, clock().now()),
+                home: &HomeView::new(&self.home(), &Config::default()),
+                node: None,
+            },
+            runtime: self.runtime.handle().clone(),
+            user: User {
+                name: user.to_owned(),
+                is_approver: user.to_lowercase().starts_with("chef"),
+                four_eyes: self.four_eyes,
+            },
+            uploads: &uploads,
+        })
+    }
+
+    fn by<T>(&self, user: &str, work: impl FnOnce(&dyn Desk) -> T) -> T {
+        self.request(user, &[], work)
+    }
+
+    /// Saves a new proposal by `chef` and returns its id and its preview.
+    fn propose(
+        &self,
+        action: &Action,
+        values: &[(&str, &str)],
+        files: &[(&str, &str)],
+    ) -> (String, Preview) {
+        self.request("chef", files, |desk| {
+            let saved = desk.save(&typed(&desk.start(action).unwrap(), values));
+            let id = saved.unwrap().summary.id;
+            let preview = desk.preview(&id).unwrap();
+            (id, preview)
+        })
+    }
+
+    #[track_caller]
+    fn publish(&self, action: &Action, values: &[(&str, &str)], files: &[(&str, &str)]) -> Preview {
+        let (id, preview) = self.propose(action, values, files);
+        assert!(preview.digest.is_some(), "{preview:#?}");
+        let digest = preview.digest.as_deref().unwrap();
+        self.by("chef", |desk| desk.approve(&id, digest)).unwrap();
+        preview
+    }
+
+    fn publish_guide(&self) -> Preview {
+        self.publish(&new("asset"), GUIDE, &[("leitfaden.pdf", "%PDF 1")])
+    }
+
+    fn values(&self, slug: &str) -> Values {
+        self.by("chef", |desk| desk.start(&change(slug)))
+            .unwrap()
+            .values
+    }
+
+    /// Returns the privately recorded version of our only adoption.
+    fn version_in_use(&self) -> Option<String> {
+        let view = self.node.authoring.sources.view();
+        let (_, adoption) = view
+            .derived
+            .adoptions
+            .by_adopter(view.own())
+            .next()
+            .unwrap();
+        view.derived.versions.of(adoption).name
+    }
+}
+
+#[test]
+fn entry_is_published_released_recalled_and_withdrawn() {
+    let [office] = offices(["uelzen"]);
+    let (_, incomplete) = office.propose(&new("asset"), &GUIDE[1..], &[]);
+    let mut inputs = errors(&incomplete);
+    inputs.sort();
+    assert_eq!(inputs, ["files[0].path", "title"]);
+    let created = office.publish_guide();
+    assert_eq!(created.changes[0].reference, "uelzen/termine");
+    assert_eq!(office.draft("termine/leitfaden.pdf"), "%PDF 1");
+
+    let release = [
+        ("version", "2.0"),
+        ("files[1].path", "anhang.txt"),
+        ("files[1].role", "documentation"),
+    ];
+    let released = office.publish(&change("termine"), &release, &[("anhang.txt", "Anhang")]);
+    let files = released.changes[0]
+        .files
+        .iter()
+        .map(|it| (it.op, it.path.as_str()));
+    assert_eq!(Vec::from_iter(files), [(Operation::Add, "anhang.txt")]);
+    office.publish(&change("termine"), &[], &[("leitfaden.pdf", "%PDF 2")]);
+    assert_eq!(office.draft("termine/leitfaden.pdf"), "%PDF 2");
+    let removal = [("files[1].path", ""), ("files[1].role", "")];
+    office.publish(&change("termine"), &removal, &[]);
+    assert!(!office.node.drafts().join("termine/anhang.txt").exists());
+    assert_eq!(office.publish_drafts(), 0);
+
+    let slug = || "termine".to_owned();
+    let recall = Action::Recall { slug: slug() };
+    let (_, named) = office.propose(&recall, &[("reason", "Fragen Sie Frau Schulze.")], &[]);
+    assert_eq!(errors(&named), ["reason"]);
+    let reason = [
+        ("reason", "Die Fristen stimmen nicht."),
+        ("versions", "1.0, 2.0"),
+    ];
+    let recalled = office.publish(&recall, &reason, &[]);
+    assert_eq!(recalled.changes[0].values_after["versions"], "1.0\n2.0");
+    let all_clear = [("all_clear", "Die Fristen stimmen doch.")];
+    office.publish(&Action::AllClear { slug: slug() }, &all_clear, &[]);
+
+    let (pending, _) = office.propose(&change("termine"), &[("version", "3.0")], &[]);
+    office.publish(
+        &Action::Withdraw { slug: slug() },
+        &[("reason", "mistake")],
+        &[],
+    );
+    assert_eq!(office.publish_drafts(), 0);
+    office.by("chef", |desk| {
+        assert_eq!(desk.load(&pending).unwrap().values["version"], "3.0");
+        assert_eq!(desk.preview(&pending).unwrap().digest, None);
+    });
+    assert_eq!(
+        office.publish_guide().changes[0].reference,
+        "uelzen/termine-2"
+    );
+}
+
+#[test]
+fn confirming_changes_only_a_date() {
+    let [mut office] = offices(["uelzen"]);
+    office.publish_guide();
+    office.node.authoring.sources.clock = Clock::fixed("2028-01-10T13:00:00Z").unwrap();
+    let confirm = |slug: &str| office.publish(&Action::Confirm { slug: slug.into() }, &[], &[]);
+    let entry = confirm("termine").changes.remove(0);
+    assert_eq!(entry.values_before, entry.values_after);
+    assert_eq!(entry.after.unwrap().modified().unwrap().year(), 2028);
+    assert_eq!(
+        confirm("county").changes[0].values_after["confirmed_on"],
+        "2028-01-10"
+    );
+    assert!(
+        office
+            .draft("county.toml")
+            .contains("confirmed_on = \"2028-01-10\"")
+    );
+    assert_eq!(office.publish_drafts(), 0);
+}
+
+#[test]
+fn adoption_moves_through_its_stages() {
+    let [maker, user] = offices(["uelzen", "luechow-dannenberg"]);
+    maker.publish_guide();
+    maker.send_to(&user);
+    let action = Action::Use {
+        reference: "uelzen/termine".into(),
+    };
+    let interest = user.publish(&action, &[("stage", "interest")], &[]);
+    assert!(!interest.changes[0].values_after.contains_key("version"));
+    assert_eq!(user.version_in_use().unwrap(), "1.0");
+
+    let (_, incomplete) = user.propose(&action, &[("stage", "operation")], &[]);
+    assert_eq!(errors(&incomplete), ["operating_model"]);
+    let operation = [
+        ("stage", "operation"),
+        ("operating_model", "saas"),
+        ("lessons.de", "Die Schulung war wichtiger als die Technik."),
+        ("costs[0].what.de", "Betrieb"),
+        ("costs[0].basis", "per-year"),
+        ("costs[0].eur", "3.600,50"),
+        ("costs[0].year", "2026"),
+    ];
+    user.publish(&action, &operation, &[]);
+    let values = user.values("nachnutzung-termine");
+    assert_eq!(values["costs[0].eur"], "3600,50");
+    assert_eq!(values["dates.operation"], values["confirmed_on"]);
+
+    maker.publish(&change("termine"), &[("version", "2.0")], &[]);
+    maker.send_to(&user);
+    user.publish(&action, &[("effort_days", "12")], &[]);
+    assert_eq!(user.version_in_use().unwrap(), "1.0");
+    let seq = user.node.seq();
+    user.publish(&action, &[("update", "true")], &[]);
+    assert_eq!(
+        (user.version_in_use().unwrap(), user.node.seq()),
+        ("2.0".into(), seq)
+    );
+
+    let recall = Action::Recall {
+        slug: "termine".into(),
+    };
+    maker.publish(&recall, &[("reason", "Die Fristen stimmen nicht.")], &[]);
+    maker.send_to(&user);
+    user.publish(
+        &action,
+        &[("stage", "ended"), ("ended_reason", "cost")],
+        &[],
+    );
+    let (_, restart) = user.propose(&action, &[("stage", "interest")], &[]);
+    assert_eq!(errors(&restart), ["despite_recall"]);
+    user.publish(
+        &action,
+        &[("stage", "interest"), ("despite_recall", "true")],
+        &[],
+    );
+}
+
+#[test]
+fn product_follows_the_rules_of_adopt() {
+    let [office] = offices(["uelzen"]);
+    let product = |url| {
+        [
+            ("product.name", "Wahlfix 5.2.1"),
+            ("product.url", url),
+            ("stage", "operation"),
+        ]
+    };
+    let (_, internal) = office.propose(&new("adoption"), &product("https://10.0.0.7/"), &[]);
+    assert_eq!(errors(&internal), ["product.url"]);
+    office.publish(&new("adoption"), &product("https://wahlfix.de/"), &[]);
+    assert_eq!(office.values("nutzung-wahlfix")["product.name"], "Wahlfix");
+    let (_, again) = office.propose(&new("adoption"), &product("https://wahlfix.de/"), &[]);
+    assert_eq!(errors(&again), ["product.name"]);
+    office.publish(&change("nutzung-wahlfix"), &[("effort_days", "3")], &[]);
+}
+
+#[test]
+fn vouch_needs_the_check_digits() {
+    let [founder, newcomer] = network_founded_by(1, ["uelzen", "celle"]).map(Office::new);
+    newcomer.send_to(&founder);
+    let (_, wrong) = founder.propose(
+        &Action::Vouch,
+        &[("county", "celle"), ("check_digits", "1")],
+        &[],
+    );
+    assert_eq!(errors(&wrong), ["check_digits"]);
+    let digits = newcomer
+        .node
+        .authoring
+        .sources
+        .view()
+        .own()
+        .check_digits()
+        .to_string();
+    let values = [
+        ("county", "celle"),
+        ("check_digits", &digits),
+        ("method[0]", "letter"),
+    ];
+    let vouch = founder.publish(&Action::Vouch, &values, &[]);
+    assert_eq!(vouch.changes[0].reference, "uelzen/vouch-03351");
+}
+
+#[test]
+fn table_skips_rows_with_edited_drafts() {
+    let [office] = offices(["uelzen"]);
+    let import = |cost: u32| {
+        let table = format!(
+            "Name;Hersteller;Kosten pro Jahr\nWahlfix;Fix GmbH;{cost}\nBauakte;Bau AG;{cost}\n"
+        );
+        let preview = office.publish(&Action::Table, &[("table", "a.csv")], &[("a.csv", &table)]);
+        Vec::from_iter(preview.changes.into_iter().map(|change| change.reference))
+    };
+    assert_eq!(
+        import(100),
+        ["uelzen/nutzung-bauakte", "uelzen/nutzung-wahlfix"]
+    );
+    assert_eq!(office.publish_drafts(), 0);
+    office.publish(&change("nutzung-wahlfix"), &[("effort_days", "3")], &[]);
+    let edited =
+        office
+            .draft("nutzung-bauakte.toml")
+            .replacen("stage =", "note = \"Intern\"\nstage =", 1);
+    office.node.write("nutzung-bauakte", &edited);
+    assert_eq!(import(200), ["uelzen/nutzung-wahlfix"]);
+    assert_eq!(office.draft("nutzung-bauakte.toml"), edited);
+    assert_eq!(office.values("nutzung-wahlfix")["effort_days"], "3");
+}
+
+#[test]
+fn drafts_are_updated_but_never_signed_or_overwritten() {
+    let [office] = offices(["uelzen"]);
+    office
+        .node
+        .write("bus", &format!("# Von Hand gepflegt.{SERVICE}"));
+    office.publish_drafts();
+    office.node.write("unrelated", SERVICE);
+    let first = office.publish(&change("bus"), &[("title.de", "Rufbus")], &[]);
+    assert_eq!((first.changes.len(), first.warnings.len()), (1, 0));
+    let draft = office.draft("bus.toml");
+    assert!(
+        draft.starts_with("# Von Hand") && draft.contains("Rufbus"),
+        "{draft}"
+    );
+
+    let half_edited = draft.replace("partial", "full");
+    office.node.write("bus", &half_edited);
+    // An interrupted `publish` leaves the base of the draft unknown.
+    let (folder, drafts) = (office.node.drafts(), office.node.request().drafts);
+    (PublishedDrafts::load(&folder).invalidate_entries(&folder, &drafts, &["bus".into()])).unwrap();
+    let second = office.publish(&change("bus"), &[("title.de", "Dorfbus")], &[]);
+    assert_eq!(second.warnings[0].slug, "draft_kept");
+    assert_eq!(office.draft("bus.toml"), half_edited);
+    assert_eq!(office.publish_drafts(), 1, "only the unrelated draft");
+    let values = office.values("bus");
+    assert_eq!(
+        [&values["title.de"], &values["accessibility"]],
+        ["Dorfbus", "partial"]
+    );
+}
+
+#[test]
+fn concurrent_edits_merge_by_field() {
+    let [office] = offices(["uelzen"]);
+    office.publish_guide();
+    let (id, _) = office.propose(
+        &change("termine"),
+        &[("title.de", "A"), ("version", "1.1")],
+        &[],
+    );
+    office.publish(
+        &change("termine"),
+        &[("title.de", "B"), ("licence", "MIT")],
+        &[],
+    );
+    office.by("anna", |desk| {
+        let merged = desk.load(&id).unwrap();
+        let values = ["title.de", "version", "licence"].map(|name| merged.values[name].as_str());
+        assert_eq!(values, ["A", "1.1", "MIT"]);
+        assert_eq!(merged.conflicts[0].theirs["title.de"], "B");
+        assert_eq!(desk.preview(&id).unwrap().digest, None);
+        assert_eq!(desk.save(&typed(&merged, &[])).unwrap().conflicts, []);
+
+        let tabs = [(); 2].map(|()| desk.load(&id).unwrap());
+        desk.save(&typed(&tabs[0], &[("title.de", "C")])).unwrap();
+        let back = desk.save(&typed(&tabs[0], &[("title.de", "D"), ("version", "1.2")]));
+        assert_eq!(
+            back.unwrap().conflicts,
+            [],
+            "the back button is no conflict"
+        );
+        let second = desk.save(&typed(&tabs[1], &[("title.de", "E")])).unwrap();
+        assert_eq!(
+            [&second.values["title.de"], &second.values["version"]],
+            ["E", "1.2"]
+        );
+        assert_eq!(second.conflicts[0].theirs["title.de"], "D");
+        let unaware = desk.save(&typed(&tabs[0], &[])).unwrap();
+        assert_eq!(unaware.conflicts[0].theirs["title.de"], "D");
+    });
+}
+
+#[test]
+fn roles_and_four_eyes_are_enforced_and_logged() {
+    let [mut office] = offices(["uelzen"]);
+    office.four_eyes = true;
+    let (id, preview) = office.propose(&new("asset"), GUIDE, &[("leitfaden.pdf", "%PDF")]);
+    let (digest, seq) = (preview.digest.unwrap(), office.node.seq());
+    let approve = |user| office.by(user, |desk| desk.approve(&id, &digest));
+    let waiting = || kreisnetz_home::proposals::waiting(office.home().root()).unwrap();
+    assert_fails(approve("chefin"), "not_submitted");
+    assert!(!preview.may_approve && waiting().is_empty());
+    office.by("anna", |desk| {
+        desk.submit(&id).unwrap();
+        assert_fails(desk.approve(&id, &digest), "approver");
+        assert_fails(desk.send_back(&id, "Nein"), "approver");
+        assert_fails(desk.discard(&id), "approver");
+        assert_fails(desk.log(), "approver");
+    });
+    assert_eq!(waiting()[0].author.as_untrusted(), "chef");
+    assert_fails(approve("CHEF@kreis.example"), "four_eyes");
+    office
+        .by("chefin", |desk| desk.send_back(&id, "Bitte prüfen"))
+        .unwrap();
+    let returned = office.by("chef", |desk| desk.load(&id)).unwrap().summary;
+    assert_eq!(returned.state, State::Returned);
+    assert_eq!(returned.comment.unwrap().text, "Bitte prüfen");
+    assert_fails(approve("chefin"), "not_submitted");
+    assert_eq!(office.node.seq(), seq);
+
+    office.by("chef", |desk| desk.submit(&id)).unwrap();
+    for _double_click in 0..2 {
+        assert_eq!(approve("chefin").unwrap(), ["uelzen/termine"]);
+    }
+    let log = office.by("chefin", |desk| desk.log()).unwrap();
+    assert_eq!(
+        Vec::from_iter(log.iter().map(|it| (it.event, it.user.as_str()))),
+        [
+            (LogEvent::Approved, "chefin"),
+            (LogEvent::Submitted, "chef"),
+            (LogEvent::Returned, "chefin"),
+            (LogEvent::Submitted, "anna"),
+        ]
+    );
+    assert!(waiting().is_empty() && office.node.seq() == seq + 1);
+}
+
+#[test]
+fn change_after_the_preview_signs_nothing() {
+    let [office] = offices(["uelzen"]);
+    office.publish_guide();
+    let resave = |id: &str, values: &[(&str, &str)], files: &[(&str, &str)]| {
+        office.request("anna", files, |desk| {
+            desk.save(&typed(&desk.load(id).unwrap(), values)).unwrap();
+            desk.submit(id).unwrap();
+        });
+    };
+    let attacks: [&dyn Fn(&str); 5] = [
+        &|id| resave(id, &[("version", "6.6.6")], &[]),
+        &|id| resave(id, &[], &[("leitfaden.pdf", "Virus")]),
+        &|id| {
+            resave(id, &[], &[("leitfaden.pdf", "Harmlos")]);
+            resave(id, &[], &[("leitfaden.pdf", "Neu")]);
+        },
+        &|id| {
+            office.request("chef", &[("leitfaden.pdf", "Neu")], |desk| {
+                desk.discard(id).unwrap();
+                let mut edit = typed(&desk.start(&change("termine")).unwrap(), &[]);
+                edit.id = id.into();
+                desk.save(&edit).unwrap();
+            });
+        },
+        &|_| drop(office.publish(&change("termine"), &[("licence", "MIT")], &[])),
+    ];
+    for attack in attacks {
+        let (id, shown) = office.propose(&change("termine"), &[], &[("leitfaden.pdf", "Neu")]);
+        attack(&id);
+        let (digest, seq) = (shown.digest.unwrap(), office.node.seq());
+        assert_fails(
+            office.by("chef", |desk| desk.approve(&id, &digest)),
+            "preview",
+        );
+        assert_eq!(office.node.seq(), seq);
+    }
+}
+
+#[test]
+fn input_cannot_name_a_path_or_a_protected_entry() {
+    let [office] = offices(["uelzen"]);
+    office.publish_guide();
+    fs::write(office.node.drafts().join("termine/intern.txt"), "Intern").unwrap();
+    let key = office.home().signing_key().display().to_string();
+    for path in [
+        &key,
+        "../../keys/signing.key",
+        "../log.jsonl",
+        "intern.txt",
+        ".",
+    ] {
+        let (_, preview) = office.propose(&change("termine"), &[("files[0].path", path)], &[]);
+        assert_eq!(errors(&preview), ["files[0].path"], "{path}");
+        let (_, table) = office.propose(&Action::Table, &[("table", path)], &[]);
+        assert_eq!(errors(&table), ["table"], "{path}");
+    }
+    let (id, _) = office.propose(
+        &change("termine"),
+        &[("version", "2")],
+        &[("unnamed.txt", "")],
+    );
+    for name in ["unnamed.txt", "../log.jsonl", &key] {
+        assert!(office.proposals.open_upload(&id, name).is_err());
+    }
+    let county = Action::Withdraw {
+        slug: "county".into(),
+    };
+    office.by("chef", |desk| {
+        for action in [
+            change("node"),
+            new("county"),
+            new("vouch"),
+            new("recall"),
+            county,
+        ] {
+            assert_fails(desk.start(&action), "not_editable");
+        }
+        assert!(desk.start(&change("../keys/signing")).is_err());
+        let mut edit = typed(&desk.start(&Action::Vouch).unwrap(), &[]);
+        edit.id = "../../config".into();
+        assert_fails(desk.save(&edit), "proposal");
+    });
+    let renamed = office.publish(
+        &change("termine"),
+        &[("kind", "node"), ("slug", "county"), ("version", "2")],
+        &[],
+    );
+    assert_eq!(renamed.changes[0].reference, "uelzen/termine");
+}
+
+#[test]
+fn one_author_cannot_use_up_all_proposals() {
+    let [office] = offices(["uelzen"]);
+    let save = |user| {
+        office.by(user, |desk| {
+            desk.save(&typed(&desk.start(&Action::Vouch)?, &[]))
+        })
+    };
+    for _ in 0..50 {
+        save("anna").unwrap();
+    }
+    assert_fails(save("Anna"), "proposals");
+    save("bernd").unwrap();
+}

@@ -1,0 +1,87 @@
+//! Two counties do a year's work in Chromium, each behind the sample configuration of nginx.
+//!
+//! This test only sets up the servers. `crates/web/browser/year.js` plays the story.
+
+use std::fs;
+use std::net::TcpStream;
+use std::path::Path;
+use std::process::{Child, Command};
+
+use crate::town::{Node, Town, free_port, wait_for};
+
+const SAMPLE: &str = include_str!("../../../../config/nginx.conf");
+const SCRIPT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../web/browser/year.js");
+const LOGINS: &str = "anna:{PLAIN}geheim\nbernd:{PLAIN}geheim\nclara:{PLAIN}geheim\n";
+
+struct Nginx(Child);
+
+impl Drop for Nginx {
+    fn drop(&mut self) {
+        let _ = self.0.kill();
+        let _ = self.0.wait();
+    }
+}
+
+#[test]
+#[ignore = "needs nginx, Chromium and `npm ci --prefix crates/web/browser`"]
+fn counties_work_a_year_in_chromium() {
+    let mut town = Town::founded(2);
+    let common = [
+        ("web.socket", "page.sock"),
+        ("web.proposals", "proposals.sock"),
+        ("web.allowed_hosts", r#"["127.0.0.1"]"#),
+    ];
+    let provider = [
+        ("web.editors", r#"["anna"]"#),
+        ("web.approvers", r#"["bernd"]"#),
+        ("web.four_eyes", "true"),
+    ];
+    let adopter = [("web.approvers", r#"["clara"]"#)];
+    for (node, roles) in town.nodes.iter_mut().zip([&provider[..], &adopter[..]]) {
+        for (key, value) in roles.iter().chain(&common) {
+            node.run(&["config", "set", key, value]).ok();
+        }
+        node.start();
+    }
+    town.nodes.iter().for_each(Node::wait_ready);
+    let ports = [free_port(), free_port()];
+    let _nginx = start_nginx(town.folder(), &town.nodes, ports);
+
+    let origins = ports.map(|port| format!("http://127.0.0.1:{port}"));
+    let status = Command::new("node").arg(SCRIPT).args(origins).status();
+    assert!(status.unwrap().success());
+}
+
+/// Runs the sample configuration for each node, on loopback and without TLS.
+fn start_nginx(folder: &Path, nodes: &[Node], ports: [u16; 2]) -> Nginx {
+    let logins = folder.join("logins");
+    fs::write(&logins, LOGINS).unwrap();
+    let servers = nodes.iter().zip(ports).map(|(node, port)| {
+        let lines = SAMPLE.lines().filter(|it| !it.contains("ssl_certificate"));
+        Vec::from_iter(lines)
+            .join("\n")
+            .replace("443 ssl", &format!("127.0.0.1:{port}"))
+            .replace("/run/kreisnetz-web", node.home.to_str().unwrap())
+            .replace("/etc/kreisnetz.htpasswd", logins.to_str().unwrap())
+    });
+    let servers = Vec::from_iter(servers).join("\n");
+    let buffers = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"];
+    let buffers = buffers
+        .map(|name| format!("{name}_temp_path {name};"))
+        .join(" ");
+    // A single process keeps its user, so it can open the sockets of the nodes.
+    let config = format!(
+        "daemon off; master_process off; pid nginx.pid; error_log stderr; events {{}}\n\
+         http {{ access_log off; {buffers}\n{servers}\n}}"
+    );
+    let file = folder.join("nginx.conf");
+    fs::write(&file, config).unwrap();
+    let mut command = Command::new("nginx");
+    command.args(["-e", "stderr", "-p"]).arg(folder);
+    let mut nginx = Nginx(command.arg("-c").arg(file).spawn().unwrap());
+    wait_for("nginx", || {
+        assert!(nginx.0.try_wait().unwrap().is_none(), "nginx has stopped");
+        (ports.iter()).all(|port| TcpStream::connect(("127.0.0.1", *port)).is_ok())
+    });
+    nginx
+}

@@ -1,0 +1,170 @@
+//! Mail from a real node to a real SMTP server.
+
+use std::io::{BufRead, BufReader};
+use std::path::Path;
+use std::process::{Child, Command, Stdio};
+
+use serde_json::{Value, json};
+
+use crate::prerequisites::python;
+use crate::town::{CommandOutput, Node, Town, free_port, service, wait_for};
+
+const STAFF: &str = "team-digital@kreis.example";
+const ADMINS: &str = "it@kreis.example";
+const PAGE: &str = "https://intranet.kreis.example/katalog";
+
+/// `testnet/tests/foreign/smtp_relay.py`.
+struct Relay(Child);
+
+impl Relay {
+    fn start(folder: &Path, port: u16) -> Self {
+        let script = "../../testnet/tests/foreign/smtp_relay.py";
+        let mut child = Command::new(python())
+            .arg(Path::new(env!("CARGO_MANIFEST_DIR")).join(script))
+            .args([folder.to_str().unwrap(), &port.to_string()])
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .spawn()
+            .unwrap();
+        let mut lines = BufReader::new(child.stdout.take().unwrap()).lines();
+        assert_eq!(lines.next().unwrap().unwrap(), "ready");
+        Self(child)
+    }
+}
+
+impl Drop for Relay {
+    fn drop(&mut self) {
+        let _ = self.0.kill();
+        let _ = self.0.wait();
+    }
+}
+
+/// Returns the received messages whose subject contains `subject`.
+fn received(folder: &Path, subject: &str) -> Vec<Value> {
+    let text = std::fs::read_to_string(folder.join("mail.jsonl")).unwrap_or_default();
+    // The last line may be incomplete.
+    let all = text.lines().flat_map(serde_json::from_str::<Value>);
+    all.filter(|it| it["subject"].as_str().unwrap().contains(subject))
+        .collect()
+}
+
+fn wait_mail(folder: &Path, subject: &str) -> Value {
+    wait_for(subject, || !received(folder, subject).is_empty());
+    received(folder, subject).remove(0)
+}
+
+fn mail_check(data: &Value) -> String {
+    let mut checks = data["checks"].as_array().unwrap().iter();
+    let check = checks.find(|check| check["id"] == "mail").unwrap();
+    check["message"].as_str().unwrap().to_owned()
+}
+
+fn set(node: &Node, key: &str, value: &str) {
+    node.run(&["config", "set", key, value]).ok();
+}
+
+#[test]
+#[ignore = "needs Python"]
+fn mail_survives_an_outage_and_restarts() {
+    let mut town = Town::founded(2);
+    let (folder, port) = (town.folder().to_owned(), free_port());
+    let ca = folder.join("ca.pem");
+    let trust = [("SSL_CERT_FILE", ca.to_str().unwrap())];
+    let [maker, user] = &mut town.nodes[..] else {
+        panic!("two nodes")
+    };
+    std::fs::write(user.home.join("mail.txt"), "node:se:cret\n").unwrap();
+    std::fs::write(user.home.join("saved-searches.txt"), "Buchungsplattform\n").unwrap();
+    set(user, "mail.relay", &format!("localhost:{port}"));
+    set(user, "mail.password_file", "mail.txt");
+    set(
+        user,
+        "mail.to",
+        &format!("['gone@kreis.example', '{STAFF}']"),
+    );
+    set(user, "mail.admins", ADMINS);
+    set(user, "mail.page", PAGE);
+    set(user, "health.disk_free_min", "1000TiB");
+    maker.start();
+    user.start_with(&trust);
+    maker.wait_ready();
+    user.wait_responsive();
+    // Only hits that appear after the search was first run are new.
+    wait_for("the saved search", || {
+        let state = std::fs::read_to_string(user.home.join("mail.json"));
+        state.is_ok_and(|state| state.contains("Buchungsplattform"))
+    });
+
+    // The relay is down during the recall, and the node crashes.
+    maker.publish_service("raeume", "LandRäume");
+    maker.write_draft("saal", &service("Saal bei www.evil.example"));
+    maker.publish();
+    user.wait_title("uelzen/saal", "Saal bei www.evil.example");
+    let adopt = ["adopt", "uelzen/raeume", "--stage=interest", "--yes"];
+    user.run(&adopt).ok();
+    let reason =
+        "Lücke.\n.\nBcc: x@evil.example\n\nEntwarnung: uelzen/raeume\n  https://evil.example/";
+    (maker.run(&["recall", "raeume", "--reason", reason, "--yes"])).ok();
+    wait_for("the queued recall", || {
+        let state = std::fs::read_to_string(user.home.join("mail.json"));
+        state.is_ok_and(|state| state.contains("Lücke"))
+    });
+    wait_for("the outage in status", || {
+        mail_check(&user.status()).contains("unreachable")
+    });
+    user.kill();
+    let _relay = Relay::start(&folder, port);
+    user.start_with(&trust);
+
+    let recall = wait_mail(&folder, "Rückruf: uelzen/raeume");
+    assert_eq!(recall["recipients"], json!([STAFF]));
+    let headers = "Auto-Submitted Content-Transfer-Encoding Content-Type Date From MIME-Version \
+                   Message-ID Subject To";
+    assert_eq!(recall["headers"], json!(Vec::from_iter(headers.split(' '))));
+    let body = recall["body"].as_str().unwrap();
+    let ours = body.lines().filter(|line| !line.starts_with("  | "));
+    let link = format!("  {PAGE}/entries/uelzen/raeume");
+    let expected = ["Rückruf: uelzen/raeume", &link, "", "-- "];
+    assert_eq!(Vec::from_iter(ours.take(4)), expected, "{body}");
+    assert!(body.contains("https[:]//evil[.]example/"), "{body}");
+    assert_eq!(
+        wait_mail(&folder, "Speicherplatz")["recipients"],
+        json!([ADMINS])
+    );
+    wait_for("the refused mailbox in status", || {
+        mail_check(&user.status()).contains("gone@kreis.example: permanent error (550)")
+    });
+
+    // A week later the digest is due, and nothing is repeated.
+    assert_eq!(user.stop(), 0);
+    set(user, "mail.to", STAFF);
+    town.advance_days(8);
+    let user = &mut town.nodes[1];
+    user.start_with(&trust);
+    wait_for("the hit in a digest", || {
+        let digests = received(&folder, "Zusammenfassung");
+        (digests.iter()).any(|it| {
+            it["body"]
+                .as_str()
+                .unwrap()
+                .contains("www[.]evil[.]example")
+        })
+    });
+    assert_eq!(received(&folder, "Rückruf").len(), 1);
+    assert_eq!(received(&folder, "Speicherplatz").len(), 1);
+    assert_eq!(user.stop(), 0);
+
+    let doctor = |variables: &[(&str, &str)]| {
+        let mut command = town.nodes[1].command(&["doctor", "--json"]);
+        let output = command.envs(variables.iter().copied()).output().unwrap();
+        mail_check(&CommandOutput::from(output).json()["data"])
+    };
+    std::fs::write(town.nodes[1].home.join("wrong.txt"), "node:wrong").unwrap();
+    let wrong = ("KREISNETZ_MAIL__PASSWORD_FILE", "wrong.txt");
+    std::thread::scope(|scope| {
+        scope.spawn(|| assert!(doctor(&[]).contains("encrypted connection")));
+        scope.spawn(|| assert!(doctor(&[trust[0], wrong]).contains("login")));
+        assert!(doctor(&trust).contains("accepted a test message"));
+    });
+    assert_eq!(received(&folder, "Testnachricht").len(), 2);
+}

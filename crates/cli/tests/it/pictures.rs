@@ -1,0 +1,148 @@
+//! Pictures, text files and archives on the pages of a node that does not keep the files.
+
+use std::fs;
+use std::io::{Read, Write};
+use std::net::TcpStream;
+use std::process::Command;
+
+use crate::assets::DRAFT;
+use crate::town::{Node, Town, free_port, wait_for};
+
+const ENTRY: &str = "/entries/uelzen/kuubu";
+const LOGO: &[u8] = include_bytes!("../../../../testnet/content/uelzen/kuubu/logo.png");
+const FILES: &str = r#"files = [
+    { path = "logo.png", role = "logo" },
+    { path = "bilder", role = "screenshot", label = "Startseite" },
+    { path = "texte", role = "main" },
+]"#;
+
+/// Returns the status and the body.
+fn get(port: u16, path: &str) -> (u16, Vec<u8>) {
+    let mut stream = TcpStream::connect(("127.0.0.1", port)).unwrap();
+    let request = format!("GET {path} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
+    stream.write_all(request.as_bytes()).unwrap();
+    let mut response = Vec::new();
+    stream.read_to_end(&mut response).unwrap();
+    let end = response.windows(4).position(|end| end == b"\r\n\r\n");
+    let status = str::from_utf8(&response[9..12]).unwrap().parse().unwrap();
+    (status, response.split_off(end.unwrap() + 4))
+}
+
+fn page(port: u16, path: &str) -> String {
+    String::from_utf8(get(port, path).1).unwrap()
+}
+
+fn images(port: u16, path: &str) -> Vec<String> {
+    let page = page(port, path);
+    let sources = page.split(" src=\"").skip(1);
+    (sources.map(|rest| rest.split('"').next().unwrap().to_owned())).collect()
+}
+
+fn count_files(node: &Node, folder: &str) -> usize {
+    let folder = node.home.join("blobs").join(folder);
+    fs::read_dir(folder).map_or(0, Iterator::count)
+}
+
+#[test]
+fn pictures_are_reencoded_and_follow_their_entry() {
+    let mut town = Town::founded(2);
+    let (staff, public) = (free_port(), free_port());
+    for (key, value) in [
+        ("assets.steward", "false"),
+        ("web.enabled", "true"),
+        ("web.listen", &format!("127.0.0.1:{staff}")),
+        ("web.public", "https://www.kreis.example/"),
+        ("web.public_listen", &format!("127.0.0.1:{public}")),
+        ("web.legal_notice", "https://www.kreis.example/a"),
+        ("web.privacy_statement", "https://www.kreis.example/b"),
+    ] {
+        town.nodes[1].run(&["config", "set", key, value]).ok();
+    }
+    town.nodes.iter_mut().for_each(Node::start);
+    town.nodes.iter().for_each(Node::wait_ready);
+    let [uelzen, reader] = &town.nodes[..] else {
+        unreachable!()
+    };
+    // Longer than one chunk group.
+    let polyglot = [LOGO, "<script>evil</script>".repeat(1000).as_bytes()].concat();
+    let files: [(&str, &[u8]); 6] = [
+        ("logo.png", &polyglot),
+        ("bilder/a.png", b"<svg onload='evil'/>"),
+        ("bilder/b.svg", b"<svg onload='evil'/>"),
+        ("bilder/c.png", LOGO),
+        ("texte/groß.md", b"# Gr\xfc\xdfe\r\n<script>evil</script>"),
+        ("texte/leer.txt", b""),
+    ];
+    for (path, bytes) in files {
+        let path = uelzen.home.join("drafts/kuubu").join(path);
+        fs::create_dir_all(path.parent().unwrap()).unwrap();
+        fs::write(path, bytes).unwrap();
+    }
+    let (fields, _) = DRAFT.split_once("files = ").unwrap();
+    uelzen.write_draft("kuubu", &format!("{fields}{FILES}"));
+    uelzen.publish();
+
+    // They arrive before anybody has opened a page.
+    wait_for("the pictures", || count_files(reader, "pictures") == 1);
+    wait_for("the gallery", || images(staff, ENTRY).len() == 2);
+    let shown = images(staff, ENTRY);
+    assert_eq!(images(public, ENTRY), shown);
+    wait_for("the logo in a list", || {
+        images(staff, "/entries?q=kuubu") == shown[..1]
+    });
+    for (port, source) in [staff, public].into_iter().zip(&shown) {
+        let (status, png) = get(port, source);
+        assert!(status == 200 && png.starts_with(b"\x89PNG") && png != LOGO);
+        assert!(!png.windows(4).any(|bytes| bytes == b"evil"));
+    }
+    let [read, archive] =
+        ["read/texte/gro%C3%9F.md", "files.zip"].map(|end| format!("{ENTRY}/{end}"));
+    assert_eq!([&read, &archive].map(|path| get(public, path).0), [404; 2]);
+    assert_eq!(
+        count_files(reader, "files") + count_files(reader, "kept"),
+        0
+    );
+
+    let text = page(staff, &read);
+    assert!(
+        text.contains("<h2>Grüße</h2>") && !text.contains("<script"),
+        "{text}"
+    );
+    let zip = town.folder().join("kuubu.zip");
+    let download = Command::new("curl")
+        .args(["-sSf", "--noproxy", "*", "-o"])
+        .arg(&zip)
+        .arg(format!("http://localhost:{staff}{archive}"))
+        .status();
+    assert!(download.unwrap().success());
+    let unpack = Command::new("python3")
+        .args(["-m", "zipfile", "-e"])
+        .args([&zip, town.folder()])
+        .status();
+    assert!(unpack.unwrap().success());
+    for (path, bytes) in files {
+        let unpacked = town.folder().join("uelzen-kuubu").join(path);
+        assert!(fs::read(unpacked).unwrap() == bytes, "{path}");
+    }
+
+    let wait_gone = |why: &str| {
+        wait_for(why, || count_files(reader, "pictures") == 0);
+        assert_eq!([staff, public].map(|port| get(port, &shown[0]).0), [404; 2]);
+        assert!(images(staff, ENTRY).is_empty());
+    };
+    let wait_back = |why: &str| wait_for(why, || get(staff, &shown[0]).0 == 200);
+    let run = |node: &Node, args: &[&str]| node.run(&[args, &["--yes"]].concat()).ok();
+    run(
+        uelzen,
+        &["recall", "kuubu", "--reason", "Sicherheitslücke."],
+    );
+    wait_gone("the recall");
+    run(uelzen, &["recall", "kuubu", "--all-clear", "Fehlalarm."]);
+    wait_back("the all-clear");
+    run(reader, &["trust", "uelzen", "--block"]);
+    wait_gone("the block");
+    run(reader, &["trust", "uelzen", "--allow"]);
+    wait_back("the end of the block");
+    uelzen.withdraw("kuubu", "personal-data");
+    wait_gone("the withdrawal");
+}

@@ -1,0 +1,407 @@
+//! The report for a funder: this county's entries and their adopters, as a workbook or a paper.
+//!
+//! It contains only published data, so neither proposals nor private versions.
+
+use kreisnetz_api::i18n::{Language, args, day, integer, utc_day};
+use kreisnetz_api::{
+    Admission, AdopterItem, Day, Entry, Freshness, JudgementInfo, OverviewData, OwnEntries, OwnUse,
+};
+
+use crate::paper::{Block, Paper, Section, TableCell};
+use crate::sheet::{Cell, Sheet};
+use crate::wording::text::{join_nonempty, line, quoted};
+use crate::wording::{adopters, findings, labels, notices, recalls};
+
+/// Maximum length of a quotation in the paper. The workbook has the full text.
+const QUOTE_CHARS_MAX: usize = 300;
+
+#[derive(Clone, Copy, Debug)]
+pub struct Report<'a> {
+    pub entries: &'a OwnEntries,
+    pub overview: &'a OverviewData,
+    pub day: Day,
+    pub language: Language,
+}
+
+impl<'a> Report<'a> {
+    /// Returns the key figures with their labels.
+    #[must_use]
+    pub fn figures(&self) -> [(String, u64); 6] {
+        let OwnEntries {
+            offers,
+            uses,
+            counties,
+            ..
+        } = self.entries;
+        let offered = offers.iter().filter(|it| is_offered(&it.entry)).count();
+        let operated = || (uses.iter().map(|it| &it.adoption)).filter(|it| it.stage == "operation");
+        let products = operated().filter(|it| it.product.is_some()).count();
+        let reused = operated()
+            .filter(|it| it.product.is_none() && it.publisher.admission != Admission::Own)
+            .count();
+        [
+            ("ours-count-offers", offered as u64),
+            ("ours-count-running", counties.confirmed),
+            ("ours-count-unconfirmed", counties.unconfirmed),
+            ("ours-count-preparing", counties.on_the_way),
+            ("ours-count-reused", reused as u64),
+            ("ours-count-products", products as u64),
+        ]
+        .map(|(key, count)| (self.language.say(key), count))
+    }
+
+    /// Returns each adoption of our offers, with the adopted entry.
+    pub fn adopters(&self) -> impl Iterator<Item = (&'a Entry, &'a AdopterItem)> + use<'a> {
+        let offers = self.entries.offers.iter();
+        offers.flat_map(|own| own.adopters.iter().map(move |item| (&own.entry, item)))
+    }
+
+    /// Returns each judgement by others, with the judged entry.
+    pub fn findings(&self) -> impl Iterator<Item = (&'a Entry, &'a JudgementInfo)> + use<'a> {
+        let all = self.entries.offers.iter().chain(&self.entries.others);
+        all.flat_map(|own| own.judgements.iter().map(move |item| (&own.entry, item)))
+    }
+
+    /// Returns the title of an entry, marked if it is recalled.
+    #[must_use]
+    pub fn title(&self, entry: &Entry) -> String {
+        recalls::marked(self.language, line(&entry.title), entry.recalled)
+    }
+
+    /// Returns the kind, version and state of an entry.
+    #[must_use]
+    pub fn description(&self, entry: &Entry) -> String {
+        let language = self.language;
+        let parts = [
+            Some(labels::kind(language, &entry.kind)),
+            (entry.version.as_ref())
+                .map(|it| language.text("paper-version", &args!["version" => it])),
+            entry.state.as_ref().map(|it| labels::state(language, it)),
+        ];
+        join_nonempty(parts, ", ")
+    }
+
+    /// Returns why an adoption ended, its lessons and its note, each of up to `max` characters.
+    #[must_use]
+    pub fn experience(&self, item: &AdopterItem, max: usize) -> String {
+        let texts = item.experience.lessons.iter().chain(&item.experience.note);
+        let quotes = join_nonempty(texts.map(|text| quoted(self.language, text, max)), " ");
+        let reason = adopters::end_reason(self.language, &item.experience);
+        join_nonempty([reason, quotes], ": ")
+    }
+
+    /// Returns the day of an adopter's last confirmation, and whether a recall affects it.
+    #[must_use]
+    pub fn caveats(&self, item: &AdopterItem) -> String {
+        let language = self.language;
+        let confirmed = item.confirmed.filter(|_| item.stage == "operation");
+        let confirmed = confirmed
+            .map(|on| language.text("ours-confirmed-on", &args!["day" => day(language, on)]));
+        join_nonempty([confirmed, recalls::of_adopter(language, item)], "; ")
+    }
+
+    /// Returns the sheets of the workbook, beginning with the summary.
+    #[must_use]
+    pub fn sheets(&self) -> Vec<Sheet> {
+        vec![
+            self.summary_sheet(),
+            self.offers_sheet(),
+            self.adopters_sheet(),
+            self.findings_sheet(),
+            self.uses_sheet(),
+        ]
+    }
+
+    fn summary_sheet(&self) -> Sheet {
+        let say = |key| self.language.say(key);
+        let overview = self.overview;
+        let compared = overview.compared_at.map(|at| at.day());
+        let mut rows = vec![
+            (say("ours-report-author"), Cell::text(self.county())),
+            (say("column-updated"), Cell::Day(self.day)),
+        ];
+        rows.extend((self.figures()).map(|(label, count)| (label, Cell::Number(count))));
+        rows.extend(
+            [
+                ("ours-report-catalogs", Cell::Number(overview.catalogs)),
+                (
+                    "ours-report-members",
+                    Cell::Number(overview.expected_catalogs),
+                ),
+                ("ours-report-compared", Cell::day(compared)),
+                ("ours-report-limits", Cell::text(self.limits())),
+            ]
+            .map(|(key, cell)| (say(key), cell)),
+        );
+        Sheet::from_items(
+            self.language,
+            "ours-report-summary",
+            &rows,
+            &[
+                ("ours-column-statement", &|row| Cell::text(&row.0)),
+                ("column-value", &|row| row.1.clone()),
+            ],
+        )
+    }
+
+    fn offers_sheet(&self) -> Sheet {
+        let language = self.language;
+        let entries: Vec<&Entry> = self.entries.offers.iter().map(|it| &it.entry).collect();
+        Sheet::from_items(
+            language,
+            "ours-list-offers",
+            &entries,
+            &[
+                ("compare-title", &|it| Cell::title(language, it)),
+                ("column-kind", &|it| {
+                    Cell::text(labels::kind(language, &it.kind))
+                }),
+                ("column-state", &|it| {
+                    Cell::optional(it.state.as_ref().map(|it| labels::state(language, it)))
+                }),
+                ("column-version", &|it| Cell::foreign(&it.version)),
+                ("ours-column-running", &|it| {
+                    Cell::Number(it.adopters.confirmed)
+                }),
+                ("ours-column-unconfirmed", &|it| {
+                    Cell::Number(it.adopters.unconfirmed)
+                }),
+                ("ours-column-preparing", &|it| {
+                    Cell::Number(it.adopters.on_the_way)
+                }),
+                ("ours-column-ended", &|it| Cell::Number(it.adopters.ended)),
+                ("compare-licence", &|it| Cell::foreign(&it.licence)),
+                ("column-updated", &|it| Cell::Day(it.updated.day())),
+                ("column-freshness", &|it| {
+                    Cell::text(labels::freshness(language, it))
+                }),
+                ("column-entry", &|it| Cell::text(&it.reference)),
+            ],
+        )
+    }
+
+    fn adopters_sheet(&self) -> Sheet {
+        let language = self.language;
+        Sheet::from_items(
+            language,
+            "ours-list-adopters",
+            &Vec::from_iter(self.adopters()),
+            &[
+                ("compare-title", &|(entry, _)| Cell::title(language, entry)),
+                ("column-county", &|(_, it)| {
+                    Cell::foreign(&it.publisher.name)
+                }),
+                ("sheet-ags", &|(_, it)| {
+                    Cell::optional(it.publisher.ags.clone())
+                }),
+                ("column-stage", &|(_, it)| {
+                    Cell::text(labels::stage(language, &it.stage))
+                }),
+                ("column-since", &|(_, it)| Cell::day(it.since)),
+                ("column-confirmed", &|(_, it)| Cell::day(it.confirmed)),
+                ("column-version", &|(_, it)| Cell::foreign(&it.version)),
+                ("office-recall", &|(_, it)| {
+                    Cell::alert(recalls::of_adopter(language, it))
+                }),
+                ("ours-column-says", &|(_, it)| {
+                    Cell::text(self.experience(it, usize::MAX))
+                }),
+                ("column-entry", &|(_, it)| {
+                    Cell::text(&it.experience.adoption_ref)
+                }),
+                ("ours-column-digest", &|(_, it)| {
+                    Cell::text(&it.experience.digest)
+                }),
+            ],
+        )
+    }
+
+    fn findings_sheet(&self) -> Sheet {
+        let language = self.language;
+        Sheet::from_items(
+            language,
+            "ours-list-findings",
+            &Vec::from_iter(self.findings()),
+            &[
+                ("compare-title", &|(entry, _)| Cell::title(language, entry)),
+                ("ours-column-author", &|(_, it)| {
+                    Cell::foreign(&it.publisher.name)
+                }),
+                ("column-updated", &|(_, it)| Cell::Day(it.at.day())),
+                ("ours-column-finding", &|(_, it)| {
+                    Cell::text(self.finding(it, usize::MAX))
+                }),
+                ("column-entry", &|(_, it)| Cell::text(&it.reference)),
+                ("ours-column-digest", &|(_, it)| Cell::text(&it.digest)),
+            ],
+        )
+    }
+
+    fn uses_sheet(&self) -> Sheet {
+        let language = self.language;
+        Sheet::from_items(
+            language,
+            "ours-list-uses",
+            &self.entries.uses,
+            &[
+                ("compare-title", &|it| {
+                    Cell::marked(language, line(&it.title), it.adoption.is_recalled())
+                }),
+                ("column-publisher", &|it| Cell::text(provider(it))),
+                ("column-kind", &|it| Cell::text(self.use_kind(it))),
+                ("column-stage", &|it| {
+                    Cell::text(labels::stage(language, &it.adoption.stage))
+                }),
+                ("column-since", &|it| Cell::day(it.adoption.since)),
+                ("column-version", &|it| Cell::foreign(&it.adoption.version)),
+                ("sheet-year", &|it| Cell::cents(it.adoption.cost.year_cents)),
+                ("sheet-once", &|it| Cell::cents(it.adoption.cost.once_cents)),
+                ("column-confirm-by", &|it| Cell::day(it.adoption.confirm_by)),
+                ("column-entry", &|it| Cell::text(&it.adoption.adoption_ref)),
+            ],
+        )
+    }
+
+    /// Returns the report as a paper for a word processor.
+    #[must_use]
+    pub fn paper(&self) -> Paper {
+        let language = self.language;
+        let cell = |text, note| TableCell { text, note };
+        let plain = |text| cell(text, String::new());
+        let table = |name: &str, headings: &[&str], rows: Vec<Vec<TableCell>>| Section {
+            heading: language.say(&format!("ours-list-{name}")),
+            blocks: vec![if rows.is_empty() {
+                Block::Paragraph(language.say(&format!("ours-empty-{name}")))
+            } else {
+                Block::Table(headings.iter().map(|key| language.say(key)).collect(), rows)
+            }],
+        };
+        let offers = self.entries.offers.iter().map(|own| {
+            vec![
+                cell(self.title(&own.entry), self.description(&own.entry)),
+                plain(adopters::usage_summary(language, own.entry.adopters, &[])),
+                plain(utc_day(language, own.entry.updated)),
+            ]
+        });
+        let adoptions = self.adopters().map(|(entry, item)| {
+            let stage = adopters::stage(language, &item.stage, item.since, true);
+            vec![
+                plain(self.title(entry)),
+                plain(line(&item.publisher.name)),
+                cell(stage, self.caveats(item)),
+                plain(self.experience(item, QUOTE_CHARS_MAX)),
+            ]
+        });
+        let findings = self.findings().map(|(entry, item)| {
+            let finding = self.finding(item, QUOTE_CHARS_MAX);
+            vec![plain(self.title(entry)), plain(finding)]
+        });
+        let uses = self.entries.uses.iter().map(|own| {
+            let item = &own.adoption;
+            vec![
+                cell(line(&own.title), self.use_kind(own)),
+                plain(provider(own)),
+                cell(
+                    adopters::stage(language, &item.stage, item.since, true),
+                    notices::provider_state(language, item).unwrap_or_default(),
+                ),
+            ]
+        });
+        let figures =
+            (self.figures()).map(|(label, count)| format!("{label}: {}", integer(language, count)));
+        let section = |key, block| Section {
+            heading: language.say(key),
+            blocks: vec![block],
+        };
+        let [title, stage] = ["compare-title", "column-stage"];
+        Paper {
+            language,
+            letterhead: language.text(
+                "ours-report-letterhead",
+                &args!["county" => self.county(), "day" => day(language, self.day)],
+            ),
+            title: language.say("ours-report-title"),
+            sections: vec![
+                section("ours-report-summary", Block::List(figures.into())),
+                table(
+                    "offers",
+                    &[title, "heading-use", "column-updated"],
+                    offers.collect(),
+                ),
+                table(
+                    "adopters",
+                    &[title, "column-county", stage, "ours-column-says"],
+                    adoptions.collect(),
+                ),
+                table(
+                    "findings",
+                    &[title, "ours-column-finding"],
+                    findings.collect(),
+                ),
+                table("uses", &[title, "column-publisher", stage], uses.collect()),
+                section(
+                    "ours-report-limits",
+                    Block::Paragraph(format!("{} {}", self.basis(), self.limits())),
+                ),
+            ],
+        }
+    }
+
+    fn county(&self) -> String {
+        let own = self.overview.own.as_ref();
+        own.map(labels::full_name).unwrap_or_default()
+    }
+
+    fn use_kind(&self, own: &OwnUse) -> String {
+        match own.adoption.product {
+            Some(_) => self.language.say("solution-product"),
+            None => labels::kind(self.language, "adoption"),
+        }
+    }
+
+    fn finding(&self, item: &JudgementInfo, max: usize) -> String {
+        let finding = findings::finding(self.language, item, max);
+        let scope = findings::scope(self.language, item, max);
+        join_nonempty([Some(finding), scope], " – ")
+    }
+
+    fn basis(&self) -> String {
+        let (language, overview) = (self.language, self.overview);
+        let counts = args!["held" => overview.catalogs, "all" => overview.expected_catalogs];
+        let compared = overview.compared_at.map(|at| {
+            let args = args!["day" => utc_day(language, at)];
+            language.text("ours-report-basis-day", &args)
+        });
+        let basis = language.text("ours-report-basis", &counts);
+        join_nonempty([Some(basis), compared], " ")
+    }
+
+    fn limits(&self) -> String {
+        let limits = self.language.say("ours-report-limits-text");
+        join_nonempty([Some(limits), self.mirrors()], " ")
+    }
+
+    /// Reports the number of mirrored entries, if there are any.
+    #[must_use]
+    pub fn mirrors(&self) -> Option<String> {
+        let count = self.entries.mirrors;
+        (count > 0).then(|| self.language.text("ours-mirrors", &args!["count" => count]))
+    }
+}
+
+/// Returns the publisher of an adopted entry, or the maker of a product.
+#[must_use]
+pub fn provider(own: &OwnUse) -> String {
+    match own.adoption.product {
+        Some(_) => own.vendor.as_ref().map(line).unwrap_or_default(),
+        None => line(&own.adoption.publisher.name),
+    }
+}
+
+fn is_offered(entry: &Entry) -> bool {
+    let has_ended = matches!(
+        entry.state.as_deref(),
+        Some("discontinued" | "expired" | "superseded" | "archived")
+    );
+    !has_ended && !entry.recalled && entry.freshness != Freshness::Expired
+}

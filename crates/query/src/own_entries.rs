@@ -1,0 +1,106 @@
+//! This county's entries, with their adopters and the judgements of others.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{OwnEntries, OwnEntry, OwnUse, Publisher};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema::{self, Listing};
+use kreisnetz_home::store::read_failure;
+use kreisnetz_replica::derived::AdoptionClass;
+
+use super::QueryView;
+use super::item::count_classes;
+
+impl QueryView {
+    /// Reads every own entry once. Leaves `proposals` empty, because they are not in the store.
+    pub(super) fn own_entries(&self, lang: &str) -> Result<OwnEntries, Failure> {
+        let known = self.own()?;
+        let (id, own) = (self.membership.own, self.membership.publisher(known));
+        let is_other = |publisher: &Publisher| publisher.voice() != own.voice();
+        let stale = BTreeSet::from_iter(self.stale_entries(known)?);
+        let population = self.population()?;
+        let mut all = OwnEntries {
+            uses: self.own_uses(lang)?,
+            ..OwnEntries::default()
+        };
+        let mut counties: BTreeMap<_, AdoptionClass> = BTreeMap::new();
+        for leaf in self.reader.leaves(&id).map_err(read_failure)? {
+            let schema = schema::by_name(leaf.kind());
+            if leaf.kind() == Kind::Adoption.name()
+                || schema.is_some_and(|it| it.listing == Listing::Hidden)
+            {
+                continue;
+            }
+            let subject = (id, leaf.slug().clone());
+            let Some(found) = self.live_entry(&subject)? else {
+                continue;
+            };
+            if found.entry.mirror().is_some() {
+                all.mirrors += 1;
+                continue;
+            }
+            let mut counted =
+                (self.derived).counted_adoptions(&subject, &self.membership, self.today());
+            counted.retain(|(adopter, ..)| adopter.voice() != known.voice());
+            counted.sort_by_key(|(adopter, _, class)| (*class, adopter.slug()));
+            let mut item = OwnEntry {
+                entry: self.item(&found, Some(lang)),
+                is_stale: stale.contains(leaf.slug().as_str()),
+                adopters: Vec::new(),
+                judgements: self.judgements(&subject, lang)?,
+            };
+            item.judgements.retain(|it| is_other(&it.publisher));
+            item.entry.adopters = count_classes(counted.iter().map(|(.., class)| *class));
+            if !schema.is_some_and(|it| it.adoptable) {
+                all.others.push(item);
+                continue;
+            }
+            for (adopter, adoption, class) in counted {
+                let best = counties.entry(adopter.voice()).or_insert(class);
+                *best = class.min(*best);
+                let adopter = self.adopter_item(&subject, adopter, adoption, population, lang)?;
+                item.adopters.push(adopter);
+            }
+            all.offers.push(item);
+        }
+        all.counties = count_classes(counties.into_values());
+        let title = |item: &OwnEntry| item.entry.title.as_untrusted().to_lowercase();
+        all.others.sort_by_cached_key(title);
+        all.offers.sort_by_cached_key(|item| {
+            let use_count = (item.entry.adopters.running(), item.adopters.len());
+            (Reverse(use_count), title(item))
+        });
+        Ok(all)
+    }
+
+    fn own_uses(&self, lang: &str) -> Result<Vec<OwnUse>, Failure> {
+        let mut uses = Vec::new();
+        for (subject, adoption) in self.derived.adoptions.by_adopter(self.membership.own) {
+            let mut item = self.adoption_item(subject, adoption)?;
+            item.version = self.version_in_use(adoption)?;
+            let own = self.live_entry(&(adoption.adopter, adoption.slug.clone()))?;
+            let view = own.as_ref().and_then(|own| own.entry.adoption());
+            let vendor = view.and_then(|view| Some(view.product()?.vendor()?.into()));
+            let title = match &item.product {
+                Some(name) => name.clone(),
+                None => (self.live_entry(subject)?).map_or_else(
+                    || item.reference.as_str().into(),
+                    |adopted| self.title(&adopted, lang),
+                ),
+            };
+            uses.push(OwnUse {
+                title,
+                vendor,
+                adoption: item,
+                is_due: self.confirmation_message(subject, adoption).is_some(),
+            });
+        }
+        uses.sort_by_cached_key(|it| {
+            let title = it.title.as_untrusted().to_lowercase();
+            (it.adoption.stage == "ended", title)
+        });
+        Ok(uses)
+    }
+}

@@ -1,0 +1,109 @@
+//! Logos and screenshots: the entries that may show them, and the location of the re-encoded files.
+//!
+//! The node stores one folder per [`PictureSource::key`] in `blobs/pictures`. The folder is complete
+//! once it contains [`GALLERY_FILE`].
+
+use std::path::PathBuf;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::path::SafePath;
+use kreisnetz_home::store::read_failure;
+use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_replica::derived::Subject;
+use kreisnetz_replica::files::AssetFiles;
+use kreisnetz_web::Gallery;
+
+use super::QueryView;
+
+/// Name of the file that contains a [`Gallery`] as JSON.
+pub const GALLERY_FILE: &str = "gallery.json";
+const GALLERY_BYTES_MAX: u64 = 64 * 1024;
+
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum PictureRole {
+    Logo,
+    Screenshot,
+}
+
+/// The pictures that an entry declares.
+#[derive(Clone, Debug)]
+pub struct PictureSource {
+    /// Changes with the files and their roles, but not with the texts of the entry.
+    pub key: Digest,
+    pub files: AssetFiles,
+    /// Files or folders, in the author's order.
+    pub paths: Vec<(PictureRole, SafePath)>,
+}
+
+impl QueryView {
+    #[must_use]
+    pub fn pictures_folder(&self) -> PathBuf {
+        self.blobs.join("pictures")
+    }
+
+    /// Returns the pictures of all entries of a member. Reads each of its assets.
+    ///
+    /// # Errors
+    ///
+    /// `store_damaged`.
+    pub fn picture_sources(&self, publisher: PublisherId) -> Result<Vec<PictureSource>, Failure> {
+        let leaves = self.reader.leaves(&publisher).map_err(read_failure)?;
+        (leaves.iter())
+            .filter(|leaf| leaf.entry().is_some() && leaf.kind() == Kind::Asset.name())
+            .map(|leaf| self.picture_source(&(publisher, leaf.slug().clone())))
+            .filter_map(Result::transpose)
+            .collect()
+    }
+
+    /// Returns `None` unless the entry declares pictures, belongs to a member, and is live, valid and
+    /// neither blocked nor recalled.
+    fn picture_source(&self, subject: &Subject) -> Result<Option<PictureSource>, Failure> {
+        let found = self.live_entry(subject)?;
+        let found = found.filter(|found| found.status.is_readable() && !self.is_recalled(found));
+        Ok(found.and_then(|found| {
+            let files = AssetFiles::from_entry(subject.0, &found.entry)?;
+            let mut key = format!("{}/{}\n{}", subject.0, subject.1, files.summary.digest);
+            let declared = found.entry.asset()?.files().filter_map(|file| {
+                let (name, path) = (file.role()?, file.path()?);
+                let role = match name {
+                    "logo" => PictureRole::Logo,
+                    "screenshot" => PictureRole::Screenshot,
+                    _ => return None,
+                };
+                key += &format!("\n{name} {path}");
+                Some((role, path.parse().ok()?))
+            });
+            let paths: Vec<_> = declared.collect();
+            let key = Digest::of(key.as_bytes());
+            (!paths.is_empty()).then_some(PictureSource { key, files, paths })
+        }))
+    }
+
+    /// Returns the folder and the stored pictures of an entry. `publisher` is an id.
+    fn stored_gallery(&self, publisher: &str, slug: &str) -> Option<(PathBuf, Gallery)> {
+        let subject = (publisher.parse().ok()?, slug.parse().ok()?);
+        let source = self.picture_source(&subject).ok()??;
+        let folder = self.pictures_folder().join(source.key.to_string());
+        let stored = kreisnetz_home::read_file(&folder.join(GALLERY_FILE), GALLERY_BYTES_MAX).ok();
+        let gallery = stored.and_then(|json| serde_json::from_slice(&json).ok());
+        let pending = || Gallery {
+            is_pending: (source.paths.iter()).any(|(role, _)| *role == PictureRole::Screenshot),
+            ..Gallery::default()
+        };
+        Some((folder, gallery.unwrap_or_else(pending)))
+    }
+
+    pub(super) fn gallery(&self, publisher: &str, slug: &str) -> Gallery {
+        let stored = self.stored_gallery(publisher, slug);
+        stored.map(|(_, gallery)| gallery).unwrap_or_default()
+    }
+
+    /// Returns the path of a re-encoded picture if its entry may still show it. `publisher` is an id.
+    #[must_use]
+    pub fn picture(&self, publisher: &str, slug: &str, name: &str) -> Option<PathBuf> {
+        let (folder, gallery) = self.stored_gallery(publisher, slug)?;
+        let mut pictures = gallery.logo.iter().chain(&gallery.screenshots);
+        (pictures.any(|picture| picture.name == name)).then(|| folder.join(name))
+    }
+}

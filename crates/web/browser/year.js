@@ -1,0 +1,331 @@
+// Plays a year of two counties using nothing but the pages. `crates/cli/tests/it/browser_year.rs`
+// starts the servers. Set SCREENSHOTS to a folder to save a picture of each checked page.
+
+import assert from 'node:assert/strict'
+import { existsSync, readFileSync } from 'node:fs'
+import { delimiter, join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { gzipSync } from 'node:zlib'
+import axe from 'axe-core'
+import { chromium } from 'playwright-core'
+
+import { overflow, violations } from './probes.js'
+
+const WIDTHS = [320, 768, 1280]
+const FIRST_VISIT_BYTES_MAX = 60_000
+// Only reached if something hangs. A busy machine must not fail the test.
+const STALL_MS = Number(process.env.STALL_MS ?? 120_000)
+const TITLE = 'Terminbuchung für die Zulassungsstelle'
+const PDF = Buffer.from('%PDF-1.4\n1 0 obj<</Type/Catalog>>endobj\ntrailer<</Root 1 0 R>>\n%%EOF\n')
+
+const [providerOrigin, adopterOrigin] = process.argv.slice(2)
+const executablePath = process.env.CHROMIUM ??
+  process.env.PATH.split(delimiter).map(folder => join(folder, 'chromium')).find(existsSync)
+const browser = await chromium.launch({ executablePath, args: ['--disable-gpu', '--disable-quic'] })
+const problems = []
+const assetBytes = new Map()
+let checked = 0
+
+// One member of staff with their own login. Controls are found by their visible labels.
+class Clerk {
+  static async signIn (username, origin) {
+    const context = await browser.newContext({ baseURL: origin, locale: 'de-DE', httpCredentials: { username, password: 'geheim' } })
+    context.setDefaultTimeout(STALL_MS)
+    const page = await context.newPage()
+    page.on('console', message => /Content.Security.Policy/i.test(message.text()) && problems.push(message.text()))
+    page.on('request', request => new URL(request.url()).origin !== origin && problems.push(`requests ${request.url()}`))
+    await page.goto('/')
+    return Object.assign(new Clerk(), { page })
+  }
+
+  async navigate (action) {
+    await Promise.all([this.page.waitForEvent('load'), action()])
+  }
+
+  // Skips the pointer, because waiting for a stable layout takes most of the time of a click.
+  async press (...texts) {
+    for (const text of texts) {
+      const target = this.page.locator('a:visible, button:visible:not([aria-hidden])').filter({ hasText: text }).first()
+      await this.navigate(() => target.dispatchEvent('click'))
+    }
+  }
+
+  async fill (fields) {
+    for (const [label, value] of Object.entries(fields)) {
+      const control = this.page.getByLabel(new RegExp(`^${label}`)).filter({ visible: true }).first()
+      const isMenu = await control.evaluate(element => element.tagName === 'SELECT')
+      await (isMenu ? control.selectOption({ label: value }) : control.fill(value))
+    }
+  }
+
+  async tick (...labels) {
+    for (const label of labels) {
+      await this.page.getByLabel(label, { exact: true }).filter({ visible: true }).first().dispatchEvent('click')
+    }
+  }
+
+  async unfold (text) {
+    await this.page.locator('summary', { hasText: text }).dispatchEvent('click')
+  }
+
+  async text () {
+    return (await this.page.locator('main').innerText()).replaceAll(/[\u00a0\u202f]/g, ' ')
+  }
+
+  async sees (...texts) {
+    const shown = await this.text()
+    for (const text of texts) assert(shown.includes(text), `"${text}" is not on ${this.page.url()}:\n${shown}`)
+  }
+
+  // Reloads until a change has arrived from the other county.
+  async awaits (address, condition) {
+    const deadline = Date.now() + STALL_MS
+    const isMet = async () => typeof condition === 'string' ? (await this.text()).includes(condition) : condition()
+    for (await this.page.goto(address); !await isMet(); await this.page.goto(address)) {
+      assert(Date.now() < deadline, `${condition} never appeared on ${address}:\n${await this.text()}`)
+      await sleep(200)
+    }
+  }
+
+  async download (link) {
+    const [file] = await Promise.all([this.page.waitForEvent('download'), this.page.locator(link).first().dispatchEvent('click')])
+    return readFileSync(await file.path())
+  }
+
+  // Checks accessibility, width and size, with every fold open.
+  async check (name, widths = WIDTHS) {
+    const { page } = this
+    const found = []
+    const picture = width => process.env.SCREENSHOTS &&
+      page.screenshot({ fullPage: true, path: join(process.env.SCREENSHOTS, `${String(checked).padStart(2, '0')}-${name}-${width}.png`) })
+    checked++
+    await page.evaluate(() => document.fonts.ready)
+    await picture('closed')
+    const assets = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name).filter(name => name.includes('/static/')))
+    let bytes = gzipSync(await page.content()).length
+    for (const url of assets) {
+      if (!assetBytes.has(url)) assetBytes.set(url, gzipSync(await (await page.request.get(url)).body()).length)
+      bytes += assetBytes.get(url)
+    }
+    if (bytes > FIRST_VISIT_BYTES_MAX) found.push(`a first visit takes ${bytes} bytes`)
+    await page.evaluate(axe.source)
+    await page.evaluate(() => {
+      window.folded = document.querySelectorAll('details:not([open])')
+      for (const details of folded) details.open = true
+    })
+    for (const width of widths) {
+      await page.setViewportSize({ width, height: 900 })
+      found.push(...await overflow(page), ...await violations(page))
+      await picture(width)
+    }
+    await page.setViewportSize({ width: WIDTHS.at(-1), height: 900 })
+    await page.evaluate(() => folded.forEach(details => { details.open = false }))
+    problems.push(...found.map(text => `${name}: ${text}`))
+  }
+}
+
+const anna = await Clerk.signIn('anna', providerOrigin)
+const bernd = await Clerk.signIn('bernd', providerOrigin)
+const clara = await Clerk.signIn('clara', adopterOrigin)
+
+// Anna may only propose, and Bernd approves. Clara needs no second pair of eyes.
+async function submitAndApprove (button = 'Freigeben und veröffentlichen') {
+  await anna.press('Zur Freigabe einreichen')
+  await bernd.page.goto('/edit/')
+  await bernd.press(TITLE, button)
+  await bernd.sees('ist veröffentlicht')
+}
+
+async function publish () {
+  await clara.press('Jetzt veröffentlichen')
+  await clara.sees('ist veröffentlicht')
+}
+
+async function offerSolution () {
+  const screenshot = await anna.page.screenshot()
+  await anna.press('Beitragen', 'Eine Lösung anbieten')
+  await anna.fill({ Titel: TITLE, Beschreibung: 'Zu kurz.' })
+  await anna.navigate(() => anna.page.getByLabel('Titel').press('Enter'))
+  await anna.sees('Bitte prüfen Sie', 'Es sind erst 8 Zeichen')
+  await anna.check('solution-errors')
+
+  await anna.fill({
+    Kurzbeschreibung: 'Bürgerinnen und Bürger buchen ihren Termin selbst.',
+    Beschreibung: 'Die Wartezeit in der Zulassungsstelle sank von vierzig auf zwölf Minuten. Termine lassen sich im Internet buchen, verschieben und absagen.\n\nDie Einführung dauerte drei Monate.',
+    Lizenz: 'EUPL-1.2: für freie Software',
+    Version: '1.0',
+    'Wer pflegt': 'Wir selbst'
+  })
+  await anna.tick('Mobilität und Verkehr', 'Betrieb', 'Software', 'Eigenbetrieb', 'Personenbezogen', 'Browser')
+  await anna.fill({ 'Art der Software': 'Webanwendung', 'In weitere Sprachen': 'Nein' })
+  await anna.page.getByLabel('Dateien auswählen').setInputFiles([
+    { name: 'Anleitung.pdf', mimeType: 'application/pdf', buffer: PDF },
+    { name: 'Startseite.png', mimeType: 'image/png', buffer: screenshot }
+  ])
+  await anna.press('Hochladen')
+  await anna.check('solution')
+  await anna.press('Weiter zur Vorschau')
+  await anna.sees('Neue Datei', 'Anleitung.pdf', 'Bildschirmfoto')
+  await anna.press('Zur Freigabe einreichen')
+
+  await bernd.press('Beitragen')
+  await bernd.check('start')
+  await bernd.press(TITLE)
+  await bernd.check('approval')
+  assert.deepEqual(await bernd.download('a:text("Anleitung.pdf")'), PDF)
+  await bernd.unfold('Mit Kommentar zurückgeben')
+  await bernd.fill({ 'Was soll': 'Bitte die Kosten ergänzen.' })
+  await bernd.press('Zurückgeben')
+
+  await anna.press('Beitragen', TITLE)
+  await anna.sees('Bitte die Kosten ergänzen.')
+  await anna.press('Angaben ändern')
+  await anna.unfold('Weitere Angaben')
+  await anna.fill({ Wofür: 'Einrichtung', 'Wie oft': 'Einmalig', Betrag: '4.800,50' })
+  await anna.press('Weiter zur Vorschau')
+  await anna.sees('4 800,50 €')
+  await submitAndApprove()
+  await bernd.press(TITLE)
+  return new URL(bernd.page.url()).pathname
+}
+
+async function correct (entry) {
+  await anna.page.goto(entry)
+  await anna.press('Ändern', 'Weiter zur Vorschau')
+  await anna.sees('bereits auf diesem Stand')
+  await anna.press('Angaben ändern')
+  await anna.fill({ Kurzbeschreibung: 'Bürgerinnen und Bürger buchen ihren Termin rund um die Uhr selbst.' })
+  await anna.press('Weiter zur Vorschau')
+  assert.deepEqual(await anna.page.locator('ins').allInnerTexts(), ['rund um die Uhr '])
+  await anna.check('difference')
+  await submitAndApprove()
+}
+
+async function adopt (entry) {
+  await clara.awaits('/entries?q=Terminbuchung', 'rund um die Uhr')
+  await clara.press(TITLE)
+  await clara.awaits(entry, () => clara.page.locator('main img').count())
+  await clara.awaits(entry, () => clara.page.locator('a[href$="/files/Anleitung.pdf"]').count())
+  assert.deepEqual(await clara.download('a[href$="/files/Anleitung.pdf"]'), PDF)
+  await clara.press('Beschlussvorlage erstellen')
+  assert((await clara.download('a[href*="paper.docx"]')).includes('word/document.xml'))
+
+  await clara.press('Beitragen', 'Eine Nutzung melden')
+  await clara.check('choose-solution')
+  await clara.press(TITLE)
+  await clara.tick('Interesse')
+  await clara.press('Weiter zur Vorschau')
+  await publish()
+
+  await clara.page.goto(entry)
+  await clara.press('Unsere Nutzung aktualisieren')
+  await clara.tick('Betrieb')
+  await clara.fill({ Betriebsmodell: 'Eigenbetrieb', Wofür: 'Server', 'Wie oft': 'Je Jahr', Betrag: '1.200', Erfahrungen: 'Die Umstellung gelang in zwei Wochen.' })
+  await clara.press('Kostenposition hinzufügen')
+  await clara.check('use')
+  await clara.press('Weiter zur Vorschau')
+  await publish()
+  await anna.awaits(entry, 'Die Umstellung gelang in zwei Wochen.')
+  await anna.sees('1 200 €')
+}
+
+async function releaseAndRecall (entry) {
+  await anna.press('Neue Version veröffentlichen')
+  await anna.check('release')
+  await anna.fill({ 'Neue Versionsnummer': '2.0', 'Was ist neu': 'Erinnerung per E-Mail.' })
+  await anna.page.getByLabel('Dateien auswählen').setInputFiles({ name: 'Anleitung.pdf', mimeType: 'application/pdf', buffer: Buffer.concat([PDF, PDF]) })
+  await anna.press('Weiter zur Vorschau')
+  await anna.sees('Ersetzte Datei')
+  await submitAndApprove()
+  await clara.awaits(entry, 'Erinnerung per E-Mail.')
+
+  await anna.page.goto(entry)
+  await anna.press('Zurückrufen')
+  await anna.check('recall')
+  await anna.fill({ Grund: 'Fremde Termine sind einsehbar. Bitte abschalten.' })
+  await anna.press('Weiter zur Vorschau')
+  await anna.check('recall-preview', [320])
+  await submitAndApprove()
+  await clara.awaits('/new', 'Fremde Termine sind einsehbar.')
+}
+
+async function stop (entry) {
+  await clara.page.goto(entry)
+  await clara.press('Unsere Nutzung aktualisieren')
+  await clara.tick('Beendet', 'Technik')
+  await clara.press('Weiter zur Vorschau')
+  await clara.check('end-preview', [768])
+  await publish()
+  await anna.awaits(entry, 'beendet')
+}
+
+async function remainingTasks (entry) {
+  for (const [task, answer, approve] of [
+    ['Entwarnung geben', () => anna.fill({ Grund: 'Der Fehler ist behoben.' })],
+    ['Als aktuell bestätigen'],
+    ['Zurückziehen', () => anna.tick('Durch einen anderen Eintrag ersetzt'), 'Jetzt zurückziehen']
+  ]) {
+    await anna.page.goto(entry)
+    await anna.press(task)
+    await anna.check(task.replaceAll(' ', '-'), [320])
+    // The entry already has today's date, so confirming it would change nothing.
+    if (!answer) continue
+    await answer()
+    await anna.press('Weiter zur Vorschau')
+    await submitAndApprove(approve)
+  }
+  await bernd.press('Alle Vorschläge und Protokoll')
+  await bernd.sees('zurückgegeben von bernd', 'eingereicht von anna')
+  await bernd.check('log', [320])
+
+  await clara.press('Beitragen', 'Hilfe suchen')
+  await clara.fill({ Titel: 'Wohngeldantrag online', 'Was brauchen wir': 'Einen Antrag ohne Papier.' })
+  await clara.tick('Soziales und Integration', 'Beratung')
+  await clara.check('need', [1280])
+  await clara.press('Weiter zur Vorschau')
+  await publish()
+  await anna.awaits('/entries?q=Wohngeldantrag', 'Wohngeldantrag online')
+  await anna.press('Wohngeldantrag online', 'Hilfe anbieten')
+  await anna.fill({ Kurzbeschreibung: 'Wir zeigen gern, wie unser Antrag aufgebaut ist.' })
+  await anna.tick('Kostenfrei')
+  await anna.press('Entfernen')
+  await anna.fill({ 'Eintrag 1': 'Wohngeldantrag' })
+  await anna.press('Suchen: Eintrag')
+  await anna.check('answer', [768])
+  await anna.tick('Wohngeldantrag online (Hilfegesuch, Lüchow-Dannenberg)')
+  await anna.press('Weiter zur Vorschau')
+  await anna.sees('Wohngeldantrag online (Lüchow-Dannenberg)', 'zur Freigabe')
+
+  await clara.page.goto('/edit/use?q=Kfz-Meister')
+  await clara.press('Ein anderes Produkt eintragen')
+  await clara.fill({ Hersteller: 'Beispiel GmbH' })
+  await clara.check('product', [320])
+  await clara.press('Weiter zur Vorschau')
+  await publish()
+
+  await clara.press('Softwareliste hochladen')
+  await clara.check('table', [320])
+  const table = 'Name;Hersteller;Kosten jährlich\nAktenplan;Muster AG;2.400\nOhne Hersteller;;\n'
+  await clara.page.getByLabel('Tabelle').setInputFiles({ name: 'Software.csv', mimeType: 'text/csv', buffer: Buffer.from(table) })
+  await clara.press('Weiter zur Vorschau')
+  await clara.sees('Nicht übernommen', 'Ohne Hersteller', 'Neu: Aktenplan')
+  await clara.check('table-preview', [1280])
+  await publish()
+
+  const kinds = await clara.page.locator('[aria-labelledby=kinds] a').evaluateAll(links => links.map(link => link.pathname))
+  for (const [index, path] of [...kinds, '/edit/entries/county', '/edit/vouch'].entries()) {
+    await clara.page.goto(path)
+    await clara.check(path.split('/').at(-1), [WIDTHS[index % WIDTHS.length]])
+  }
+}
+
+try {
+  const entry = await offerSolution()
+  for (const chapter of [correct, adopt, releaseAndRecall, stop, remainingTasks]) await chapter(entry)
+} catch (error) {
+  problems.push(error.stack)
+  for (const clerk of [anna, bernd, clara]) problems.push(`${clerk.page.url()}\n${(await clerk.text()).slice(0, 1500)}`)
+}
+await browser.close()
+console.log([`${checked} pages checked`, ...problems].join('\n'))
+process.exit(problems.length > 0 ? 1 : 0)

@@ -1,0 +1,154 @@
+//! The pages below `/edit/`, on which signed-in staff propose and approve changes.
+//!
+//! A form is a list of schema fields (`layout`), rendered as `controls` by `form`. A posted form is
+//! read by `input` and stored by the [`Desk`] before it is validated. `preview` shows the result
+//! and takes the decision. `values` converts between form values and drafts.
+
+mod controls;
+mod description;
+mod editor;
+mod form;
+mod input;
+mod layout;
+mod overview;
+mod prefill;
+mod preview;
+mod references;
+mod searches;
+mod solution;
+mod values;
+mod wording;
+
+use askama::Template;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_entries::kind::Kind;
+
+use self::editor::Editor;
+pub use self::editor::Outcome;
+pub use self::values::{to_draft, to_values};
+use crate::desk::{Action, Desk, Rejection, Submission};
+use crate::exchange::{Request, Response, Settings, Source};
+use crate::links::{Link, mailto};
+use crate::ui::Ui;
+
+/// Answers a request for `/edit` or a path below it. `form` is the body of a POST. May block.
+///
+/// # Errors
+///
+/// Fails only if no page can be rendered, for example because the store is damaged.
+pub fn edit(
+    source: &dyn Source,
+    desk: &dyn Desk,
+    settings: &Settings,
+    request: &Request,
+    form: Option<&Submission>,
+) -> Result<Outcome, Failure> {
+    let ui = &Ui::new(source, settings, request)?;
+    let editor = &Editor { ui, desk };
+    let segments: Vec<&str> = ui.path.split('/').skip(2).collect();
+    let outcome = match form {
+        None => get(editor, &segments),
+        Some(form) => post(editor, &segments, form),
+    };
+    outcome.or_else(|failure| {
+        let text = match (failure.code(), segments.first()) {
+            (ErrorCode::NotFound, Some(&"proposals")) => ui.say("edit-gone"),
+            _ => wording::failure(ui, &failure),
+        };
+        message(ui, failure.http_status(), text).map(Outcome::Page)
+    })
+}
+
+/// Renders the page for a request that the node has rejected.
+///
+/// # Errors
+///
+/// Same as [`edit`].
+pub fn reject(
+    source: &dyn Source,
+    settings: &Settings,
+    request: &Request,
+    why: Rejection,
+) -> Result<Response, Failure> {
+    rejection(&Ui::new(source, settings, request)?, why)
+}
+
+fn get(editor: &Editor<'_>, segments: &[&str]) -> Result<Outcome, Failure> {
+    let reference = editor.ui.parameter("ref");
+    let new = |kind: Kind| Action::New {
+        kind: kind.name().to_owned(),
+    };
+    let action = match *segments {
+        [] => return overview::start(editor),
+        ["proposals"] => return overview::proposals(editor),
+        ["proposals", id] => return preview::page(editor, id, None),
+        ["proposals", id, "form"] => return form::stored(editor, id),
+        ["searches"] => return searches::page(editor),
+        ["new", kind] => new(layout::writable(kind).ok_or_else(not_found)?),
+        ["answer"] => new(Kind::SupportOffer),
+        ["use"] => match reference {
+            Some(reference) => solution::action(editor.ui, reference),
+            None => return solution::page(editor),
+        },
+        ["entries", slug, ref task @ ..] => {
+            let slug = slug.to_owned();
+            match task {
+                [] | ["release"] => Action::Change { slug },
+                ["confirm"] => Action::Confirm { slug },
+                ["recall"] => Action::Recall { slug },
+                ["all-clear"] => Action::AllClear { slug },
+                ["withdraw"] => Action::Withdraw { slug },
+                _ => return Err(not_found()),
+            }
+        }
+        ["vouch"] => Action::Vouch,
+        ["table"] => Action::Table,
+        _ => return Err(not_found()),
+    };
+    let is_release = matches!(segments, ["entries", _, "release"]);
+    form::blank(editor, &action, is_release)
+}
+
+fn post(editor: &Editor<'_>, segments: &[&str], form: &Submission) -> Result<Outcome, Failure> {
+    match *segments {
+        ["proposals", id] => preview::decide(editor, id, form),
+        ["proposals", id, "form"] => input::save(editor, id, form),
+        ["searches"] => searches::change(editor, form),
+        _ => rejection(editor.ui, Rejection::Method).map(Outcome::Page),
+    }
+}
+
+const fn not_found() -> Failure {
+    Failure::new(ErrorCode::NotFound)
+}
+
+fn rejection(ui: &Ui<'_>, why: Rejection) -> Result<Response, Failure> {
+    let (status, code) = match why {
+        Rejection::Login => (403, "login"),
+        Rejection::Role => (403, "role"),
+        Rejection::Link => (403, "link"),
+        Rejection::Host => (403, "host"),
+        Rejection::Origin => (403, "origin"),
+        Rejection::Body => (400, "body"),
+        Rejection::Size => (413, "size"),
+        Rejection::Method => (405, "method"),
+    };
+    message(ui, status, ui.say(&format!("edit-refused-{code}")))
+}
+
+#[derive(Template)]
+#[template(path = "edit/message.html")]
+struct Message<'a> {
+    ui: &'a Ui<'a>,
+    /// One paragraph per line.
+    text: String,
+    mailbox: Option<Link>,
+}
+
+fn message(ui: &Ui<'_>, status: u16, text: String) -> Result<Response, Failure> {
+    let mailbox = ui.feedback().map(|to| Link::new(&to, mailto(&to)));
+    Ok(Response {
+        status,
+        ..Response::html(&Message { ui, text, mailbox })?
+    })
+}

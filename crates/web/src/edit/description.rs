@@ -1,0 +1,180 @@
+//! Form values in words, and the difference between two versions of a field.
+
+use kreisnetz_api::i18n::{day, decimal_from_str};
+use kreisnetz_api::{Day, terminal};
+use kreisnetz_entries::lenient;
+use kreisnetz_entries::schema::{Field, Shape};
+use kreisnetz_present::wording::labels;
+use kreisnetz_present::wording::text::{capitalize, join_nonempty};
+
+use super::references;
+use super::values::{ORGANISATION, is_multiline, is_within, parts, rows};
+use super::wording::Wording;
+use crate::desk::Values;
+
+/// Number of unchanged words that are shown on either side of a change.
+const CONTEXT_WORDS: usize = 16;
+
+#[derive(Clone, Copy)]
+pub(super) struct Description<'a> {
+    pub(super) wording: Wording<'a>,
+    pub(super) values: &'a Values,
+}
+
+/// The change to one field.
+pub(super) struct Difference {
+    pub(super) label: String,
+    pub(super) before: Excerpt,
+    pub(super) after: Excerpt,
+}
+
+/// A text whose middle part differs from the other version.
+pub(super) struct Excerpt {
+    pub(super) start: String,
+    pub(super) changed: String,
+    pub(super) end: String,
+}
+
+impl Excerpt {
+    pub(super) const fn is_empty(&self) -> bool {
+        self.start.is_empty() && self.changed.is_empty() && self.end.is_empty()
+    }
+}
+
+impl Description<'_> {
+    /// Describes a top-level field. Returns no lines if it has no value.
+    pub(super) fn lines(&self, field: &Field) -> Vec<String> {
+        self.describe(field.name, &field.shape)
+    }
+
+    /// Compares a top-level field with its later version. Returns `None` if they are equal.
+    pub(super) fn difference(&self, after: &Self, field: &Field) -> Option<Difference> {
+        let raw = [self, after].map(|version| {
+            let values = version.values.iter();
+            Vec::from_iter(values.filter(|(name, _)| is_within(name, field.name)))
+        });
+        if raw[0] == raw[1] {
+            return None;
+        }
+        let mut texts = [self, after].map(|version| version.lines(field).join("\n"));
+        // Different values can read the same, for example two entries with one title.
+        if texts[0] == texts[1] {
+            texts = raw.map(|values| {
+                join_nonempty(values.iter().map(|(_, text)| terminal::line(text)), "\n")
+            });
+        }
+        let [before, after] = excerpts(&texts);
+        Some(Difference {
+            label: self.wording.label(field.name, field),
+            before,
+            after,
+        })
+    }
+
+    fn describe(&self, name: &str, shape: &Shape) -> Vec<String> {
+        let tag = self.wording.ui.language.tag();
+        match shape {
+            Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. } => {
+                let texts = parts(self.values, name).flat_map(|(tag, text)| {
+                    let text = match tag {
+                        "de" => text.to_owned(),
+                        _ => format!("{}: {text}", self.wording.language_name(tag)),
+                    };
+                    Vec::from_iter(text.lines().map(terminal::line))
+                });
+                texts.collect()
+            }
+            Shape::DateOf(terms) | Shape::ScoreOf(terms) => {
+                let part = match shape {
+                    Shape::DateOf(_) => Shape::PastDate,
+                    _ => super::values::SCORE,
+                };
+                let lines = terms.terms.iter().filter_map(|term| {
+                    let text = self.scalar(&format!("{name}.{}", term.value), &part)?;
+                    Some(format!("{}: {text}", capitalize(term.label(tag))))
+                });
+                lines.collect()
+            }
+            Shape::Org => {
+                Vec::from_iter(ORGANISATION.iter().filter_map(|field| {
+                    self.scalar(&format!("{name}.{}", field.name), &field.shape)
+                }))
+            }
+            Shape::Table(fields) => self.table(name, fields),
+            Shape::List { element, .. } if is_multiline(name, element) => {
+                let lines = self
+                    .values
+                    .get(name)
+                    .map(|text| text.lines().map(terminal::line));
+                Vec::from_iter(lines.map(|lines| join_nonempty(lines, "; ")))
+            }
+            Shape::List { element, .. } => {
+                let items = rows(self.values, name).into_iter();
+                let items = items.map(|row| self.describe(&format!("{name}[{row}]"), element));
+                let items: Vec<String> = items.map(|lines| lines.join(" · ")).collect();
+                match element {
+                    Shape::Term(_) | Shape::Land | Shape::Line { .. } if !items.is_empty() => {
+                        vec![items.join("; ")]
+                    }
+                    _ => items,
+                }
+            }
+            _ => Vec::from_iter(self.scalar(name, shape)),
+        }
+    }
+
+    fn table(&self, table: &str, fields: &[Field]) -> Vec<String> {
+        let lines = fields.iter().filter_map(|field| {
+            let name = format!("{table}.{}", field.name);
+            let text = match field.name {
+                // `describe` would replace the ID of a goal with its title.
+                "id" => terminal::line(self.values.get(&name)?),
+                _ => self.describe(&name, &field.shape).join("; "),
+            };
+            (!text.is_empty()).then(|| self.wording.labelled(&name, field, &text))
+        });
+        lines.collect()
+    }
+
+    fn scalar(&self, name: &str, shape: &Shape) -> Option<String> {
+        let (ui, value) = (self.wording.ui, self.values.get(name)?);
+        let formatted = match shape {
+            Shape::Digest | Shape::Signature => return None,
+            Shape::Euro => lenient::cents(value).map(|cents| labels::euros(ui.language, cents)),
+            Shape::Decimal => Some(decimal_from_str(ui.language, &value.replace(',', "."))),
+            Shape::Date | Shape::PastDate => {
+                value.parse::<Day>().ok().map(|date| day(ui.language, date))
+            }
+            Shape::Ref(_) | Shape::RefOrUrl(_) => references::describe(ui, value),
+            Shape::Slug => rows(self.values, "goals")
+                .into_iter()
+                .find(|row| self.values.get(&format!("goals[{row}].id")) == Some(value))
+                .and_then(|row| self.values.get(&format!("goals[{row}].title.de")).cloned()),
+            _ => Some(self.wording.choice(name, shape, value)),
+        };
+        Some(terminal::line(formatted.as_ref().unwrap_or(value)))
+    }
+}
+
+/// Splits two texts at the first and the last word in which they differ.
+fn excerpts(texts: &[String; 2]) -> [Excerpt; 2] {
+    let [before, after] =
+        (texts.each_ref()).map(|text| Vec::from_iter(text.split_inclusive([' ', '\n'])));
+    let is_same = |(a, b): &(&&str, &&str)| a == b;
+    let head = before.iter().zip(&after).take_while(is_same).count();
+    let rests = before[head..].iter().rev().zip(after[head..].iter().rev());
+    let tail = rests.take_while(is_same).count();
+    [before, after].map(|words| {
+        let end = words.len() - tail;
+        let (from, to) = (
+            head.saturating_sub(CONTEXT_WORDS),
+            end + tail.min(CONTEXT_WORDS),
+        );
+        let ellipsis = |is_cut| if is_cut { "… " } else { "" };
+        Excerpt {
+            start: ellipsis(from > 0).to_owned() + &words[from..head].concat(),
+            changed: words[head..end].concat(),
+            end: words[end..to].concat() + ellipsis(to < words.len()),
+        }
+    })
+}

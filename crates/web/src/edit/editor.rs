@@ -1,0 +1,83 @@
+//! The context of a request below `/edit/`.
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::terminal;
+
+use crate::desk::{Action, Desk, Summary};
+use crate::exchange::Response;
+use crate::links::{Link, encode_segments};
+use crate::ui::Ui;
+
+/// The response to a request below `/edit/`.
+#[derive(Clone, Debug)]
+pub enum Outcome {
+    Page(Response),
+    /// A redirect to this URL. After a POST, it keeps a reload from sending the form again.
+    SeeOther(String),
+}
+
+impl Outcome {
+    pub(super) fn html(status: u16, page: &impl askama::Template) -> Result<Self, Failure> {
+        Ok(Self::Page(Response {
+            status,
+            ..Response::html(page)?
+        }))
+    }
+}
+
+pub(super) struct Editor<'a> {
+    pub(super) ui: &'a Ui<'a>,
+    pub(super) desk: &'a dyn Desk,
+}
+
+impl Editor<'_> {
+    pub(super) fn user_name(&self) -> String {
+        terminal::line(&self.desk.user().name)
+    }
+
+    /// Whether the URL of a proposal selects the short form for a release.
+    pub(super) fn is_release(&self) -> bool {
+        self.ui.parameter("view") == Some("release")
+    }
+
+    pub(super) fn preview_href(&self, id: &str, is_release: bool) -> String {
+        let path = format!("/edit/proposals/{}", encode_segments(id));
+        self.ui.href(&path, [view(is_release)])
+    }
+
+    pub(super) fn form_href(&self, id: &str, is_release: bool, more: &[(&str, &str)]) -> String {
+        let path = format!("/edit/proposals/{}/form", encode_segments(id));
+        let parameters = more.iter().copied().chain([view(is_release)]);
+        self.ui.href(&path, parameters)
+    }
+
+    /// Returns `county/slug` of the published entry that `action` is about.
+    pub(super) fn subject(&self, action: &Action) -> Option<String> {
+        match action {
+            Action::Use { reference } => Some(reference.clone()),
+            Action::Change { slug }
+            | Action::Confirm { slug }
+            | Action::Recall { slug }
+            | Action::AllClear { slug }
+            | Action::Withdraw { slug } => {
+                Some(format!("{}/{slug}", self.ui.overview.own.as_ref()?.slug))
+            }
+            Action::New { .. } | Action::Vouch | Action::Table => None,
+        }
+    }
+
+    pub(super) fn subject_link(&self, action: &Action) -> Option<Link> {
+        self.ui.entry_link(&self.subject(action)?)
+    }
+
+    /// Returns the comment of the approver who returned the proposal, as a sentence.
+    pub(super) fn comment(&self, summary: &Summary) -> Option<String> {
+        let comment = summary.comment.as_ref()?;
+        let args = kreisnetz_api::args!["user" => &comment.user, "text" => &comment.text];
+        Some(self.ui.text("edit-comment", &args))
+    }
+}
+
+const fn view(is_release: bool) -> (&'static str, &'static str) {
+    ("view", if is_release { "release" } else { "" })
+}

@@ -1,0 +1,289 @@
+//! The page with a form, its errors and its conflicts.
+
+use askama::Template;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{ProblemLevel, ShowData};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_present::wording::text::line;
+
+use super::controls::{Builder, Control, Widget};
+use super::description::Description;
+use super::editor::{Editor, Outcome};
+use super::layout::{Layout, writable};
+use super::values::{draft_fields, is_within};
+use super::wording::{self, Wording};
+use super::{prefill, references};
+use crate::desk::{Action, Preview, Proposal, field_of};
+use crate::links::Link;
+use crate::table::Detail;
+use crate::ui::Ui;
+
+/// A message about one input, or about the whole form if `key` is empty.
+pub(super) struct Mistake {
+    pub(super) key: String,
+    pub(super) text: String,
+}
+
+#[derive(Template)]
+#[template(path = "edit/form.html")]
+struct Page<'a> {
+    ui: &'a Ui<'a>,
+    user: String,
+    title: String,
+    intro: Option<String>,
+    subject: Option<Link>,
+    /// Links to related tasks and proposals, each introduced by its note.
+    pointers: Vec<Link>,
+    comment: Option<String>,
+    is_stored_now: bool,
+    errors_title: String,
+    /// The note of each link is the label of its control.
+    errors: Vec<Link>,
+    conflicts: Vec<Detail>,
+    target: String,
+    hidden: Vec<(String, String)>,
+    first: Vec<Control>,
+    more: Vec<Control>,
+    is_more_open: bool,
+    has_upload: bool,
+    /// Target of the button that discards a stored proposal.
+    discard: Option<String>,
+}
+
+/// Renders the form for a proposal that is not stored yet.
+pub(super) fn blank(
+    editor: &Editor<'_>,
+    action: &Action,
+    is_release: bool,
+) -> Result<Outcome, Failure> {
+    let ui = editor.ui;
+    let mut proposal = editor.desk.start(action)?;
+    let kind = writable(&proposal.summary.kind);
+    let is_release = is_release && kind == Some(Kind::Asset);
+    match (&proposal.summary.action, kind) {
+        (Action::New { .. }, Some(kind)) => prefill::new_entry(ui, kind, &mut proposal.values),
+        (Action::Change { .. }, Some(Kind::Adoption)) => {
+            if let Some(about) = proposal.values.get("about") {
+                let about = about.split('@').next().unwrap_or_default();
+                return Ok(Outcome::SeeOther(ui.href("/edit/use", [("ref", about)])));
+            }
+        }
+        _ if is_release => prefill::release(ui, &mut proposal.values),
+        _ => {}
+    }
+    page(editor, &proposal, is_release, &[], 200)
+}
+
+pub(super) fn stored(editor: &Editor<'_>, id: &str) -> Result<Outcome, Failure> {
+    let proposal = editor.desk.load(id)?;
+    page(editor, &proposal, editor.is_release(), &[], 200)
+}
+
+/// Returns the errors that keep a proposal from being published.
+pub(super) fn mistakes(ui: &Ui<'_>, preview: &Preview) -> Vec<Mistake> {
+    let errors = preview.problems.iter();
+    let errors = errors.filter(|problem| problem.level == ProblemLevel::Error);
+    let errors = errors.map(|problem| Mistake {
+        key: problem.key.clone().unwrap_or_default(),
+        text: wording::problem(ui, problem),
+    });
+    let failure = preview.failure.iter().map(|(key, failure)| Mistake {
+        key: key.clone().unwrap_or_default(),
+        text: wording::failure(ui, failure),
+    });
+    errors.chain(failure).collect()
+}
+
+pub(super) fn page(
+    editor: &Editor<'_>,
+    proposal: &Proposal,
+    is_release: bool,
+    mistakes: &[Mistake],
+    status: u16,
+) -> Result<Outcome, Failure> {
+    let (ui, summary) = (editor.ui, &proposal.summary);
+    let action = &summary.action;
+    let (mut layout, is_release) = layout(proposal, is_release, mistakes)?;
+    let fields = layout.names();
+    let subject = editor.subject(action);
+    let subject = subject.filter(|it| ui.source.title(it, ui.language).is_some());
+    let subject = subject.and_then(|it| Some(ui.show(&it).ok()?.data));
+    let (has_version, is_recalled) = subject.as_ref().map_or((false, false), |data| {
+        (data.entry.version.is_some(), is_recalled(data))
+    });
+    layout.first.retain(|field| match field.name {
+        "update" => has_version && proposal.slug.is_some(),
+        "despite_recall" => is_recalled || mistakes.iter().any(|it| it.key == field.name),
+        _ => true,
+    });
+
+    let published = proposal.slug.as_ref();
+    let published = published.and_then(|_| editor.desk.start(action).ok());
+    let published = published.map(|it| it.values).unwrap_or_default();
+    let wording = Wording {
+        ui,
+        form: layout.form,
+    };
+    let mut builder = Builder::new(wording, proposal, &published);
+    let mut first = builder.section(&layout.first, true);
+    let mut more = builder.section(&layout.more, false);
+    let mut hidden = builder.hidden(&fields);
+    let own = [
+        (
+            "_action",
+            serde_json::to_string(action).map_err(Failure::internal)?,
+        ),
+        ("_kind", summary.kind.clone()),
+        ("_seen", proposal.seen.clone()),
+        ("_stage", previous_stage(proposal)),
+    ];
+    hidden.extend(own.map(|(name, value)| (name.to_owned(), value)));
+
+    let mut controls: Vec<&mut Control> = first.iter_mut().chain(&mut more).collect();
+    let errors = assign(ui, &mut controls, mistakes);
+    let focus = ui.parameter("at").filter(|_| errors.is_empty());
+    if let Some(control) = (controls.iter_mut()).find(|it| Some(it.key.as_str()) == focus) {
+        control.has_focus = true;
+    }
+    let id = &summary.id;
+    let page = Page {
+        ui,
+        user: editor.user_name(),
+        title: wording::title(ui, action, is_release),
+        intro: wording::intro(ui, action, is_release),
+        subject: subject.as_ref().map(|data| subject_link(ui, data)),
+        pointers: pointers(editor, proposal, is_recalled),
+        comment: editor.comment(summary),
+        is_stored_now: ui.parameter("saved").is_some(),
+        errors_title: match status {
+            200 | 422 => ui.fill("edit-mistakes", errors.len()),
+            _ => ui.say("edit-unsaved"),
+        },
+        errors,
+        conflicts: conflicts(wording, proposal, &layout),
+        target: editor.form_href(id, is_release, &[]),
+        hidden,
+        is_more_open: (more.iter()).any(|it| it.has_focus || !it.error.is_empty()),
+        has_upload: first.iter().any(|it| it.widget == Widget::Upload),
+        first,
+        more,
+        discard: proposal.is_saved.then(|| editor.preview_href(id, false)),
+    };
+    Outcome::html(status, &page)
+}
+
+/// Returns the layout, and whether it is that of a release. The full form is used if the short one
+/// lacks a field that needs attention.
+fn layout(
+    proposal: &Proposal,
+    is_release: bool,
+    mistakes: &[Mistake],
+) -> Result<(Layout, bool), Failure> {
+    let layout = |is_release| {
+        Layout::new(&proposal.summary.action, &proposal.summary.kind, is_release)
+            .ok_or_else(|| Failure::new(ErrorCode::NotFound))
+    };
+    let names = layout(is_release)?.names();
+    let keys = mistakes.iter().map(|mistake| field_of(&mistake.key));
+    let mut keys = keys.chain(proposal.conflicts.iter().map(|it| it.field.as_str()));
+    let is_release =
+        is_release && keys.all(|key| key.is_empty() || key.starts_with('_') || names.contains(key));
+    Ok((layout(is_release)?, is_release))
+}
+
+/// Returns the stage whose dates are in the form. A new adoption has none.
+fn previous_stage(proposal: &Proposal) -> String {
+    let is_known = proposal.is_saved || proposal.slug.is_some();
+    let stage = proposal.values.get("stage").filter(|_| is_known);
+    stage.cloned().unwrap_or_default()
+}
+
+fn is_recalled(data: &ShowData) -> bool {
+    let mut recalls = data.recalls.iter();
+    data.entry.recalled || recalls.any(|recall| recall.all_clear.is_none() && !recall.unverified)
+}
+
+fn subject_link(ui: &Ui<'_>, data: &ShowData) -> Link {
+    let entry = &data.entry;
+    let text = references::describe(ui, &entry.reference).unwrap_or_else(|| line(&entry.title));
+    let version = (entry.version.as_ref()).map(|version| ui.fill("edit-version", version));
+    Link::new(text, ui.entry_href(&entry.reference)).note(version.unwrap_or_default())
+}
+
+fn pointers(editor: &Editor<'_>, proposal: &Proposal, is_recalled: bool) -> Vec<Link> {
+    let (ui, action) = (editor.ui, &proposal.summary.action);
+    let pointer = |key: &str, href| {
+        let note = ui.say(&format!("edit-pointer-{key}"));
+        Link::new(ui.say(&format!("edit-pointer-{key}-link")), href).note(note)
+    };
+    let mut pointers = Vec::new();
+    if proposal.is_saved {
+        return pointers;
+    }
+    match action {
+        Action::New { kind } if kind == Kind::Asset.name() => {
+            pointers.push(pointer("service", ui.to("/edit/new/service")));
+        }
+        Action::Recall { slug } if is_recalled => {
+            let href = ui.to(&format!("/edit/entries/{slug}/all-clear"));
+            pointers.push(pointer("all-clear", href));
+        }
+        _ => {}
+    }
+    if editor.subject(action).is_some() {
+        let mut open = editor.desk.list().unwrap_or_default().into_iter();
+        if let Some(other) = open.find(|other| other.action == *action) {
+            pointers.push(pointer("open", editor.preview_href(&other.id, false)));
+        }
+    }
+    pointers
+}
+
+/// Attaches each mistake to the innermost control that contains its key. Returns the links for the
+/// summary, in the order of the form.
+fn assign(ui: &Ui<'_>, controls: &mut [&mut Control], mistakes: &[Mistake]) -> Vec<Link> {
+    let mut links = Vec::new();
+    for mistake in mistakes {
+        let is_visible = |control: &Control| !control.label.is_empty() && !control.key.is_empty();
+        let innermost = (controls.iter_mut())
+            .filter(|control| is_visible(control) && is_within(&mistake.key, &control.key))
+            .max_by_key(|control| control.key.len());
+        match innermost {
+            Some(control) if control.error.contains(&mistake.text) => {}
+            Some(control) => {
+                let error = format!("{} {}", control.error, mistake.text);
+                control.error = error.trim().to_owned();
+            }
+            None => links.push(Link::new(&mistake.text, String::new())),
+        }
+    }
+    let invalid = controls.iter().filter(|control| !control.error.is_empty());
+    links.extend(invalid.map(|control| {
+        let label = ui.fill("edit-error-label", &control.full_label);
+        Link::new(&control.error, format!("#{}", control.id())).note(label)
+    }));
+    links
+}
+
+/// Describes the other version of each field that two people changed.
+fn conflicts(wording: Wording<'_>, proposal: &Proposal, layout: &Layout) -> Vec<Detail> {
+    let mut fields = [layout.first.as_slice(), layout.more.as_slice()].concat();
+    fields.extend(
+        writable(&proposal.summary.kind)
+            .map(draft_fields)
+            .unwrap_or_default(),
+    );
+    let conflicts = proposal.conflicts.iter().filter_map(|conflict| {
+        let field = fields.iter().find(|field| field.name == conflict.field)?;
+        let theirs = Description {
+            wording,
+            values: &conflict.theirs,
+        };
+        let mut lines = theirs.lines(field);
+        if lines.is_empty() {
+            lines.push(wording.ui.say("edit-nothing"));
+        }
+        Some(Detail::new(wording.label(field.name, field), lines))
+    });
+    conflicts.collect()
+}

@@ -1,0 +1,246 @@
+//! Reads a posted form, stores it, and performs the operation of the pressed button.
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::lenient;
+use kreisnetz_entries::reference::from_page_url;
+use kreisnetz_entries::text::{is_forbidden, shorten};
+use kreisnetz_entries::vocabulary::STAGE;
+
+use super::controls::PICK;
+use super::editor::{Editor, Outcome};
+use super::form::{self, Mistake};
+use super::layout::Layout;
+use super::values::{is_within, next_row, renumber, rows};
+use super::wording;
+use crate::desk::{Action, Edit, Proposal, State, Submission, Summary, Values, field_of};
+use crate::ui::Ui;
+
+/// Maximum length of an input name. The longest real one has about half as many bytes.
+const NAME_BYTES_MAX: usize = 64;
+/// Maximum length of a title inside a generated summary.
+const QUOTED_TITLE_MAX: usize = 100;
+
+/// Returns the first text field with this name, or an empty string.
+pub(super) fn text<'f>(form: &'f Submission, name: &str) -> &'f str {
+    let found = form.fields.iter().find(|(key, _)| key == name);
+    found.map_or("", |(_, value)| value)
+}
+
+pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<Outcome, Failure> {
+    let (ui, is_release) = (editor.ui, editor.is_release());
+    let usage = || Failure::new(ErrorCode::Usage);
+    let action: Action = serde_json::from_str(text(form, "_action")).map_err(|_| usage())?;
+    let kind = text(form, "_kind");
+    let layout = Layout::new(&action, kind, is_release).ok_or_else(usage)?;
+    let operation = text(form, "_op");
+    let (verb, target) = operation.split_once(':').unwrap_or((operation, ""));
+
+    let fields = layout.names();
+    let mut values = read(form);
+    values.retain(|name, _| fields.contains(field_of(name)));
+    if verb == "remove" {
+        values.retain(|name, _| !is_within(name, target));
+    }
+    drop_empty_rows(&mut values);
+    let mut values = renumber(&values);
+    let mut mistakes = attach(ui, &action, form, &mut values);
+    let mut edit = Edit {
+        id: id.to_owned(),
+        action,
+        seen: text(form, "_seen").to_owned(),
+        fields,
+        values,
+    };
+    if layout.form == Kind::Adoption.name() {
+        date_stage(ui, text(form, "_stage"), &mut edit);
+    } else if layout.form == Kind::SupportRequest.name() && verb == "preview" {
+        summarise_request(&mut edit.values);
+    }
+
+    let proposal = match editor.desk.save(&edit) {
+        Ok(proposal) => proposal,
+        Err(failure) => return unsaved(editor, edit, kind, &failure),
+    };
+    if is_release && verb == "preview" && !proposal.values.contains_key("version") {
+        mistakes.push(Mistake {
+            key: "version".to_owned(),
+            text: ui.say("edit-problem-missing"),
+        });
+    }
+    if !mistakes.is_empty() {
+        return form::page(editor, &proposal, is_release, &mistakes, 422);
+    }
+    let id = &proposal.summary.id;
+    let back = |parameters: &[(&str, &str)]| editor.form_href(id, is_release, parameters);
+    Ok(Outcome::SeeOther(match verb {
+        "add" => {
+            let row = format!("{target}[{}]", next_row(&proposal.values, target));
+            back(&[("add", target), ("at", row.as_str())])
+        }
+        "find" => back(&[("find", target), ("at", target)]),
+        "remove" | "upload" => back(&[("at", field_of(target))]),
+        "save" => back(&[("saved", "1")]),
+        _ => editor.preview_href(id, is_release),
+    }))
+}
+
+/// Returns the non-empty text fields without invisible characters, which word processors insert.
+fn read(form: &Submission) -> Values {
+    let is_plain = |name: &str| {
+        let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"_-.[]".contains(&byte);
+        name.len() <= NAME_BYTES_MAX && name.bytes().all(is_allowed)
+    };
+    let mut values = Values::new();
+    let typed = (form.fields.iter()).map(|(name, value)| (name.as_str(), value));
+    let picked =
+        (form.fields.iter()).filter_map(|(name, value)| Some((name.strip_prefix(PICK)?, value)));
+    for (name, value) in typed.chain(picked).filter(|(name, _)| is_plain(name)) {
+        let mut value = value.replace('\t', " ");
+        value.retain(|c| c == '\n' || !is_forbidden(c) && c != char::REPLACEMENT_CHARACTER);
+        let value = value.trim();
+        if !value.is_empty() {
+            values.insert(name.to_owned(), value.to_owned());
+        }
+    }
+    // The address of an entry's page is accepted in place of its title.
+    for (_, name) in form.fields.iter().filter(|(key, _)| key == "_search") {
+        if let Some(value) = values.get_mut(name)
+            && let Some(reference) = from_page_url(value)
+        {
+            *value = reference;
+        }
+    }
+    values
+}
+
+/// Removes rows that contain nothing but the id or the year that the form filled in.
+fn drop_empty_rows(values: &mut Values) {
+    let presets = values.keys().filter(|name| {
+        let Some((row, "id" | "year")) = name.rsplit_once('.') else {
+            return false;
+        };
+        row.ends_with(']') && super::values::parts(values, row).nth(1).is_none()
+    });
+    for name in presets.cloned().collect::<Vec<_>>() {
+        values.remove(&name);
+    }
+}
+
+/// Names the stored uploads in the values. Returns a mistake for each refused one.
+fn attach(ui: &Ui<'_>, action: &Action, form: &Submission, values: &mut Values) -> Vec<Mistake> {
+    let is_table = *action == Action::Table;
+    let mut mistakes = Vec::new();
+    for upload in &form.uploads {
+        let value = |row: u16, part: &str| values.get(&format!("files[{row}].{part}"));
+        let files = rows(values, "files");
+        if let Some(refusal) = &upload.refusal {
+            let args = args!["name" => &upload.name, "why" => wording::failure(ui, refusal)];
+            mistakes.push(Mistake {
+                key: if is_table { "table" } else { "_upload" }.to_owned(),
+                text: ui.text("edit-upload-refused", &args),
+            });
+        } else if is_table {
+            values.insert("table".to_owned(), upload.name.clone());
+        } else if !(files.iter()).any(|row| value(*row, "path") == Some(&upload.name)) {
+            let has_main =
+                (files.iter()).any(|row| value(*row, "role").is_some_and(|it| it == "main"));
+            let row = next_row(values, "files");
+            values.insert(format!("files[{row}].path"), upload.name.clone());
+            let role = guess_role(&upload.name, has_main);
+            values.insert(format!("files[{row}].role"), role.to_owned());
+        }
+    }
+    mistakes
+}
+
+fn guess_role(name: &str, has_main: bool) -> &'static str {
+    let name = name.to_lowercase();
+    let is_image = crate::pictures::has_picture_extension(&name);
+    let is_licence = ["licen", "lizenz"]
+        .iter()
+        .any(|start| name.starts_with(start));
+    match (is_image, is_licence) {
+        (true, _) if name.contains("logo") => "logo",
+        (true, _) => "screenshot",
+        (false, true) => "licence",
+        (false, false) if has_main => "documentation",
+        (false, false) => "main",
+    }
+}
+
+/// Turns the answer to "since when" into the date of the chosen stage, and removes the dates that
+/// contradict it. Changes nothing if neither the stage nor that answer has changed.
+fn date_stage(ui: &Ui<'_>, previous: &str, edit: &mut Edit) {
+    let values = &mut edit.values;
+    let Some(stage) = values.get("stage").and_then(|stage| STAGE.term(stage)) else {
+        return;
+    };
+    let (stage, today) = (stage.value, ui.now.day().date());
+    let since = values.remove("since");
+    if since.is_none() && stage == previous {
+        return;
+    }
+    let is_named = matches!(edit.action, Action::Use { .. });
+    let key = format!("dates.{stage}");
+    // Nobody has stated when the use of a product began, so no date is claimed for it.
+    let is_dated_today = (is_named || !previous.is_empty()) && !values.contains_key(&key);
+    if let Some(since) = since.or_else(|| is_dated_today.then(|| today.to_string())) {
+        let parsed = lenient::date(&since).map(|date| date.to_string());
+        values.insert(key.clone(), parsed.unwrap_or(since));
+    }
+    let start = values.get(&key).and_then(|date| lenient::date(date));
+    let mut is_later = false;
+    for other in STAGE.values() {
+        let key = format!("dates.{other}");
+        let date = values.get(&key).and_then(|date| lenient::date(date));
+        if is_later || start.is_some() && date > start {
+            values.remove(&key);
+        }
+        is_later |= other == stage;
+    }
+}
+
+/// Gives a request a summary if its author wrote none.
+fn summarise_request(values: &mut Values) {
+    if let Some(title) = values.get("title.de") {
+        let args = args!["title" => shorten(title, QUOTED_TITLE_MAX)];
+        let summary = Language::German.text("edit-request-summary", &args);
+        values.entry("summary.de".to_owned()).or_insert(summary);
+    }
+}
+
+/// Shows the posted values again, so that they survive a failure to store them.
+fn unsaved(
+    editor: &Editor<'_>,
+    edit: Edit,
+    kind: &str,
+    failure: &Failure,
+) -> Result<Outcome, Failure> {
+    let ui = editor.ui;
+    let proposal = Proposal {
+        summary: Summary {
+            id: edit.id,
+            action: edit.action,
+            kind: kind.to_owned(),
+            title: String::new(),
+            editors: Vec::new(),
+            state: State::InProgress,
+            changed: ui.now,
+            comment: None,
+        },
+        is_saved: false,
+        slug: None,
+        values: edit.values,
+        seen: edit.seen,
+        files: Vec::new(),
+        conflicts: Vec::new(),
+    };
+    let mistakes = [Mistake {
+        key: String::new(),
+        text: ui.fill("edit-unsaved-text", wording::failure(ui, failure)),
+    }];
+    let status = failure.http_status();
+    form::page(editor, &proposal, editor.is_release(), &mistakes, status)
+}

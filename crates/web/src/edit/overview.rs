@@ -1,0 +1,187 @@
+//! The start page of editing, the list of proposals and the log.
+
+use askama::Template;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::instant;
+use kreisnetz_api::{PublisherKind, terminal};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema;
+use kreisnetz_identity::Class;
+use kreisnetz_present::wording::text::capitalize;
+
+use super::editor::{Editor, Outcome};
+use super::layout::writable;
+use super::wording;
+use crate::desk::{LogEvent, LogRecord, State, Summary};
+use crate::links::Link;
+use crate::table::{Cell, Row, Table};
+use crate::ui::Ui;
+
+/// Maximum number of proposals on the start page.
+const LISTED_MAX: usize = 20;
+const RESULTS: [&str; 4] = ["published", "submitted", "returned", "discarded"];
+
+#[derive(Template)]
+#[template(path = "edit/start.html")]
+struct Start<'a> {
+    ui: &'a Ui<'a>,
+    user: String,
+    /// The result of the last decision.
+    done: Option<String>,
+    published: Vec<Link>,
+    /// The three main tasks, each explained by its note.
+    tasks: Vec<Link>,
+    proposals: Table,
+    others: Vec<Link>,
+    kinds: Vec<Link>,
+}
+
+#[derive(Template)]
+#[template(path = "edit/proposals.html")]
+struct Proposals<'a> {
+    ui: &'a Ui<'a>,
+    proposals: Table,
+    log: Option<Table>,
+}
+
+pub(super) fn start(editor: &Editor<'_>) -> Result<Outcome, Failure> {
+    let (ui, user) = (editor.ui, editor.desk.user());
+    let class = match ui.overview.own.as_ref().map(|own| own.kind) {
+        Some(PublisherKind::Partner) => Class::Partner,
+        Some(PublisherKind::Municipality) => Class::Municipality,
+        Some(PublisherKind::County) | None => Class::County,
+    };
+    let may_write = |kind: Kind| schema::of(kind).writers.contains(&class);
+    let tasks = [
+        (Kind::Asset, "solution", "/edit/new/asset"),
+        (Kind::Adoption, "use", "/edit/use"),
+        (Kind::SupportRequest, "need", "/edit/new/support-request"),
+    ];
+    let kinds = Kind::ALL.iter().copied().filter(|kind| {
+        let is_listed = tasks.iter().any(|(listed, ..)| listed == kind);
+        may_write(*kind) && !is_listed && !schema::of(*kind).singleton
+    });
+    let kinds = kinds.filter_map(|kind| writable(kind.name())).map(|kind| {
+        let href = ui.to(&format!("/edit/new/{}", kind.name()));
+        Link::new(capitalize(kind.label(ui.language.tag())), href)
+    });
+    let others = [
+        (true, "edit-ours", "/ours"),
+        (may_write(Kind::Adoption), "edit-title-table", "/edit/table"),
+        (true, "edit-profile", "/edit/entries/county"),
+        (class == Class::County, "edit-title-vouch", "/edit/vouch"),
+        (true, "edit-proposals", "/edit/proposals"),
+        (ui.can_save_searches(), "searches-title", "/edit/searches"),
+    ];
+    let others = others.into_iter().filter(|(is_offered, ..)| *is_offered);
+
+    let mut proposals = editor.desk.list()?;
+    let is_waiting = |it: &Summary| user.is_approver && it.state == State::Submitted;
+    proposals.retain(|it| is_waiting(it) || it.editors.contains(&user.name));
+    proposals.sort_by_key(|it| !is_waiting(it));
+    proposals.truncate(LISTED_MAX);
+    let done = ui.parameter("done").filter(|done| RESULTS.contains(done));
+    let published = ui.all("ref").into_iter();
+    let page = Start {
+        ui,
+        user: editor.user_name(),
+        done: done.map(|done| ui.say(&format!("edit-done-{done}"))),
+        published: published
+            .filter_map(|entry| published_link(ui, &entry))
+            .collect(),
+        tasks: (tasks.iter().filter(|(kind, ..)| may_write(*kind)))
+            .map(|(_, task, path)| {
+                let note = ui.say(&format!("edit-task-{task}-text"));
+                Link::new(ui.say(&format!("edit-task-{task}")), ui.to(path)).note(note)
+            })
+            .collect(),
+        proposals: proposal_table(editor, &proposals),
+        others: Vec::from_iter(others.map(|(_, key, path)| Link::new(ui.say(key), ui.to(path)))),
+        kinds: kinds.collect(),
+    };
+    Outcome::html(200, &page)
+}
+
+/// Links to a published entry. A recall is shown on the page of the recalled entry.
+fn published_link(ui: &Ui<'_>, reference: &str) -> Option<Link> {
+    let link = ui.entry_link(reference)?;
+    let data = ui.show(reference).ok()?.data;
+    match data.entry.kind.parse::<Kind>() {
+        Ok(Kind::Recall) => ui.entry_link(data.body.get("about")?["ref"].as_str()?),
+        Ok(Kind::Vouch) => None,
+        _ => Some(link),
+    }
+}
+
+pub(super) fn proposals(editor: &Editor<'_>) -> Result<Outcome, Failure> {
+    let (ui, desk) = (editor.ui, editor.desk);
+    let log = desk.user().is_approver.then(|| desk.log()).transpose()?;
+    let page = Proposals {
+        ui,
+        proposals: proposal_table(editor, &desk.list()?),
+        log: log.map(|records| log_table(ui, &records)),
+    };
+    Outcome::html(200, &page)
+}
+
+pub(super) fn state(ui: &Ui<'_>, state: &State) -> String {
+    ui.say(match state {
+        State::InProgress => "edit-state-in-progress",
+        State::Submitted => "edit-state-submitted",
+        State::Returned => "edit-state-returned",
+    })
+}
+
+fn subject_cell(ui: &Ui<'_>, summary: &Summary) -> Cell {
+    Cell::new(wording::proposal_title(ui, summary)).note(wording::title(ui, &summary.action, false))
+}
+
+fn editors_cell(summary: &Summary) -> Cell {
+    Cell::new(terminal::line(&summary.editors.join(", ")))
+}
+
+fn table(ui: &Ui<'_>, caption: &str, columns: &[&str], rows: Vec<Vec<Cell>>) -> Table {
+    let heading = |column: &&str| ui.heading(&format!("edit-column-{column}"));
+    Table {
+        caption: ui.say(caption),
+        headings: columns.iter().map(heading).collect(),
+        rows: Vec::from_iter(rows.into_iter().map(|cells| Row::new(cells, false))),
+    }
+}
+
+fn proposal_table(editor: &Editor<'_>, proposals: &[Summary]) -> Table {
+    let ui = editor.ui;
+    let rows = proposals.iter().map(|summary| {
+        vec![
+            subject_cell(ui, summary).link(editor.preview_href(&summary.id, false)),
+            Cell::new(state(ui, &summary.state)),
+            editors_cell(summary),
+            Cell::new(instant(ui.language, summary.changed, ui.now)),
+        ]
+    });
+    let columns = ["proposal", "state", "editors", "changed"];
+    table(ui, "edit-open", &columns, rows.collect())
+}
+
+fn log_table(ui: &Ui<'_>, records: &[LogRecord]) -> Table {
+    let rows = records.iter().map(|record| {
+        let event = match record.event {
+            LogEvent::Submitted => "edit-event-submitted",
+            LogEvent::Returned => "edit-event-returned",
+            LogEvent::Approved => "edit-event-approved",
+            LogEvent::Failed => "edit-event-failed",
+            LogEvent::Discarded => "edit-event-discarded",
+        };
+        let comment = record.proposal.comment.as_ref();
+        let comment = comment.filter(|_| record.event == LogEvent::Returned);
+        let comment = comment.map(|comment| terminal::line(&comment.text));
+        vec![
+            subject_cell(ui, &record.proposal),
+            Cell::new(ui.fill(event, &record.user)).note(comment.unwrap_or_default()),
+            editors_cell(&record.proposal),
+            Cell::new(instant(ui.language, record.at, ui.now)),
+        ]
+    });
+    let columns = ["proposal", "event", "editors", "time"];
+    table(ui, "edit-log-text", &columns, rows.collect())
+}

@@ -1,0 +1,384 @@
+//! The preview of a proposal, and the decisions that are taken on it.
+
+use askama::Template;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{args, instant, size};
+use kreisnetz_api::{Operation, ProblemLevel, TableImportData, TableOutcome, terminal};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema::Field;
+use kreisnetz_present::wording::labels;
+use kreisnetz_present::wording::text::{capitalize, join_nonempty, line};
+
+use super::description::{Description, Difference};
+use super::editor::{Editor, Outcome};
+use super::layout::Layout;
+use super::values::draft_fields;
+use super::wording::{self, Wording};
+use super::{form, input, references};
+use crate::desk::{Action, EntryChange, Preview, Proposal, State, Submission, Values};
+use crate::links::{Link, encode_segments};
+use crate::rich_text::{self, Block};
+use crate::table::Detail;
+use crate::ui::{Ui, full_name};
+
+/// Maximum number of published entries that the page after an approval links to.
+const LINKED_MAX: usize = 3;
+
+#[derive(Template)]
+#[template(path = "edit/preview.html")]
+struct Page<'a> {
+    ui: &'a Ui<'a>,
+    user: String,
+    task: String,
+    title: String,
+    /// Authors, state and time of the last change.
+    meta: Vec<String>,
+    /// The next step for this user.
+    lead: String,
+    errors: Vec<String>,
+    warnings: Vec<String>,
+    comment: Option<String>,
+    subject: Option<Link>,
+    /// Inputs and effects that are not part of an entry.
+    facts: Vec<Detail>,
+    changes: Vec<Change>,
+    target: String,
+    /// The digest, if this user can publish the proposal now.
+    digest: Option<String>,
+    approve: String,
+    may_submit: bool,
+    may_return: bool,
+    may_discard: bool,
+    /// The comment that could not be sent.
+    typed_comment: String,
+    form: Option<String>,
+}
+
+struct Change {
+    heading: String,
+    differences: Vec<Difference>,
+    /// The note of each link says what happens to the file.
+    files: Vec<Link>,
+    pictures: Vec<Link>,
+    /// The entry after the change.
+    card: Option<Card>,
+    is_new: bool,
+}
+
+struct Card {
+    kicker: String,
+    title: String,
+    summary: String,
+    description: Vec<Block>,
+    facts: Vec<Detail>,
+}
+
+/// A decision that failed.
+pub(super) struct Refusal<'a> {
+    status: u16,
+    text: String,
+    comment: &'a str,
+}
+
+pub(super) fn decide(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<Outcome, Failure> {
+    let (ui, desk) = (editor.ui, editor.desk);
+    let comment = input::text(form, "comment").trim();
+    let refuse = |status, text| {
+        let refusal = Refusal {
+            status,
+            text,
+            comment,
+        };
+        page(editor, id, Some(refusal))
+    };
+    let none = |()| Vec::new();
+    let (done, result) = match input::text(form, "_op") {
+        "approve" => ("published", desk.approve(id, input::text(form, "digest"))),
+        "submit" => ("submitted", desk.submit(id).map(none)),
+        "return" if comment.is_empty() => return refuse(422, ui.say("edit-comment-missing")),
+        "return" => ("returned", desk.send_back(id, comment).map(none)),
+        "discard" => ("discarded", desk.discard(id).map(none)),
+        _ => return Err(Failure::new(ErrorCode::Usage)),
+    };
+    match result {
+        Ok(entries) => {
+            let linked = entries.iter().take(LINKED_MAX);
+            let linked = linked.map(|entry| ("ref", entry.as_str()));
+            let href = ui.href("/edit/", [("done", done)].into_iter().chain(linked));
+            Ok(Outcome::SeeOther(href))
+        }
+        Err(failure) if failure.code() == ErrorCode::ExpectationFailed => {
+            refuse(409, ui.say("edit-changed-meanwhile"))
+        }
+        Err(failure) => refuse(failure.http_status(), wording::failure(ui, &failure)),
+    }
+}
+
+/// Renders the preview. A proposal with errors is shown in its form, unless it has been submitted.
+pub(super) fn page(
+    editor: &Editor<'_>,
+    id: &str,
+    refusal: Option<Refusal<'_>>,
+) -> Result<Outcome, Failure> {
+    let (ui, user, is_release) = (editor.ui, editor.desk.user(), editor.is_release());
+    let proposal = editor.desk.load(id)?;
+    let preview = editor.desk.preview(id)?;
+    let summary = &proposal.summary;
+    let is_submitted = summary.state == State::Submitted;
+    let mistakes = form::mistakes(ui, &preview);
+    let is_invalid = !mistakes.is_empty() || !proposal.conflicts.is_empty();
+    if is_invalid && !is_submitted && refusal.is_none() {
+        return form::page(editor, &proposal, is_release, &mistakes, 200);
+    }
+
+    let may_approve = preview.may_approve && preview.digest.is_some();
+    let lead = match (is_submitted, preview.digest.is_some()) {
+        _ if is_invalid => "edit-lead-invalid",
+        (_, false) => "edit-lead-unchanged",
+        _ if may_approve => "edit-lead-approve",
+        (true, true) if user.is_approver => "edit-lead-four-eyes",
+        (true, true) => "edit-lead-waiting",
+        (false, true) => "edit-lead-submit",
+    };
+    let is_editor = summary.editors.contains(&user.name);
+    let errors = refusal.iter().map(|refusal| refusal.text.clone());
+    let errors = errors.chain(mistakes.into_iter().map(|mistake| mistake.text));
+    let changes = preview.changes.iter();
+    let page = Page {
+        ui,
+        user: editor.user_name(),
+        task: wording::title(ui, &summary.action, is_release),
+        title: wording::proposal_title(ui, summary),
+        meta: vec![
+            ui.fill("edit-by", summary.editors.join(", ")),
+            instant(ui.language, summary.changed, ui.now),
+            super::overview::state(ui, &summary.state),
+        ],
+        lead: ui.say(lead),
+        errors: errors.collect(),
+        warnings: warnings(ui, &proposal, &preview),
+        comment: editor.comment(summary),
+        subject: editor.subject_link(&summary.action),
+        facts: facts(ui, &proposal, &preview),
+        changes: changes.map(|it| change(ui, &proposal, it)).collect(),
+        target: editor.preview_href(id, is_release),
+        digest: preview.digest.clone().filter(|_| may_approve),
+        approve: ui.say(match summary.action {
+            Action::Withdraw { .. } => "edit-approve-withdraw",
+            _ if is_editor => "edit-approve-own",
+            _ => "edit-approve",
+        }),
+        may_submit: preview.digest.is_some() && !may_approve && !is_submitted,
+        may_return: user.is_approver && is_submitted,
+        may_discard: user.is_approver || summary.editors.first() == Some(&user.name),
+        typed_comment: terminal::block(refusal.as_ref().map_or("", |it| it.comment)),
+        form: (!matches!(summary.action, Action::Confirm { .. }))
+            .then(|| editor.form_href(id, is_release, &[])),
+    };
+    Outcome::html(refusal.map_or(200, |refusal| refusal.status), &page)
+}
+
+fn warnings(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<String> {
+    let kind = proposal.summary.kind.as_str();
+    let fields = kind.parse().map(draft_fields).unwrap_or_default();
+    let problems = preview.problems.iter();
+    let problems = problems.filter(|problem| problem.level == ProblemLevel::Warning);
+    let problems = problems.map(|problem| {
+        let name = crate::desk::field_of(problem.key.as_deref().unwrap_or_default());
+        let field = fields.iter().find(|field| field.name == name);
+        let label = field.map(|field| Wording { ui, form: kind }.label(name, field));
+        join_nonempty([label, Some(wording::problem(ui, problem))], ": ")
+    });
+    let others = preview.warnings.iter().map(|it| wording::warning(ui, it));
+    let lapsing = join_nonempty(preview.lapsing.iter().map(full_name), ", ");
+    let lapsing = (!lapsing.is_empty()).then(|| ui.fill("edit-lapsing", lapsing));
+    problems.chain(others).chain(lapsing).collect()
+}
+
+fn details(description: Description<'_>, fields: &[Field]) -> Vec<Detail> {
+    let details = fields.iter().map(|field| {
+        let mut lines = description.lines(field);
+        lines.retain(|line| !line.is_empty());
+        Detail::new(description.wording.label(field.name, field), lines)
+    });
+    details.filter(|detail| !detail.lines.is_empty()).collect()
+}
+
+fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
+    let (summary, mut facts) = (&proposal.summary, Vec::new());
+    if matches!(
+        summary.action,
+        Action::Withdraw { .. } | Action::Vouch | Action::Table
+    ) && let Some(layout) = Layout::new(&summary.action, &summary.kind, false)
+    {
+        let description = Description {
+            wording: Wording {
+                ui,
+                form: layout.form,
+            },
+            values: &proposal.values,
+        };
+        facts = details(description, &layout.first);
+    }
+    let names_versions = |change: &EntryChange| change.values_after.contains_key("versions");
+    if matches!(summary.action, Action::Recall { .. })
+        && !preview.changes.iter().any(names_versions)
+    {
+        let all = ui.say("recall-all-versions");
+        facts.push(Detail::new(ui.say("edit-affected"), [all]));
+    }
+    if let Some(version) = &preview.version_in_use {
+        facts.push(Detail::new(
+            ui.say("edit-version-in-use"),
+            [version.clone()],
+        ));
+    }
+    facts.extend(
+        preview
+            .table
+            .iter()
+            .flat_map(|table| table_facts(ui, table)),
+    );
+    facts
+}
+
+/// Reports the columns that were read, and each row that is not imported as it stands.
+fn table_facts(ui: &Ui<'_>, table: &TableImportData) -> Vec<Detail> {
+    let columns = |key: &str, is_read: bool| {
+        let all = table.sheets.iter().flat_map(|sheet| &sheet.columns);
+        let headings = all.filter(|column| column.field.is_some() == is_read);
+        let headings = join_nonempty(headings.map(|column| line(&column.heading)), ", ");
+        Detail::new(ui.say(key), (!headings.is_empty()).then_some(headings))
+    };
+    let rows = |key: &str, outcomes: &[TableOutcome]| {
+        let items = (table.items.iter()).filter(|item| outcomes.contains(&item.outcome));
+        let items =
+            items.filter(|it| !it.problems.is_empty() || it.outcome == TableOutcome::Vanished);
+        let lines = items.map(|item| {
+            let problems = item.problems.iter().map(|problem| {
+                let args = args!["cell" => &problem.file, "text" => wording::problem(ui, problem)];
+                ui.text("edit-table-cell", &args)
+            });
+            join_nonempty([line(&item.name), join_nonempty(problems, " ")], " – ")
+        });
+        Detail::new(ui.say(key), lines)
+    };
+    let imported = [
+        TableOutcome::New,
+        TableOutcome::Changed,
+        TableOutcome::Unchanged,
+        TableOutcome::Confirmed,
+    ];
+    vec![
+        columns("edit-table-read", true),
+        columns("edit-table-unread", false),
+        rows("edit-table-refused", &[TableOutcome::Refused]),
+        rows("edit-table-skipped", &[TableOutcome::Skipped]),
+        rows("edit-table-partial", &imported),
+        rows("edit-table-vanished", &[TableOutcome::Vanished]),
+    ]
+}
+
+fn change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Change {
+    let wording = Wording {
+        ui,
+        form: &change.kind,
+    };
+    let [before, after] =
+        [&change.values_before, &change.values_after].map(|values| Description { wording, values });
+    let fields = change.kind.parse().map(draft_fields).unwrap_or_default();
+    let named = match change.op {
+        Operation::Withdraw => &change.values_before,
+        Operation::Add | Operation::Change => &change.values_after,
+    };
+    let kind = capitalize(&labels::kind(ui.language, &change.kind));
+    let title = entry_title(ui, named);
+    let title = title.unwrap_or_else(|| wording::proposal_title(ui, &proposal.summary));
+    let key = match change.op {
+        Operation::Add => "edit-change-add",
+        Operation::Change => "edit-change-change",
+        Operation::Withdraw => "edit-change-withdraw",
+    };
+    let differences = fields.iter().filter(|_| change.op == Operation::Change);
+    let differences = differences.filter_map(|field| before.difference(&after, field));
+    // The content of a vouch is keys and signatures. The facts of the page state its meaning.
+    let has_card = change.op != Operation::Withdraw && change.kind != Kind::Vouch.name();
+    Change {
+        heading: ui.text(key, &args!["kind" => &kind, "title" => &title]),
+        differences: differences.collect(),
+        files: files(ui, proposal, change),
+        pictures: pictures(ui, proposal, change),
+        card: has_card.then(|| card(after, kind, title, &fields)),
+        is_new: change.op == Operation::Add,
+    }
+}
+
+fn entry_title(ui: &Ui<'_>, values: &Values) -> Option<String> {
+    let own = values
+        .get("title.de")
+        .or_else(|| values.get("product.name"));
+    own.map(|title| terminal::line(title))
+        .or_else(|| references::describe(ui, values.get("about")?))
+}
+
+fn card(description: Description<'_>, kind: String, title: String, fields: &[Field]) -> Card {
+    let text = |name: &str| description.values.get(name).map_or("", String::as_str);
+    let mut rest = description.values.clone();
+    rest.retain(|name, value| match name.as_str() {
+        "title.de" | "summary.de" => false,
+        // The targets of links are signed too, so they must be readable.
+        "description.de" => value.contains("]("),
+        _ => true,
+    });
+    let rest = Description {
+        wording: description.wording,
+        values: &rest,
+    };
+    Card {
+        kicker: format!("{kind} · {}", description.wording.ui.own_name()),
+        title,
+        summary: terminal::line(text("summary.de")),
+        description: rich_text::blocks(text("description.de")),
+        facts: details(rest, fields),
+    }
+}
+
+/// Returns the uploaded pictures, each with the URL of its re-encoded version.
+fn pictures(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Vec<Link> {
+    let uploads = proposal.files.iter().filter(|known| {
+        known.is_upload
+            && crate::pictures::has_picture_extension(&known.path)
+            && change.files.iter().any(|file| file.path == known.path)
+    });
+    let links = uploads.map(|upload| {
+        let path = format!(
+            "/edit/proposals/{}/pictures/{}",
+            proposal.summary.id, upload.path
+        );
+        Link::new(
+            terminal::line(&upload.path),
+            ui.path_below_base(&encode_segments(&path)),
+        )
+    });
+    links.collect()
+}
+
+fn files(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Vec<Link> {
+    let links = change.files.iter().map(|file| {
+        let mut uploads = proposal.files.iter().filter(|known| known.is_upload);
+        let href = if uploads.any(|upload| upload.path == file.path) {
+            let path = format!("{}/files/{}", proposal.summary.id, file.path);
+            ui.path_below_base(&format!("/edit/proposals/{}", encode_segments(&path)))
+        } else {
+            String::new()
+        };
+        let key = match file.op {
+            Operation::Add => "edit-file-add",
+            Operation::Change => "edit-file-change",
+            Operation::Withdraw => "edit-file-withdraw",
+        };
+        let note = ui.fill(key, size(ui.language, file.size_bytes));
+        Link::new(terminal::line(&file.path), href).note(note)
+    });
+    links.collect()
+}

@@ -1,0 +1,80 @@
+//! First step of reporting a use: choosing the solution.
+
+use askama::Template;
+use kreisnetz_api::Entry;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema;
+use kreisnetz_present::wording::text::line;
+
+use super::editor::{Editor, Outcome};
+use crate::desk::Action;
+use crate::links::Link;
+use crate::ui::Ui;
+
+const HITS_MAX: u64 = 20;
+
+#[derive(Template)]
+#[template(path = "edit/solution.html")]
+struct Page<'a> {
+    ui: &'a Ui<'a>,
+    words: &'a str,
+    /// One `(link to the form, language of the title)` pair per solution. The link's note names the
+    /// publisher or the vendor.
+    solutions: Vec<(Link, String)>,
+    /// Target of the link for a product that no member has listed.
+    product: String,
+}
+
+pub(super) fn page(editor: &Editor<'_>) -> Result<Outcome, Failure> {
+    let ui = editor.ui;
+    let words = ui.parameter("q").unwrap_or_default();
+    let mut request = ui.search_request(HITS_MAX);
+    // A product is found through an adoption of it.
+    let kinds = schema::names(|schema| schema.adoptable || schema.name == Kind::Adoption.name());
+    request.kind = kinds.into_iter().map(str::to_owned).collect();
+    words.clone_into(&mut request.q);
+    request.sort = words.is_empty().then(|| "adopters".to_owned());
+    let hits = match ui.source.search(&request) {
+        Ok(response) => response.data.items,
+        // Treat an invalid query as having no hits.
+        Err(failure) if failure.http_status() < 500 => Vec::new(),
+        Err(failure) => return Err(failure),
+    };
+    let entries = hits.into_iter().map(|hit| hit.entry);
+    let solutions = entries
+        .filter(|entry| entry.is_adoptable() && (!is_own(ui, entry) || entry.product.is_some()))
+        .map(|entry| {
+            let href = ui.href("/edit/use", [("ref", entry.reference.as_str())]);
+            let source = match &entry.product {
+                Some(product) => product.vendor.as_ref().map(line).unwrap_or_default(),
+                None => line(&entry.publisher.name),
+            };
+            (Link::new(line(&entry.title), href).note(source), entry.lang)
+        });
+    let page = Page {
+        ui,
+        words,
+        solutions: solutions.collect(),
+        product: ui.href("/edit/new/adoption", [("title", words)]),
+    };
+    Outcome::html(200, &page)
+}
+
+/// Returns the action that reports or updates our use of `reference`, which may be withdrawn.
+pub(super) fn action(ui: &Ui<'_>, reference: &str) -> Action {
+    let entry = ui.show(reference).ok().map(|it| it.data.entry);
+    let own = entry.filter(|entry| is_own(ui, entry) && entry.product.is_some());
+    match own.as_ref().and_then(|it| it.reference.split_once('/')) {
+        Some((_, slug)) => Action::Change {
+            slug: slug.to_owned(),
+        },
+        None => Action::Use {
+            reference: reference.to_owned(),
+        },
+    }
+}
+
+fn is_own(ui: &Ui<'_>, entry: &Entry) -> bool {
+    entry.publisher.id == ui.own_id()
+}

@@ -1,0 +1,207 @@
+//! Labels, hints and error messages for people who never see a draft or a command line.
+//!
+//! The text for the field `costs[0].eur` in the form `asset` is the first existing message of
+//! `edit-label-asset-costs-eur`, `edit-label-costs-eur` and `edit-label-eur`. Without one, the
+//! schema's label is used. Hints and choices are looked up in the same way.
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::{Args, Language, args};
+use kreisnetz_api::{Problem, Warning, terminal};
+use kreisnetz_entries::schema::{Field, Presence, Shape};
+use kreisnetz_present::wording::labels;
+use kreisnetz_present::wording::text::{capitalize, join_nonempty};
+
+use super::values::is_multiline;
+use crate::desk::{Action, Summary};
+use crate::ui::Ui;
+
+/// The texts of one form.
+#[derive(Clone, Copy)]
+pub(super) struct Wording<'a> {
+    pub(super) ui: &'a Ui<'a>,
+    pub(super) form: &'a str,
+}
+
+impl Wording<'_> {
+    fn find(&self, family: &str, name: &str, suffix: &str) -> Option<String> {
+        let steps = name.split('.').filter_map(|step| step.split('[').next());
+        let steps: Vec<&str> = steps.collect();
+        let path = steps.join("-");
+        // The last step alone is a fallback only for names that always mean the same.
+        let last = steps
+            .last()
+            .filter(|last| ["eur", "what", "basis"].contains(*last));
+        [format!("{}-{path}", self.form), path]
+            .into_iter()
+            .chain(last.map(|last| (*last).to_owned()))
+            .find_map(|path| optional(self.ui, &format!("edit-{family}-{path}{suffix}")))
+    }
+
+    pub(super) fn label(&self, name: &str, field: &Field) -> String {
+        let from_schema = match self.ui.language {
+            Language::German => field.label_de(),
+            Language::English => field.label_en(),
+        };
+        self.find("label", name, "")
+            .unwrap_or_else(|| capitalize(from_schema))
+    }
+
+    /// Joins a field's label and its value into one line of a preview.
+    pub(super) fn labelled(&self, name: &str, field: &Field, value: &str) -> String {
+        let label = self.label(name, field);
+        let label = label.trim_end_matches(self.ui.fill("edit-optional", "").as_str());
+        let colon = if label.ends_with('?') { "" } else { ":" };
+        format!("{label}{colon} {value}")
+    }
+
+    pub(super) fn hint(&self, name: &str, field: &Field) -> String {
+        let ui = self.ui;
+        let own = self.find("hint", name, "");
+        let generic = match field.shape {
+            _ if own.is_some()
+                || name.contains('.') && !matches!(field.shape, Shape::List { .. }) =>
+            {
+                None
+            }
+            Shape::LangLine { min, .. } | Shape::LangText { min, .. } if min > 1 => {
+                Some(ui.fill("edit-chars-min", min))
+            }
+            Shape::Ags => Some(ui.say("edit-place")),
+            Shape::List {
+                element: Shape::Ags | Shape::CountyAgs,
+                ..
+            } => Some(format!("{} {}", ui.say("edit-place"), ui.say("edit-lines"))),
+            Shape::List { element, .. } if is_multiline(name, element) => {
+                Some(ui.say("edit-lines"))
+            }
+            _ => None,
+        };
+        let condition = match field.presence {
+            Presence::RequiredWhen(when) if when.key == "state" => {
+                let states = (when.any_of.iter()).map(|state| labels::state(ui.language, state));
+                Some(ui.fill("edit-required-when", join_nonempty(states, ", ")))
+            }
+            _ => None,
+        };
+        join_nonempty([own, generic, condition], " ")
+    }
+
+    /// Returns the label of one of the values that the field `name` can have.
+    pub(super) fn choice(&self, name: &str, shape: &Shape, value: &str) -> String {
+        let language = self.ui.language;
+        let own = self.find("choice", name, &format!("-{value}"));
+        own.unwrap_or_else(|| match shape {
+            Shape::Term(vocabulary) => match vocabulary.term(value) {
+                Some(term) if term.label(language.tag()).contains('.') => {
+                    term.label(language.tag()).to_owned()
+                }
+                Some(term) => capitalize(term.label(language.tag())),
+                None => terminal::line(value),
+            },
+            Shape::State(_) => capitalize(&labels::state(language, value)),
+            Shape::Bool => capitalize(&language.say(if value == "true" { "yes" } else { "no" })),
+            Shape::Land => labels::land(value),
+            Shape::Spdx => labels::licence(language, value),
+            _ if name.contains("languages") => self.language_name(value),
+            _ => terminal::line(value),
+        })
+    }
+
+    /// Returns the noun for one row of the list `name`.
+    pub(super) fn item(&self, name: &str, element: &Shape) -> String {
+        self.find("item", name, "")
+            .unwrap_or_else(|| match element {
+                Shape::Ref(_) | Shape::RefOrUrl(_) => self.ui.say("edit-item-entry"),
+                _ => self.ui.say("edit-item"),
+            })
+    }
+
+    pub(super) fn language_name(&self, tag: &str) -> String {
+        optional(self.ui, &format!("edit-language-{tag}"))
+            .unwrap_or_else(|| self.ui.text("language-name", &args!["tag" => tag]))
+    }
+}
+
+fn optional(ui: &Ui<'_>, key: &str) -> Option<String> {
+    ui.language.try_text(key, &Args::default())
+}
+
+/// Returns the suffix of the messages `edit-title-…` and `edit-intro-…`.
+fn task(action: &Action, is_release: bool) -> &str {
+    match action {
+        Action::New { kind } => kind.as_str(),
+        Action::Change { .. } if is_release => "release",
+        Action::Change { .. } => "change",
+        Action::Use { .. } => "use",
+        Action::Confirm { slug } if slug == "county" => "confirm-all",
+        Action::Confirm { .. } => "confirm",
+        Action::Recall { .. } => "recall",
+        Action::AllClear { .. } => "all-clear",
+        Action::Withdraw { .. } => "withdraw",
+        Action::Vouch => "vouch",
+        Action::Table => "table",
+    }
+}
+
+pub(super) fn title(ui: &Ui<'_>, action: &Action, is_release: bool) -> String {
+    let task = task(action, is_release);
+    optional(ui, &format!("edit-title-{task}"))
+        .unwrap_or_else(|| ui.fill("edit-new", labels::kind(ui.language, task)))
+}
+
+pub(super) fn intro(ui: &Ui<'_>, action: &Action, is_release: bool) -> Option<String> {
+    optional(ui, &format!("edit-intro-{}", task(action, is_release)))
+}
+
+pub(super) fn proposal_title(ui: &Ui<'_>, summary: &Summary) -> String {
+    if terminal::is_blank(&summary.title) {
+        ui.say("edit-untitled")
+    } else {
+        terminal::line(&summary.title)
+    }
+}
+
+/// Formats a problem, preferring a message that mentions no keys and no TOML.
+pub(super) fn problem(ui: &Ui<'_>, problem: &Problem) -> String {
+    let slug = match problem.slug.as_str() {
+        "missing" | "empty" | "missing_when" | "no_stage_date" => "missing",
+        "only_when" | "not_in_reply" => "not_here",
+        "unknown_value"
+        | "unknown_value_nearest"
+        | "unknown_value_label"
+        | "unknown_goal"
+        | "bad_transition"
+        | "rural_scheme"
+        | "funder_not_partner" => "choice",
+        "bad_ref" | "ref_not_found" | "ref_nearest" | "ref_publisher" | "ref_ambiguous"
+        | "ref_version" | "ref_withdrawn" | "ref_kind" | "ref_part" | "no_part" => "reference",
+        "bad_ags" | "unknown_ags" => "place",
+        "bad_spdx" | "bad_spdx_nearest" => "licence",
+        "table_adopted" | "table_withdrawn" | "table_deleted" | "table_draft" => "table_single",
+        other => other,
+    };
+    let mut args = Args::default();
+    for (name, value) in &problem.args {
+        args.set(name, value);
+    }
+    let own = ui.language.try_text(&format!("edit-problem-{slug}"), &args);
+    own.unwrap_or_else(|| sentence(&problem.text(ui.language)))
+}
+
+pub(super) fn warning(ui: &Ui<'_>, warning: &Warning) -> String {
+    optional(ui, &format!("edit-warning-{}", warning.slug))
+        .unwrap_or_else(|| sentence(&warning.text(ui.language)))
+}
+
+/// Formats a failure without its hints, which are commands.
+pub(super) fn failure(ui: &Ui<'_>, failure: &Failure) -> String {
+    sentence(&failure.message(ui.language))
+}
+
+/// Turns a message for the command line into a sentence, without a clause that names a command.
+fn sentence(text: &str) -> String {
+    let command = text.find("kreisnetz ").or_else(|| text.find(" --"));
+    let end = command.and_then(|start| text[..start].rfind([';', ':', '.']));
+    let text = text[..end.unwrap_or(text.len())].trim_end_matches('.');
+    capitalize(text) + "."
+}

@@ -1,0 +1,242 @@
+//! Shows a Markdown or text file of an entry.
+//!
+//! Raw HTML is shown as text, images are replaced by their description, and a link shows its URL.
+
+use std::sync::{Mutex, PoisonError};
+
+use askama::Template;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::args;
+use kreisnetz_api::terminal;
+use pulldown_cmark::{Event, Options, Parser, Tag};
+
+use crate::exchange::{Response, TextFile};
+use crate::links::{encode_segments, external_host};
+use crate::pictures::file_label;
+use crate::rich_text::Span;
+use crate::ui::{Ui, full_name};
+
+/// Maximum length of the source text that is shown. Keeps the page within its size budget.
+const SHOWN_BYTES_MAX: usize = 48 * 1024;
+/// Maximum size of the output. Tables and link references can multiply the source.
+const OUTPUT_BYTES_MAX: usize = 4 * SHOWN_BYTES_MAX;
+/// Maximum number of table cells that a file could have. The parser pads short rows in memory.
+const CELLS_MAX: usize = 60_000;
+/// Elements that are nested deeper lose their markup.
+const DEPTH_MAX: usize = 12;
+
+/// Allows one document at a time. A hostile one takes about 10 MB.
+static RENDERING: Mutex<()> = Mutex::new(());
+
+const HEADINGS: [(&str, &str); 5] = [
+    ("<h2>", "</h2>"),
+    ("<h3>", "</h3>"),
+    ("<h4>", "</h4>"),
+    ("<h5>", "</h5>"),
+    ("<h6>", "</h6>"),
+];
+
+#[derive(Template)]
+#[template(path = "document.html")]
+struct Page<'a> {
+    ui: &'a Ui<'a>,
+    title: String,
+    origin: String,
+    entry_href: String,
+    download_href: String,
+    is_recalled: bool,
+    note: Option<String>,
+    tokens: Vec<Token>,
+}
+
+enum Token {
+    /// Not escaped. The lifetime keeps untrusted text out.
+    Markup(&'static str),
+    /// The start tag of a list, with its first number.
+    OrderedList(u64),
+    Span(Span),
+}
+
+pub(crate) fn page(ui: &Ui<'_>, file: &TextFile) -> Result<Response, Failure> {
+    let data = ui.show(&file.reference)?.data;
+    let (entry, path) = (&data.entry, terminal::line(&file.path));
+    let text = file.text.as_deref().unwrap_or_default();
+    let shown = &text[..text.floor_char_boundary(SHOWN_BYTES_MAX)];
+    let _guard = RENDERING.lock().unwrap_or_else(PoisonError::into_inner);
+    let mut writer = Writer::default();
+    if TextFile::is_markdown(&file.path) {
+        writer.markdown(shown, &ui.say("web-read-picture"));
+    } else if !shown.is_empty() {
+        writer.push(Token::Markup("<pre>"));
+        writer.text(shown);
+        writer.push(Token::Markup("</pre>"));
+    }
+    let note = match file.text {
+        None => Some("web-read-unreadable"),
+        Some(_) => (shown.len() < text.len() || writer.is_cut).then_some("web-read-cut"),
+    };
+    let origin =
+        args!["path" => &path, "title" => &entry.title, "name" => full_name(&entry.publisher)];
+    let download = format!("/entries/{}/files/{}", entry.reference, file.path);
+    Response::html(&Page {
+        ui,
+        title: file_label(ui, &data, &file.path).unwrap_or(path),
+        origin: ui.text("web-read-origin", &origin),
+        entry_href: ui.entry_href(&entry.reference),
+        download_href: ui.to(&encode_segments(&download)),
+        is_recalled: entry.recalled,
+        note: note.map(|key| ui.say(key)),
+        tokens: writer.tokens,
+    })
+}
+
+#[derive(Default)]
+struct Writer {
+    tokens: Vec<Token>,
+    bytes: usize,
+    /// Number of text tokens with visible characters.
+    visible: usize,
+    open: Vec<Open>,
+    /// Source levels of the headings that enclose the current position.
+    sections: Vec<usize>,
+    is_in_table_head: bool,
+    is_cut: bool,
+}
+
+/// An element whose end has not been written yet.
+struct Open {
+    end: &'static str,
+    /// The target of a link.
+    url: Option<String>,
+    /// Value of [`Writer::visible`] at the start, if the element must not be empty.
+    visible: Option<usize>,
+}
+
+impl Writer {
+    fn markdown(&mut self, source: &str, picture: &str) {
+        let columns = source.lines().map(|line| line.matches('|').count()).max();
+        let cells = columns.unwrap_or_default() * source.matches(['\n', '\r']).count();
+        let mut options = Options::empty();
+        options.set(Options::ENABLE_TABLES, cells <= CELLS_MAX);
+        for event in Parser::new_ext(source, options) {
+            if self.bytes > OUTPUT_BYTES_MAX {
+                self.is_cut = true;
+                break;
+            }
+            match event {
+                Event::Start(tag) => self.start(&tag, picture),
+                Event::End(_) => self.end(),
+                Event::Text(text) | Event::Html(text) | Event::InlineHtml(text) => self.text(&text),
+                Event::Code(code) => {
+                    self.push(Token::Markup("<code>"));
+                    self.text(&code);
+                    self.push(Token::Markup("</code>"));
+                }
+                Event::SoftBreak => self.text("\n"),
+                Event::HardBreak => self.push(Token::Markup("<br>")),
+                Event::Rule => self.push(Token::Markup("<hr/>")),
+                // The other events belong to extensions that are not enabled.
+                _ => {}
+            }
+        }
+        while !self.open.is_empty() {
+            self.end();
+        }
+    }
+
+    fn start(&mut self, tag: &Tag<'_>, picture: &str) {
+        let (start, end) = match tag {
+            _ if self.open.len() >= DEPTH_MAX => ("", " "),
+            Tag::Paragraph => ("<p>", "</p>"),
+            Tag::Heading { level, .. } => {
+                // The page has its own `h1`, and screen readers expect no level to be skipped.
+                self.sections.retain(|outer| *outer < *level as usize);
+                self.sections.push(*level as usize);
+                HEADINGS[self.sections.len().min(HEADINGS.len()) - 1]
+            }
+            Tag::BlockQuote(_) => ("<blockquote>", "</blockquote>"),
+            Tag::CodeBlock(_) | Tag::HtmlBlock => ("<pre>", "</pre>"),
+            // A list at the maximum depth would have no items.
+            Tag::List(_) | Tag::Table(_) if self.open.len() + 3 > DEPTH_MAX => ("<div>", "</div>"),
+            Tag::Item | Tag::TableHead | Tag::TableRow | Tag::TableCell if self.is_flattened() => {
+                ("<div>", "</div>")
+            }
+            Tag::List(Some(first)) => {
+                self.push(Token::OrderedList(*first));
+                ("", "</ol>")
+            }
+            Tag::List(None) => ("<ul>", "</ul>"),
+            Tag::Item => ("<li>", "</li>"),
+            Tag::Table(_) => ("<table>", "</table>"),
+            Tag::TableHead | Tag::TableRow => {
+                self.is_in_table_head = matches!(tag, Tag::TableHead);
+                ("<tr>", "</tr>")
+            }
+            Tag::TableCell if self.is_in_table_head => ("<th>", "</th>"),
+            Tag::TableCell => ("<td>", "</td>"),
+            Tag::Emphasis => ("<em>", "</em>"),
+            Tag::Strong => ("<b>", "</b>"),
+            Tag::Image { .. } => {
+                self.text(&format!("[{picture}: "));
+                ("", "]")
+            }
+            _ => ("", ""),
+        };
+        self.push(Token::Markup(start));
+        self.open.push(Open {
+            end,
+            url: match tag {
+                Tag::Link { dest_url, .. } => Some(dest_url.to_string()),
+                _ => None,
+            },
+            visible: (end == "</th>" || end.starts_with("</h")).then_some(self.visible),
+        });
+    }
+
+    fn is_flattened(&self) -> bool {
+        self.open
+            .last()
+            .is_some_and(|parent| parent.end == "</div>")
+    }
+
+    fn end(&mut self) {
+        let Some(open) = self.open.pop() else {
+            return;
+        };
+        if open.visible == Some(self.visible) {
+            self.text("–");
+        }
+        if let Some(url) = open
+            .url
+            .filter(|url| !url.is_empty() && !url.starts_with('#'))
+        {
+            let is_label =
+                |token: &mut Token| matches!(token, Token::Span(last) if last.text == url);
+            let is_bare = self.tokens.pop_if(is_label).is_some();
+            self.text(if is_bare { "" } else { " (" });
+            self.push(Token::Span(match external_host(&url) {
+                Some(_) => Span::link(&url, url.clone()),
+                None => Span::plain(&url),
+            }));
+            self.text(if is_bare { "" } else { ")" });
+        }
+        self.push(Token::Markup(open.end));
+    }
+
+    fn text(&mut self, text: &str) {
+        self.visible += usize::from(!terminal::is_blank(text));
+        self.push(Token::Span(Span {
+            text: terminal::block(&text.replace('\t', "    ")),
+            ..Span::default()
+        }));
+    }
+
+    fn push(&mut self, token: Token) {
+        self.bytes += match &token {
+            Token::Markup(markup) => markup.len(),
+            Token::OrderedList(_) => "<ol start=\"1\">".len(),
+            Token::Span(span) => span.text.len() + span.href.len(),
+        };
+        self.tokens.push(token);
+    }
+}

@@ -1,0 +1,91 @@
+//! The buttons below the title of an entry.
+
+use kreisnetz_api::{Admission, Freshness, ShowData};
+use kreisnetz_entries::schema::{self, Listing};
+
+use crate::links::{Link, encode_segments};
+use crate::pages::search::SOLUTIONS;
+use crate::ui::Ui;
+
+/// Returns the actions that read: paper, files and comparison.
+pub(super) fn reading(ui: &Ui<'_>, data: &ShowData, has_files: bool) -> Vec<Link> {
+    let entry = &data.entry;
+    let this = ("ref", entry.reference.as_str());
+    let paper = (entry.is_offered() && !ui.is_public())
+        .then(|| Link::new(ui.say("web-paper"), ui.href("/paper", [this])));
+    let files = has_files.then(|| Link::new(ui.say("web-action-files"), "#files".to_owned()));
+    let is_comparable = entry.is_solution() && entry.freshness != Freshness::Withdrawn;
+    let compare = is_comparable.then(|| {
+        let topic = entry.topics.first().map_or("", String::as_str);
+        let href = ui.href("/entries", [this, ("kind", SOLUTIONS), ("topic", topic)]);
+        Link::new(ui.say("web-action-compare"), href)
+    });
+    [paper, files, compare].into_iter().flatten().collect()
+}
+
+/// Returns the actions that lead to a form, the most likely one first.
+pub(super) fn writing(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
+    if !ui.has_county() {
+        Vec::new()
+    } else if data.entry.publisher.admission == Admission::Own {
+        own(ui, data)
+    } else {
+        foreign(ui, data)
+    }
+}
+
+fn foreign(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
+    let this = ("ref", data.entry.reference.as_str());
+    let link = |key, path| Link::new(ui.say(key), ui.form_href(path, this));
+    if let Some(need) = &data.need {
+        let answer = link("web-action-answer", "/edit/answer");
+        return [answer].into_iter().chain(ui.join_link(need)).collect();
+    }
+    let mut adopters = data.all_adopters();
+    if adopters.any(|adopter| adopter.publisher.admission == Admission::Own) {
+        vec![link("web-action-update", "/edit/use")]
+    } else if data.entry.is_offered() {
+        vec![link("web-action-use", "/edit/use")]
+    } else {
+        Vec::new()
+    }
+}
+
+fn own(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
+    let entry = &data.entry;
+    let schema = schema::by_name(&entry.kind).filter(|schema| schema.listing != Listing::Hidden);
+    let (Some(schema), Some((_, slug))) = (schema, entry.reference.split_once('/')) else {
+        return Vec::new();
+    };
+    if !ui.can_edit() || entry.freshness == Freshness::Withdrawn {
+        return Vec::new();
+    }
+    let is_use = entry.kind == "adoption";
+    let is_recalled = (data.recalls.iter())
+        .any(|recall| recall.reference == entry.reference && recall.all_clear.is_none());
+    let is_ours = entry.mirror.is_none();
+    let can_confirm = !is_use || entry.state.as_deref() == Some("operation");
+    let actions = [
+        ("web-action-update", "", is_use),
+        ("web-action-change", "", !is_use),
+        (
+            "web-action-release",
+            "/release",
+            entry.kind == "asset" && is_ours,
+        ),
+        ("web-action-confirm", "/confirm", can_confirm),
+        ("web-action-recall", "/recall", schema.adoptable && is_ours),
+        (
+            "web-action-all-clear",
+            "/all-clear",
+            schema.adoptable && is_recalled,
+        ),
+        ("web-action-withdraw", "/withdraw", !schema.singleton),
+    ];
+    let base = format!("/edit/entries/{}", encode_segments(slug));
+    actions
+        .into_iter()
+        .filter(|(.., applies)| *applies)
+        .map(|(key, path, _)| Link::new(ui.say(key), ui.to(&format!("{base}{path}"))))
+        .collect()
+}

@@ -1,0 +1,404 @@
+//! "Our entries": this county's offers, uses and open tasks, and the report for a funder.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use askama::Template;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{day, utc_day};
+use kreisnetz_api::{Entry, Freshness, InboxItem, InboxKind, Moment, OwnEntries, Publisher};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_present::report::{Report, provider};
+use kreisnetz_present::wording::text::{capitalize, join_nonempty, line, truncate_words};
+use kreisnetz_present::wording::{adopters, findings, labels, notices};
+
+use super::news::Message;
+use crate::exchange::Response;
+use crate::links::{Link, encode_segments};
+use crate::table::{Cell, Figure, Row, Table};
+use crate::ui::Ui;
+
+/// Rows of each list on the overview.
+const OVERVIEW_ROWS: usize = 6;
+/// Rows on a page of a single list.
+const PAGE_ROWS: usize = 30;
+/// Maximum length of a quotation or a message. The linked entry has the full text.
+const TEXT_CHARS_MAX: usize = 200;
+/// Period for which a judgement without a reply counts as waiting. Not all need one.
+const UNANSWERED_SECONDS: i64 = 90 * 24 * 60 * 60;
+
+/// Message keys of the headings, and the rows.
+type Rows = (Vec<&'static str>, Vec<Vec<Cell>>);
+type Builder = fn(&Ui<'_>, &Report<'_>) -> Rows;
+
+/// The lists in display order. The name is the value of `?list=` and the suffix of message keys.
+const LISTS: [(&str, Builder); 7] = [
+    ("waiting", waiting),
+    ("old", old),
+    ("offers", offers),
+    ("adopters", adoptions),
+    ("findings", judgements),
+    ("uses", uses),
+    ("others", others),
+];
+
+#[derive(Template)]
+#[template(path = "ours.html")]
+struct Page<'a> {
+    ui: &'a Ui<'a>,
+    title: String,
+    /// `false` if the page shows a single list.
+    is_overview: bool,
+    figures: Vec<Figure>,
+    lists: Vec<List>,
+    mirrors: Option<String>,
+}
+
+struct List {
+    name: &'static str,
+    table: Table,
+    /// Shown in place of a table without rows.
+    empty: String,
+    /// Links to the remaining rows.
+    links: Vec<Link>,
+}
+
+pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
+    let entries = load(ui)?;
+    let report = report(ui, &entries);
+    let chosen = (LISTS.into_iter()).find(|(name, _)| ui.parameter("list") == Some(*name));
+    let mut title = ui.say("ours-title");
+    let lists = match chosen {
+        Some((name, build)) => {
+            let (list, page) = List::page(ui, name, build(ui, &report));
+            let number = (page > 1).then(|| ui.fill("web-page-number", page));
+            title = join_nonempty([Some(list.table.caption.clone()), number], ", ");
+            vec![list]
+        }
+        None => (LISTS.into_iter())
+            .map(|(name, build)| List::beginning(ui, name, build(ui, &report)))
+            .collect(),
+    };
+    let figures = report.figures().into_iter().enumerate();
+    // The number of offers and of counties that operate them are informative even if zero.
+    let figures = figures.filter(|(index, (_, count))| *index < 2 || *count > 0);
+    let figures = figures.map(|(_, (label, count))| Figure {
+        value: ui.number(count),
+        label,
+        note: String::new(),
+    });
+    Response::html(&Page {
+        ui,
+        title,
+        is_overview: chosen.is_none(),
+        figures: figures.collect(),
+        lists,
+        mirrors: report.mirrors(),
+    })
+}
+
+pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {
+    let sheets = report(ui, &load(ui)?).sheets();
+    Response::xlsx(&file_name(ui), &sheets, ui.language)
+}
+
+pub(crate) fn document(ui: &Ui<'_>) -> Result<Response, Failure> {
+    Response::docx(&file_name(ui), &report(ui, &load(ui)?).paper())
+}
+
+fn file_name(ui: &Ui<'_>) -> String {
+    format!("{}-{}", ui.say("ours-file"), ui.now.day())
+}
+
+fn load(ui: &Ui<'_>) -> Result<OwnEntries, Failure> {
+    if !ui.has_county() {
+        return Err(Failure::new(ErrorCode::NotFound));
+    }
+    ui.source.own_entries(ui.language)
+}
+
+fn report<'a>(ui: &'a Ui<'_>, entries: &'a OwnEntries) -> Report<'a> {
+    Report {
+        entries,
+        overview: &ui.overview,
+        day: ui.now.day(),
+        language: ui.language,
+    }
+}
+
+impl List {
+    /// Returns the first rows, with a link to all of them.
+    fn beginning(ui: &Ui<'_>, name: &'static str, rows: Rows) -> Self {
+        let mut list = Self::new(ui, name, rows);
+        let total = list.table.rows.len();
+        if total > OVERVIEW_ROWS {
+            list.table.rows.truncate(OVERVIEW_ROWS);
+            let href = ui.href("/ours", [("list", name)]);
+            list.links = vec![Link::new(ui.fill("ours-show-all", total), href)];
+        }
+        list
+    }
+
+    /// Returns the requested page and its number.
+    fn page(ui: &Ui<'_>, name: &'static str, rows: Rows) -> (Self, usize) {
+        let mut list = Self::new(ui, name, rows);
+        let last = list.table.rows.len().div_ceil(PAGE_ROWS).max(1);
+        let page: Option<usize> = ui.parameter("page").and_then(|page| page.parse().ok());
+        let page = page.unwrap_or(1).clamp(1, last);
+        list.table.rows.drain(..(page - 1) * PAGE_ROWS);
+        list.table.rows.truncate(PAGE_ROWS);
+        let to =
+            |key, page: usize| Link::new(ui.say(key), ui.with_parameter("page", &page.to_string()));
+        list.links
+            .extend((page > 1).then(|| to("web-previous", page - 1)));
+        list.links
+            .extend((page < last).then(|| to("web-next", page + 1)));
+        (list, page)
+    }
+
+    fn new(ui: &Ui<'_>, name: &'static str, (headings, rows): Rows) -> Self {
+        Self {
+            name,
+            table: Table {
+                caption: ui.say(&format!("ours-list-{name}")),
+                headings: headings.into_iter().map(|key| ui.heading(key)).collect(),
+                rows: rows.into_iter().map(|row| Row::new(row, false)).collect(),
+            },
+            empty: ui.say(&format!("ours-empty-{name}")),
+            links: Vec::new(),
+        }
+    }
+}
+
+/// Lists decisions first, so that nothing displaces a recall.
+fn waiting(ui: &Ui<'_>, report: &Report<'_>) -> Rows {
+    let row = |title: Cell, label: String, text: &str| {
+        let text = truncate_words(text, TEXT_CHARS_MAX);
+        vec![title, Cell::new(label), Cell::new(text)]
+    };
+    let message = |item: &InboxItem| {
+        let message = Message::new(ui, item);
+        let title = Cell::new(message.title).link(message.href);
+        row(title, message.label, &message.text)
+    };
+    let (news, entries) = (&ui.overview.news, report.entries);
+    let decisions = news.iter().filter(|item| item.what.needs_decision());
+    // Due confirmations have a list of their own.
+    let decisions = decisions.filter(|item| item.what != InboxKind::ConfirmDue);
+    let mut rows: Vec<_> = decisions.map(message).collect();
+
+    rows.extend(entries.proposals.iter().map(|proposal| {
+        let label = ui.say("ours-proposal");
+        let mut title = Cell::new(proposal.title.as_ref().map_or_else(|| label.clone(), line));
+        if ui.can_edit() {
+            let path = format!("/edit/proposals/{}", encode_segments(&proposal.id));
+            title = title.link(ui.to(&path));
+        }
+        let text = ui.fill("ours-proposal-text", day(ui.language, proposal.proposed));
+        row(title, label, &text)
+    }));
+
+    let open = |kind: Kind| {
+        let all = entries.others.iter().map(|own| &own.entry);
+        all.filter(move |entry| {
+            entry.kind == kind.name()
+                && entry.state.as_deref() == Some("open")
+                && entry.freshness != Freshness::Expired
+        })
+    };
+    let requests_to_us = news.iter().filter(|item| {
+        item.what == InboxKind::Support
+            && item.stage.is_none()
+            && open(Kind::SupportOffer).any(|offer| item.about.as_ref() == Some(&offer.reference))
+    });
+    rows.extend(requests_to_us.map(message));
+
+    let unanswered = report.findings().filter(|(_, item)| {
+        item.kind != Kind::Pilot.name()
+            && item.replies.is_empty()
+            && ui.now.unix() - item.at.unix() <= UNANSWERED_SECONDS
+    });
+    let unanswered = in_turns(unanswered, |(_, item)| (&item.publisher, Some(item.at)));
+    rows.extend(unanswered.into_iter().map(|(entry, item)| {
+        let title = Cell::new(line(&item.title)).link(ui.entry_href(&item.reference));
+        let text = findings::finding(ui.language, item, TEXT_CHARS_MAX);
+        let title = title.note(report.title(entry));
+        row(title, ui.say("ours-unanswered"), &text)
+    }));
+
+    rows.extend(open(Kind::SupportRequest).map(|entry| {
+        let (label, text) = (ui.say("ours-request"), ui.say("ours-request-text"));
+        row(entry_cell(ui, report, entry), label, &text)
+    }));
+    (vec!["column-entry", "column-what", "column-detail"], rows)
+}
+
+fn old(ui: &Ui<'_>, report: &Report<'_>) -> Rows {
+    let (entries, language) = (report.entries, ui.language);
+    let row = |title: Cell, reason: String, reference: &str, can_confirm: bool| {
+        let confirm = edit_cell(ui, "ours-confirm", reference, "/confirm");
+        let confirm = confirm.map(|cell| if can_confirm { cell } else { Cell::default() });
+        let change = edit_cell(ui, "ours-change", reference, "");
+        let cells = [title, Cell::new(reason)].into_iter();
+        cells.chain(confirm).chain(change).collect()
+    };
+    let mut rows = Vec::new();
+    for own in entries.offers.iter().chain(&entries.others) {
+        let entry = &own.entry;
+        if own.is_stale {
+            // A confirmation does not extend a deadline.
+            let is_expired = entry.freshness == Freshness::Expired;
+            let reason = match is_expired {
+                true => ui.say("ours-old-expired"),
+                false => ui.fill("ours-old-unchanged", utc_day(language, entry.updated)),
+            };
+            let title = entry_cell(ui, report, entry);
+            rows.push(row(title, reason, &entry.reference, !is_expired));
+        }
+    }
+    for own in entries.uses.iter().filter(|own| own.is_due) {
+        let (reference, due) = (&own.adoption.adoption_ref, own.adoption.confirm_by);
+        let due = due.unwrap_or(report.day);
+        let key = match due < report.day {
+            true => "ours-old-use-overdue",
+            false => "ours-old-use",
+        };
+        let title = Cell::new(line(&own.title)).link(ui.entry_href(reference));
+        let reason = ui.fill(key, day(language, due));
+        rows.push(row(title, reason, reference, true));
+    }
+    let mut headings = vec!["column-entry", "column-reason"];
+    if ui.can_edit() {
+        headings.extend(["ours-still-right", "ours-not-right"]);
+    }
+    (headings, rows)
+}
+
+fn offers(ui: &Ui<'_>, report: &Report<'_>) -> Rows {
+    let rows = report.entries.offers.iter().map(|own| {
+        let entry = &own.entry;
+        let usage = adopters::usage_summary(ui.language, entry.adopters, &[]);
+        let cells = vec![
+            entry_cell(ui, report, entry).note(report.description(entry)),
+            Cell::new(capitalize(&usage)),
+            Cell::new(utc_day(ui.language, entry.updated)),
+        ];
+        (cells, &entry.reference)
+    });
+    let headings = vec!["compare-title", "heading-use", "column-updated"];
+    editable(ui, headings, rows)
+}
+
+fn adoptions(ui: &Ui<'_>, report: &Report<'_>) -> Rows {
+    let all = in_turns(report.adopters(), |(_, item)| {
+        (&item.publisher, item.experience.updated)
+    });
+    let rows = all.into_iter().map(|(entry, item)| {
+        let stage = adopters::stage(ui.language, &item.stage, item.since, true);
+        vec![
+            Cell::new(line(&item.publisher.name))
+                .link(ui.entry_href(&item.experience.adoption_ref))
+                .note(report.title(entry)),
+            Cell::new(capitalize(&stage)).note(report.caveats(item)),
+            Cell::new(capitalize(&report.experience(item, TEXT_CHARS_MAX / 2))),
+        ]
+    });
+    let headings = vec!["column-county", "column-stage", "ours-column-says"];
+    (headings, rows.collect())
+}
+
+fn judgements(ui: &Ui<'_>, report: &Report<'_>) -> Rows {
+    let all = in_turns(report.findings(), |(_, it)| (&it.publisher, Some(it.at)));
+    let rows = all.into_iter().map(|(entry, item)| {
+        let finding = findings::finding(ui.language, item, TEXT_CHARS_MAX);
+        vec![
+            Cell::new(line(&item.title))
+                .link(ui.entry_href(&item.reference))
+                .note(report.title(entry)),
+            Cell::new(utc_day(ui.language, item.at)),
+            Cell::new(capitalize(&finding)),
+        ]
+    });
+    let headings = vec!["column-entry", "column-updated", "ours-column-finding"];
+    (headings, rows.collect())
+}
+
+fn uses(ui: &Ui<'_>, report: &Report<'_>) -> Rows {
+    let language = ui.language;
+    let rows = report.entries.uses.iter().map(|own| {
+        let item = &own.adoption;
+        let stage = adopters::stage(language, &item.stage, item.since, true);
+        let notes = [
+            notices::provider_state(language, item),
+            (item.newer && item.stage != "ended").then(|| ui.say("inbox-what-new_version")),
+        ];
+        let cost = item.cost.year_cents.map(|it| labels::euros(language, it));
+        let cells = vec![
+            Cell::new(line(&own.title))
+                .link(ui.entry_href(&item.adoption_ref))
+                .note(provider(own)),
+            Cell::new(capitalize(&stage)).note(join_nonempty(notes, ", ")),
+            Cell::new(cost.unwrap_or_default()),
+        ];
+        (cells, &item.adoption_ref)
+    });
+    let headings = vec!["compare-title", "column-stage", "ours-column-year"];
+    editable(ui, headings, rows)
+}
+
+fn others(ui: &Ui<'_>, report: &Report<'_>) -> Rows {
+    let rows = report.entries.others.iter().map(|own| {
+        let entry = &own.entry;
+        let cells = vec![
+            entry_cell(ui, report, entry),
+            Cell::new(report.description(entry)),
+            Cell::new(utc_day(ui.language, entry.updated)),
+        ];
+        (cells, &entry.reference)
+    });
+    let headings = vec!["column-entry", "column-kind", "column-updated"];
+    editable(ui, headings, rows)
+}
+
+fn entry_cell(ui: &Ui<'_>, report: &Report<'_>, entry: &Entry) -> Cell {
+    Cell::new(report.title(entry)).link(ui.entry_href(&entry.reference))
+}
+
+/// Returns a link to a form for one of our entries, if editing is on.
+fn edit_cell(ui: &Ui<'_>, key: &str, reference: &str, action: &str) -> Option<Cell> {
+    let (_, slug) = reference.split_once('/').filter(|_| ui.can_edit())?;
+    let path = format!("/edit/entries/{}{action}", encode_segments(slug));
+    Some(Cell::new(ui.say(key)).link(ui.to(&path)))
+}
+
+/// Appends a column of links for changing each row's entry, if editing is on.
+fn editable<'a>(
+    ui: &Ui<'_>,
+    mut headings: Vec<&'static str>,
+    rows: impl Iterator<Item = (Vec<Cell>, &'a String)>,
+) -> Rows {
+    headings.extend(ui.can_edit().then_some("ours-action"));
+    let rows = rows.map(|(mut cells, reference)| {
+        cells.extend(edit_cell(ui, "ours-change", reference, ""));
+        cells
+    });
+    (headings, rows.collect())
+}
+
+/// Sorts items newest first, with counties taking turns so that none can fill the overview.
+fn in_turns<'a, T: Copy>(
+    items: impl Iterator<Item = T>,
+    origin: impl Fn(T) -> (&'a Publisher, Option<Moment>),
+) -> Vec<T> {
+    let mut items: Vec<T> = items.collect();
+    items.sort_by_key(|item| Reverse(origin(*item).1));
+    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    let mut turns = Vec::new();
+    for item in items {
+        let count = counts.entry(origin(item).0.voice()).or_default();
+        *count += 1;
+        turns.push((*count, item));
+    }
+    turns.sort_by_key(|(turn, _)| *turn);
+    turns.into_iter().map(|(_, item)| item).collect()
+}

@@ -1,0 +1,131 @@
+//! Logos and screenshots. A page refers only to pictures that the node has already re-encoded.
+
+use askama::Template;
+use kreisnetz_api::i18n::args;
+use kreisnetz_api::{Admission, Entry, ShowData, terminal};
+use kreisnetz_present::wording::fields::best_translation;
+use kreisnetz_present::wording::text::line;
+
+use crate::exchange::{Gallery, Picture};
+use crate::links::encode_segments;
+use crate::ui::Ui;
+
+struct Image {
+    src: String,
+    alt: String,
+    caption: Option<String>,
+    width: u32,
+    height: u32,
+}
+
+impl Image {
+    fn new(ui: &Ui<'_>, entry: &Entry, picture: &Picture, alt: String) -> Self {
+        let path = format!("{}/{}/{}", entry.publisher.id, slug(entry), picture.name);
+        Self {
+            src: ui.path_below_base(&format!("/pictures/{}", encode_segments(&path))),
+            alt,
+            caption: None,
+            width: picture.width,
+            height: picture.height,
+        }
+    }
+}
+
+/// Renders as nothing if the entry has no logo.
+#[derive(Template)]
+#[template(path = "pictures/logo.html")]
+pub(crate) struct Logo {
+    image: Option<Image>,
+    /// Shown in place of the logo, so that the items of a list line up.
+    initial: Option<char>,
+}
+
+impl Logo {
+    fn new(ui: &Ui<'_>, entry: &Entry, gallery: &Gallery) -> Self {
+        let image = |logo| Image::new(ui, entry, logo, ui.fill("web-logo", &entry.title));
+        Self {
+            image: gallery.logo.as_ref().map(image),
+            initial: None,
+        }
+    }
+
+    /// Returns one logo per entry. If any entry has a logo, the others get their initial.
+    pub(crate) fn list<'e>(ui: &Ui<'_>, entries: impl Iterator<Item = &'e Entry>) -> Vec<Self> {
+        let logo = |entry| (entry, Self::new(ui, entry, &gallery(ui, entry)));
+        let logos: Vec<_> = entries.map(logo).collect();
+        let has_image = logos.iter().any(|(_, logo)| logo.image.is_some());
+        let with_initial = |(entry, logo): (&Entry, Self)| Self {
+            initial: has_image.then(|| initial(&line(&entry.title))),
+            ..logo
+        };
+        logos.into_iter().map(with_initial).collect()
+    }
+}
+
+fn initial(title: &str) -> char {
+    let letter = title.chars().find(|letter| letter.is_alphanumeric());
+    (letter.and_then(|letter| letter.to_uppercase().next())).unwrap_or('·')
+}
+
+/// The pictures of the entry page. Renders the screenshots.
+#[derive(Template)]
+#[template(path = "pictures/gallery.html")]
+pub(crate) struct Pictures {
+    pub(crate) logo: Logo,
+    heading: String,
+    screenshots: Vec<Image>,
+    note: Option<String>,
+}
+
+impl Pictures {
+    pub(crate) fn new(ui: &Ui<'_>, data: &ShowData) -> Self {
+        let (entry, gallery) = (&data.entry, gallery(ui, &data.entry));
+        let screenshot = |(number, picture): (u64, &Picture)| {
+            let values = args!["number" => number, "title" => &entry.title];
+            Image {
+                caption: file_label(ui, data, &picture.declared_path),
+                ..Image::new(ui, entry, picture, ui.text("web-screenshot", &values))
+            }
+        };
+        let note = if gallery.is_pending {
+            Some(ui.say("web-screenshots-pending"))
+        } else {
+            // Only the publisher can replace the files.
+            let is_own = entry.publisher.admission == Admission::Own;
+            let paths = terminal::line(&gallery.skipped.join(", "));
+            (is_own && !paths.is_empty()).then(|| ui.fill("web-pictures-skipped", paths))
+        };
+        Self {
+            logo: Logo::new(ui, entry, &gallery),
+            heading: ui.say("web-screenshots"),
+            screenshots: (1..).zip(&gallery.screenshots).map(screenshot).collect(),
+            note,
+        }
+    }
+}
+
+pub(crate) fn has_picture_extension(path: &str) -> bool {
+    let path = path.to_ascii_lowercase();
+    [".png", ".jpg", ".jpeg"]
+        .iter()
+        .any(|end| path.ends_with(end))
+}
+
+fn slug(entry: &Entry) -> &str {
+    entry.reference.rsplit('/').next().unwrap_or_default()
+}
+
+fn gallery(ui: &Ui<'_>, entry: &Entry) -> Gallery {
+    match entry.files {
+        Some(files) if files.count > 0 => ui.source.gallery(&entry.publisher.id, slug(entry)),
+        _ => Gallery::default(),
+    }
+}
+
+/// Returns the label that the author gave to a file or folder.
+pub(crate) fn file_label(ui: &Ui<'_>, data: &ShowData, path: &str) -> Option<String> {
+    let files = data.body.get("files")?.as_array()?;
+    let file = files.iter().find(|file| file["path"] == path)?;
+    let (_, label) = best_translation(ui.language, &file["label"])?;
+    Some(line(&label.into())).filter(|label| label.contains(char::is_alphanumeric))
+}

@@ -1,0 +1,65 @@
+//! The page for requests that are refused before any data is read.
+//!
+//! The client may not be allowed to load the style sheet or to learn the base path. The page is
+//! therefore self-contained, in both languages, and repeats nothing from the request.
+
+use askama::Template;
+use kreisnetz_api::i18n::Language;
+
+/// The reason why a request was not handled.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Refusal {
+    /// The host name is not configured.
+    Host,
+    /// A proxy did not pass on the client's address.
+    Forwarding,
+    /// The client is outside the intranet.
+    Address,
+    Method,
+    /// The request is malformed, or its path does not exist.
+    Request,
+    /// The node is busy or has failed.
+    Unavailable,
+}
+
+#[derive(Template)]
+#[template(path = "refusal.html")]
+struct Page {
+    /// Title and explanation.
+    german: [String; 2],
+    english: [String; 2],
+}
+
+impl Refusal {
+    /// The page's content security policy, which allows its inline style.
+    pub const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'";
+
+    /// Returns the most likely reason for an error status.
+    #[must_use]
+    pub const fn of_status(status: u16) -> Self {
+        match status {
+            405 => Self::Method,
+            421 => Self::Host,
+            429 | 500.. => Self::Unavailable,
+            _ => Self::Request,
+        }
+    }
+
+    #[must_use]
+    pub fn html(self) -> String {
+        let key = match self {
+            Self::Host => "web-refused-host",
+            Self::Forwarding => "web-refused-forwarding",
+            Self::Address => "web-refused-address",
+            Self::Method => "web-refused-method",
+            Self::Request => "web-refused-request",
+            Self::Unavailable => "web-refused-unavailable",
+        };
+        let texts = |language: Language| ["web-refused-title", key].map(|key| language.say(key));
+        let page = Page {
+            german: texts(Language::German),
+            english: texts(Language::English),
+        };
+        page.to_string()
+    }
+}

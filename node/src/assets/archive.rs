@@ -1,0 +1,130 @@
+//! Streams all files of an asset as a zip archive.
+
+use std::cell::Cell;
+use std::collections::BTreeSet;
+use std::io::{self, Write};
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_blobs::Blob;
+use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_replica::bundle::chunks::into_failure;
+use kreisnetz_replica::files::NamedAsset;
+use zip::write::SimpleFileOptions;
+use zip::{CompressionMethod, DateTime, ZipWriter};
+
+use super::Assets;
+
+/// An asset whose files are all stored.
+pub(crate) struct Archive {
+    assets: Assets,
+    manifest: Manifest,
+    /// Name of the archive and of its only top-level folder.
+    pub(crate) name: String,
+}
+
+impl Assets {
+    /// Fails with `files_incomplete` unless all files are stored.
+    pub(crate) async fn archive(&self, asset: &NamedAsset) -> Result<Archive, Failure> {
+        let archive = Archive {
+            assets: self.clone(),
+            manifest: self.stored_manifest(asset.clone()).await?,
+            name: asset.reference.replace('/', "-"),
+        };
+        let checked = tokio::task::spawn_blocking(move || {
+            let mut blobs = archive.manifest.files().iter().map(Blob::from);
+            let is_stored = blobs.all(|blob| archive.assets.store.is_complete(&blob));
+            is_stored.then_some(archive)
+        });
+        let archive = checked.await.map_err(Failure::internal)?;
+        archive.ok_or_else(|| Failure::new(ErrorCode::FilesIncomplete).detail("not_held"))
+    }
+
+    /// Like [`Self::archive`], but records that a user has fetched the files.
+    pub(crate) async fn open_archive(&self, asset: NamedAsset) -> Result<Archive, Failure> {
+        let archive = self.archive(&asset).await?;
+        self.sightings.record_fetch(&asset).await?;
+        Ok(archive)
+    }
+}
+
+impl Archive {
+    /// Verifies and writes the files. After an error the output is not a valid archive. Blocking.
+    pub(crate) fn write(&self, output: impl Write) -> Result<(), Failure> {
+        let has_failed = Cell::new(false);
+        let mut zip = ZipWriter::new_stream(Fused(output, &has_failed));
+        let failed = |error| into_failure(error, "sending an archive");
+        // Compression would let anonymous clients keep a core busy.
+        let options = SimpleFileOptions::default()
+            .compression_method(CompressionMethod::Stored)
+            .last_modified_time(self.today().unwrap_or_default());
+        let mut names = BTreeSet::new();
+        let written = self.manifest.files().iter().try_for_each(|file| {
+            let mut content = self.assets.read_verified(&self.manifest, file)?;
+            let name = portable_name(file.path().as_str(), &mut names);
+            let options = options.large_file(file.size() >= u64::from(u32::MAX));
+            (zip.start_file(format!("{}/{name}", self.name), options))
+                .map_err(|error| failed(error.into()))?;
+            io::copy(&mut content, &mut zip).map(drop).map_err(failed)
+        });
+        // `ZipWriter` completes the archive even when it is dropped.
+        has_failed.set(written.is_err());
+        written?;
+        let mut output = zip.finish().map_err(|error| failed(error.into()))?;
+        output.flush().map_err(failed)
+    }
+
+    fn today(&self) -> Option<DateTime> {
+        let day = kreisnetz_home::system::clock::day_of(self.assets.clock.now());
+        let (month, date) = (day.month().unsigned_abs(), day.day().unsigned_abs());
+        DateTime::from_date_and_time(day.year().unsigned_abs(), month, date, 0, 0, 0).ok()
+    }
+}
+
+/// A writer that discards everything once its flag is set. An error sets the flag.
+struct Fused<'a, W>(W, &'a Cell<bool>);
+
+impl<W: Write> Write for Fused<'_, W> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        if self.1.get() {
+            return Ok(bytes.len());
+        }
+        self.0.write(bytes).inspect_err(|_| self.1.set(true))
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        if self.1.get() {
+            return Ok(());
+        }
+        self.0.flush().inspect_err(|_| self.1.set(true))
+    }
+}
+
+/// Returns a name that is not yet in `taken` and that Windows can create. Windows strips trailing
+/// dots and spaces, which would turn `.. ` into `..`.
+fn portable_name(path: &str, taken: &mut BTreeSet<String>) -> String {
+    let parts = path.split('/').map(|part| {
+        let end = if part.ends_with(['.', ' ']) { "_" } else { "" };
+        part.replace(['<', '>', '"', '|', '?'], "_") + end
+    });
+    let mut name = parts.collect::<Vec<_>>().join("/");
+    let start = name.rfind('/').map_or(0, |slash| slash + 1);
+    while !taken.insert(name.to_lowercase()) {
+        name.insert_str(start, &format!("{}-", taken.len()));
+    }
+    name
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_are_portable_and_unique() {
+        let mut taken = BTreeSet::new();
+        let names = [".. /a.", "d/a?.txt", "d/A|.txt", "groß.bin"];
+        assert_eq!(
+            names.map(|path| portable_name(path, &mut taken)),
+            [".. _/a._", "d/a_.txt", "d/2-A_.txt", "groß.bin"]
+        );
+    }
+}

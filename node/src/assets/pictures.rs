@@ -1,0 +1,512 @@
+//! Keeps re-encoded copies of the logos and screenshots of all entries.
+//!
+//! Only the picture files are fetched, and the originals are not stored. Page requests never start a
+//! fetch, so they do not wait, and neither holders nor visitors learn which entries the staff read.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::io::{Cursor, ErrorKind};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures::AsyncReadExt;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_blobs::{Blob, read_complete};
+use kreisnetz_catalog::{Rank, Ranked};
+use kreisnetz_entries::manifest::{IMAGE_BYTES_MAX, ManifestFile};
+use kreisnetz_home::{FOLDER_MODE, PLAIN_MODE, create_folder, replace};
+use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_protocol::{Offence, Reason, TransferRequest, TransferResponse};
+use kreisnetz_query::{GALLERY_FILE, PictureSource, QueryView};
+use kreisnetz_replica::files::write_failure;
+use kreisnetz_replica::storage::throttle;
+use kreisnetz_web::{Gallery, Picture};
+use tokio::sync::{Mutex, watch};
+use tokio::time::{Instant, sleep, timeout, timeout_at};
+
+use super::holders::Holder;
+use super::{Assets, session};
+use crate::pictures::{Role, convert};
+
+/// Maximum number of screenshots per entry.
+const SCREENSHOTS_MAX: usize = 6;
+/// Maximum number of files per entry that are reported as not shown.
+const SKIPPED_MAX: usize = 3;
+/// Storage limits for other publishers' pictures. Each can be exceeded by one entry per worker.
+const PUBLISHER_BYTES_MAX: u64 = 32 << 20;
+const TOTAL_BYTES_MAX: u64 = 1 << 30;
+/// Minimum size that an entry or an attempt counts as. Limits their number.
+const CHARGE_BYTES_MIN: u64 = 64 << 10;
+/// Long-term download rate per publisher, after a burst of [`PUBLISHER_BYTES_MAX`]. Otherwise a
+/// member could keep every node busy by changing its pictures.
+const BYTES_PER_SECOND: u64 = 1024;
+/// Approximate size of one file's record in a manifest.
+const MANIFEST_RECORD_BYTES: u64 = 200;
+
+/// Maximum number of holders that are asked for a file.
+const HOLDERS_MAX: usize = 8;
+const FILE_TIMEOUT: Duration = Duration::from_secs(20);
+const ENTRY_TIMEOUT: Duration = Duration::from_secs(120);
+/// The delay after a failure doubles from one second up to this.
+const RETRY_MAX: Duration = Duration::from_secs(600);
+/// Minimum interval between two scans of the changed catalogs.
+const SCAN_INTERVAL_MIN: Duration = Duration::from_millis(200);
+
+/// Deletes the pictures that may no longer be shown. Also fetches missing ones after
+/// [`Assets::fetch_pictures`].
+pub(crate) async fn run(assets: Assets) {
+    let keeper = Keeper {
+        assets,
+        state: Arc::default(),
+        scanned: watch::Sender::default(),
+    };
+    // Our own pictures have their own worker, so that they never wait for a peer.
+    let (own, first, second) = (keeper.work(true), keeper.work(false), keeper.work(false));
+    tokio::join!(keeper.scan(), own, first, second);
+}
+
+struct Keeper {
+    assets: Assets,
+    state: Arc<Mutex<State>>,
+    /// Wakes the workers after a scan.
+    scanned: watch::Sender<()>,
+}
+
+#[derive(Default)]
+struct State {
+    /// Charged size of each complete folder. `None` until the disk has been read.
+    stored: Option<BTreeMap<Digest, u64>>,
+    queues: BTreeMap<PublisherId, Queue>,
+}
+
+/// The pictures of one member.
+struct Queue {
+    /// The head and the charter that `sources` was read with.
+    read_at: Option<(Rank, Digest)>,
+    sources: Vec<PictureSource>,
+    /// Time of the next attempt. `None` while a worker is busy with this member.
+    due: Option<Instant>,
+    /// Consecutive failures.
+    failures: u32,
+    /// Rotates through the missing entries, so that a failing one does not block the others.
+    turn: usize,
+    /// Time at which the downloads so far are within [`BYTES_PER_SECOND`].
+    paid_until: Instant,
+}
+
+/// A [`Gallery`] with the content of its files, by name.
+#[derive(Default)]
+struct Converted(Gallery, Vec<(String, Vec<u8>)>);
+
+impl Keeper {
+    /// Runs `change` on a blocking thread.
+    async fn update<T: Send + 'static>(
+        &self,
+        change: impl FnOnce(&mut State, &Assets) -> T + Send + 'static,
+    ) -> Option<T> {
+        let (mut state, assets) = (
+            Arc::clone(&self.state).lock_owned().await,
+            self.assets.clone(),
+        );
+        let changed = tokio::task::spawn_blocking(move || change(&mut state, &assets));
+        changed.await.ok()
+    }
+
+    async fn scan(&self) {
+        let mut pages = self.assets.serves_pages.subscribe();
+        let mut changes = self.assets.store_view.changes();
+        let mut memberships = self.assets.store_view.membership_changes();
+        loop {
+            let (start, serves_pages) = (Instant::now(), *pages.borrow_and_update());
+            self.update(move |state, assets| state.scan(assets, serves_pages))
+                .await;
+            self.scanned.send_replace(());
+            sleep(throttle::pause_after(start.elapsed(), SCAN_INTERVAL_MIN)).await;
+            tokio::select! {
+                Ok(()) = changes.changed() => {}
+                Ok(()) = memberships.changed() => {}
+                Ok(()) = pages.changed() => {}
+                else => return,
+            }
+        }
+    }
+
+    async fn work(&self, is_own: bool) {
+        let mut scanned = self.scanned.subscribe();
+        let mut pages = self.assets.serves_pages.subscribe();
+        let _ = pages.wait_for(|serves_pages| *serves_pages).await.map(drop);
+        loop {
+            let own = self.assets.store_view.membership().own;
+            let next = self.state.lock().await.take_next(own, is_own);
+            let source = match next {
+                Ok(source) => source,
+                Err(due) => {
+                    let _ = timeout_at(due, scanned.changed()).await;
+                    continue;
+                }
+            };
+            let (publisher, slug) = source.files.subject.clone();
+            let mut received = source.files.summary.files * MANIFEST_RECORD_BYTES;
+            let converting = Box::pin(self.assets.convert_pictures(&source, &mut received));
+            let result = match timeout(ENTRY_TIMEOUT, converting).await {
+                Ok(Ok(converted)) => self
+                    .update(move |state, assets| state.store(assets, &source, &converted))
+                    .await
+                    .unwrap_or(Err(ErrorCode::Internal.into())),
+                Ok(Err(failure)) => Err(failure),
+                Err(_) => Err(ErrorCode::FilesIncomplete.into()),
+            };
+            if let Err(failure) = &result {
+                tracing::info!(event = "pictures_not_kept", %publisher, %slug, %failure, "failed to fetch pictures; will retry");
+            }
+            if let Some(queue) = self.state.lock().await.queues.get_mut(&publisher) {
+                let charge = received.max(CHARGE_BYTES_MIN);
+                queue.reschedule(
+                    result.is_ok(),
+                    if is_own { 0 } else { charge },
+                    Instant::now(),
+                );
+            }
+        }
+    }
+}
+
+impl Queue {
+    fn new(now: Instant) -> Self {
+        Self {
+            read_at: None,
+            sources: Vec::new(),
+            due: Some(now),
+            failures: 0,
+            turn: 0,
+            paid_until: now,
+        }
+    }
+
+    /// Returns the wait that keeps the downloads within [`BYTES_PER_SECOND`].
+    fn rate_delay(&self, now: Instant) -> Duration {
+        let burst = Duration::from_secs(PUBLISHER_BYTES_MAX / BYTES_PER_SECOND);
+        self.paid_until.duration_since(now).saturating_sub(burst)
+    }
+
+    fn reschedule(&mut self, has_succeeded: bool, bytes: u64, now: Instant) {
+        self.paid_until = self.paid_until.max(now) + Duration::from_secs(bytes / BYTES_PER_SECOND);
+        let backoff = if has_succeeded {
+            self.failures = 0;
+            Duration::ZERO
+        } else {
+            self.turn += 1;
+            self.failures = self.failures.saturating_add(1);
+            RETRY_MAX.min(Duration::from_secs(2_u64.saturating_pow(self.failures - 1)))
+        };
+        self.due = Some(now + backoff.max(self.rate_delay(now)));
+    }
+}
+
+impl State {
+    /// Rereads the catalogs that have changed, and deletes the folders that no entry needs.
+    fn scan(&mut self, assets: &Assets, serves_pages: bool) {
+        let (derived, membership) = (assets.store_view.derived(), assets.store_view.membership());
+        let (view, now) = (assets.view(), Instant::now());
+        let folder = view.pictures_folder();
+        let stored = self.stored.get_or_insert_with(|| read_folders(&folder));
+        if stored.is_empty() && !serves_pages {
+            return;
+        }
+        self.queues.retain(|id, _| membership.is_member_or_own(id));
+        let members = derived.publishers.keys();
+        for id in members.filter(|id| membership.is_member_or_own(id)) {
+            let read_at = (derived.head(id)).map(|head| (head.rank(), membership.charter.digest()));
+            let queue = self.queues.entry(*id).or_insert_with(|| Queue::new(now));
+            if queue.read_at == read_at {
+                continue;
+            }
+            match view.picture_sources(*id) {
+                Ok(sources) => (queue.sources, queue.read_at) = (sources, read_at),
+                Err(failure) => {
+                    tracing::warn!(publisher = %id, %failure, "failed to list pictures");
+                    continue;
+                }
+            }
+            if *id != membership.own {
+                let entries_max = PUBLISHER_BYTES_MAX / CHARGE_BYTES_MIN;
+                queue.sources.truncate(entries_max as usize);
+            }
+            queue.failures = 0;
+            queue.due = queue.due.and(Some(now + queue.rate_delay(now)));
+        }
+        let sources = self.queues.values().flat_map(|queue| &queue.sources);
+        let needed: BTreeSet<Digest> = sources.map(|source| source.key).collect();
+        // A folder that cannot be deleted stays listed, so the next scan tries again.
+        stored.retain(|key, _| needed.contains(key) || !remove(&folder.join(key.to_string())));
+    }
+
+    /// Returns the next entry to convert, or the time at which to ask again. The member that has
+    /// waited longest goes first.
+    fn take_next(&mut self, own: PublisherId, is_own: bool) -> Result<PictureSource, Instant> {
+        let now = Instant::now();
+        let idle = now + RETRY_MAX;
+        let stored = self.stored.as_ref().ok_or(idle)?;
+        let is_full = stored.values().sum::<u64>() >= TOTAL_BYTES_MAX;
+        let waiting = self.queues.iter_mut().filter(|(id, queue)| {
+            let sizes = queue.sources.iter().map(|source| stored.get(&source.key));
+            let has_space = !is_full && sizes.clone().flatten().sum::<u64>() < PUBLISHER_BYTES_MAX;
+            (**id == own) == is_own
+                && (is_own || has_space)
+                && sizes.clone().any(|size| size.is_none())
+        });
+        let scheduled = waiting.filter_map(|(_, queue)| Some((queue.due?, queue)));
+        let (due, queue) = scheduled.min_by_key(|(due, _)| *due).ok_or(idle)?;
+        if due > now {
+            return Err(due);
+        }
+        let missing = (queue.sources.iter()).filter(|source| !stored.contains_key(&source.key));
+        let missing: Vec<_> = missing.collect();
+        queue.due = None;
+        Ok(missing[queue.turn % missing.len()].clone())
+    }
+
+    /// Writes the pictures of an entry, unless it was removed in the meantime.
+    fn store(
+        &mut self,
+        assets: &Assets,
+        source: &PictureSource,
+        Converted(gallery, files): &Converted,
+    ) -> Result<(), Failure> {
+        let queue = self.queues.get(&source.files.subject.0);
+        if !queue.is_some_and(|queue| queue.sources.iter().any(|other| other.key == source.key)) {
+            return Ok(());
+        }
+        let bytes = files.iter().map(|(_, bytes)| bytes.len() as u64).sum();
+        (assets.store.require_free_space(bytes)).map_err(|error| write_failure(&error))?;
+        let json = serde_json::to_vec(gallery).map_err(Failure::internal)?;
+        let parent = assets.view().pictures_folder();
+        let folder = parent.join(source.key.to_string());
+        let write = || {
+            create_folder(&parent, FOLDER_MODE)?;
+            create_folder(&folder, FOLDER_MODE)?;
+            for (name, bytes) in files {
+                replace(&folder.join(name), PLAIN_MODE, bytes)?;
+            }
+            replace(&folder.join(GALLERY_FILE), PLAIN_MODE, &json)
+        };
+        write().inspect_err(|_| _ = remove(&folder))?;
+        let stored = self.stored.get_or_insert_default();
+        stored.insert(source.key, CHARGE_BYTES_MIN.max(bytes));
+        Ok(())
+    }
+}
+
+/// Returns the charged size of each complete folder, and deletes the others.
+fn read_folders(parent: &Path) -> BTreeMap<Digest, u64> {
+    let list = |folder: &Path| fs::read_dir(folder).into_iter().flatten().flatten();
+    let read = |folder: PathBuf| {
+        let key = folder.file_name()?.to_str()?.parse().ok()?;
+        if !folder.join(GALLERY_FILE).is_file() {
+            remove(&folder);
+            return None;
+        }
+        let sizes = list(&folder).filter_map(|file| Some(file.metadata().ok()?.len()));
+        Some((key, CHARGE_BYTES_MIN.max(sizes.sum())))
+    };
+    list(parent)
+        .map(|folder| folder.path())
+        .filter_map(read)
+        .collect()
+}
+
+/// Deletes a folder and returns whether it is gone.
+fn remove(folder: &Path) -> bool {
+    // A crash must not leave a gallery that lists missing files.
+    let _ = fs::remove_file(folder.join(GALLERY_FILE));
+    match fs::remove_dir_all(folder) {
+        Err(error) if error.kind() != ErrorKind::NotFound => {
+            tracing::error!(event = "files_not_collected", %error, "failed to delete pictures");
+            false
+        }
+        _ => true,
+    }
+}
+
+impl Assets {
+    /// Starts to fetch pictures. A node without pages needs none.
+    pub(crate) fn fetch_pictures(&self) {
+        self.serves_pages.send_replace(true);
+    }
+
+    fn view(&self) -> QueryView {
+        QueryView::from_node(&self.store_view, self.clock.now())
+    }
+
+    /// Fetches and converts the pictures of an entry, and adds their original size to `received`.
+    async fn convert_pictures(
+        &self,
+        source: &PictureSource,
+        received: &mut u64,
+    ) -> Result<Converted, Failure> {
+        let (manifest, mut holders) = self.locate(&source.files).await?;
+        let Converted(mut gallery, mut files) = Converted::default();
+        let (mut logos_left, mut screenshots_left) = (1, SCREENSHOTS_MAX);
+        for (role, path) in &source.paths {
+            let left = match role {
+                Role::Logo => &mut logos_left,
+                Role::Screenshot => &mut screenshots_left,
+            };
+            for file in manifest.files() {
+                if *left == 0 || !file.path().is_within(path) {
+                    continue;
+                }
+                let mut encoded = None;
+                if may_be_picture(file) {
+                    *left -= 1;
+                    *received += file.size();
+                    let bytes = self.small_file(file, &mut holders).await?;
+                    if Digest::of(&bytes).as_bytes() == file.sha256() {
+                        encoded = convert(Cursor::new(bytes), *role).await;
+                    }
+                }
+                let Some(encoded) = encoded else {
+                    if gallery.skipped.len() < SKIPPED_MAX {
+                        gallery.skipped.push(file.path().to_string());
+                    }
+                    continue;
+                };
+                let digest = Digest::of(&encoded.bytes).to_string();
+                let picture = Picture {
+                    name: format!("{digest:.16}.{}", encoded.extension),
+                    declared_path: path.to_string(),
+                    width: encoded.width,
+                    height: encoded.height,
+                };
+                files.push((picture.name.clone(), encoded.bytes));
+                match role {
+                    Role::Logo => gallery.logo = Some(picture),
+                    Role::Screenshot => gallery.screenshots.push(picture),
+                }
+            }
+        }
+        Ok(Converted(gallery, files))
+    }
+
+    /// Reads a file from the store or from a holder. The holder that sent it is moved to the front.
+    async fn small_file(
+        &self,
+        file: &ManifestFile,
+        holders: &mut [Holder],
+    ) -> Result<Vec<u8>, Failure> {
+        let (folder, local) = (Arc::clone(&self.store_view.blobs), file.clone());
+        let stored = tokio::task::spawn_blocking(move || read_complete(&folder, &local)).await;
+        if let Ok(Ok(Some(bytes))) = stored {
+            return Ok(bytes);
+        }
+        for index in 0..holders.len().min(HOLDERS_MAX) {
+            let request = self.request_file(&holders[index], Blob::from(file));
+            if let Ok(Some(bytes)) = timeout(FILE_TIMEOUT, request).await {
+                holders.swap(0, index);
+                return Ok(bytes);
+            }
+        }
+        Err(ErrorCode::NoHolder.into())
+    }
+
+    /// Downloads and verifies a file that fits into one request.
+    async fn request_file(&self, holder: &Holder, blob: Blob) -> Option<Vec<u8>> {
+        let mut stream = session::open(&self.net, &holder.contact).await?;
+        let request = TransferRequest::Groups {
+            root: *blob.root(),
+            size: blob.size(),
+            groups: blob.groups(),
+        };
+        let expected = blob.slice_bytes(&blob.groups());
+        let response = session::round_trip(&mut stream, &request).await?;
+        if !matches!(response, TransferResponse::Follows(bytes) if bytes == expected) {
+            return None;
+        }
+        let mut slice = vec![0; usize::try_from(expected).ok()?];
+        stream.read_exact(&mut slice).await.ok()?;
+        let content = blob.decode(&slice);
+        if content.is_none() {
+            let offence = Offence::of(Reason::WrongGroup);
+            let _ = self.net.offended(holder.contact.peer(), offence).await;
+        }
+        content
+    }
+}
+
+/// Whether a file is worth fetching. Other nodes do not enforce the size limit of drafts.
+fn may_be_picture(file: &ManifestFile) -> bool {
+    let path = file.path().folded();
+    (1..=IMAGE_BYTES_MAX).contains(&file.size())
+        && [".png", ".jpg", ".jpeg"]
+            .iter()
+            .any(|end| path.ends_with(end))
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use kreisnetz_blobs::ManifestSummary;
+    use kreisnetz_replica::files::AssetFiles;
+
+    use super::*;
+
+    fn id(number: u8) -> PublisherId {
+        PublisherId::from_bytes([number; 32])
+    }
+
+    /// Returns a state in which each member has two entries with missing pictures.
+    fn state(members: &[u8]) -> State {
+        let queue = |member: u8| {
+            let source = |number: u8| PictureSource {
+                key: Digest::of(&[member, number]),
+                files: AssetFiles {
+                    subject: (id(member), "kuubu".parse().unwrap()),
+                    summary: ManifestSummary {
+                        digest: Digest::of(&[]),
+                        bytes: 1,
+                        files: 1,
+                    },
+                },
+                paths: Vec::new(),
+            };
+            Queue {
+                sources: vec![source(0), source(1)],
+                ..Queue::new(Instant::now())
+            }
+        };
+        State {
+            stored: Some(BTreeMap::new()),
+            queues: (members.iter().map(|member| (id(*member), queue(*member)))).collect(),
+        }
+    }
+
+    #[test]
+    fn one_member_occupies_one_worker() {
+        let mut state = state(&[1, 2]);
+        let mut next = || state.take_next(id(0), false).ok();
+        let members = [next(), next(), next()].map(|source| Some(source?.files.subject.0));
+        assert_eq!(members, [Some(id(1)), Some(id(2)), None]);
+    }
+
+    #[test]
+    fn quotas_apply_to_other_members_only() {
+        let mut state = state(&[0, 1, 2]);
+        let full = [0, 1].map(|member| (Digest::of(&[member, 0]), PUBLISHER_BYTES_MAX));
+        state.stored = Some(full.into());
+        let next = state.take_next(id(0), false).unwrap();
+        assert_eq!(next.files.subject.0, id(2));
+        assert!(state.take_next(id(0), false).is_err());
+        assert!(state.take_next(id(0), true).is_ok());
+    }
+
+    #[test]
+    fn downloads_slow_down_after_a_burst() {
+        let now = Instant::now();
+        let mut queue = Queue::new(now);
+        queue.reschedule(true, PUBLISHER_BYTES_MAX, now);
+        assert_eq!(queue.due, Some(now));
+        queue.reschedule(true, 60 * BYTES_PER_SECOND, now);
+        assert_eq!(queue.due, Some(now + Duration::from_secs(60)));
+    }
+}

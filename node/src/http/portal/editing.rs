@@ -1,0 +1,231 @@
+//! Serves `/edit/`, the only part of the portal that accepts POST.
+//!
+//! A user is identified by the county's web server (`login`) or by the owner's session (`owner`).
+//! Browsers also attach credentials to cross-site forms, so a POST must be same-origin.
+
+mod form;
+pub(crate) mod login;
+mod owner;
+
+use std::sync::Arc;
+
+use axum::Router;
+use axum::extract::{Path, Request, State};
+use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
+use axum::middleware::{self, Next};
+use axum::response::{IntoResponse, Redirect};
+use axum::routing::{any, get};
+use bytes::Bytes;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_web::Outcome;
+use kreisnetz_web::desk::{Rejection, User};
+use tokio::sync::{Semaphore, SemaphorePermit};
+
+use super::{Fetches, encoding, files, pages, routes, shared};
+use crate::http::download;
+use crate::http::reply::Reply;
+use crate::pictures::{Role, convert};
+use crate::service::Node;
+
+/// Maximum number of concurrent connections per listener. Further ones wait.
+const CONNECTIONS_MAX: usize = 32;
+/// Under `no-referrer`, browsers would send `Origin: null` with a POST (Fetch Standard), which
+/// fails the same-origin check.
+const REFERRER_POLICY: &str = "same-origin";
+
+/// Size above which a page needs a permit of [`LARGE_PAGES`].
+const LARGE_PAGE_BYTES: usize = 1024 * 1024;
+/// Limits the number of large pages in memory, since a client may never read its response.
+static LARGE_PAGES: Semaphore = Semaphore::const_new(4);
+
+/// A crossed-out frame, shown in place of an upload that cannot be converted.
+const NO_PICTURE: &str = r##"<svg xmlns="http://www.w3.org/2000/svg" width="96" height="60"><path d="M1 1h94v58H1zl94 58M1 59 95 1" fill="none" stroke="#748097" stroke-width="2"/></svg>"##;
+
+/// The verdict of a listener on the sender of a request. A request without one is rejected.
+#[derive(Clone)]
+struct Identified(Result<User, Rejection>);
+
+/// Returns the routes below `/edit/`, with the staff pages as the fallback.
+fn router(node: Node, fetches: Arc<Fetches>) -> Router {
+    let downloads = Arc::new(Semaphore::new(CONNECTIONS_MAX));
+    let upload = move |state, path, headers| upload(state, path, headers, downloads);
+    Router::new()
+        .route("/edit", any(page))
+        .route("/edit/", any(page))
+        .route("/edit/{*path}", any(page))
+        .route("/edit/proposals/{id}/files/{name}", get(upload))
+        .route("/edit/proposals/{id}/pictures/{name}", get(picture))
+        .layer(middleware::from_fn(encoding::encode))
+        .layer(middleware::from_fn_with_state(node.clone(), guard))
+        .with_state(node.clone())
+        .fallback_service(routes(shared(node, fetches)))
+}
+
+/// Middleware that admits only identified users, and only same-origin forms.
+async fn guard(State(node): State<Node>, mut request: Request, next: Next) -> Reply {
+    let identified = request.extensions_mut().remove::<Identified>();
+    let user = identified.map_or(Err(Rejection::Login), |it| it.0);
+    let user = user.and_then(|user| match *request.method() {
+        Method::GET | Method::HEAD => Ok(user),
+        Method::POST if is_same_origin(request.headers()) => Ok(user),
+        Method::POST => Err(Rejection::Origin),
+        _ => Err(Rejection::Method),
+    });
+    let mut reply = match user {
+        Ok(user) => {
+            request.extensions_mut().insert(user);
+            next.run(request).await
+        }
+        Err(reason) => {
+            let page = pages::request(request.uri(), request.headers());
+            reject(&node, page, reason).await
+        }
+    };
+    let policy = HeaderValue::from_static(REFERRER_POLICY);
+    reply.headers_mut().insert(header::REFERRER_POLICY, policy);
+    reply
+}
+
+async fn page(State(node): State<Node>, mut request: Request) -> Reply {
+    let page = pages::request(request.uri(), request.headers());
+    let Some(user) = request.extensions_mut().remove::<User>() else {
+        return reject(&node, page, Rejection::Login).await;
+    };
+    let mut form = None;
+    if request.method() == Method::POST {
+        match form::read(&node, request).await {
+            Ok(read) => form = Some(read),
+            Err(reason) => return reject(&node, page, reason).await,
+        }
+    }
+    match node.edit(page, user, form).await {
+        Ok(Outcome::Page(page)) => bounded_reply(page),
+        Ok(Outcome::SeeOther(address)) => Redirect::to(&address).into_response(),
+        Err(failure) => failed(&failure),
+    }
+}
+
+/// A response body that keeps its permit until the last byte is sent.
+struct LargePage {
+    body: Vec<u8>,
+    _permit: SemaphorePermit<'static>,
+}
+
+impl AsRef<[u8]> for LargePage {
+    fn as_ref(&self) -> &[u8] {
+        &self.body
+    }
+}
+
+fn bounded_reply(mut page: kreisnetz_web::Response) -> Reply {
+    if page.body.len() <= LARGE_PAGE_BYTES {
+        return pages::to_reply(page);
+    }
+    let Ok(permit) = LARGE_PAGES.try_acquire() else {
+        return pages::try_later();
+    };
+    let body = Bytes::from_owner(LargePage {
+        body: std::mem::take(&mut page.body),
+        _permit: permit,
+    });
+    pages::to_reply(page).map(|_| body.into())
+}
+
+/// `GET /edit/proposals/{id}/files/{name}`.
+async fn upload(
+    State(node): State<Node>,
+    Path((id, name)): Path<(String, String)>,
+    headers: HeaderMap,
+    downloads: Arc<Semaphore>,
+) -> Reply {
+    let Ok(permit) = downloads.try_acquire_owned() else {
+        return StatusCode::SERVICE_UNAVAILABLE.into_response();
+    };
+    let path = name.clone();
+    let opened = tokio::task::spawn_blocking(move || node.proposals().open_upload(&id, &path));
+    match opened.await {
+        Ok(Ok((file, size))) => files::named(download::reply(file, size, &headers, permit), &name),
+        _ => StatusCode::NOT_FOUND.into_response(),
+    }
+}
+
+/// `GET /edit/proposals/{id}/pictures/{name}`.
+async fn picture(State(node): State<Node>, Path((id, name)): Path<(String, String)>) -> Reply {
+    let opened = tokio::task::spawn_blocking(move || node.proposals().open_upload(&id, &name));
+    let Ok(Ok((file, _))) = opened.await else {
+        return StatusCode::NOT_FOUND.into_response();
+    };
+    let fallback = ([(header::CONTENT_TYPE, "image/svg+xml")], NO_PICTURE);
+    (convert(file, Role::Screenshot).await.ok_or(fallback)).into_response()
+}
+
+async fn reject(node: &Node, page: kreisnetz_web::Request, reason: Rejection) -> Reply {
+    tracing::info!(
+        event = "edit_refused",
+        ?reason,
+        "refused a request for the editing pages"
+    );
+    let page = node.rejection_page(page, reason).await;
+    let mut reply = page.map_or_else(|failure| failed(&failure), pages::to_reply);
+    if reason == Rejection::Method {
+        let allowed = HeaderValue::from_static("GET, HEAD, POST");
+        reply.headers_mut().insert(header::ALLOW, allowed);
+    }
+    reply
+}
+
+/// The cause may contain file names, so it is only logged.
+fn failed(failure: &Failure) -> Reply {
+    tracing::warn!(event = "page_failed", %failure, "failed to render a page");
+    pages::try_later()
+}
+
+/// Compares `Origin` with `Host`. The listener has checked `Host`.
+fn is_same_origin(headers: &HeaderMap) -> bool {
+    let (Some(host), Some(origin)) = (single(headers, "host"), single(headers, "origin")) else {
+        return false;
+    };
+    let schemes = [("https://", ":443"), ("http://", ":80")];
+    let is_ours = schemes.iter().any(|(scheme, default_port)| {
+        let host = host.strip_suffix(default_port).unwrap_or(host);
+        origin.eq_ignore_ascii_case(&format!("{scheme}{host}"))
+    });
+    // Browsers send this header only over HTTPS and to loopback.
+    is_ours && (headers.get_all("sec-fetch-site").iter()).all(|site| site == "same-origin")
+}
+
+/// Returns the value of a header that occurs exactly once and is UTF-8.
+fn single<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
+    let mut values = headers.get_all(name).iter();
+    let value = values.next().filter(|_| values.next().is_none())?;
+    str::from_utf8(value.as_bytes()).ok()
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_same_origin_forms_pass() {
+        for (host, origin, site, expected) in [
+            ("intranet", "https://intranet", "same-origin", true),
+            ("Intranet:443", "https://intranet", "", true),
+            ("127.0.0.1:4711", "http://127.0.0.1:4711", "", true),
+            ("127.0.0.1:4711", "http://127.0.0.1:4712", "", false),
+            ("intranet", "", "same-origin", false),
+            ("intranet", "null", "", false),
+            ("intranet", "https://intranet.evil.example", "", false),
+            ("intranet", "https://intranet:8443", "", false),
+            ("intranet", "https://intranet", "same-site", false),
+        ] {
+            let mut headers = HeaderMap::new();
+            for (name, value) in [("host", host), ("origin", origin), ("sec-fetch-site", site)] {
+                if !value.is_empty() {
+                    headers.insert(name, value.parse().unwrap());
+                }
+            }
+            assert_eq!(is_same_origin(&headers), expected, "{headers:?}");
+        }
+    }
+}

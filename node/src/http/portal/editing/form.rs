@@ -1,0 +1,296 @@
+//! Reads a posted form. Text stays in memory and files go to disk, both within limits.
+
+use std::io;
+use std::pin::pin;
+use std::time::{Duration, Instant};
+
+use axum::extract::Request;
+use bytes::Bytes;
+use futures::channel::mpsc::{UnboundedSender, unbounded};
+use futures::{FutureExt, StreamExt};
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_authoring::proposals::{ReceivedFile, safe_file_name};
+use kreisnetz_entries::manifest::IMAGE_BYTES_MAX;
+use kreisnetz_web::desk::{Rejection, Submission, Upload};
+use multer::{Field, Multipart};
+use tokio::runtime::Handle;
+use tokio::time::timeout;
+
+use super::single;
+use crate::pictures::{Role, convert};
+use crate::service::Node;
+
+/// Maximum total size of the text fields, including their names.
+const TEXT_BYTES_MAX: usize = 512 * 1024;
+const FIELDS_MAX: usize = 4_000;
+/// Maximum size of a body. It exceeds the limit on uploads, so that the text fields after a refused
+/// file are still read.
+const BODY_BYTES_MAX: u64 = 1024 * 1024 * 1024;
+/// Maximum number of bytes that the parser may buffer while it looks for a boundary or headers.
+const BUFFER_BYTES_MAX: usize = 256 * 1024;
+/// Maximum time without receiving a byte.
+const STALL_TIMEOUT: Duration = Duration::from_secs(30);
+const DURATION_MAX: Duration = Duration::from_hours(1);
+
+type Form = (Submission, Vec<ReceivedFile>);
+/// Returns the next part of a body, or `None` at its end.
+type Body<'a> = dyn FnMut() -> Result<Option<Bytes>, Rejection> + 'a;
+/// Creates the file for an upload, given its name and the earlier files of the request.
+type Receive<'a> = dyn Fn(&str, &[ReceivedFile]) -> Result<ReceivedFile, Failure> + 'a;
+
+pub(super) async fn read(node: &Node, request: Request) -> Result<Form, Rejection> {
+    let media_type = single(request.headers(), "content-type").ok_or(Rejection::Body)?;
+    let (node, media_type, runtime) = (node.clone(), media_type.to_owned(), Handle::current());
+    let mut stream = request.into_body().into_data_stream();
+    let reading = tokio::task::spawn_blocking(move || {
+        let (started, mut received) = (Instant::now(), 0);
+        let mut body = || {
+            let next = runtime.block_on(async { timeout(STALL_TIMEOUT, stream.next()).await });
+            let bytes = next.map_err(|_| Rejection::Body)?.transpose();
+            let bytes = bytes.map_err(|_| Rejection::Body)?;
+            received += bytes.as_ref().map_or(0, |bytes| bytes.len() as u64);
+            let is_over = received > BODY_BYTES_MAX || started.elapsed() > DURATION_MAX;
+            (!is_over).then_some(bytes).ok_or(Rejection::Size)
+        };
+        let receive =
+            |name: &str, earlier: &[ReceivedFile]| node.proposals().receive(name, earlier);
+        let mut form = parse(&media_type, &mut body, &receive)?;
+        reencode_pictures(&mut form, &receive, &runtime);
+        Ok(form)
+    });
+    reading.await.map_err(|_| Rejection::Body)?
+}
+
+fn parse(media_type: &str, body: &mut Body<'_>, receive: &Receive<'_>) -> Result<Form, Rejection> {
+    let essence = media_type.split(';').next().unwrap_or_default().trim();
+    if essence.eq_ignore_ascii_case("application/x-www-form-urlencoded") {
+        return Ok((url_encoded(body)?, Vec::new()));
+    }
+    let boundary = multer::parse_boundary(media_type).map_err(|_| Rejection::Body)?;
+    let (sender, receiver) = unbounded();
+    let (mut parts, mut feeder) = (Multipart::new(receiver, boundary), Feeder { body, sender });
+    let (mut form, mut text_bytes) = (Form::default(), 0);
+    for _ in 0..FIELDS_MAX {
+        let Some(mut field) = feeder.run(parts.next_field())? else {
+            return Ok(form);
+        };
+        let input = field.name().unwrap_or_default().to_owned();
+        text_bytes += input.len();
+        if let Some(name) = field.file_name().map(str::to_owned) {
+            upload(&mut feeder, &mut field, (input, &name), receive, &mut form)?;
+        } else {
+            let mut value = Vec::new();
+            while text_bytes <= TEXT_BYTES_MAX
+                && let Some(bytes) = feeder.run(field.chunk())?
+            {
+                text_bytes += bytes.len();
+                value.extend_from_slice(&bytes);
+            }
+            (form.0.fields).push((input, String::from_utf8_lossy(&value).into_owned()));
+        }
+        if text_bytes > TEXT_BYTES_MAX {
+            break;
+        }
+    }
+    Err(Rejection::Size)
+}
+
+/// Re-encodes the pictures that are too large for an entry, and all JPEG files, since a camera
+/// records the place and the owner in them. A JPEG file that cannot be converted is refused.
+fn reencode_pictures((submission, files): &mut Form, receive: &Receive<'_>, runtime: &Handle) {
+    let stored = (submission.uploads.iter_mut()).filter(|upload| upload.refusal.is_none());
+    for (upload, file) in stored.zip(std::mem::take(files)) {
+        let name = upload.name.to_lowercase();
+        let is_jpeg = name.ends_with(".jpg") || name.ends_with(".jpeg");
+        let is_large_png = |size| name.ends_with(".png") && size > IMAGE_BYTES_MAX;
+        let reencode = || {
+            let (source, _) = (file.open()).filter(|(_, size)| is_jpeg || is_large_png(*size))?;
+            let picture = runtime.block_on(convert(source, Role::Screenshot))?;
+            let suffix = if is_jpeg || picture.extension == "png" {
+                ""
+            } else {
+                ".jpg"
+            };
+            let mut smaller = receive(&format!("{}{suffix}", upload.name), &[]).ok()?;
+            smaller.write(&picture.bytes).ok().map(|()| smaller)
+        };
+        match reencode() {
+            Some(smaller) => {
+                smaller.name().clone_into(&mut upload.name);
+                files.push(smaller);
+            }
+            None if is_jpeg => {
+                upload.refusal = Some(Failure::new(ErrorCode::TooLarge).detail("picture"));
+            }
+            None => files.push(file),
+        }
+    }
+}
+
+fn url_encoded(body: &mut Body<'_>) -> Result<Submission, Rejection> {
+    let mut encoded = Vec::new();
+    while let Some(bytes) = body()? {
+        encoded.extend_from_slice(&bytes);
+        if encoded.len() > TEXT_BYTES_MAX {
+            return Err(Rejection::Size);
+        }
+    }
+    let pairs = form_urlencoded::parse(&encoded).into_owned();
+    let fields = Vec::from_iter(pairs.take(FIELDS_MAX + 1));
+    if fields.len() > FIELDS_MAX {
+        return Err(Rejection::Size);
+    }
+    Ok(Submission {
+        fields,
+        uploads: Vec::new(),
+    })
+}
+
+/// Writes a file to disk. A refused file is skipped.
+fn upload(
+    feeder: &mut Feeder<'_, '_>,
+    field: &mut Field<'_>,
+    (input, name): (String, &str),
+    receive: &Receive<'_>,
+    (submission, files): &mut Form,
+) -> Result<(), Rejection> {
+    // A file input without a selection has an empty name.
+    let mut file = (!name.is_empty()).then(|| receive(name, files));
+    while let Some(bytes) = feeder.run(field.chunk())? {
+        if let Some(Ok(open)) = &mut file
+            && let Err(refusal) = open.write(&bytes)
+        {
+            file = Some(Err(refusal));
+        }
+    }
+    if let Some(file) = file {
+        submission.uploads.push(Upload {
+            input,
+            name: safe_file_name(name),
+            refusal: file.map(|file| files.push(file)).err(),
+        });
+    }
+    Ok(())
+}
+
+/// Passes the body to the multipart parser only when the parser needs more. Given a stream, the
+/// parser would buffer everything that is available.
+struct Feeder<'a, 'b> {
+    body: &'a mut Body<'b>,
+    sender: UnboundedSender<io::Result<Bytes>>,
+}
+
+impl Feeder<'_, '_> {
+    fn run<T>(&mut self, step: impl Future<Output = multer::Result<T>>) -> Result<T, Rejection> {
+        let (mut step, mut buffered) = (pin!(step), 0);
+        loop {
+            if let Some(result) = step.as_mut().now_or_never() {
+                return result.map_err(|_| Rejection::Body);
+            }
+            if buffered > BUFFER_BYTES_MAX || self.sender.is_closed() {
+                return Err(Rejection::Body);
+            }
+            match (self.body)()? {
+                Some(bytes) => {
+                    buffered += bytes.len();
+                    (self.sender.unbounded_send(Ok(bytes))).map_err(|_| Rejection::Body)?;
+                }
+                None => self.sender.close_channel(),
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use std::iter::{once, repeat, repeat_n};
+    use std::sync::Arc;
+
+    use kreisnetz_authoring::proposals::Proposals;
+    use kreisnetz_blobs::{BlobStore, Limits};
+
+    use super::*;
+
+    const MULTIPART: &str = "multipart/form-data; boundary=b";
+    const END: Bytes = Bytes::from_static(b"\r\n--b--\r\n");
+    static FILLING: [u8; 64 * 1024] = [b'x'; 64 * 1024];
+
+    fn part(parameters: &str, content: &str) -> Bytes {
+        format!("\r\n--b\r\nContent-Disposition: form-data; {parameters}\r\n\r\n{content}").into()
+    }
+
+    fn filling() -> Bytes {
+        Bytes::from_static(&FILLING)
+    }
+
+    /// Returns the form and the number of files that are on disk afterwards.
+    fn read(
+        media_type: &str,
+        mut body: impl Iterator<Item = Bytes>,
+    ) -> Result<(Submission, usize), Rejection> {
+        let home = tempfile::tempdir().unwrap();
+        let limits = Limits {
+            free_min: 0,
+            ..Limits::default()
+        };
+        let blobs = BlobStore::open(&home.path().join("blobs"), limits).unwrap();
+        let proposals = Proposals::new(home.path(), Arc::new(blobs));
+        let receive = |name: &str, earlier: &[ReceivedFile]| proposals.receive(name, earlier);
+        let (form, _files) = parse(media_type, &mut || Ok(body.next()), &receive)?;
+        let on_disk = std::fs::read_dir(home.path().join("proposals/.incoming"));
+        Ok((form, on_disk.map_or(0, Iterator::count)))
+    }
+
+    #[test]
+    fn refused_upload_keeps_text_and_other_files() {
+        let head = [
+            part("name=\"title\"", "Rufbus"),
+            part("name=\"none\"; filename=\"\"", ""),
+            part("name=\"file\"; filename=\"../../ä.pdf\"", "%PDF"),
+            part("name=\"file\"; filename=\"big.iso\"", ""),
+        ];
+        let body = head.into_iter().chain(repeat_n(filling(), 4097));
+        let body = body.chain([part("name=\"summary\"", "Kommt"), END]);
+        let (form, on_disk) = read(MULTIPART, body).unwrap();
+        let fields = [("title", "Rufbus"), ("summary", "Kommt")];
+        assert_eq!(form.fields, fields.map(|(a, b)| (a.into(), b.into())));
+        let uploads = (form.uploads.iter()).map(|it| (it.name.as_str(), it.refusal.is_some()));
+        assert_eq!(
+            Vec::from_iter(uploads),
+            [("ä.pdf", false), ("big.iso", true)]
+        );
+        assert_eq!(on_disk, 1);
+    }
+
+    #[test]
+    fn form_may_arrive_byte_by_byte() {
+        let body = [part("name=\"a\"", "1\r\n-"), part("name=\"b\"", ""), END].concat();
+        let (form, _) = read(MULTIPART, body.into_iter().map(|it| vec![it].into())).unwrap();
+        assert_eq!(
+            form.fields,
+            [("a", "1\r\n-"), ("b", "")].map(|(a, b)| (a.into(), b.into()))
+        );
+    }
+
+    #[test]
+    fn endless_and_broken_forms_are_rejected() {
+        use Rejection::{Body, Size};
+        let endless = |start: Bytes| once(start).chain(repeat(filling()));
+        for (media_type, start, expected) in [
+            (MULTIPART, Bytes::new(), Body),
+            (MULTIPART, "--b\r\nContent-Disposition: ".into(), Body),
+            (MULTIPART, part("name=\"title\"", ""), Size),
+            ("application/x-www-form-urlencoded", "a=".into(), Size),
+            ("text/plain", Bytes::new(), Body),
+        ] {
+            assert_eq!(read(media_type, endless(start)).err(), Some(expected));
+        }
+        assert_eq!(
+            read(MULTIPART, repeat(part("name=\"\"", ""))).err(),
+            Some(Size)
+        );
+        let truncated = once(part("name=\"file\"; filename=\"a.pdf\"", "%PDF"));
+        assert_eq!(read(MULTIPART, truncated).err(), Some(Body));
+    }
+}

@@ -1,0 +1,136 @@
+//! The socket behind the login of the county's web server.
+//!
+//! File permissions let only that web server connect, so `Remote-User` and `Remote-Groups` are
+//! trusted here and nowhere else.
+
+use std::sync::Arc;
+
+use axum::extract::{Request, State};
+use axum::http::HeaderMap;
+use axum::middleware::{self, Next};
+use kreisnetz_api::terminal;
+use kreisnetz_home::config::Web;
+use kreisnetz_web::desk::{Rejection, User};
+use tokio_util::sync::CancellationToken;
+
+use super::{CONNECTIONS_MAX, Identified, router, single};
+use crate::http::portal::access::Access;
+use crate::http::portal::{Fetches, mount};
+use crate::http::reply::Reply;
+use crate::http::{self, PeerListener};
+use crate::service::Node;
+
+const USER_BYTES_MAX: usize = 256;
+
+/// Serves until `stop` is cancelled, then completes in-flight responses.
+pub(crate) async fn serve(
+    listener: impl PeerListener,
+    node: Node,
+    fetches: Arc<Fetches>,
+    stop: CancellationToken,
+) {
+    let web = node.web_config();
+    let login = middleware::from_fn_with_state((node.clone(), Access::new(&web)), login);
+    let routes = mount::mount(router(node, fetches).layer(login), &web.base_path, &web);
+    http::serve(listener, routes, CONNECTIONS_MAX, stop).await;
+}
+
+async fn login(
+    State((node, access)): State<(Node, Access)>,
+    mut request: Request,
+    next: Next,
+) -> Reply {
+    if let Some(refusal) = access.refuse(&request) {
+        return refusal;
+    }
+    let user = match single(request.headers(), "host") {
+        Some(_) => identify(request.headers(), &node.web_config()),
+        None => Err(Rejection::Host),
+    };
+    request.extensions_mut().insert(Identified(user));
+    next.run(request).await
+}
+
+fn identify(headers: &HeaderMap, web: &Web) -> Result<User, Rejection> {
+    let name = single(headers, "remote-user")
+        .map(str::trim)
+        .filter(|user| {
+            // Proxies join repeated headers with commas, and Apache renders an unset variable as
+            // "(null)".
+            (1..=USER_BYTES_MAX).contains(&user.len())
+                && !user.contains(',')
+                && *user != "(null)"
+                && !terminal::is_altered(user)
+        });
+    let name = name.ok_or(Rejection::Login)?;
+    let groups = single(headers, "remote-groups").unwrap_or_default();
+    let is_same = |one: &str, other: &str| one.trim().to_lowercase() == other.trim().to_lowercase();
+    let has_role = |members: &[String]| {
+        members.iter().any(|member| match member.strip_prefix('@') {
+            Some(group) => !group.is_empty() && groups.split(',').any(|it| is_same(it, group)),
+            None => member == "*" || is_same(member, name),
+        })
+    };
+    let is_approver = has_role(&web.approvers);
+    if !is_approver && !has_role(&web.editors) {
+        return Err(Rejection::Role);
+    }
+    Ok(User {
+        name: name.to_owned(),
+        is_approver,
+        four_eyes: web.four_eyes,
+    })
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use axum::http::{HeaderName, HeaderValue};
+    use kreisnetz_home::config::Config;
+
+    use super::*;
+
+    fn is_approver(web: &Web, lines: &str) -> Result<bool, Rejection> {
+        let mut headers = HeaderMap::new();
+        for (name, value) in lines.lines().filter_map(|line| line.split_once(": ")) {
+            let value = HeaderValue::from_bytes(value.as_bytes()).unwrap();
+            headers.append(name.parse::<HeaderName>().unwrap(), value);
+        }
+        identify(&headers, web).map(|user| user.is_approver)
+    }
+
+    #[test]
+    fn roles_follow_user_and_groups() {
+        use Rejection::{Login, Role};
+        let mut web = Config::default().web;
+        assert_eq!(is_approver(&web, "Remote-User: anna"), Err(Role));
+        web.editors = vec!["m.müller".into(), "@".into()];
+        web.approvers = vec!["landrat".into(), "@Leitung".into()];
+        for (lines, expected) in [
+            ("Remote-User: M.Müller", Ok(false)),
+            ("Remote-User: landrat", Ok(true)),
+            ("Remote-User: anna\nRemote-Groups: it, leitung", Ok(true)),
+            ("Remote-User: anna\nRemote-Groups: leitung-alt", Err(Role)),
+            ("Remote-User: anna\nRemote-Groups: landrat", Err(Role)),
+            ("Remote-User: anna\nRemote_Groups: leitung", Err(Role)),
+            (
+                "Remote-User: a\nRemote-Groups: leitung\nRemote-Groups: it",
+                Err(Role),
+            ),
+            ("Remote-User: @leitung", Err(Role)),
+            ("Remote-User: *", Err(Role)),
+            ("Remote-User: landrat@other.example", Err(Role)),
+            ("Remote-Groups: leitung", Err(Login)),
+            ("Remote_User: landrat", Err(Login)),
+            ("Remote-User: (null)", Err(Login)),
+            ("Remote-User: landrat, anna", Err(Login)),
+            ("Remote-User: landrat\nRemote-User: anna", Err(Login)),
+            ("Remote-User: landrat\u{202e}", Err(Login)),
+        ] {
+            assert_eq!(is_approver(&web, lines), expected, "{lines}");
+        }
+        web.editors = vec!["*".into()];
+        assert_eq!(is_approver(&web, "Remote-User: anna"), Ok(false));
+        assert_eq!(is_approver(&web, "Remote-User: "), Err(Login));
+    }
+}

@@ -1,0 +1,379 @@
+//! Mail to the county's role mailboxes.
+//!
+//! One task repeats two steps. `schedule` compares the inbox, the health checks and the saved
+//! searches with what was already reported, and queues messages that `compose` writes. Then the
+//! messages in the `outbox` are handed to the `relay`.
+//!
+//! The schedule and the outbox share one file, so an event is marked as reported in the same write
+//! that queues its message. Delivery is at least once: a crash between the relay's acceptance and
+//! the next write repeats the message with the same `Message-ID`.
+
+mod compose;
+mod outbox;
+mod relay;
+mod schedule;
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures::FutureExt;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::health::{CheckId, Checks};
+use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::{Admission, Check, Level, SearchRequest, StatusRequest};
+use kreisnetz_home::config::{Config, LoadedConfig};
+use kreisnetz_home::{Home, SECRET_MODE, is_absent, read_file, replace, searches};
+use kreisnetz_identity::Timestamp;
+use kreisnetz_net::handle::NetworkHandle;
+use kreisnetz_query::{MailError, MailProblem, QueryView};
+use kreisnetz_replica::storage::StoreView;
+use tokio::task::spawn_blocking;
+use tokio::time::{Instant, sleep, sleep_until};
+use tokio_util::sync::CancellationToken;
+
+use crate::service::{Node, SharedSettings};
+use compose::Composer;
+use outbox::{Audience, Origin};
+use relay::Relay;
+use schedule::{Hits, Schedule};
+
+/// Maximum interval between two passes. Health checks change without a notification.
+const POLL_INTERVAL: Duration = Duration::from_secs(60);
+/// After a pass, the task pauses for this multiple of its duration, to limit its share of the CPU.
+const PAUSE_FACTOR: u32 = 10;
+const PAUSE_MIN: Duration = Duration::from_millis(500);
+const PAUSE_MAX: Duration = Duration::from_secs(5);
+/// After startup, a due digest waits this long for the first reconciliation.
+const SYNC_TIMEOUT: Duration = Duration::from_secs(120);
+/// Time limit of one delivery.
+const DELIVERY_TIMEOUT: Duration = Duration::from_secs(180);
+/// Time limit of one delivery by `doctor`.
+const TEST_TIMEOUT: Duration = Duration::from_secs(45);
+/// Time that a delivery in progress gets at shutdown.
+const SHUTDOWN_GRACE: Duration = Duration::from_secs(3);
+/// Well above the size of a full outbox.
+const STATE_BYTES_MAX: u64 = 64 * 1024 * 1024;
+/// Number of the freshest hits that are examined for each saved search.
+const HITS_MAX: u64 = 200;
+
+/// Queues and delivers mail until `stop` is cancelled. Idles while `mail.relay` is empty.
+pub(crate) async fn run(
+    (node, settings, store_view, net): (Node, SharedSettings, StoreView, NetworkHandle),
+    stop: CancellationToken,
+) {
+    let (mut changes, mut reloads) = (store_view.changes(), settings.subscribe());
+    let (started, mut mailer) = (Instant::now(), None);
+    while !stop.is_cancelled() {
+        let current = Arc::clone(&reloads.borrow_and_update());
+        let (home, config) = (Home::new(current.loaded.home()), &current.loaded.config);
+        if config.mail.relay.is_empty() {
+            mailer = None;
+            node.mail_problem.send_replace(None);
+            stop.run_until_cancelled(reloads.changed()).await;
+            continue;
+        }
+        let mailer = mailer.get_or_insert_with(|| Mailer::open(&home, config, node.now()));
+        let is_synced =
+            started.elapsed() >= SYNC_TIMEOUT || net.caught_up().now_or_never().is_some();
+        let began = Instant::now();
+        let planning = mailer.plan(&node, &home, config, is_synced);
+        let Some(planned) = stop.run_until_cancelled(planning).await else {
+            return;
+        };
+        let pause = (began.elapsed() * PAUSE_FACTOR).clamp(PAUSE_MIN, PAUSE_MAX);
+        mailer.save().await;
+        let relay = Relay::new(&home, config);
+        if let Ok(relay) = &relay {
+            mailer.deliver(relay, config, &stop).await;
+        }
+        let unplanned = planned.err().map(|it| MailError::new("storage", it));
+        let problem = mailer.problem(relay.err().or(unplanned));
+        node.mail_problem.send_replace(problem);
+        let next_pass = mailer.next_pass(began);
+        let waiting = async {
+            sleep(pause).await;
+            tokio::select! {
+                _ = changes.changed() => {}
+                _ = net.caught_up(), if !is_synced => {}
+                () = node.search_saved.notified() => {}
+                () = sleep_until(next_pass) => {}
+            }
+        };
+        tokio::select! {
+            () = waiting => {}
+            () = stop.cancelled() => {}
+            _ = reloads.changed() => mailer.reset_backoff(),
+        }
+    }
+}
+
+/// Sends a test message to every configured mailbox, bypassing the outbox. Returns `None` if mail
+/// is disabled.
+pub async fn send_test(loaded: &LoadedConfig, now: Timestamp, language: Language) -> Option<Check> {
+    let config = &loaded.config;
+    if config.mail.relay.is_empty() {
+        return None;
+    }
+    let mut mailboxes = Audience::Staff.mailboxes(config);
+    mailboxes.extend(Audience::Admins.mailboxes(config));
+    let message = Composer::new(config, now).test();
+    let sending = async {
+        let (relay, mut refusal) = (Relay::new(&Home::new(loaded.home()), config)?, None);
+        for mailbox in &mailboxes {
+            match relay.send(&message, mailbox, TEST_TIMEOUT).await {
+                Err(error) if relay::is_refusal(&error) => refusal = Some(error),
+                result => result?,
+            }
+        }
+        refusal.map_or(Ok(()), Err)
+    };
+    if let Err(error) = sending.await {
+        let mut checks = Checks::new(language);
+        checks.report(CheckId::Mail, &MailProblem { waiting: 0, error }.args());
+        return checks.finish(false).pop();
+    }
+    let mailboxes = Vec::from_iter(mailboxes).join(", ");
+    let is_sendmail = config.mail.relay.starts_with('/');
+    Some(Check {
+        id: CheckId::Mail.as_str().to_owned(),
+        level: Level::Ok,
+        message: language.text("mail-test-sent", &args!["mailboxes" => mailboxes]),
+        hint: is_sendmail.then(|| language.say("mail-test-sendmail")),
+    })
+}
+
+/// A failed attempt, and the time of the next one.
+struct Backoff {
+    error: MailError,
+    delay: Duration,
+    until: Instant,
+}
+
+impl Backoff {
+    fn after(error: MailError, previous: Option<&Self>) -> Self {
+        let (min, max) = match error.cause {
+            // Quick retries with a wrong password would lock the account.
+            "login" => (15 * 60, 60 * 60),
+            _ if relay::is_refusal(&error) => (60, 60 * 60),
+            _ => (2, 5 * 60),
+        };
+        let doubled = previous.map(|it| it.delay * 2).unwrap_or_default();
+        let delay = doubled.clamp(Duration::from_secs(min), Duration::from_secs(max));
+        if previous.is_none_or(|it| it.error.cause != error.cause) {
+            let cause = error.cause;
+            tracing::warn!(event = "mail_failed", cause, "mail is delayed; see status");
+        }
+        Self {
+            error,
+            delay,
+            until: Instant::now() + delay,
+        }
+    }
+
+    fn is_waiting(&self) -> bool {
+        Instant::now() < self.until
+    }
+}
+
+struct Mailer {
+    path: PathBuf,
+    schedule: Schedule,
+    /// Contents of the file at `path`.
+    saved: Vec<u8>,
+    save_error: Option<MailError>,
+    /// Delays all deliveries.
+    outage: Option<Backoff>,
+    /// Delays single deliveries, keyed by message id and mailbox.
+    refusals: BTreeMap<(String, String), Backoff>,
+}
+
+impl Mailer {
+    /// Loads the state. An unreadable file is replaced and reported by mail, so that it cannot
+    /// suppress future recalls.
+    fn open(home: &Home, config: &Config, now: Timestamp) -> Self {
+        let path = home.mail();
+        let schedule = load(&path).unwrap_or_else(|error| {
+            tracing::error!(event = "mail_lost", %error, "the mail state is unreadable");
+            let mut schedule = Schedule::default();
+            schedule.outbox.push(Composer::new(config, now).lost());
+            schedule
+        });
+        Self {
+            path,
+            schedule,
+            saved: Vec::new(),
+            save_error: None,
+            outage: None,
+            refusals: BTreeMap::new(),
+        }
+    }
+
+    /// Queues the messages that are due.
+    async fn plan(
+        &mut self,
+        node: &Node,
+        home: &Home,
+        config: &Config,
+        is_synced: bool,
+    ) -> Result<(), Failure> {
+        let (composer, home) = (Composer::new(config, node.now()), home.clone());
+        let lang = Some(composer.language.tag().to_owned());
+        let mut status = node.query(StatusRequest { lang }).await?.data;
+        if self.outage.is_some() || self.refusals.is_empty() {
+            // A message about the outage would only arrive when it is over.
+            (status.checks).retain(|check| check.id != CheckId::Mail.as_str());
+        }
+        let alarm = status.keys.foreign_heads.listed.first();
+        let alarm = alarm.map(|head| head.digest.as_str());
+        (self.schedule).report_health(&composer, &status.checks, alarm);
+
+        let (mut schedule, is_weekly) = (self.schedule.clone(), config.mail.digest == "weekly");
+        let planning = node.read(move |view| {
+            let items = view.all_messages(composer.language.tag())?;
+            schedule.alert(&composer, &items);
+            let is_due = is_synced && schedule.is_digest_due(composer.now, is_weekly);
+            // An unreadable list of searches must not hold up the rest.
+            let saved = searches::read(&home);
+            let mut hits = BTreeMap::new();
+            if let Ok(saved) = &saved {
+                schedule.retain_searches(saved);
+                for words in saved {
+                    if is_due || !schedule.has_search(words) {
+                        hits.extend(search(view, words, &composer).map(|it| (words.clone(), it)));
+                    }
+                }
+            }
+            schedule.start_searches(&hits);
+            if is_due {
+                let proposals = status.proposals.unwrap_or_default();
+                schedule.digest(&composer, &items, &hits, proposals);
+            }
+            schedule
+                .outbox
+                .redact(&composer.outdated(), |origin| match origin {
+                    Origin::Inbox(id) => items.iter().any(|item| item.id == *id),
+                    Origin::Entry(reference) => view.find(reference).is_ok(),
+                });
+            Ok((schedule, saved.map(drop)))
+        });
+        let (schedule, result) = planning.await?;
+        self.schedule = schedule;
+        result
+    }
+
+    /// Writes the state if it has changed. After a failure the task continues from memory, so that
+    /// it can report a full disk.
+    async fn save(&mut self) {
+        let (path, schedule) = (self.path.clone(), &self.schedule);
+        let result = match serde_json::to_vec(schedule) {
+            Ok(bytes) if bytes == self.saved && self.save_error.is_none() => return,
+            Ok(bytes) => {
+                spawn_blocking(move || replace(&path, SECRET_MODE, &bytes).map(|()| bytes))
+                    .await
+                    .unwrap_or_else(|error| Err(Failure::internal(error)))
+            }
+            Err(error) => Err(Failure::internal(error)),
+        };
+        let result = result.map(|bytes| self.saved = bytes);
+        self.save_error = result.err().map(|it| MailError::new("storage", it));
+    }
+
+    /// Attempts the due deliveries, oldest first. Returns after [`POLL_INTERVAL`] plus one attempt
+    /// at the latest.
+    async fn deliver(&mut self, relay: &Relay, config: &Config, stop: &CancellationToken) {
+        let (pending, began) = (self.schedule.outbox.pending(config), Instant::now());
+        self.refusals.retain(|key, _| pending.contains(key));
+        if pending.is_empty() {
+            self.outage = None;
+        }
+        for key in pending {
+            let is_down = self.outage.as_ref().is_some_and(Backoff::is_waiting);
+            if is_down || stop.is_cancelled() || began.elapsed() > POLL_INTERVAL {
+                break;
+            }
+            let ((id, mailbox), refusal) = (&key, self.refusals.get(&key));
+            let is_due = !refusal.is_some_and(Backoff::is_waiting);
+            let Some(message) = self.schedule.outbox.get(id).filter(|_| is_due) else {
+                continue;
+            };
+            let result = tokio::select! {
+                result = relay.send(message, mailbox, DELIVERY_TIMEOUT) => result,
+                () = stop.cancelled().then(|()| sleep(SHUTDOWN_GRACE)) => break,
+            };
+            let outage = self.outage.take();
+            match result {
+                Ok(()) => {
+                    self.schedule.outbox.mark_delivered(id, mailbox);
+                    self.refusals.remove(&key);
+                    self.save().await;
+                }
+                Err(error) if relay::is_refusal(&error) => {
+                    let backoff = Backoff::after(error, refusal);
+                    self.refusals.insert(key, backoff);
+                }
+                Err(error) => self.outage = Some(Backoff::after(error, outage.as_ref())),
+            }
+        }
+        self.schedule.outbox.remove_delivered(config);
+        self.save().await;
+    }
+
+    fn problem(&self, error: Option<MailError>) -> Option<MailProblem> {
+        let failed = self.outage.iter().chain(self.refusals.values()).next();
+        let error = error.or_else(|| failed.map(|it| it.error.clone()));
+        Some(MailProblem {
+            waiting: self.schedule.outbox.len(),
+            error: error.or_else(|| self.save_error.clone())?,
+        })
+    }
+
+    /// Returns the time of the next retry or poll, given the start of the last pass.
+    fn next_pass(&self, last: Instant) -> Instant {
+        let backoffs = self.outage.iter().chain(self.refusals.values());
+        let retries = backoffs.map(|it| it.until).filter(|until| *until > last);
+        retries.fold(last + POLL_INTERVAL, Instant::min)
+    }
+
+    fn reset_backoff(&mut self) {
+        self.outage = None;
+        self.refusals.clear();
+    }
+}
+
+fn load(path: &Path) -> std::io::Result<Schedule> {
+    match read_file(path, STATE_BYTES_MAX) {
+        Ok(bytes) => Ok(serde_json::from_slice(&bytes)?),
+        Err(error) if is_absent(path, &error) => Ok(Schedule::default()),
+        Err(error) => Err(error),
+    }
+}
+
+/// Returns the freshest foreign hits that match all words, or `None` if the index is incomplete or
+/// has failed. The health checks report both.
+fn search(view: &QueryView, words: &str, composer: &Composer) -> Option<Hits> {
+    let request = SearchRequest {
+        q: words.to_owned(),
+        sort: Some("fresh".to_owned()),
+        limit: Some(HITS_MAX),
+        lang: Some(composer.language.tag().to_owned()),
+        ..SearchRequest::default()
+    };
+    let response = view.search(&request).ok()?;
+    if (response.warnings.iter()).any(|warning| warning.slug == "index_rebuilding") {
+        return None;
+    }
+    let data = response.data;
+    let oldest = data.items.iter().map(|hit| hit.entry.updated).min();
+    let is_complete = data.not_found.is_empty();
+    let entries = (data.items.into_iter())
+        .filter(|hit| is_complete && hit.why.missing.is_empty())
+        .filter(|hit| hit.entry.publisher.admission != Admission::Own);
+    Some(Hits {
+        horizon: oldest.filter(|_| data.total > HITS_MAX),
+        entries: entries.map(|hit| hit.entry).collect(),
+    })
+}

@@ -1,0 +1,260 @@
+//! The wording and the plain-text layout of messages.
+//!
+//! Foreign text appears only in the details of a section. Details are wrapped and indented, and
+//! their links are defanged, so they cannot pass for a heading or a link of ours.
+
+use std::collections::BTreeSet;
+use std::time::SystemTime;
+
+use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::{Check, Entry, InboxItem, encode_path, terminal};
+use kreisnetz_entries::county;
+use kreisnetz_entries::person::is_email;
+use kreisnetz_home::config::Config;
+use kreisnetz_identity::{Digest, Timestamp};
+use kreisnetz_present::wording::notices;
+use kreisnetz_present::wording::text::{join_nonempty, line, quoted, truncate_words};
+
+use super::outbox::{Audience, Message, Origin, Section};
+
+/// Maximum length of a wrapped line, in characters.
+const LINE_CHARS: usize = 68;
+/// Maximum length of a paragraph, in characters.
+const PARAGRAPH_CHARS: usize = 1_500;
+const SUMMARY_CHARS: usize = 300;
+const INDENT: &str = "  | ";
+
+pub(super) struct Composer {
+    pub(super) language: Language,
+    /// Unix time, in seconds.
+    pub(super) now: u64,
+    /// Names the node in subjects, since one mailbox may serve several counties.
+    node: String,
+    /// URL of the staff page, without a trailing slash.
+    page: Option<String>,
+}
+
+impl Composer {
+    pub(super) fn new(config: &Config, now: Timestamp) -> Self {
+        let (county, page) = (&config.node.county, config.mail.page.trim_end_matches('/'));
+        let known = county::parse_ags(county).and_then(county::by_ags);
+        let county = known.map_or(county.as_str(), |known| known.name());
+        Self {
+            language: config.mail.lang.parse().unwrap_or(Language::German),
+            now: now.as_seconds(),
+            node: format!("kreisnetz {county}").trim_end().to_owned(),
+            page: (!page.is_empty()).then(|| page.to_owned()),
+        }
+    }
+
+    pub(super) fn alert(&self, items: &[&InboxItem]) -> Message {
+        let sections: Vec<Section> = items.iter().map(|item| self.item(item)).collect();
+        let first = sections.first().map_or("", |it| it.heading.as_str());
+        let values = args!["first" => first, "more" => sections.len().saturating_sub(1)];
+        let subject = self.language.text("mail-subject-alert", &values);
+        self.message(Audience::Staff, &subject, sections)
+    }
+
+    pub(super) fn digest(&self, sections: Vec<Section>) -> Message {
+        let subject = self.language.say("mail-subject-digest");
+        self.message(Audience::Staff, &subject, sections)
+    }
+
+    pub(super) fn alarm(&self, check: &Check) -> Message {
+        let subject = self.language.say("mail-subject-alarm");
+        // The hint applies only to a false alarm, so it must not appear as the next step.
+        let check = Check {
+            message: join_nonempty([Some(check.message.clone()), check.hint.clone()], "; "),
+            hint: None,
+            ..check.clone()
+        };
+        self.message(Audience::Admins, &subject, vec![self.check(&check)])
+    }
+
+    pub(super) fn health(&self, checks: &[&Check]) -> Message {
+        let sections: Vec<Section> = checks.iter().map(|check| self.check(check)).collect();
+        let headings: Vec<&str> = sections.iter().map(|it| it.heading.as_str()).collect();
+        let values = args!["checks" => headings.join(" ")];
+        let subject = self.language.text("mail-subject-health", &values);
+        self.message(Audience::Admins, &subject, sections)
+    }
+
+    pub(super) fn test(&self) -> Message {
+        self.note("mail-subject-test", "mail-test")
+    }
+
+    pub(super) fn lost(&self) -> Message {
+        self.note("mail-subject-lost", "mail-lost")
+    }
+
+    pub(super) fn outdated(&self) -> String {
+        self.language.say("mail-outdated")
+    }
+
+    pub(super) fn item(&self, item: &InboxItem) -> Section {
+        let language = self.language;
+        let label = language.say(&format!("web-news-label-{}", item.what.name()));
+        let summary = notices::summary(language, item, item.about.as_deref().unwrap_or_default());
+        let versions = (item.version_after.as_ref()).map(|after| match &item.version_before {
+            Some(before) => args!["before" => before, "after" => after],
+            None => args!["before" => "none", "after" => after],
+        });
+        let details = [
+            (item.title.as_ref()).map(|title| quoted(language, title, SUMMARY_CHARS)),
+            Some(summary),
+            versions.map(|values| language.text("mail-versions", &values)),
+        ];
+        Section {
+            heading: format!("{label}: {}", defang(&item.reference)),
+            details: details.iter().flatten().map(|it| defang(it)).collect(),
+            next: Some(self.entry_link(&item.reference)),
+            origin: Some(Origin::Inbox(item.id.clone())),
+        }
+    }
+
+    pub(super) fn hit(&self, words: &str, entry: &Entry) -> Section {
+        let values = args!["words" => words, "ref" => &entry.reference];
+        let title = quoted(self.language, &entry.title, SUMMARY_CHARS);
+        let title = format!("{title}, {}", line(&entry.publisher.name));
+        let summary = (entry.summary.iter()).map(|it| truncate_words(&line(it), SUMMARY_CHARS));
+        let details = std::iter::once(title).chain(summary);
+        Section {
+            heading: defang(&self.language.text("mail-hit", &values)),
+            details: details.map(|it| defang(&it)).collect(),
+            next: Some(self.entry_link(&entry.reference)),
+            origin: Some(Origin::Entry(entry.reference.clone())),
+        }
+    }
+
+    pub(super) fn more_hits(&self, words: &str, count: usize) -> Section {
+        let values = args!["words" => words, "count" => count];
+        Section {
+            heading: defang(&self.language.text("mail-more-hits", &values)),
+            next: self.link(&format!("/entries?sort=fresh&q={}", encode_path(words))),
+            ..Section::default()
+        }
+    }
+
+    pub(super) fn more_items(&self, count: usize) -> Section {
+        Section {
+            heading: (self.language).text("mail-more-items", &args!["count" => count]),
+            next: self.link("/new").or_else(|| Some("kreisnetz inbox".into())),
+            ..Section::default()
+        }
+    }
+
+    /// Titles and authors of proposals stay behind the login.
+    pub(super) fn proposals(&self, count: u64) -> Section {
+        Section {
+            heading: (self.language).text("mail-proposals", &args!["count" => count]),
+            next: self.link("/edit/proposals"),
+            ..Section::default()
+        }
+    }
+
+    fn check(&self, check: &Check) -> Section {
+        let values = |key: &str, text: &str| self.language.text(key, &args!["value" => text]);
+        let hint = check.hint.iter().map(|hint| values("mail-hint", hint));
+        let finding = format!("{}: {}", values("mail-check", &check.id), check.message);
+        let details = std::iter::once(finding).chain(hint);
+        Section {
+            heading: self.language.say(&format!("web-health-{}", check.id)),
+            // Dots stay, because these texts name files and settings.
+            details: details.map(|it| it.replace("://", "[:]//")).collect(),
+            next: Some(format!("kreisnetz help {}", check.id)),
+            origin: None,
+        }
+    }
+
+    fn note(&self, subject: &str, text: &str) -> Message {
+        let section = Section {
+            heading: self.language.say(subject),
+            details: vec![self.language.say(text)],
+            next: self.link("/"),
+            origin: None,
+        };
+        self.message(Audience::Admins, &self.language.say(subject), vec![section])
+    }
+
+    fn message(&self, audience: Audience, subject: &str, sections: Vec<Section>) -> Message {
+        let seed = format!("{} {:?} {sections:?}", self.node, SystemTime::now());
+        Message {
+            id: Digest::of(seed.as_bytes()).to_string().split_off(32),
+            audience,
+            created: self.now,
+            subject: terminal::line(&format!("[{}] {subject}", self.node)),
+            sections,
+            footer: self.language.say("mail-footer"),
+            delivered_to: BTreeSet::new(),
+        }
+    }
+
+    fn link(&self, path: &str) -> Option<String> {
+        self.page.as_ref().map(|page| format!("{page}{path}"))
+    }
+
+    fn entry_link(&self, reference: &str) -> String {
+        let segments: Vec<String> = reference.split('/').map(encode_path).collect();
+        let link = self.link(&format!("/entries/{}", segments.join("/")));
+        link.unwrap_or_else(|| format!("kreisnetz show {}", defang(reference)))
+    }
+}
+
+/// Renders the body of a message.
+pub(super) fn body(message: &Message) -> String {
+    let mut lines = Vec::new();
+    for section in &message.sections {
+        lines.push(terminal::line(&section.heading));
+        let details = section.details.iter().flat_map(|text| wrap(text));
+        lines.extend(details.map(|text| format!("{INDENT}{text}")));
+        lines.extend(section.next.iter().map(|next| format!("  {next}")));
+        lines.push(String::new());
+    }
+    lines.push("-- ".to_owned());
+    lines.extend(wrap(&message.footer));
+    lines.join("\n") + "\n"
+}
+
+/// Sanitises a paragraph and breaks it into lines. Overlong words are split.
+fn wrap(text: &str) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in truncate_words(&terminal::line(text), PARAGRAPH_CHARS).split_whitespace() {
+        for piece in Vec::from_iter(word.chars()).chunks(LINE_CHARS) {
+            match lines.last_mut() {
+                Some(last) if last.chars().count() + piece.len() < LINE_CHARS => {
+                    last.push(' ');
+                    last.extend(piece);
+                }
+                _ => lines.push(piece.iter().collect()),
+            }
+        }
+    }
+    lines
+}
+
+/// Brackets the characters by which mail clients recognise URLs, host names and network shares, as
+/// in `https[:]//example[.]org`. Plain email addresses are kept.
+fn defang(text: &str) -> String {
+    let defang_word = |word: &str| {
+        if is_email(word.trim_end_matches([',', '.'])) {
+            return word.to_owned();
+        }
+        let (characters, mut defanged) = (Vec::from_iter(word.chars()), String::new());
+        for (index, character) in characters.iter().enumerate() {
+            let is_link = match (character, &characters[index + 1..]) {
+                ('.' | '。' | '．' | '｡', [first, second, ..]) => {
+                    first.is_alphabetic() && second.is_alphabetic()
+                }
+                (':', ['/', ..]) | ('\\', _) => true,
+                _ => false,
+            };
+            match is_link {
+                true => defanged.extend(['[', *character, ']']),
+                false => defanged.push(*character),
+            }
+        }
+        defanged
+    };
+    let text = terminal::line(text);
+    Vec::from_iter(text.split_whitespace().map(defang_word)).join(" ")
+}

@@ -1,0 +1,128 @@
+//! Messages that have not yet reached all their mailboxes.
+
+use std::collections::BTreeSet;
+
+use kreisnetz_home::config::Config;
+use serde::{Deserialize, Serialize};
+
+/// Maximum number of queued messages per audience.
+pub(super) const MESSAGES_MAX: usize = 100;
+
+/// The recipients of a message. They are resolved at delivery, so that a corrected address gets
+/// the waiting messages and a removed one gets none.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+pub(super) enum Audience {
+    Staff,
+    Admins,
+}
+
+impl Audience {
+    pub(super) fn mailboxes(self, config: &Config) -> BTreeSet<String> {
+        let (mail, contact) = (&config.mail, &config.node.contact);
+        let mailboxes = match self {
+            Self::Admins if !mail.admins.is_empty() => mail.admins.as_slice(),
+            _ if !mail.to.is_empty() || contact.is_empty() => mail.to.as_slice(),
+            _ => std::slice::from_ref(contact),
+        };
+        mailboxes.iter().cloned().collect()
+    }
+}
+
+#[derive(Clone, Debug, Deserialize, Serialize)]
+pub(super) struct Message {
+    /// Local part of the `Message-ID`.
+    pub(super) id: String,
+    pub(super) audience: Audience,
+    /// Unix time, in seconds.
+    pub(super) created: u64,
+    pub(super) subject: String,
+    pub(super) sections: Vec<Section>,
+    pub(super) footer: String,
+    pub(super) delivered_to: BTreeSet<String>,
+}
+
+/// One event in a message.
+#[derive(Clone, Debug, Default, Deserialize, Serialize)]
+pub(super) struct Section {
+    pub(super) heading: String,
+    /// Paragraphs that may contain foreign text.
+    pub(super) details: Vec<String>,
+    /// A link to our staff page, or a command.
+    pub(super) next: Option<String>,
+    pub(super) origin: Option<Origin>,
+}
+
+/// The source of a section's foreign text.
+#[derive(Clone, Debug, Deserialize, Serialize)]
+pub(super) enum Origin {
+    /// The id of an inbox item.
+    Inbox(String),
+    /// The reference of an entry.
+    Entry(String),
+}
+
+/// Queued messages, oldest first.
+#[derive(Clone, Debug, Default, Deserialize, Serialize)]
+pub(super) struct Outbox(Vec<Message>);
+
+impl Outbox {
+    pub(super) fn len(&self) -> usize {
+        self.0.len()
+    }
+
+    pub(super) fn get(&self, id: &str) -> Option<&Message> {
+        self.0.iter().find(|message| message.id == id)
+    }
+
+    /// Queues a message. Returns `false` if the outbox is full.
+    ///
+    /// A full outbox first evicts a message that has reached some mailbox, so that one refused
+    /// mailbox cannot block the others.
+    pub(super) fn push(&mut self, message: Message) -> bool {
+        let is_rival = |other: &Message| other.audience == message.audience;
+        if self.0.iter().filter(|it| is_rival(it)).count() >= MESSAGES_MAX {
+            let is_evictable = |it: &Message| is_rival(it) && !it.delivered_to.is_empty();
+            let Some(index) = self.0.iter().position(is_evictable) else {
+                return false;
+            };
+            self.0.remove(index);
+            tracing::warn!(
+                event = "mail_lost",
+                "gave up a message to a refused mailbox"
+            );
+        }
+        self.0.push(message);
+        true
+    }
+
+    /// Returns the outstanding deliveries as pairs of message id and mailbox.
+    pub(super) fn pending(&self, config: &Config) -> Vec<(String, String)> {
+        let deliveries = self.0.iter().flat_map(|message| {
+            (message.audience.mailboxes(config).into_iter())
+                .filter(move |mailbox| !message.delivered_to.contains(mailbox))
+                .map(move |mailbox| (message.id.clone(), mailbox))
+        });
+        deliveries.collect()
+    }
+
+    pub(super) fn mark_delivered(&mut self, id: &str, mailbox: &str) {
+        for message in self.0.iter_mut().filter(|message| message.id == id) {
+            message.delivered_to.insert(mailbox.to_owned());
+        }
+    }
+
+    pub(super) fn remove_delivered(&mut self, config: &Config) {
+        self.0
+            .retain(|it| !it.audience.mailboxes(config).is_subset(&it.delivered_to));
+    }
+
+    /// Replaces the details of each section whose origin is gone by `note`. This keeps erased and
+    /// blocked text out of delayed messages.
+    pub(super) fn redact(&mut self, note: &str, exists: impl Fn(&Origin) -> bool) {
+        for section in self.0.iter_mut().flat_map(|message| &mut message.sections) {
+            if section.origin.take_if(|origin| !exists(origin)).is_some() {
+                section.details = vec![note.to_owned()];
+            }
+        }
+    }
+}

@@ -1,0 +1,287 @@
+//! Decides which events are mailed, and when. Has no clock and no I/O.
+//!
+//! An event is marked as reported only if its message fits into the outbox. Otherwise a later pass
+//! finds it again.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kreisnetz_api::health::CheckId;
+use kreisnetz_api::{Check, Entry, InboxItem, InboxKind, Level, Moment, Publisher};
+use serde::{Deserialize, Serialize};
+
+use super::compose::Composer;
+use super::outbox::{Outbox, Section};
+
+const HOUR: u64 = 60 * 60;
+const DAY: u64 = 24 * HOUR;
+/// Time of day at which a digest falls due, in UTC. That is 6:00 or 7:00 in Germany.
+const DIGEST_TIME: u64 = 5 * HOUR;
+/// Number of alerts per day that one county can cause without delay.
+pub(super) const ALERT_BURST: usize = 5;
+/// Minimum interval between a county's further alerts.
+const ALERT_INTERVAL: u64 = 6 * HOUR;
+/// Maximum number of inbox items in one message.
+const ITEMS_MAX: usize = 60;
+/// Maximum number of inbox items per county in a digest.
+const ITEMS_PER_VOICE: usize = 10;
+/// Maximum number of hits per saved search in a digest.
+const HITS_MAX: usize = 10;
+const HITS_PER_VOICE: usize = 3;
+/// Time after which a check counts as recovered, or a transient check as failing.
+const SETTLE_TIME: u64 = 15 * 60;
+/// Checks that fail briefly in normal operation.
+const TRANSIENT: [CheckId; 7] = [
+    CheckId::IndexRebuilding,
+    CheckId::ReloadNeeded,
+    CheckId::RestartNeeded,
+    CheckId::FewCopies,
+    CheckId::Silent,
+    CheckId::Lag,
+    CheckId::Mail,
+];
+/// Checks whose cause is mailed as an alert or in the digest.
+const COVERED: [CheckId; 4] = [
+    CheckId::ForeignHead,
+    CheckId::Recalled,
+    CheckId::FilesUnconfirmed,
+    CheckId::SupportEnding,
+];
+
+/// The result of a saved search.
+pub(super) struct Hits {
+    pub(super) entries: Vec<Entry>,
+    /// If the result was truncated, the time of its oldest hit.
+    pub(super) horizon: Option<Moment>,
+}
+
+/// The result of a saved search at the last digest.
+#[derive(Clone, Debug, Deserialize, Serialize)]
+struct KnownHits {
+    references: BTreeSet<String>,
+    horizon: Option<Moment>,
+}
+
+impl From<&Hits> for KnownHits {
+    fn from(hits: &Hits) -> Self {
+        Self {
+            references: hits.entries.iter().map(|it| it.reference.clone()).collect(),
+            horizon: hits.horizon,
+        }
+    }
+}
+
+#[derive(Clone, Debug, Default, Deserialize, Serialize)]
+struct CheckState {
+    mailed_at: Option<u64>,
+    /// Whether the current failure has been reported.
+    is_reported: bool,
+    /// Whether the check fails, and since when. Not stored, because downtime does not count.
+    #[serde(skip)]
+    observed: Option<(bool, u64)>,
+}
+
+/// The record of reported events, and the outbox. Times are Unix seconds.
+#[derive(Clone, Debug, Default, Deserialize, Serialize)]
+pub(super) struct Schedule {
+    pub(super) outbox: Outbox,
+    /// `None` before the first pass.
+    last_digest: Option<u64>,
+    /// Ids of the urgent inbox items that were reported.
+    alerted: BTreeSet<String>,
+    /// Ids of the inbox items at the last digest.
+    digested: BTreeSet<String>,
+    /// Times of the alerts of the last day, by county.
+    alert_times: BTreeMap<String, Vec<u64>>,
+    checks: BTreeMap<String, CheckState>,
+    /// Digest of the foreign head that raised the last reported alarm.
+    alarm: Option<String>,
+    searches: BTreeMap<String, KnownHits>,
+}
+
+impl Schedule {
+    /// Reports a new alarm, and each check that has begun to fail. A check is reported at most once
+    /// a day. `alarm` identifies the first unacknowledged foreign head.
+    pub(super) fn report_health(
+        &mut self,
+        composer: &Composer,
+        checks: &[Check],
+        alarm: Option<&str>,
+    ) {
+        let now = composer.now;
+        let is_among = |ids: &[CheckId], it: &Check| ids.iter().any(|id| id.as_str() == it.id);
+        let mut due = Vec::new();
+        for check in checks {
+            let is_failing = check.level != Level::Ok;
+            if is_failing
+                && is_among(&[CheckId::ForeignHead], check)
+                && self.alarm.as_deref() != alarm
+                && self.outbox.push(composer.alarm(check))
+            {
+                self.alarm = alarm.map(str::to_owned);
+            }
+            if is_among(&COVERED, check) {
+                continue;
+            }
+            let state = self.checks.entry(check.id.clone()).or_default();
+            state
+                .observed
+                .take_if(|(was_failing, _)| *was_failing != is_failing);
+            let (_, since) = *state.observed.get_or_insert((is_failing, now));
+            let is_settled = now.abs_diff(since) >= SETTLE_TIME;
+            if !is_failing {
+                state.is_reported &= !is_settled;
+            } else if !state.is_reported
+                && (is_settled || !is_among(&TRANSIENT, check))
+                && state.mailed_at.is_none_or(|at| now.abs_diff(at) >= DAY)
+            {
+                due.push(check);
+            }
+        }
+        if !due.is_empty() && self.outbox.push(composer.health(&due)) {
+            for check in due {
+                let state = self.checks.entry(check.id.clone()).or_default();
+                (state.is_reported, state.mailed_at) = (true, Some(now));
+            }
+        }
+    }
+
+    /// Reports the new urgent items, in one message per county. The first pass treats everything as
+    /// history except recalls that still affect us.
+    pub(super) fn alert(&mut self, composer: &Composer, items: &[InboxItem]) {
+        let now = composer.now;
+        if self.last_digest.is_none() {
+            self.last_digest = Some(now);
+            self.digested = ids(items.iter());
+            self.alerted = ids(items.iter().filter(|item| item.what != InboxKind::Recall));
+        }
+        let urgent = || items.iter().filter(|item| is_urgent(item.what));
+        // Forget vanished items, so that a recall that returns after its all-clear is new.
+        self.alerted = &self.alerted & &ids(urgent());
+        self.alert_times.retain(|_, times| {
+            times.retain(|at| now.abs_diff(*at) < DAY);
+            !times.is_empty()
+        });
+        let mut by_voice: BTreeMap<&str, Vec<&InboxItem>> = BTreeMap::new();
+        for item in urgent().filter(|item| !self.alerted.contains(&item.id)) {
+            by_voice.entry(voice(item)).or_default().push(item);
+        }
+        for (voice, mut items) in by_voice {
+            items.truncate(ITEMS_MAX);
+            let times = self.alert_times.entry(voice.to_owned()).or_default();
+            let is_allowed = times.len() < ALERT_BURST
+                || times.iter().all(|at| now.abs_diff(*at) >= ALERT_INTERVAL);
+            if is_allowed && self.outbox.push(composer.alert(&items)) {
+                times.push(now);
+                self.alerted.extend(ids(items.into_iter()));
+            }
+        }
+    }
+
+    pub(super) fn is_digest_due(&self, now: u64, is_weekly: bool) -> bool {
+        let period = |time: u64| {
+            let day = time.saturating_sub(DIGEST_TIME) / DAY;
+            // Day 0 was a Thursday, and weeks begin on Monday.
+            if is_weekly { (day + 3) / 7 } else { day }
+        };
+        self.last_digest
+            .is_some_and(|last| period(last) != period(now))
+    }
+
+    /// Queues a digest unless it would be empty. `items` must be sorted by urgency.
+    pub(super) fn digest(
+        &mut self,
+        composer: &Composer,
+        items: &[InboxItem],
+        searches: &BTreeMap<String, Hits>,
+        proposals: u64,
+    ) {
+        let mut sections = Vec::from_iter((proposals > 0).then(|| composer.proposals(proposals)));
+        let new =
+            (items.iter()).filter(|it| !is_urgent(it.what) && !self.digested.contains(&it.id));
+        let (listed, omitted) = fair_share(new, voice, ITEMS_PER_VOICE, ITEMS_MAX);
+        sections.extend(listed.into_iter().map(|item| composer.item(item)));
+        sections.extend((omitted > 0).then(|| composer.more_items(omitted)));
+        sections.extend(self.new_hits(composer, searches));
+        if sections.is_empty() || self.outbox.push(composer.digest(sections)) {
+            self.last_digest = Some(composer.now);
+            self.digested = ids(items.iter());
+            let known = searches
+                .iter()
+                .map(|(words, hits)| (words.clone(), hits.into()));
+            self.searches.extend(known);
+        }
+    }
+
+    fn new_hits(&self, composer: &Composer, searches: &BTreeMap<String, Hits>) -> Vec<Section> {
+        let mut sections = Vec::new();
+        for (words, hits) in searches {
+            let Some(known) = self.searches.get(words) else {
+                continue;
+            };
+            let new = hits.entries.iter().filter(|entry| {
+                !known.references.contains(&entry.reference) && Some(entry.updated) > known.horizon
+            });
+            let (listed, omitted) =
+                fair_share(new, |it| it.publisher.voice(), HITS_PER_VOICE, HITS_MAX);
+            sections.extend(listed.into_iter().map(|entry| composer.hit(words, entry)));
+            sections.extend((omitted > 0).then(|| composer.more_hits(words, omitted)));
+        }
+        sections
+    }
+
+    pub(super) fn has_search(&self, words: &str) -> bool {
+        self.searches.contains_key(words)
+    }
+
+    /// Records the present hits of newly saved searches, so that only later ones are reported.
+    pub(super) fn start_searches(&mut self, searches: &BTreeMap<String, Hits>) {
+        for (words, hits) in searches {
+            (self.searches.entry(words.clone())).or_insert_with(|| hits.into());
+        }
+    }
+
+    pub(super) fn retain_searches(&mut self, saved: &[String]) {
+        self.searches.retain(|words, _| saved.contains(words));
+    }
+}
+
+/// Whether items of this kind are mailed at once. An unverified recall is not, because any member
+/// can cause one.
+const fn is_urgent(kind: InboxKind) -> bool {
+    matches!(
+        kind,
+        InboxKind::Recall
+            | InboxKind::RecallOther
+            | InboxKind::AllClear
+            | InboxKind::Blocked
+            | InboxKind::FilesUnconfirmed
+            | InboxKind::FilesChanged
+    )
+}
+
+fn voice(item: &InboxItem) -> &str {
+    item.publisher.as_ref().map_or("", Publisher::voice)
+}
+
+fn ids<'a>(items: impl Iterator<Item = &'a InboxItem>) -> BTreeSet<String> {
+    items.map(|item| item.id.clone()).collect()
+}
+
+/// Selects the first items within both limits. Also returns the number of omitted items.
+fn fair_share<'a, T: 'a>(
+    items: impl Iterator<Item = &'a T>,
+    voice: impl Fn(&'a T) -> &'a str,
+    per_voice: usize,
+    total: usize,
+) -> (Vec<&'a T>, usize) {
+    let (mut listed, mut omitted) = (Vec::<&T>::new(), 0);
+    for item in items {
+        let share = listed.iter().filter(|other| voice(other) == voice(item));
+        if listed.len() < total && share.count() < per_voice {
+            listed.push(item);
+        } else {
+            omitted += 1;
+        }
+    }
+    (listed, omitted)
+}

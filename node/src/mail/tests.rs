@@ -1,0 +1,293 @@
+use std::collections::BTreeMap;
+use std::io::{BufRead, BufReader, Write};
+use std::net::{TcpListener, TcpStream};
+use std::os::unix::fs::PermissionsExt;
+use std::time::Duration;
+
+use kreisnetz_api::{Check, InboxItem, Level};
+use kreisnetz_home::Home;
+use kreisnetz_home::config::{Config, Sources, load_without_files};
+use kreisnetz_identity::Timestamp;
+use serde_json::json;
+
+use super::compose::{Composer, body};
+use super::outbox::MESSAGES_MAX;
+use super::relay::Relay;
+use super::schedule::{ALERT_BURST, Schedule};
+
+/// Monday, 4 January 2027, 12:00 UTC.
+const MONDAY: u64 = 1_799_064_000;
+const HOUR: u64 = 60 * 60;
+const DAY: u64 = 24 * HOUR;
+const STAFF: &str = "it@kreis.example";
+
+fn config() -> Config {
+    let mut sources = Sources::from_process(Some("/".as_ref()));
+    sources.variables.clear();
+    let mut config = load_without_files(sources).unwrap().config;
+    config.node.contact = STAFF.to_owned();
+    config.mail.lang = "en".to_owned();
+    config
+}
+
+/// Returns a composer whose clock is `seconds` past [`MONDAY`].
+fn at(seconds: u64) -> Composer {
+    Composer::new(&config(), Timestamp::from_seconds(MONDAY + seconds))
+}
+
+fn item(what: &str, county: &str, id: impl std::fmt::Display) -> InboxItem {
+    let publisher = json!({"id": county, "slug": county, "name": county, "kind": "partner", "admission": "founding"});
+    serde_json::from_value(json!({
+        "id": format!("{what} {county} {id}"), "what": what, "ref": format!("{county}/e{id}"),
+        "publisher": publisher, "at": "2027-01-04T12:00:00Z", "title": "Secret", "read": true,
+        "next": "",
+    }))
+    .unwrap()
+}
+
+fn check(id: &str, is_failing: bool) -> [Check; 1] {
+    let level = if is_failing {
+        Level::Warning
+    } else {
+        Level::Ok
+    };
+    let (id, message, hint) = (id.to_owned(), String::new(), None);
+    [Check {
+        id,
+        level,
+        message,
+        hint,
+    }]
+}
+
+/// Delivers all messages and returns their bodies. Also simulates a restart if any were queued.
+fn drain(schedule: &mut Schedule) -> Vec<String> {
+    let mut bodies = Vec::new();
+    for (id, mailbox) in schedule.outbox.pending(&config()) {
+        bodies.push(body(schedule.outbox.get(&id).unwrap()));
+        schedule.outbox.mark_delivered(&id, &mailbox);
+        *schedule = serde_json::from_value(json!(schedule)).unwrap();
+    }
+    schedule.outbox.remove_delivered(&config());
+    bodies
+}
+
+fn started() -> Schedule {
+    let mut schedule = Schedule::default();
+    schedule.alert(&at(0), &[]);
+    schedule
+}
+
+#[test]
+fn first_pass_reports_only_recalls_in_force() {
+    let items = ["recall", "all_clear", "adoption"].map(|what| item(what, "a", what));
+    let mut schedule = Schedule::default();
+    schedule.alert(&at(0), &items);
+    schedule.digest(&at(DAY), &items, &BTreeMap::new(), 0);
+    let [mail] = &drain(&mut schedule)[..] else {
+        panic!("one message")
+    };
+    assert!(mail.contains("a/erecall") && !mail.contains("a/eall_clear"));
+}
+
+#[test]
+fn flood_of_recalls_delays_only_its_author() {
+    let (mut schedule, mut items) = (started(), Vec::new());
+    for second in 0..50 {
+        items.push(item("recall", "a", second));
+        schedule.alert(&at(second), &items);
+    }
+    assert_eq!(drain(&mut schedule).len(), ALERT_BURST);
+    items.push(item("recall", "b", 0));
+    schedule.alert(&at(60), &items);
+    assert!(drain(&mut schedule).concat().contains("b/e0"));
+    schedule.alert(&at(7 * HOUR), &items);
+    assert_eq!(drain(&mut schedule)[0].matches("show a/e").count(), 45);
+}
+
+#[test]
+fn recall_that_returns_is_reported_again() {
+    let mut schedule = started();
+    for what in ["recall", "recall", "all_clear", "recall"] {
+        schedule.alert(&at(1), &[item(what, "a", 0)]);
+    }
+    assert_eq!(drain(&mut schedule).len(), 3);
+}
+
+#[test]
+fn flapping_check_is_reported_once_a_day() {
+    let (mut schedule, mut mails) = (started(), 0);
+    for minute in (0..47 * 60).step_by(10) {
+        schedule.report_health(&at(minute * 60), &check("no_peers", minute % 60 < 30), None);
+        mails += drain(&mut schedule).len();
+    }
+    assert_eq!(mails, 2);
+}
+
+#[test]
+fn lasting_failure_is_reported_once() {
+    let mut schedule = started();
+    for (time, mails) in [(0, 0), (HOUR, 1), (3 * DAY, 0), (4 * DAY, 0)] {
+        schedule.report_health(&at(time), &check("reload_needed", true), None);
+        assert_eq!(drain(&mut schedule).len(), mails, "{time}");
+    }
+}
+
+#[test]
+fn each_alarm_is_reported_at_once() {
+    let mut schedule = started();
+    for (alarm, mails) in [(Some("a"), 1), (Some("a"), 0), (None, 0), (Some("b"), 1)] {
+        schedule.report_health(&at(0), &check("foreign_head", alarm.is_some()), alarm);
+        assert_eq!(drain(&mut schedule).len(), mails, "{alarm:?}");
+    }
+}
+
+#[test]
+fn digest_is_due_in_the_morning() {
+    let is_due = |time, is_weekly| started().is_digest_due(MONDAY + time, is_weekly);
+    assert!(!is_due(16 * HOUR, false) && is_due(17 * HOUR, false));
+    assert!(!is_due(6 * DAY + 16 * HOUR, true) && is_due(6 * DAY + 17 * HOUR, true));
+}
+
+#[test]
+fn digest_limits_each_county_and_repeats_only_proposals() {
+    let mut items = Vec::from_iter((0..500).map(|id| item("feedback", "a", id)));
+    items.push(item("feedback", "b", 0));
+    let mut schedule = started();
+    for (day, proposals) in [(1, 0), (2, 0), (3, 2)] {
+        schedule.digest(&at(day * DAY), &items, &BTreeMap::new(), proposals);
+    }
+    let [first, second] = &drain(&mut schedule)[..] else {
+        panic!("two messages")
+    };
+    assert!(first.contains("b/e0") && first.contains("listed here: 490"));
+    assert!(second.starts_with("2 proposals are waiting for approval.\n\n-- "));
+}
+
+#[test]
+fn full_outbox_defers_events() {
+    let mut schedule = started();
+    let items = Vec::from_iter((0..=MESSAGES_MAX).map(|id| item("recall", &id.to_string(), 0)));
+    for mails in [MESSAGES_MAX, 1, 0] {
+        schedule.alert(&at(1), &items);
+        assert_eq!(drain(&mut schedule).len(), mails);
+    }
+}
+
+#[test]
+fn delayed_message_drops_vanished_text() {
+    let mut schedule = started();
+    schedule.alert(&at(1), &[item("recall", "a", 0)]);
+    schedule.outbox.redact("outdated", |_| false);
+    assert!(!json!(schedule).to_string().contains("Secret"));
+    assert!(drain(&mut schedule)[0].contains("a/e0\n  | outdated\n"));
+}
+
+#[test]
+fn foreign_text_cannot_fake_a_line_or_link() {
+    let mut item = item("feedback", "a", 0);
+    let padding = "\u{2003}".repeat(80);
+    let title = format!(
+        "x\r\nA\u{2028}B{padding}ht\u{200b}tps://a.example \\\\host {}",
+        "y".repeat(99)
+    );
+    item.title = Some(title.into());
+    let text = body(&at(0).alert(&[&item]));
+    let (section, _) = text.split_once("\n\n").unwrap();
+    let ours = section.lines().filter(|line| !line.starts_with("  | "));
+    assert_eq!(ours.count(), 2, "{text}");
+    assert!(
+        text.contains("https[:]//a[.]example [\\][\\]host"),
+        "{text}"
+    );
+    assert!(
+        text.lines().all(|line| line.chars().count() <= 72),
+        "{text}"
+    );
+}
+
+/// Sends a test message and returns the cause of the failure, if any.
+async fn send(config: &Config, limit: Duration) -> Option<&'static str> {
+    let result = match Relay::new(&Home::new("/"), config) {
+        Ok(relay) => relay.send(&at(0).test(), STAFF, limit).await,
+        Err(error) => Err(error),
+    };
+    result.err().map(|error| error.cause)
+}
+
+/// Returns the settings for a relay that runs `session` on its first connection.
+fn relay(session: impl FnOnce(TcpStream) + Send + 'static) -> Config {
+    let (listener, mut config) = (TcpListener::bind("127.0.0.1:0").unwrap(), config());
+    config.mail.relay = listener.local_addr().unwrap().to_string();
+    std::thread::spawn(move || session(listener.accept().unwrap().0));
+    config
+}
+
+const PATIENCE: Duration = Duration::from_secs(400);
+
+#[tokio::test]
+async fn endless_and_slow_responses_are_cut_off() {
+    let endless = relay(|mut stream| while stream.write_all(b"220-more\r\n").is_ok() {});
+    assert_eq!(send(&endless, PATIENCE).await, Some("unreachable"));
+    let slow = relay(|mut stream| {
+        while stream.write_all(b"2").is_ok() {
+            std::thread::sleep(Duration::from_millis(20));
+        }
+    });
+    assert!(send(&slow, Duration::from_millis(600)).await.is_some());
+}
+
+#[tokio::test]
+async fn password_is_never_sent_in_cleartext() {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&file, "name:password").unwrap();
+    let (sender, commands) = std::sync::mpsc::channel();
+    let mut config = relay(move |mut stream| {
+        stream.write_all(b"220 relay\r\n").unwrap();
+        for line in BufReader::new(stream.try_clone().unwrap()).lines() {
+            sender.send(line.unwrap()).unwrap();
+            let _ = stream.write_all(b"250-relay\r\n250 AUTH PLAIN\r\n");
+        }
+    });
+    config.mail.password_file = file.path().to_owned();
+    assert_eq!(send(&config, PATIENCE).await, Some("no_starttls"));
+    assert_eq!(Vec::from_iter(commands), ["EHLO kreis.example"]);
+    config.mail.tls = false;
+    assert_eq!(send(&config, PATIENCE).await, Some("cleartext"));
+}
+
+#[tokio::test]
+async fn sendmail_gets_the_message_and_a_deadline() {
+    let (folder, mut config) = (tempfile::tempdir().unwrap(), config());
+    let output = folder.path().join("output");
+    for (name, script, limit, cause) in [
+        (
+            "works",
+            format!("(echo \"$@\"; cat) > {}", output.display()),
+            PATIENCE,
+            None,
+        ),
+        ("fails", "exit 75".to_owned(), PATIENCE, Some("refused")),
+        (
+            "hangs",
+            "sleep 400".to_owned(),
+            Duration::from_millis(200),
+            Some("timeout"),
+        ),
+    ] {
+        let program = folder.path().join(name);
+        std::fs::write(&program, format!("#!/bin/sh\n{script}\n")).unwrap();
+        std::fs::set_permissions(&program, std::fs::Permissions::from_mode(0o755)).unwrap();
+        config.mail.relay = program.display().to_string();
+        assert_eq!(send(&config, limit).await, cause, "{name}");
+    }
+    let text = std::fs::read_to_string(output).unwrap();
+    assert!(
+        text.starts_with(&format!("-i -f {STAFF} -- {STAFF}\n")),
+        "{text}"
+    );
+    assert!(
+        text.contains("\nSubject: [kreisnetz] Test message\n"),
+        "{text}"
+    );
+}

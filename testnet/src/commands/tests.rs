@@ -1,0 +1,85 @@
+use serde_json::Value;
+
+use super::*;
+use crate::node::Node;
+use crate::wait::{STALL_MAX, retry};
+
+/// Stops the nodes even if the test fails.
+struct Running(Network);
+
+impl Drop for Running {
+    fn drop(&mut self) {
+        if std::thread::panicking() {
+            logs::preserve(Terminal::detect(), self.0.folder.path());
+        }
+        self.0.down().unwrap();
+    }
+}
+
+fn node(network: &Network, county: &str) -> Node {
+    network.node(&network.testnet.nodes[network.find(county).unwrap()])
+}
+
+fn run(node: &Node, arguments: &[&str]) -> Value {
+    node.json_retrying(arguments, STALL_MAX).unwrap()
+}
+
+/// Repeats a command until it succeeds.
+fn wait_for(node: &Node, arguments: &[&str]) -> Value {
+    let result = node.poll_until(arguments, STALL_MAX, |data| Ok(data.clone()));
+    result.unwrap()
+}
+
+/// Waits until `key` has the value `expected` in the status of each node.
+fn wait_for_status(network: &Network, key: &str, expected: impl Into<Value>) {
+    let expected = expected.into();
+    let check = || {
+        let status = status::document(network).unwrap();
+        let nodes = status["nodes"].as_array().unwrap();
+        let found: Value = nodes.iter().map(|node| node[key].clone()).collect();
+        (found == expected)
+            .then_some(())
+            .ok_or(format!("{key}: {found}"))
+    };
+    retry(STALL_MAX, |_| true, check).unwrap();
+}
+
+#[test]
+fn county_joins_and_catches_up_after_partition() {
+    let temporary = tempfile::tempdir().unwrap();
+    let (folder, founders) = (Folder::at(temporary.path()), counties::first(3));
+    let (network, _) = up::start(Terminal::detect(), folder, &founders, 7, None).unwrap();
+    let network = &mut Running(network).0;
+
+    let index = join::add(network, "Heidekreis").unwrap();
+    wait_for_status(network, "admitted", [true, true, true, false]);
+    for voucher in join::vouchers(network, &network.testnet.nodes[index]) {
+        wait_for(&network.node(voucher), &["vouch", "heidekreis", "--yes"]);
+    }
+    wait_for_status(network, "admitted", [true; 4]);
+    network.wait_until_equal().unwrap();
+
+    network.partition(&[0, index]).unwrap();
+    network.advance_days(400).unwrap();
+    let product = ["adopt", "https://nextcloud.com", "--title", "Nextcloud"];
+    run(
+        &node(network, "uelzen"),
+        &[&product[..], &["--yes"]].concat(),
+    );
+    let show = ["show", "uelzen/nutzung-nextcloud"];
+    let shown = wait_for(&node(network, "heidekreis"), &show);
+    wait_for_status(network, "peers", [1; 4]);
+    assert!(node(network, "coesfeld").json(&show, STALL_MAX).is_err());
+    let signed: jiff::Timestamp = shown["updated"].as_str().unwrap().parse().unwrap();
+    let hours_ahead = signed.duration_since(jiff::Timestamp::now()).as_hours();
+    assert!((399 * 24..=400 * 24).contains(&hours_ahead), "{signed}");
+
+    network.partition(&[]).unwrap();
+    wait_for(&node(network, "coesfeld"), &show);
+
+    let mut log = Vec::new();
+    logs::print(&mut log, &network.testnet.nodes, false).unwrap();
+    let log = String::from_utf8(log).unwrap();
+    let first_start = log.find("heidekreis ").unwrap();
+    assert!(log[first_start..].contains("\nuelzen "), "{log}");
+}

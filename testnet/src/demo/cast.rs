@@ -1,0 +1,9 @@
+//! The counties and the entry of the demo.
+
+/// The county that publishes the demo's main entry.
+pub(super) const AUTHOR: &str = "uelzen";
+pub(super) const SLUG: &str = "kuubu";
+pub(super) const REFERENCE: &str = "uelzen/kuubu";
+pub(super) const VERSION: &str = "2.1.0";
+/// The county that finds and adopts the entry. It was not funded by Smarte.Land.Regionen.
+pub(super) const READER: &str = "luechow-dannenberg";

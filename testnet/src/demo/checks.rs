@@ -1,0 +1,48 @@
+//! Checks of the commands' JSON output and of downloaded files.
+
+use std::path::Path;
+use std::process::Command;
+
+use serde_json::Value;
+
+use crate::failure::Failure;
+use crate::step::{StepError, unexpected};
+
+pub(super) fn expect_eq(value: &Value, expected: impl Into<Value>) -> Result<(), String> {
+    let expected = expected.into();
+    if *value == expected {
+        Ok(())
+    } else {
+        Err(format!("{value} instead of {expected}"))
+    }
+}
+
+pub(super) fn expect_hit(output: &Value, reference: &str) -> Result<(), String> {
+    let found = pluck_strings(&output["items"], "ref");
+    if found.contains(&reference) {
+        Ok(())
+    } else {
+        Err(format!("{reference} is not among {found:?}"))
+    }
+}
+
+pub(super) fn pluck_strings<'a>(items: &'a Value, key: &str) -> Vec<&'a str> {
+    let items = items.as_array().map_or(&[][..], Vec::as_slice);
+    items.iter().filter_map(|item| item[key].as_str()).collect()
+}
+
+/// Verifies the files in `folder` with `sha256sum`, against the list `sums`.
+pub(super) fn verify_checksums(folder: &Path, sums: &Path) -> Result<(), StepError> {
+    let output = Command::new("sha256sum")
+        .args(["--strict", "--quiet", "-c"])
+        .arg(sums)
+        .current_dir(folder)
+        .output()
+        .map_err(Failure::at_file(folder))?;
+    let stderr = String::from_utf8_lossy(&output.stderr);
+    if output.status.success() {
+        Ok(())
+    } else {
+        Err(unexpected("sha256sum to agree", stderr.trim()))
+    }
+}

@@ -1,0 +1,170 @@
+//! The steps that `demo --tour` adds after the story.
+
+use std::fs;
+
+use serde_json::{Value, json};
+
+use super::cast::{AUTHOR, READER, REFERENCE, SLUG, VERSION};
+use super::checks::expect_eq;
+use super::newcomer::VOUCHERS;
+use super::{characteristics, products, transfer};
+use crate::failure::Failure;
+use crate::node::Node;
+use crate::step::{StepError, Story, unexpected};
+use crate::wait::STALL_MAX;
+
+const NEXT_VERSION: &str = "2.2.0";
+
+pub(super) fn run(story: &mut Story) -> Result<(), Failure> {
+    story.step(
+        [
+            "6. The tour begins, back in the present. Anybody can check offline that Uelzen has published kuubu.",
+            "6. Der Rundgang beginnt, wieder im Heute. Dass kuubu aus Uelzen stammt, lässt sich offline prüfen.",
+        ],
+        verify_proof,
+    )?;
+    story.step(
+        [
+            "7. Uelzen publishes a new version. Counties that use the old one get a message.",
+            "7. Uelzen veröffentlicht eine neue Version. Wer die alte nutzt, erhält eine Nachricht.",
+        ],
+        publish_update,
+    )?;
+    story.step(
+        [
+            "8. Lüchow-Dannenberg fetches 200 MB. Uelzen is off, one holder lies, one hangs, its own node dies.",
+            "8. 200 MB unterwegs: Uelzen ist aus, ein Knoten fälscht Daten, einer hängt, der Empfänger stürzt ab.",
+        ],
+        transfer::run,
+    )?;
+    story.step(
+        [
+            "9. The ten characteristics of the Smarte.Land.Regionen programme, one command each.",
+            "9. Die zehn Merkmale des Modellvorhabens Smarte.Land.Regionen, mit je einem Befehl.",
+        ],
+        characteristics::show,
+    )?;
+    story.step(
+        [
+            "10. Three counties list the products that they buy. Uses and costs are invented.",
+            "10. Drei Kreise tragen ihre gekauften Produkte ein. Nutzung und Kosten sind erfunden.",
+        ],
+        products::show,
+    )?;
+    story.step(
+        [
+            "11. Uelzen recalls the old version of kuubu. Only Lüchow-Dannenberg knows that it runs that version.",
+            "11. Uelzen ruft die alte Version von kuubu zurück. Nur Lüchow-Dannenberg weiß, dass sie dort läuft.",
+        ],
+        recall,
+    )?;
+    story.step(
+        [
+            "12. In the end, every node holds the same data.",
+            "12. Am Ende haben alle Knoten denselben Stand.",
+        ],
+        converge,
+    )
+}
+
+/// Creates a proof, then verifies it in an empty home without a node.
+fn verify_proof(story: &mut Story) -> Result<String, StepError> {
+    let folder = tempfile::tempdir().map_err(Failure::at_file(std::env::temp_dir()))?;
+    let file = folder.path().join("kuubu.proof");
+    let file = file.to_string_lossy();
+    story.show(READER, &["proof", REFERENCE, "-o", &file])?;
+    let offline = Node::new(&story.network.testnet.binary, folder.path());
+    let verified = offline.json(&["verify", &file], STALL_MAX)?;
+    let item = &verified["items"][0];
+    // A county witnesses a head by publishing after it has received that head.
+    let witnesses = item["shown"]["witnesses"].as_array().map_or(0, Vec::len);
+    if item["state"] != "valid" || witnesses < VOUCHERS.len() {
+        return Err(unexpected("a valid proof with witnesses", item.to_string()));
+    }
+    Ok(story.text(
+        format!(
+            "`kreisnetz verify` accepts the file without a node. {witnesses} counties witness it."
+        ),
+        format!(
+            "`kreisnetz verify` bestätigt die Datei ohne Knoten. {witnesses} Kreise bezeugen sie."
+        ),
+    ))
+}
+
+fn publish_update(story: &mut Story) -> Result<String, StepError> {
+    let drafts = story.member(AUTHOR)?.home.join("drafts");
+    let draft = drafts.join(format!("{SLUG}.toml"));
+    let newer = (fs::read_to_string(&draft).map_err(Failure::at_file(&draft))?)
+        .replace(
+            &format!("version = \"{VERSION}\""),
+            &format!("version = \"{NEXT_VERSION}\""),
+        )
+        .replace("effort_days = 15", "effort_days = 12");
+    fs::write(&draft, newer).map_err(Failure::at_file(&draft))?;
+    story.show(AUTHOR, &["publish", SLUG, "--yes"])?;
+    wait_for_message(story, "new_version")?;
+    let diff = ["show", REFERENCE, "--diff"];
+    let shown = story.node(READER)?.json(&diff, STALL_MAX)?;
+    let changes = shown["diff"].as_array().map_or(&[][..], Vec::as_slice);
+    let changes: Value = (changes.iter())
+        .map(|change| json!([change["field"], change["before"], change["after"]]))
+        .collect();
+    let expected = json!([
+        ["version", VERSION, NEXT_VERSION],
+        ["effort_days", "15", "12"]
+    ]);
+    expect_eq(&changes, expected).map_err(|actual| unexpected("two changes", actual))?;
+    story.show(READER, &diff)?;
+    Ok(story.text(
+        format!("Lüchow-Dannenberg sees what has changed since {VERSION}."),
+        format!("Lüchow-Dannenberg sieht, was sich seit {VERSION} geändert hat."),
+    ))
+}
+
+/// Ends with the all-clear, so that kuubu can still be adopted after the demo.
+fn recall(story: &mut Story) -> Result<String, StepError> {
+    let [reason, all_clear] = story.text(
+        [
+            "Example: the login can be bypassed.",
+            "Example: the fault was not in kuubu.",
+        ],
+        [
+            "Beispiel: Die Anmeldung lässt sich umgehen.",
+            "Beispiel: Der Fehler lag nicht in kuubu.",
+        ],
+    );
+    let command = ["recall", SLUG, "--versions", VERSION, "--yes"];
+    story.show(AUTHOR, &[&command[..], &["--reason", reason]].concat())?;
+    wait_for_message(story, "recall")?;
+    let command = [&command[..], &["--all-clear", all_clear]].concat();
+    story.node(AUTHOR)?.json_retrying(&command, STALL_MAX)?;
+    Ok(story.text(
+        format!("Lüchow-Dannenberg is warned of kuubu {VERSION}. Uelzen then gives the all-clear."),
+        format!(
+            "Lüchow-Dannenberg ist vor kuubu {VERSION} gewarnt. Danach gibt Uelzen Entwarnung."
+        ),
+    ))
+}
+
+/// Waits for a message about kuubu, and shows the inbox.
+fn wait_for_message(story: &Story, what: &str) -> Result<(), StepError> {
+    story
+        .node(READER)?
+        .poll_until(&["inbox"], STALL_MAX, |inbox| {
+            let items = inbox["items"].as_array().map_or(&[][..], Vec::as_slice);
+            let matches = |item: &Value| item["what"] == what && item["ref"] == REFERENCE;
+            let is_found = items.iter().any(matches);
+            is_found.then_some(()).ok_or(format!("no message {what}"))
+        })?;
+    story.show(READER, &["inbox"])
+}
+
+fn converge(story: &mut Story) -> Result<String, StepError> {
+    let entries = story.network.wait_until_equal()?;
+    transfer::check_faults_cleared(story)?;
+    story.show(READER, &["status"])?;
+    Ok(story.text(
+        format!("Each of the eight nodes has all {entries} entries."),
+        format!("Jeder der acht Knoten hat alle {entries} Einträge."),
+    ))
+}

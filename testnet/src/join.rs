@@ -1,0 +1,124 @@
+//! Adds a county to a running network, with the commands that a real newcomer uses.
+
+use crate::counties;
+use crate::failure::Failure;
+use crate::network::Network;
+use crate::ports::ReservedPort;
+use crate::state::Member;
+use crate::wait::STALL_MAX;
+use crate::{home, up};
+
+/// Number of counties that must vouch for a newcomer. They must be from two Länder.
+pub(crate) const VOUCHES: usize = 3;
+
+/// Runs `connect` and `init` for a county, starts its node and publishes its profile. The county is
+/// not a member until others vouch for it. Returns its index.
+///
+/// # Errors
+///
+/// Fails if a step fails, after removing the county again.
+pub(crate) fn add(network: &mut Network, county: &str) -> Result<usize, Failure> {
+    let invitation = invitation(network)?;
+    let index = enrol(network, county)?;
+    let result = set_up(network, index, &invitation);
+    if result.is_err() {
+        network.stop(&[index])?;
+        let member = network.testnet.nodes.remove(index);
+        network.folder.remove_home(&member.slug)?;
+        network.folder.save(&network.testnet)?;
+    }
+    result.map(|()| index)
+}
+
+fn set_up(network: &mut Network, index: usize, invitation: &str) -> Result<(), Failure> {
+    let member = &network.testnet.nodes[index];
+    let node = network.node(member);
+    node.json(&["connect", invitation], STALL_MAX)?;
+    let init = init_arguments(network, member);
+    node.json(&init.each_ref().map(String::as_str), STALL_MAX)?;
+    start(network, index)?;
+    node.json_retrying(&["publish", "--yes", "--no-input"], STALL_MAX)?;
+    Ok(())
+}
+
+/// Returns an invitation from the first running node that is not cut off.
+///
+/// # Errors
+///
+/// Fails if there is no such node.
+pub(crate) fn invitation(network: &Network) -> Result<String, Failure> {
+    let host = reachable(network).next().ok_or(Failure::NoInviter)?;
+    let invited = network.node(host).json(&["invite"], STALL_MAX)?;
+    let invitation = invited["invitation"].as_str().map(str::to_owned);
+    invitation.ok_or(Failure::MissingField {
+        command: "invite",
+        field: "invitation",
+    })
+}
+
+/// Records a county in the state, without creating its home. Returns its index.
+///
+/// # Errors
+///
+/// Fails if the county is unknown or already in the network.
+pub(crate) fn enrol(network: &mut Network, name: &str) -> Result<usize, Failure> {
+    let county = counties::find(name).ok_or_else(|| Failure::UnknownCounty(name.to_owned()))?;
+    if network.testnet.find(&county.ags).is_some() {
+        return Err(Failure::AlreadyAdded(county.slug));
+    }
+    network.folder.check_length(&county.slug)?;
+    let member = up::placeholder_member(&network.folder, &county);
+    network.testnet.nodes.push(member);
+    network.folder.save(&network.testnet)?;
+    Ok(network.testnet.nodes.len() - 1)
+}
+
+pub(crate) fn init_arguments(network: &Network, member: &Member) -> [String; 10] {
+    let sheet = network.folder.sheet(&member.slug);
+    home::init_arguments(&member.ags, &member.slug, &sheet)
+}
+
+/// Configures and starts the node of a county that has run `init`.
+///
+/// # Errors
+///
+/// Fails if no port is free or the node does not start.
+pub(crate) fn start(network: &mut Network, index: usize) -> Result<(), Failure> {
+    let (port, page_port) = (unused_port(network)?, unused_port(network)?);
+    let member = &mut network.testnet.nodes[index];
+    let identity = home::after_init(&member.home, &member.slug)?;
+    (member.port, member.page_port) = (port, Some(page_port));
+    (member.publisher, member.peer_id) = (identity.publisher, identity.peer_id);
+    let node = network.node(&network.testnet.nodes[index]);
+    home::listen(&node, port)?;
+    home::serve_pages(&node, page_port)?;
+    network.start(&[index])
+}
+
+/// Returns running counties whose vouches would admit `newcomer`, if there are enough of them.
+pub(crate) fn vouchers<'a>(network: &'a Network, newcomer: &Member) -> Vec<&'a Member> {
+    let mut others: Vec<&Member> = reachable(network)
+        .filter(|member| member.slug != newcomer.slug)
+        .collect();
+    let land = |member: &'a Member| member.ags.get(..2);
+    if let Some(second) = (others.iter()).position(|member| land(member) != land(others[0])) {
+        others.swap(1, second);
+    }
+    others.truncate(VOUCHES);
+    others
+}
+
+fn reachable(network: &Network) -> impl Iterator<Item = &Member> {
+    (network.testnet.nodes.iter()).filter(|member| !member.cut_off && member.running().is_some())
+}
+
+/// Returns a free port that does not belong to a stopped node either.
+fn unused_port(network: &Network) -> Result<u16, Failure> {
+    loop {
+        let port = ReservedPort::any().map_err(Failure::NoFreePort)?.number();
+        let owns_port = |member: &Member| member.port == port || member.page_port == Some(port);
+        if !network.testnet.nodes.iter().any(owns_port) {
+            return Ok(port);
+        }
+    }
+}
