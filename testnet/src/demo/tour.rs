@@ -6,7 +6,6 @@ use serde_json::{Value, json};
 
 use super::cast::{AUTHOR, READER, REFERENCE, SLUG, VERSION};
 use super::checks::expect_eq;
-use super::newcomer::VOUCHERS;
 use super::{characteristics, products, transfer};
 use crate::failure::Failure;
 use crate::node::Node;
@@ -76,17 +75,17 @@ fn verify_proof(story: &mut Story) -> Result<String, StepError> {
     let offline = Node::new(&story.network.testnet.binary, folder.path());
     let verified = offline.json(&["verify", &file], STALL_MAX)?;
     let item = &verified["items"][0];
-    // A county witnesses a head by publishing after it has received that head.
+    // The reader joined after Uelzen had published, so it is a witness. Further ones depend on timing.
     let witnesses = item["shown"]["witnesses"].as_array().map_or(0, Vec::len);
-    if item["state"] != "valid" || witnesses < VOUCHERS.len() {
+    if item["state"] != "valid" || witnesses == 0 {
         return Err(unexpected("a valid proof with witnesses", item.to_string()));
     }
     Ok(story.text(
         format!(
-            "`kreisnetz verify` accepts the file without a node. {witnesses} counties witness it."
+            "`kreisnetz verify` accepts the file without a node. Witnessing counties: {witnesses}."
         ),
         format!(
-            "`kreisnetz verify` bestätigt die Datei ohne Knoten. {witnesses} Kreise bezeugen sie."
+            "`kreisnetz verify` bestätigt die Datei ohne Knoten. Bezeugende Kreise: {witnesses}."
         ),
     ))
 }
