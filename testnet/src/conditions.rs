@@ -10,7 +10,7 @@ use crate::home::toml_array;
 use crate::state::{Member, Testnet};
 
 const CUT_OFF_IP: Ipv4Addr = Ipv4Addr::new(127, 0, 0, 2);
-/// Number of nodes on its own side that a node is told about when it is cut off.
+/// Number of bootstrap peers that a node gets from its own side of a partition.
 const BOOTSTRAP_PEERS: usize = 3;
 const DIALABLE: &str = "KREISNETZ_NETWORK__PRIVATE_RANGES";
 

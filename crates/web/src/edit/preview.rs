@@ -57,7 +57,7 @@ struct Page<'a> {
 struct Change {
     heading: String,
     differences: Vec<Difference>,
-    /// The note of each link says what happens to the file.
+    /// Changed files. Each link's note marks the file as added, replaced or removed.
     files: Vec<Link>,
     pictures: Vec<Link>,
     /// The entry after the change.
@@ -242,7 +242,7 @@ fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
     facts
 }
 
-/// Reports the columns that were read, and each row that is not imported as it stands.
+/// Lists the imported and ignored columns, and the rows that have problems or have vanished.
 fn table_facts(ui: &Ui<'_>, table: &TableImportData) -> Vec<Detail> {
     let columns = |key: &str, is_read: bool| {
         let all = table.sheets.iter().flat_map(|sheet| &sheet.columns);
