@@ -18,11 +18,25 @@ const PID_DIGITS_MAX: u64 = 20;
 /// Retry interval while readers hold the lock.
 const RETRY_INTERVAL: Duration = Duration::from_millis(20);
 
+/// A file that is unlocked when it is dropped.
+///
+/// Closing the file is not enough. A child process shares the lock from `fork` until `exec`, so the
+/// lock would outlive its guard whenever another thread starts a program (see flock(2)).
+#[derive(Debug)]
+struct LockFile(File);
+
+impl Drop for LockFile {
+    fn drop(&mut self) {
+        if let Err(error) = self.0.unlock() {
+            tracing::debug!(%error, "failed to unlock a file");
+        }
+    }
+}
+
 /// Guard that keeps other writers out of a home until dropped.
 #[derive(Debug)]
 pub struct HomeLock {
-    /// Closing the file releases the lock.
-    _file: File,
+    _file: LockFile,
 }
 
 impl HomeLock {
@@ -46,7 +60,9 @@ impl HomeLock {
         if let Err(error) = written {
             tracing::debug!(%error, "failed to write the pid to the lock file");
         }
-        Ok(Self { _file: file })
+        Ok(Self {
+            _file: LockFile(file),
+        })
     }
 
     /// Takes a lock that allows only one command at a time to start a temporary node. Returns
@@ -57,7 +73,9 @@ impl HomeLock {
     /// `permission_denied` if the lock file cannot be opened.
     pub fn try_acquire_for_command(home: &Home) -> Result<Option<Self>, Failure> {
         let file = open_or_create(home, &home.run_dir().join("command.lock"))?;
-        Ok(is_acquired(home, file.try_lock())?.then_some(Self { _file: file }))
+        Ok(is_acquired(home, file.try_lock())?.then_some(Self {
+            _file: LockFile(file),
+        }))
     }
 
     /// Takes a shared lock, for a reader that must repair the store first. Fails like
@@ -75,7 +93,9 @@ impl HomeLock {
 
     fn try_lock_shared(home: &Home, mut file: File) -> Result<Self, Failure> {
         if is_acquired(home, file.try_lock_shared())? {
-            Ok(Self { _file: file })
+            Ok(Self {
+                _file: LockFile(file),
+            })
         } else {
             Err(in_use(home, &mut file))
         }
@@ -86,8 +106,7 @@ impl HomeLock {
 /// permanent node then waits for the lock instead of failing to start.
 #[derive(Debug)]
 pub struct EmbeddedMark {
-    /// Closing the file removes the mark.
-    _file: File,
+    _file: LockFile,
 }
 
 impl EmbeddedMark {
@@ -101,13 +120,16 @@ impl EmbeddedMark {
         let file = open_or_create(home, &path)?;
         file.lock_shared()
             .map_err(|error| io_failure(&path, &error))?;
-        Ok(Self { _file: file })
+        Ok(Self {
+            _file: LockFile(file),
+        })
     }
 
     #[must_use]
     pub fn is_set(home: &Home) -> bool {
         open_file(&Self::path(home))
-            .is_ok_and(|file| matches!(file.try_lock(), Err(TryLockError::WouldBlock)))
+            .map(LockFile)
+            .is_ok_and(|file| matches!(file.0.try_lock(), Err(TryLockError::WouldBlock)))
     }
 
     fn path(home: &Home) -> PathBuf {
@@ -164,6 +186,16 @@ mod tests {
         assert!(!writer.is_finished());
         drop(reader);
         writer.join().unwrap().unwrap();
+    }
+
+    #[test]
+    fn inherited_descriptor_does_not_keep_the_lock() {
+        let folder = tempfile::tempdir().unwrap();
+        let home = Home::new(folder.path());
+        let HomeLock { _file: file } = HomeLock::acquire(&home).unwrap();
+        let _inherited = file.0.try_clone().unwrap();
+        drop(file);
+        HomeLock::acquire(&home).unwrap();
     }
 
     #[test]
