@@ -112,7 +112,7 @@ pub(crate) struct NodeState {
     book: AddressBook,
     clock: Clock,
     started: Instant,
-    readers: Semaphore,
+    readers: Arc<Semaphore>,
     exports: Arc<Semaphore>,
     imports: Arc<Semaphore>,
     storage: StorageHandle,
@@ -199,7 +199,7 @@ impl Node {
                 book,
                 clock,
                 started,
-                readers: Semaphore::new(READERS_MAX),
+                readers: Arc::new(Semaphore::new(READERS_MAX)),
                 exports: Arc::new(Semaphore::new(EXPORTS_MAX)),
                 imports: Arc::new(Semaphore::new(IMPORTS_MAX)),
                 storage,
@@ -285,11 +285,16 @@ impl Node {
         &self,
         read: impl FnOnce(&QueryView) -> Result<T, Failure> + Send + 'static,
     ) -> Result<T, Failure> {
-        let _permit = self.readers.acquire().await.map_err(Failure::internal)?;
+        let permit = Arc::clone(&self.readers).acquire_owned().await;
+        let permit = permit.map_err(Failure::internal)?;
         let catalogs = QueryView::from_node(&self.store_view, self.clock.now());
-        tokio::task::spawn_blocking(move || read(&catalogs))
-            .await
-            .map_err(Failure::internal)?
+        tokio::task::spawn_blocking(move || {
+            // The query keeps running if its client disconnects, so it must keep the permit.
+            let _permit = permit;
+            read(&catalogs)
+        })
+        .await
+        .map_err(Failure::internal)?
     }
 }
 
