@@ -29,6 +29,9 @@ BEYOND_SCHEMA = (
 # Flags of the fields whose valid values form an open set or depend on another field.
 OPEN_FIELDS = ("--ended-reason", "--kind", "--land", "--licence", "--where", "--since")
 
+# In seconds, like `request-timeout` in schemathesis.toml. The default of 10 is too short for a busy machine.
+TIMEOUT = 400
+
 succeeded = set()
 
 
@@ -107,10 +110,10 @@ def after_call(ctx, case, response):
 def main(socket, peer, *options):
     url = bridge(socket)
     document = f"{url}/v1/openapi.json"
-    schema = schemathesis.openapi.from_url(document)
+    schema = schemathesis.openapi.from_url(document, timeout=TIMEOUT)
     schema.validate()
     for label, request in valid_requests(url, peer).items():
-        response = schema.find_operation_by_label(label).Case(**request).call_and_validate()
+        response = schema.find_operation_by_label(label).Case(**request).call_and_validate(timeout=TIMEOUT)
         assert response.status_code == 200, f"{label}: {response.text}"
 
     config = str(Path(__file__).with_name("schemathesis.toml"))

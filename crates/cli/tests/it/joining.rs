@@ -32,8 +32,12 @@ fn joining_takes_four_commands_and_no_server() {
     for node in &town.nodes {
         node.publish();
     }
-    for county in ["luechow-dannenberg/county", "coesfeld/county"] {
-        wait_for("the profile", || town.nodes[0].title(county).is_some());
+    // The newcomer may complete its sync with either of the nodes that keep running.
+    for node in &town.nodes[..2] {
+        for county in &town.nodes {
+            let profile = format!("{}/county", county.slug);
+            wait_for("the profile", || node.title(&profile).is_some());
+        }
     }
     let invitation = town.nodes[0].run(&["invite", "--json"]).ok().json();
     let invitation = invitation["data"]["invitation"].as_str().unwrap();
@@ -80,7 +84,8 @@ fn joining_takes_four_commands_and_no_server() {
                 town.nodes[2].wait_ready();
                 town.nodes.rotate_right(1);
                 vouch(&town.nodes, &mail);
-                words.push("--yes");
+                // Without a timeout, the command goes on offline if its peers are slow.
+                words.extend(["--yes", "--timeout", "400s"]);
             }
             _ => {}
         }

@@ -13,6 +13,8 @@ use crate::town::{CommandOutput, Node, PROGRAM, Town, wait_for};
 const AGS: &str = "03360002";
 /// GitHub's limit on the size of a secret.
 const SECRET_BYTES_MAX: usize = 48_000;
+/// Keeps a command from going on offline, or ending its handover, because a peer is slow.
+const PATIENT: &str = "--timeout=400s";
 
 /// Returns a shell that runs `script` in `folder`, with the program on its path.
 fn shell(script: &str, folder: &Path) -> Command {
@@ -52,7 +54,8 @@ fn municipality_publishes_files_without_a_server() {
          --sheet sheet.txt --no-input --json >init.json --network"
     );
     let recipe = Recipe::load("docs/everyday-work.md", "Publishing each release from CI")
-        .replace("init --network", &answers);
+        .replace("init --network", &answers)
+        .replace("--wait 1", &format!("--wait 1 {PATIENT}"));
     let [setup, release] = recipe.scripts()[..] else {
         panic!("expected two scripts")
     };
@@ -72,7 +75,7 @@ fn municipality_publishes_files_without_a_server() {
     county
         .run(&["vouch", request, "--method", "phone", "--yes"])
         .ok();
-    let synced = laptop.run(&["sync"]).ok().stdout;
+    let synced = laptop.run(&["sync", PATIENT]).ok().stdout;
     assert!(synced.contains("Held by 1 other node: uelzen"), "{synced}");
 
     let status = laptop.run(&["status"]).stdout;
@@ -90,7 +93,7 @@ fn municipality_publishes_files_without_a_server() {
     offline.env("KREISNETZ_NETWORK__PRIVATE_RANGES", "[]");
     let published = offline.output().unwrap().into();
     assert_eq!(warnings(published), ["not_handed_over"]);
-    let synced = laptop.run(&["sync"]).ok().stdout;
+    let synced = laptop.run(&["sync", PATIENT]).ok().stdout;
     assert!(synced.contains("karte are held by: uelzen"), "{synced}");
 
     // Two runs of the recipe, each from the same secret.
@@ -111,7 +114,7 @@ fn municipality_publishes_files_without_a_server() {
         ("kuubu", "dist/app.txt", "v1.1.0"),
         ("karte", "daten/a.txt", "Karte"),
     ] {
-        let mut download = third.command(&["get", &format!("{AGS}/{slug}")]);
+        let mut download = third.command(&["get", &format!("{AGS}/{slug}"), PATIENT]);
         CommandOutput::from(download.current_dir(&folder).output().unwrap()).ok();
         let saved = fs::read_to_string(folder.join(slug).join(file));
         assert_eq!(saved.unwrap(), content);
@@ -127,10 +130,11 @@ fn municipality_publishes_files_without_a_server() {
     let port = url.trim().strip_prefix("http://127.0.0.1:").unwrap();
     let status = get(port.trim_end_matches('/').parse().unwrap(), "/", &[]).0;
     third.start();
-    wait_for("the service to wait", || !third.log().is_empty());
+    wait_for("the service to wait", || {
+        third.log().contains("waiting_for_command")
+    });
     web.kill().unwrap();
     web.wait().unwrap();
     assert_eq!(status, 200);
-    assert!(third.log().contains("waiting_for_command"));
     third.wait_ready();
 }

@@ -43,6 +43,8 @@ fn schemathesis_finds_nothing() {
         .args(options.split_whitespace())
         .current_dir(town.folder())
         .env("no_proxy", "127.0.0.1")
+        // The seed does not cover the order of Python's sets.
+        .env("PYTHONHASHSEED", "0")
         .output()
         .unwrap();
     println!("{}", String::from_utf8_lossy(&output.stdout));

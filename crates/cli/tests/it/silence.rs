@@ -48,12 +48,13 @@ fn wait_copies(node: &Node, count: u64) {
 
 #[track_caller]
 fn assert_found_as_silent(node: &Node) {
-    let found = node.run(&["search", "ehrenamt", "--json"]).ok().json();
-    let hits = found["data"]["items"].as_array().unwrap();
-    assert!(hits.len() > 6, "too few hits to test the ranking: {found}");
-    let hit = hits[..3].iter().find(|hit| hit["ref"] == KUUBU);
-    let hit = hit.unwrap_or_else(|| panic!("{:?}", node.search("ehrenamt")));
-    assert!(hit["silent_since"].is_string(), "{hit}");
+    // The index lags behind `show`, and recounts the adopters in the background.
+    wait_for(&format!("kuubu as a top hit at {}", node.slug), || {
+        let found = node.run(&["search", "ehrenamt", "--json"]).ok().json();
+        let hits = found["data"]["items"].as_array().unwrap();
+        let is_silent_kuubu = |hit: &Value| hit["ref"] == KUUBU && hit["silent_since"].is_string();
+        hits.len() > 6 && hits[..3].iter().any(is_silent_kuubu)
+    });
     assert!(
         node.run(&["show", KUUBU])
             .ok()
