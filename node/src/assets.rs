@@ -61,6 +61,8 @@ pub(crate) struct Assets {
     rounds: Arc<Mutex<housekeeping::State>>,
     /// Set once a listener for pages has started.
     serves_pages: tokio::sync::watch::Sender<bool>,
+    /// Set by the picture task, for `status`.
+    pub(crate) picture_error: tokio::sync::watch::Sender<Option<String>>,
     /// Start time of the node.
     started: Instant,
 }
@@ -90,6 +92,7 @@ impl Assets {
             blocked: Arc::default(),
             rounds: Arc::default(),
             serves_pages: tokio::sync::watch::Sender::default(),
+            picture_error: tokio::sync::watch::Sender::default(),
             started: Instant::now(),
         }
     }

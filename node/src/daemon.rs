@@ -372,6 +372,7 @@ async fn serve(
     supervisor.spawn_critical_until_stop(
         "erasure",
         erasure::run(
+            node.clone(),
             drafts,
             home.conflicts(),
             storage_thread.store_view.clone(),

@@ -254,9 +254,11 @@ impl Mailer {
             }
             schedule
                 .outbox
-                .redact(&composer.outdated(), |origin| match origin {
-                    Origin::Inbox(id) => items.iter().any(|item| item.id == *id),
-                    Origin::Entry(reference) => view.find(reference).is_ok(),
+                .redact(&composer.outdated(), |origin, details| match origin {
+                    // An item can outlive its text, as the recall of an erased entry does.
+                    Origin::Inbox(id) => (items.iter().find(|item| item.id == *id))
+                        .map(|item| composer.item(item).details),
+                    Origin::Entry(reference) => view.find(reference).ok().map(|_| details.to_vec()),
                 });
             Ok((schedule, saved.map(drop)))
         });

@@ -17,7 +17,7 @@ pub fn term(flag: &str, input: &str, vocabulary: &Vocabulary) -> Result<&'static
         .ok_or_else(|| with_allowed(unknown(flag, input, vocabulary.nearest(input)), vocabulary))
 }
 
-/// Parses the argument of `flag` as an entry kind, for example `Baustein` as `asset`.
+/// Parses the argument of `flag` as an entry kind, for example `Lösung` as `asset`.
 ///
 /// # Errors
 ///

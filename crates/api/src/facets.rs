@@ -263,7 +263,7 @@ mod tests {
     fn parses_values_and_labels() {
         let value = |facet: &str, word: &str| Facet::by_name(facet).unwrap().value(word);
         for (facet, word, expected) in [
-            ("kind", "Baustein", "asset"),
+            ("kind", "Lösung", "asset"),
             ("kind", "asset", "asset"),
             ("topic", "Mobilitaet", "mobility"),
             ("independent", "Nein", "no"),

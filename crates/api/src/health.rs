@@ -73,6 +73,10 @@ checks! {
     BackupOld "backup_old" Warning;
     /// Mail cannot be delivered.
     Mail "mail" Warning;
+    /// The file of a proposal cannot be read.
+    ProposalDamaged "proposal_damaged" Warning;
+    /// Re-encoded pictures cannot be stored or deleted.
+    Pictures "pictures" Warning;
     /// The search index is being rebuilt.
     IndexRebuilding "index_rebuilding" Warning;
     /// Changed settings have not been reloaded yet.

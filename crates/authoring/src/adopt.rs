@@ -14,7 +14,7 @@ use kreisnetz_entries::entry::{Conformance, Entry, EntryRef};
 use kreisnetz_entries::reference::{Pin, Reference};
 use kreisnetz_entries::schema::{Issue, ValidationContext};
 use kreisnetz_entries::tree::Tree;
-use kreisnetz_entries::vocabulary::{ENDED_REASON, OPERATING_MODEL, STAGE};
+use kreisnetz_entries::vocabulary::{ENDED_REASON, STAGE};
 use kreisnetz_identity::Digest;
 
 use super::adoption::{AdoptOptions, AdoptionTarget, build_entry, previous_stage};
@@ -673,7 +673,6 @@ pub(super) fn validate(entry: &Entry, own: &KnownPublisher, name: &str) -> Resul
         return Ok(());
     };
     let missing = |violation: &Issue| match violation.path().to_string().as_str() {
-        "operating_model" => Some(choice::missing("--operating-model", &OPERATING_MODEL)),
         "ended_reason" => Some(choice::missing("--ended-reason", &ENDED_REASON)),
         _ => None,
     };

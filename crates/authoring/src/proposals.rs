@@ -5,6 +5,7 @@
 //! draft, so unpublished edits are not signed. `drafts` updates that draft afterwards.
 
 mod drafts;
+mod erasure;
 mod merge;
 mod order;
 mod store;
@@ -14,6 +15,8 @@ mod upload;
 pub use store::Proposals;
 pub use upload::{ReceivedFile, safe_file_name};
 
+use std::collections::BTreeMap;
+
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ProblemLevel, terminal};
 use kreisnetz_entries::text::shorten;
@@ -22,12 +25,12 @@ use kreisnetz_home::system::entropy::token;
 use kreisnetz_query::Context;
 use kreisnetz_web::desk::{
     Action, Comment, Desk, Edit, LogEvent, LogRecord, Preview, Proposal, ProposalFile, State,
-    Summary, User, Values,
+    Summary, User,
 };
 use tokio::runtime::Handle;
 
 use self::order::{Planner, Prepared};
-use self::store::Record;
+use self::store::{Record, UploadOrigin};
 use self::target::Target;
 use crate::{Announce, Authoring};
 
@@ -64,13 +67,13 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
     }
 
     fn load(&self, id: &str) -> Result<Proposal, Failure> {
-        let _guard = self.proposals.lock();
+        let _guard = self.proposals.lock(id);
         let (record, target) = self.read(id)?;
         self.describe(record, target.ok().as_ref(), true)
     }
 
     fn save(&self, edit: &Edit) -> Result<Proposal, Failure> {
-        let _guard = self.proposals.lock();
+        let _guard = self.proposals.lock(&edit.id);
         let is_new = self.proposals.read(&edit.id)?.is_none();
         let (mut record, target) = if is_new {
             self.proposals.require_capacity(&self.user.name)?;
@@ -82,6 +85,18 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
         let has_changed = merge::apply(&mut record, edit);
         let uploads = self.uploads.iter();
         let uploads = Vec::from_iter(uploads.filter(|file| record.names_file(file.name())));
+        let entry = target.as_ref().and_then(|target| target.entry.as_ref());
+        let published = self.proposals.published_files(entry);
+        let mut origins = std::mem::take(&mut record.uploads);
+        origins.retain(|name, _| record.names_file(name));
+        for file in &uploads {
+            let origin = UploadOrigin {
+                user: self.user.name.clone(),
+                replaces: merge::checksum(&published, file.name()),
+            };
+            origins.insert(file.name().to_owned(), origin);
+        }
+        record.uploads = origins;
         if is_new || has_changed || !uploads.is_empty() {
             let title = target.as_ref().map(|target| target.title(&record));
             record.revision += 1;
@@ -99,13 +114,13 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
     }
 
     fn preview(&self, id: &str) -> Result<Preview, Failure> {
-        let _guard = self.proposals.lock();
+        let _guard = self.proposals.lock(id);
         let (record, target) = self.read(id)?;
         Ok(self.plan(&record, target).0)
     }
 
     fn submit(&self, id: &str) -> Result<(), Failure> {
-        let _guard = self.proposals.lock();
+        let _guard = self.proposals.lock(id);
         let (mut record, target) = self.read(id)?;
         if record.summary.state == State::Submitted {
             return Ok(());
@@ -122,7 +137,7 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
 
     fn approve(&self, id: &str, digest: &str) -> Result<Vec<String>, Failure> {
         self.require_approver()?;
-        let _guard = self.proposals.lock();
+        let _guard = self.proposals.lock(id);
         if self.proposals.read(id)?.is_none() {
             // A double click sends the approval twice.
             let mut log = self.proposals.latest_log()?.into_iter();
@@ -144,6 +159,7 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
         })?;
         // After a crash, the slug keeps a second approval from creating the entry again.
         record.created = prepared.created.clone();
+        let _signing = self.proposals.lock_signing();
         let signed = self.proposals.write(&record);
         if let Err(failure) = signed.and_then(|()| self.planner().sign(prepared)) {
             record.created = None;
@@ -159,7 +175,7 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
 
     fn send_back(&self, id: &str, comment: &str) -> Result<(), Failure> {
         self.require_approver()?;
-        let _guard = self.proposals.lock();
+        let _guard = self.proposals.lock(id);
         let mut record = self.proposals.read(id)?.ok_or_else(not_found)?;
         record.summary.state = State::Returned;
         record.summary.changed = self.authoring.sources.now();
@@ -173,7 +189,7 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
     }
 
     fn discard(&self, id: &str) -> Result<(), Failure> {
-        let _guard = self.proposals.lock();
+        let _guard = self.proposals.lock(id);
         let record = self.proposals.read(id)?.ok_or_else(not_found)?;
         if !record.is_by(&self.user.name) {
             self.require_approver()?;
@@ -225,6 +241,8 @@ impl<N: Announce> ProposalDesk<'_, N> {
             values: (target.values.clone()).unwrap_or_else(|| target.defaults.clone()),
             conflicts: Vec::new(),
             last_post: None,
+            base_slug: target.copied_slug(),
+            uploads: BTreeMap::new(),
         };
         record.summary.title = target.title(&record);
         Ok((record, target))
@@ -235,9 +253,13 @@ impl<N: Announce> ProposalDesk<'_, N> {
         let mut record = self.proposals.read(id)?.ok_or_else(not_found)?;
         let (action, created) = (&record.summary.action, record.created.as_deref());
         let target = Target::find(&self.authoring.sources, self.context, action, created);
-        let published: Option<&Values> = target.as_ref().ok().and_then(|it| it.values.as_ref());
-        if let Some(published) = published {
+        if let Ok(target) = &target
+            && let Some(published) = &target.values
+        {
             merge::rebase(&mut record, published);
+            let files = self.proposals.published_files(target.entry.as_ref());
+            merge::rebase_uploads(&mut record, &files);
+            record.base_slug = target.copied_slug();
         }
         Ok((record, target))
     }

@@ -824,13 +824,13 @@ async fn adopter_count_follows_the_adoption_stages() {
     );
 
     let missing = adopt(&luechow, "uelzen/buergerbus", |request| {
-        request.stage = Some("operation".into())
+        request.stage = Some("ended".into())
     })
     .await
     .unwrap_err();
     assert_eq!(
         (missing.code(), missing.context()["flag"].as_str()),
-        (ErrorCode::MissingInput, "--operating-model")
+        (ErrorCode::MissingInput, "--ended-reason")
     );
     let running = adopt(&luechow, "uelzen/buergerbus", |request| {
         request.stage = Some("operation".into());

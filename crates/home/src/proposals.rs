@@ -3,6 +3,7 @@
 //! A proposal is the file `ID.json`, with its uploads in the folder `ID`. Backups include them.
 //! They are never replicated.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -67,11 +68,23 @@ pub fn read<T: DeserializeOwned>(home: &Path, id: &str) -> Result<Option<T>, Fai
     })
 }
 
-/// Lists the proposals that wait for approval, oldest first.
-pub fn waiting(home: &Path) -> Result<Vec<ProposalItem>, Failure> {
+/// The proposals that need attention.
+#[derive(Debug, Default)]
+pub struct Listing {
+    /// Proposals that wait for approval, oldest first.
+    pub waiting: Vec<ProposalItem>,
+    /// Files that cannot be read, or the folder if it cannot be listed.
+    pub damaged: Vec<PathBuf>,
+}
+
+/// Reads all proposals.
+#[must_use]
+pub fn list(home: &Path) -> Listing {
     #[derive(Deserialize)]
     struct Stored {
         summary: Summary,
+        #[serde(rename = "values")]
+        _values: BTreeMap<String, String>,
     }
     #[derive(Deserialize)]
     struct Summary {
@@ -81,11 +94,17 @@ pub fn waiting(home: &Path) -> Result<Vec<ProposalItem>, Failure> {
         state: String,
         changed: Moment,
     }
-    let mut submitted = Vec::new();
-    for id in ids(home)? {
-        let summary = read::<Stored>(home, &id)?.map(|stored| stored.summary);
+    let (mut submitted, mut damaged) = (Vec::new(), Vec::new());
+    let ids = ids(home).inspect_err(|_| damaged.push(home.join(FOLDER)));
+    for id in ids.unwrap_or_default() {
+        let Ok(stored) = read::<Stored>(home, &id) else {
+            damaged.extend(path(home, &id));
+            continue;
+        };
+        let summary = stored.map(|stored| stored.summary);
         submitted.extend(summary.filter(|it| it.state == "submitted").zip(Some(id)));
     }
+    damaged.sort();
     submitted.sort_by_key(|(summary, id)| (summary.changed, id.clone()));
     let items = submitted.into_iter().map(|(summary, id)| ProposalItem {
         id,
@@ -94,5 +113,8 @@ pub fn waiting(home: &Path) -> Result<Vec<ProposalItem>, Failure> {
         author: summary.editors.first().map_or("", String::as_str).into(),
         proposed: summary.changed.day(),
     });
-    Ok(items.collect())
+    Listing {
+        waiting: items.collect(),
+        damaged,
+    }
 }

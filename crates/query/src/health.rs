@@ -1,5 +1,7 @@
 //! Health checks on a home's data and its running node.
 
+use std::path::PathBuf;
+
 use kreisnetz_api::health::{CheckId, Checks, Component};
 use kreisnetz_api::i18n::{Args, Language, ago, args, size, utc_day};
 use kreisnetz_api::{Check, KeysStatus};
@@ -37,6 +39,7 @@ impl QueryView {
         disk: Disk,
         keys: &KeysStatus,
         home: &Home,
+        damaged_proposals: &[PathBuf],
     ) -> Vec<Check> {
         let mut checks = Checks::new(context.language);
         match context.node {
@@ -61,6 +64,11 @@ impl QueryView {
             self.check_copies(&mut checks);
             self.check_upkeep(&mut checks, own);
             self.check_backup(&mut checks, own, context, home);
+        }
+        if !damaged_proposals.is_empty() {
+            let files = Vec::from_iter(damaged_proposals.iter().map(|it| it.to_string_lossy()));
+            let args = args!["files" => files.join(", ")];
+            checks.report(CheckId::ProposalDamaged, &args);
         }
         self.check_charter(&mut checks);
         self.check_version(&mut checks, context.node);
@@ -95,6 +103,9 @@ impl QueryView {
         }
         if let Some(problem) = &node.mail {
             checks.report(CheckId::Mail, &problem.args());
+        }
+        if let Some(why) = &node.picture_error {
+            checks.report(CheckId::Pictures, &args!["why" => why]);
         }
         if !failed.is_empty() {
             checks.report(CheckId::PartFailed, &args!["parts" => failed.join(", ")]);

@@ -114,6 +114,14 @@ impl QueryView {
                         .with("ref", found.reference())
                         .with("repository", repository.unwrap_or_default());
                 }
+                ExportError::Missing(field) => {
+                    return Failure::new(ErrorCode::Usage)
+                        .detail("publiccode_missing")
+                        .hint("publiccode")
+                        .with("ref", found.reference())
+                        .with("field", field);
+                }
+                ExportError::NoDescription => "publiccode_description",
                 ExportError::NotSoftware => "publiccode_software",
                 ExportError::NoRepository => "publiccode_repository",
                 ExportError::NoContractor => "publiccode_contractor",

@@ -144,6 +144,7 @@ impl QueryView {
         let day = |date: Option<jiff::civil::Date>| date.map_or(at.day(), Into::into);
         let info = RecallInfo {
             reference: self.qualified_name(&subject.0, &subject.1),
+            title: self.live_entry(subject)?.map(|it| self.title(&it, lang)),
             by: known.name().into_owned().into(),
             day: day(live.entry.issued()),
             versions: view.versions().into_iter().map(Into::into).collect(),
@@ -171,6 +172,7 @@ impl QueryView {
             let at = moment_of(known.updated_at(leaf.rev(), None));
             let info = RecallInfo {
                 reference: self.qualified_name(id, slug),
+                title: None,
                 by: known.name().into_owned().into(),
                 day: at.day(),
                 versions: Vec::new(),
@@ -309,6 +311,7 @@ impl QueryView {
             about: Some(self.qualified_name(&about.0, &about.1)),
             reason: Some(RECALL.to_owned()),
             next: format!("kreisnetz show {name}"),
+            title: recall.info.title.clone(),
             recall: Some(recall.info),
             ..item
         }

@@ -183,6 +183,29 @@ impl QueryView {
         Ok(subject)
     }
 
+    /// Whether local copies of an entry's text must be deleted, because it is erased or blocked.
+    /// Our own withdrawals do not count while a foreign head is unacknowledged.
+    ///
+    /// # Errors
+    ///
+    /// `store_damaged`.
+    pub fn must_delete(&self, text: &str) -> Result<bool, Failure> {
+        let (known, reference) = match self.parse_reference(text) {
+            Ok(parsed) => parsed,
+            Err(failure) => return Ok(failure.code() == ErrorCode::Blocked),
+        };
+        let subject = (known.identity.publisher(), reference.slug().clone());
+        if self.membership.blocks(&subject) {
+            return Ok(true);
+        }
+        if !kreisnetz_replica::derived::erasure::is_erased(&self.reader, &subject)? {
+            return Ok(false);
+        }
+        // A foreign head is stored together with its alarm, so the alarm is read last.
+        let trusted = self.reader.trusted_leaves().map_err(read_failure)?;
+        Ok(subject.0 != self.membership.own || trusted.is_none())
+    }
+
     /// Resolves a reference to a live entry. For a recalled entry that this county still uses,
     /// returns the adopted version. Unversioned references are redirected to the entry's successor,
     /// if any.

@@ -45,6 +45,8 @@ pub struct RuntimeStatus {
     pub is_erasure_overdue: bool,
     /// `None` if mail works or is disabled.
     pub mail: Option<MailProblem>,
+    /// A local error that keeps the node from storing or deleting pictures.
+    pub picture_error: Option<String>,
     /// Free disk space level.
     pub space: SpaceLevel,
     /// Changed settings that are not yet in effect. `None` if the configuration files are invalid.

@@ -50,7 +50,8 @@ impl QueryView {
         let home = Home::new(context.store.parent().unwrap_or(context.store));
         let keys = known.map(|known| self.keys(known, &home));
         let keys = keys.transpose()?.unwrap_or_default();
-        let checks = self.checks(known, context, disk, &keys, &home);
+        let proposals = proposals::list(home.root());
+        let checks = self.checks(known, context, disk, &keys, &home, &proposals.damaged);
         let node = context.node;
         let data = StatusData {
             state: overall_state(&checks),
@@ -78,9 +79,7 @@ impl QueryView {
             inbox: Inbox {
                 unread: Some(self.unread()?),
             },
-            proposals: proposals::waiting(home.root())
-                .ok()
-                .map(|waiting| waiting.len() as u64),
+            proposals: Some(proposals.waiting.len() as u64),
             keys,
             store: StoreStatus {
                 format: kreisnetz_store::FORMAT,

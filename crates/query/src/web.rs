@@ -73,7 +73,11 @@ impl kreisnetz_web::Source for Context<'_> {
     fn own_entries(&self, language: Language) -> Result<kreisnetz_api::OwnEntries, Failure> {
         let mut entries = self.catalogs.own_entries(language.tag())?;
         if let Some(home) = self.home.store.parent() {
-            entries.proposals = kreisnetz_home::proposals::waiting(home)?;
+            entries.proposals = kreisnetz_home::proposals::list(home).waiting;
+        }
+        // The staff page has no login, so it must not show unapproved text.
+        for proposal in &mut entries.proposals {
+            (proposal.title, proposal.author) = (None, "".into());
         }
         Ok(entries)
     }

@@ -29,6 +29,8 @@ const addresses = await crawl(origin, paths, full)
 
 const browser = await chromium.launch({ executablePath, args: ['--disable-gpu', '--disable-quic'] })
 const page = await browser.newPage()
+// The default of 30 seconds is too short for a busy machine.
+page.setDefaultTimeout(400_000)
 await page.addInitScript(axe.source)
 const problems = []
 page.on('console', message => /Content.Security.Policy/i.test(message.text()) && problems.push(message.text()))

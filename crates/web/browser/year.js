@@ -9,7 +9,7 @@ import { gzipSync } from 'node:zlib'
 import axe from 'axe-core'
 import { chromium } from 'playwright-core'
 
-import { overflow, violations } from './probes.js'
+import { LAYOUT_RULES, overflow, violations } from './probes.js'
 
 const WIDTHS = [320, 768, 1280]
 const FIRST_VISIT_BYTES_MAX = 60_000
@@ -93,7 +93,7 @@ class Clerk {
   }
 
   // Checks accessibility, width and size, with every fold open.
-  async check (name, widths = WIDTHS) {
+  async check (name) {
     const { page } = this
     const found = []
     const picture = width => process.env.SCREENSHOTS &&
@@ -113,9 +113,11 @@ class Clerk {
       window.folded = document.querySelectorAll('details:not([open])')
       for (const details of folded) details.open = true
     })
-    for (const width of widths) {
+    for (const width of WIDTHS) {
       await page.setViewportSize({ width, height: 900 })
-      found.push(...await overflow(page), ...await violations(page))
+      // Only the layout rules depend on the width, so the others run at one width per page.
+      const hasAllRules = process.env.TEST_BROWSER_FULL || width === WIDTHS[checked % WIDTHS.length]
+      found.push(...await overflow(page), ...await violations(page, hasAllRules ? undefined : LAYOUT_RULES))
       await picture(width)
     }
     await page.setViewportSize({ width: WIDTHS.at(-1), height: 900 })
@@ -144,20 +146,18 @@ async function publish () {
 async function offerSolution () {
   const screenshot = await anna.page.screenshot()
   await anna.press('Beitragen', 'Eine Lösung anbieten')
-  await anna.fill({ Titel: TITLE, Beschreibung: 'Zu kurz.' })
+  await anna.check('solution-blank')
+  await anna.fill({ Titel: TITLE, Kurzbeschreibung: 'Zu kurz.' })
   await anna.navigate(() => anna.page.getByLabel('Titel').press('Enter'))
-  await anna.sees('Bitte prüfen Sie', 'Es sind erst 8 Zeichen')
+  await anna.sees('Bitte prüfen Sie 4 Angaben', 'Es sind erst 8 Zeichen')
   await anna.check('solution-errors')
 
   await anna.fill({
     Kurzbeschreibung: 'Bürgerinnen und Bürger buchen ihren Termin selbst.',
-    Beschreibung: 'Die Wartezeit in der Zulassungsstelle sank von vierzig auf zwölf Minuten. Termine lassen sich im Internet buchen, verschieben und absagen.\n\nDie Einführung dauerte drei Monate.',
-    Lizenz: 'EUPL-1.2: für freie Software',
-    Version: '1.0',
-    'Wer pflegt': 'Wir selbst'
+    'Art der Lösung': 'Software',
+    'Wie weit': 'Fertig und im Einsatz'
   })
-  await anna.tick('Mobilität und Verkehr', 'Betrieb', 'Software', 'Eigenbetrieb', 'Personenbezogen', 'Browser')
-  await anna.fill({ 'Art der Software': 'Webanwendung', 'In weitere Sprachen': 'Nein' })
+  await anna.tick('Mobilität und Verkehr')
   await anna.page.getByLabel('Dateien auswählen').setInputFiles([
     { name: 'Anleitung.pdf', mimeType: 'application/pdf', buffer: PDF },
     { name: 'Startseite.png', mimeType: 'image/png', buffer: screenshot }
@@ -181,9 +181,9 @@ async function offerSolution () {
   await anna.sees('Bitte die Kosten ergänzen.')
   await anna.press('Angaben ändern')
   await anna.unfold('Weitere Angaben')
-  await anna.fill({ Wofür: 'Einrichtung', 'Wie oft': 'Einmalig', Betrag: '4.800,50' })
+  await anna.fill({ Wofür: 'Einrichtung', 'Wie oft': 'Einmalig', Betrag: '4.800,50', Version: '1.0', 'Art der Software': 'Webanwendung' })
   await anna.press('Weiter zur Vorschau')
-  await anna.sees('4 800,50 €')
+  await anna.sees('4.800,50 €')
   await submitAndApprove()
   await bernd.press(TITLE)
   return new URL(bernd.page.url()).pathname
@@ -207,10 +207,11 @@ async function adopt (entry) {
   await clara.awaits(entry, () => clara.page.locator('main img').count())
   await clara.awaits(entry, () => clara.page.locator('a[href$="/files/Anleitung.pdf"]').count())
   assert.deepEqual(await clara.download('a[href$="/files/Anleitung.pdf"]'), PDF)
+  await clara.sees('nicht angegeben; Bedingungen beim Anbieter erfragen')
   await clara.press('Beschlussvorlage erstellen')
   assert((await clara.download('a[href*="paper.docx"]')).includes('word/document.xml'))
 
-  await clara.press('Beitragen', 'Eine Nutzung melden')
+  await clara.press('Beitragen', 'Interesse oder Nutzung melden')
   await clara.check('choose-solution')
   await clara.press(TITLE)
   await clara.tick('Interesse')
@@ -218,15 +219,15 @@ async function adopt (entry) {
   await publish()
 
   await clara.page.goto(entry)
-  await clara.press('Unsere Nutzung aktualisieren')
+  await clara.press('Unsere Nutzung ändern')
   await clara.tick('Betrieb')
-  await clara.fill({ Betriebsmodell: 'Eigenbetrieb', Wofür: 'Server', 'Wie oft': 'Je Jahr', Betrag: '1.200', Erfahrungen: 'Die Umstellung gelang in zwei Wochen.' })
+  await clara.fill({ 'Wer betreibt': 'Eigenbetrieb', Wofür: 'Server', 'Wie oft': 'Je Jahr', Betrag: '1.200', Erfahrungen: 'Die Umstellung gelang in zwei Wochen.' })
   await clara.press('Kostenposition hinzufügen')
   await clara.check('use')
   await clara.press('Weiter zur Vorschau')
   await publish()
   await anna.awaits(entry, 'Die Umstellung gelang in zwei Wochen.')
-  await anna.sees('1 200 €')
+  await anna.sees('1.200 €')
 }
 
 async function releaseAndRecall (entry) {
@@ -237,24 +238,31 @@ async function releaseAndRecall (entry) {
   await anna.press('Weiter zur Vorschau')
   await anna.sees('Ersetzte Datei')
   await submitAndApprove()
-  await clara.awaits(entry, 'Erinnerung per E-Mail.')
+  await clara.awaits('/new', `Uelzen hat Version 2.0 von „${TITLE}“ veröffentlicht`)
+  await clara.check('news')
 
   await anna.page.goto(entry)
-  await anna.press('Zurückrufen')
+  await anna.press('Vor einem Fehler warnen')
   await anna.check('recall')
   await anna.fill({ Grund: 'Fremde Termine sind einsehbar. Bitte abschalten.' })
   await anna.press('Weiter zur Vorschau')
-  await anna.check('recall-preview', [320])
+  await anna.check('recall-preview')
   await submitAndApprove()
   await clara.awaits('/new', 'Fremde Termine sind einsehbar.')
+  await clara.sees(`Uelzen hat „${TITLE}“`)
+  await anna.page.goto(entry)
+  assert(!(await anna.text()).includes('Vor einem Fehler warnen'))
+  await anna.check('recalled')
 }
 
 async function stop (entry) {
   await clara.page.goto(entry)
-  await clara.press('Unsere Nutzung aktualisieren')
-  await clara.tick('Beendet', 'Technik')
+  await clara.press('Unsere Nutzung ändern')
+  await clara.tick('Beendet', 'Rückruf')
+  assert(!(await clara.text()).includes('Wir kennen den Rückruf'))
   await clara.press('Weiter zur Vorschau')
-  await clara.check('end-preview', [768])
+  assert(!(await clara.text()).includes('zurückgerufen'))
+  await clara.check('end-preview')
   await publish()
   await anna.awaits(entry, 'beendet')
 }
@@ -263,11 +271,11 @@ async function remainingTasks (entry) {
   for (const [task, answer, approve] of [
     ['Entwarnung geben', () => anna.fill({ Grund: 'Der Fehler ist behoben.' })],
     ['Als aktuell bestätigen'],
-    ['Zurückziehen', () => anna.tick('Durch einen anderen Eintrag ersetzt'), 'Jetzt zurückziehen']
+    ['Aus dem Katalog zurückziehen', () => anna.tick('Durch einen anderen Eintrag ersetzt'), 'Jetzt zurückziehen']
   ]) {
     await anna.page.goto(entry)
     await anna.press(task)
-    await anna.check(task.replaceAll(' ', '-'), [320])
+    await anna.check(task.replaceAll(' ', '-'))
     // The entry already has today's date, so confirming it would change nothing.
     if (!answer) continue
     await answer()
@@ -276,12 +284,12 @@ async function remainingTasks (entry) {
   }
   await bernd.press('Alle Vorschläge und Protokoll')
   await bernd.sees('zurückgegeben von bernd', 'eingereicht von anna')
-  await bernd.check('log', [320])
+  await bernd.check('log')
 
   await clara.press('Beitragen', 'Hilfe suchen')
   await clara.fill({ Titel: 'Wohngeldantrag online', 'Was brauchen wir': 'Einen Antrag ohne Papier.' })
-  await clara.tick('Soziales und Integration', 'Beratung')
-  await clara.check('need', [1280])
+  await clara.tick('Soziales und Integration', 'Fertige Lösung', 'Beratung')
+  await clara.check('need')
   await clara.press('Weiter zur Vorschau')
   await publish()
   await anna.awaits('/entries?q=Wohngeldantrag', 'Wohngeldantrag online')
@@ -291,31 +299,32 @@ async function remainingTasks (entry) {
   await anna.press('Entfernen')
   await anna.fill({ 'Eintrag 1': 'Wohngeldantrag' })
   await anna.press('Suchen: Eintrag')
-  await anna.check('answer', [768])
+  await anna.check('answer')
   await anna.tick('Wohngeldantrag online (Hilfegesuch, Lüchow-Dannenberg)')
   await anna.press('Weiter zur Vorschau')
   await anna.sees('Wohngeldantrag online (Lüchow-Dannenberg)', 'zur Freigabe')
 
   await clara.page.goto('/edit/use?q=Kfz-Meister')
-  await clara.press('Ein anderes Produkt eintragen')
+  await clara.press('Ein gekauftes Produkt eintragen')
   await clara.fill({ Hersteller: 'Beispiel GmbH' })
-  await clara.check('product', [320])
+  await clara.check('product')
   await clara.press('Weiter zur Vorschau')
   await publish()
 
   await clara.press('Softwareliste hochladen')
-  await clara.check('table', [320])
+  await clara.check('table')
   const table = 'Name;Hersteller;Kosten jährlich\nAktenplan;Muster AG;2.400\nOhne Hersteller;;\n'
   await clara.page.getByLabel('Tabelle').setInputFiles({ name: 'Software.csv', mimeType: 'text/csv', buffer: Buffer.from(table) })
   await clara.press('Weiter zur Vorschau')
   await clara.sees('Nicht übernommen', 'Ohne Hersteller', 'Neu: Aktenplan')
-  await clara.check('table-preview', [1280])
+  assert(!(await clara.text()).includes('Bitte beachten Sie'))
+  await clara.check('table-preview')
   await publish()
 
   const kinds = await clara.page.locator('[aria-labelledby=kinds] a').evaluateAll(links => links.map(link => link.pathname))
-  for (const [index, path] of [...kinds, '/edit/entries/county', '/edit/vouch'].entries()) {
-    await clara.page.goto(path)
-    await clara.check(path.split('/').at(-1), [WIDTHS[index % WIDTHS.length]])
+  for (const path of [...kinds, '/edit/entries/county', '/edit/vouch', '/edit/searches']) {
+    assert((await clara.page.goto(path)).ok(), path)
+    await clara.check(path.split('/').at(-1))
   }
 }
 

@@ -52,6 +52,9 @@ pub trait Desk {
     fn set_search(&self, words: &str, is_saved: bool) -> Result<(), Failure>;
 }
 
+/// The owner's name in proposals and in the log.
+pub const OWNER: &str = "kreisnetz web --edit";
+
 /// A signed-in editor or approver.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct User {
@@ -180,8 +183,11 @@ pub struct Submission {
 pub struct Upload {
     /// Name of the file input.
     pub input: String,
-    /// A safe file name without folders. It replaces an earlier file of that name.
+    /// A safe file name without folders. It replaces a published file of that name, or the user's
+    /// own earlier upload.
     pub name: String,
+    /// The original name, if another upload already had it.
+    pub renamed_from: Option<String>,
     /// The reason if the file was not stored. The other fields are unaffected.
     pub refusal: Option<Failure>,
 }
@@ -242,6 +248,8 @@ pub enum LogEvent {
     /// Signing failed after [`Approved`](Self::Approved).
     Failed,
     Discarded,
+    /// The node deleted the proposal, because its entry was erased or blocked.
+    Erased,
 }
 
 /// One line of the local log.

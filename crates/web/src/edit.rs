@@ -11,6 +11,7 @@ mod form;
 mod input;
 mod layout;
 mod overview;
+mod paging;
 mod prefill;
 mod preview;
 mod references;

@@ -9,6 +9,7 @@ use kreisnetz_api::{
 };
 use kreisnetz_entries::schema::licence;
 use kreisnetz_entries::schema::{self, Listing};
+use kreisnetz_entries::text::slugify;
 pub(crate) use kreisnetz_present::wording::labels::{county_of, full_name};
 use kreisnetz_present::wording::text::line;
 
@@ -231,6 +232,21 @@ impl<'a> Ui<'a> {
         let own = self.overview.own.as_ref();
         own.filter(|own| own.ags.is_some() && !need.includes(own))
             .map(|_| Link::new(self.say("web-need-join"), href))
+    }
+
+    /// Returns the name of a download without its extension: the message `key`, then `subject`.
+    pub(crate) fn file_name(&self, key: &str, subject: &str) -> String {
+        const CHARS_MAX: usize = 80;
+        let mut name = slugify(&format!("{} {subject}", self.say(key)));
+        name.truncate(CHARS_MAX);
+        name.trim_end_matches('-').to_owned()
+    }
+
+    /// Like [`Self::file_name`], with the titles of the entries in the URL as the subject.
+    pub(crate) fn file_name_by_titles(&self, key: &str) -> String {
+        let links = self.all("ref").into_iter();
+        let titles = links.filter_map(|reference| Some(self.entry_link(&reference)?.text));
+        self.file_name(key, &Vec::from_iter(titles).join(" "))
     }
 
     /// Explains in plain language what the entry's licence permits.

@@ -7,6 +7,7 @@ use std::io::{self, Write};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_blobs::Blob;
 use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_identity::Digest;
 use kreisnetz_replica::bundle::chunks::into_failure;
 use kreisnetz_replica::files::NamedAsset;
 use zip::write::SimpleFileOptions;
@@ -57,7 +58,8 @@ impl Archive {
         let options = SimpleFileOptions::default()
             .compression_method(CompressionMethod::Stored)
             .last_modified_time(self.today().unwrap_or_default());
-        let mut names = BTreeSet::new();
+        let paths = self.manifest.files().iter();
+        let mut names = folders(paths.map(|file| file.path().as_str()));
         let written = self.manifest.files().iter().try_for_each(|file| {
             let mut content = self.assets.read_verified(&self.manifest, file)?;
             let name = portable_name(file.path().as_str(), &mut names);
@@ -99,16 +101,35 @@ impl<W: Write> Write for Fused<'_, W> {
     }
 }
 
-/// Returns a name that is not yet in `taken` and that Windows can create. Windows strips trailing
-/// dots and spaces, which would turn `.. ` into `..`.
-fn portable_name(path: &str, taken: &mut BTreeSet<String>) -> String {
+/// Returns a path that Windows can create. Windows strips trailing dots and spaces, which would
+/// turn `.. ` into `..`.
+fn portable_path(path: &str) -> String {
     let parts = path.split('/').map(|part| {
         let end = if part.ends_with(['.', ' ']) { "_" } else { "" };
         part.replace(['<', '>', '"', '|', '?'], "_") + end
     });
-    let mut name = parts.collect::<Vec<_>>().join("/");
+    parts.collect::<Vec<_>>().join("/")
+}
+
+/// Returns the keys of all folders in the archive. No file may have the name of one.
+fn folders<'a>(paths: impl Iterator<Item = &'a str>) -> BTreeSet<Digest> {
+    let mut folders = BTreeSet::new();
+    for path in paths.map(portable_path) {
+        folders.extend(path.match_indices('/').map(|(end, _)| key(&path[..end])));
+    }
+    folders
+}
+
+/// Identifies a name regardless of case. The digest keeps long paths from filling the memory.
+fn key(name: &str) -> Digest {
+    Digest::of(name.to_lowercase().as_bytes())
+}
+
+/// Returns a portable name that is not yet in `taken`.
+fn portable_name(path: &str, taken: &mut BTreeSet<Digest>) -> String {
+    let mut name = portable_path(path);
     let start = name.rfind('/').map_or(0, |slash| slash + 1);
-    while !taken.insert(name.to_lowercase()) {
+    while !taken.insert(key(&name)) {
         name.insert_str(start, &format!("{}-", taken.len()));
     }
     name
@@ -126,5 +147,13 @@ mod tests {
             names.map(|path| portable_name(path, &mut taken)),
             [".. _/a._", "d/a_.txt", "d/2-A_.txt", "groß.bin"]
         );
+    }
+
+    #[test]
+    fn file_never_takes_the_name_of_a_folder() {
+        let names = ["a?", "A_/b"];
+        let mut taken = folders(names.into_iter());
+        let names = names.map(|path| portable_name(path, &mut taken));
+        assert_eq!(names, ["1-a_", "A_/b"]);
     }
 }

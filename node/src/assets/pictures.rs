@@ -15,7 +15,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_blobs::{Blob, read_complete};
 use kreisnetz_catalog::{Rank, Ranked};
 use kreisnetz_entries::manifest::{IMAGE_BYTES_MAX, ManifestFile};
-use kreisnetz_home::{FOLDER_MODE, PLAIN_MODE, create_folder, replace};
+use kreisnetz_home::{FOLDER_MODE, PLAIN_MODE, create_folder, io_failure, replace};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_protocol::{Offence, Reason, TransferRequest, TransferResponse};
 use kreisnetz_query::{GALLERY_FILE, PictureSource, QueryView};
@@ -52,6 +52,8 @@ const ENTRY_TIMEOUT: Duration = Duration::from_secs(120);
 const RETRY_MAX: Duration = Duration::from_secs(600);
 /// Minimum interval between two scans of the changed catalogs.
 const SCAN_INTERVAL_MIN: Duration = Duration::from_millis(200);
+/// Delay before a failed scan is repeated.
+const SCAN_RETRY: Duration = Duration::from_secs(60);
 
 /// Deletes the pictures that may no longer be shown. Also fetches missing ones after
 /// [`Assets::fetch_pictures`].
@@ -78,6 +80,8 @@ struct State {
     /// Charged size of each complete folder. `None` until the disk has been read.
     stored: Option<BTreeMap<Digest, u64>>,
     queues: BTreeMap<PublisherId, Queue>,
+    /// An error of the last scan.
+    scan_error: Option<Failure>,
 }
 
 /// The pictures of one member.
@@ -89,6 +93,8 @@ struct Queue {
     due: Option<Instant>,
     /// Consecutive failures.
     failures: u32,
+    /// The error of the last attempt to write pictures to disk.
+    write_error: Option<Failure>,
     /// Rotates through the missing entries, so that a failing one does not block the others.
     turn: usize,
     /// Time at which the downloads so far are within [`BYTES_PER_SECOND`].
@@ -109,7 +115,12 @@ impl Keeper {
             Arc::clone(&self.state).lock_owned().await,
             self.assets.clone(),
         );
-        let changed = tokio::task::spawn_blocking(move || change(&mut state, &assets));
+        let changed = tokio::task::spawn_blocking(move || {
+            let result = change(&mut state, &assets);
+            let error = state.error().map(Failure::to_string);
+            assets.picture_error.send_replace(error);
+            result
+        });
         changed.await.ok()
     }
 
@@ -121,12 +132,14 @@ impl Keeper {
             let (start, serves_pages) = (Instant::now(), *pages.borrow_and_update());
             self.update(move |state, assets| state.scan(assets, serves_pages))
                 .await;
+            let has_failed = self.state.lock().await.scan_error.is_some();
             self.scanned.send_replace(());
             sleep(throttle::pause_after(start.elapsed(), SCAN_INTERVAL_MIN)).await;
             tokio::select! {
                 Ok(()) = changes.changed() => {}
                 Ok(()) = memberships.changed() => {}
                 Ok(()) = pages.changed() => {}
+                () = sleep(SCAN_RETRY), if has_failed => {}
                 else => return,
             }
         }
@@ -151,7 +164,13 @@ impl Keeper {
             let converting = Box::pin(self.assets.convert_pictures(&source, &mut received));
             let result = match timeout(ENTRY_TIMEOUT, converting).await {
                 Ok(Ok(converted)) => self
-                    .update(move |state, assets| state.store(assets, &source, &converted))
+                    .update(move |state, assets| {
+                        let stored = state.store(assets, &source, &converted);
+                        if let Some(queue) = state.queues.get_mut(&publisher) {
+                            queue.write_error = stored.clone().err();
+                        }
+                        stored
+                    })
                     .await
                     .unwrap_or(Err(ErrorCode::Internal.into())),
                 Ok(Err(failure)) => Err(failure),
@@ -179,6 +198,7 @@ impl Queue {
             sources: Vec::new(),
             due: Some(now),
             failures: 0,
+            write_error: None,
             turn: 0,
             paid_until: now,
         }
@@ -205,12 +225,19 @@ impl Queue {
 }
 
 impl State {
+    /// Returns a local error. Invalid and unavailable pictures are not errors of this node.
+    fn error(&self) -> Option<&Failure> {
+        let mut writes = (self.queues.values()).filter_map(|queue| queue.write_error.as_ref());
+        self.scan_error.as_ref().or_else(|| writes.next())
+    }
+
     /// Rereads the catalogs that have changed, and deletes the folders that no entry needs.
     fn scan(&mut self, assets: &Assets, serves_pages: bool) {
         let (derived, membership) = (assets.store_view.derived(), assets.store_view.membership());
         let (view, now) = (assets.view(), Instant::now());
         let folder = view.pictures_folder();
         let stored = self.stored.get_or_insert_with(|| read_folders(&folder));
+        self.scan_error = None;
         if stored.is_empty() && !serves_pages {
             return;
         }
@@ -226,6 +253,7 @@ impl State {
                 Ok(sources) => (queue.sources, queue.read_at) = (sources, read_at),
                 Err(failure) => {
                     tracing::warn!(publisher = %id, %failure, "failed to list pictures");
+                    self.scan_error = Some(failure);
                     continue;
                 }
             }
@@ -234,12 +262,20 @@ impl State {
                 queue.sources.truncate(entries_max as usize);
             }
             queue.failures = 0;
+            if (queue.sources.iter()).all(|source| stored.contains_key(&source.key)) {
+                queue.write_error = None;
+            }
             queue.due = queue.due.and(Some(now + queue.rate_delay(now)));
         }
         let sources = self.queues.values().flat_map(|queue| &queue.sources);
         let needed: BTreeSet<Digest> = sources.map(|source| source.key).collect();
         // A folder that cannot be deleted stays listed, so the next scan tries again.
-        stored.retain(|key, _| needed.contains(key) || !remove(&folder.join(key.to_string())));
+        stored.retain(|key, _| {
+            needed.contains(key)
+                || remove(&folder.join(key.to_string()))
+                    .map_err(|failure| self.scan_error = Some(failure))
+                    .is_err()
+        });
     }
 
     /// Returns the next entry to convert, or the time at which to ask again. The member that has
@@ -304,7 +340,7 @@ fn read_folders(parent: &Path) -> BTreeMap<Digest, u64> {
     let read = |folder: PathBuf| {
         let key = folder.file_name()?.to_str()?.parse().ok()?;
         if !folder.join(GALLERY_FILE).is_file() {
-            remove(&folder);
+            let _ = remove(&folder);
             return None;
         }
         let sizes = list(&folder).filter_map(|file| Some(file.metadata().ok()?.len()));
@@ -316,16 +352,15 @@ fn read_folders(parent: &Path) -> BTreeMap<Digest, u64> {
         .collect()
 }
 
-/// Deletes a folder and returns whether it is gone.
-fn remove(folder: &Path) -> bool {
+fn remove(folder: &Path) -> Result<(), Failure> {
     // A crash must not leave a gallery that lists missing files.
     let _ = fs::remove_file(folder.join(GALLERY_FILE));
     match fs::remove_dir_all(folder) {
         Err(error) if error.kind() != ErrorKind::NotFound => {
             tracing::error!(event = "files_not_collected", %error, "failed to delete pictures");
-            false
+            Err(io_failure(folder, &error))
         }
-        _ => true,
+        _ => Ok(()),
     }
 }
 
@@ -478,6 +513,7 @@ mod tests {
         State {
             stored: Some(BTreeMap::new()),
             queues: (members.iter().map(|member| (id(*member), queue(*member)))).collect(),
+            scan_error: None,
         }
     }
 

@@ -21,12 +21,20 @@ use kreisnetz_home::system::clock::Clock;
 use kreisnetz_replica::derived::erasure::is_erased;
 use kreisnetz_replica::storage::StoreView;
 
+use crate::service::Node;
+
 /// Maximum time between two checks.
 const INTERVAL_MAX: Duration = Duration::from_secs(60 * 60);
 /// Minimum time between two checks.
 const INTERVAL_MIN: Duration = Duration::from_secs(1);
 
-pub(super) async fn run(drafts: PathBuf, conflicts: PathBuf, store_view: StoreView, clock: Clock) {
+pub(super) async fn run(
+    node: Node,
+    drafts: PathBuf,
+    conflicts: PathBuf,
+    store_view: StoreView,
+    clock: Clock,
+) {
     let mut memberships = store_view.membership_changes();
     let mut forks = store_view.fork_changes();
     loop {
@@ -38,6 +46,7 @@ pub(super) async fn run(drafts: PathBuf, conflicts: PathBuf, store_view: StoreVi
             tracing::error!(event = "drafts_not_erased", %failure, "drafts of withdrawn or blocked entries could not be removed; delete them by hand");
         }
         store_view.index().wait_indexed(own, Vec::new()).await;
+        node.erase_proposals().await;
         sleep(INTERVAL_MIN).await;
         tokio::select! {
             Ok(()) = memberships.changed() => {}

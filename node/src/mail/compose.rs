@@ -13,7 +13,7 @@ use kreisnetz_entries::person::is_email;
 use kreisnetz_home::config::Config;
 use kreisnetz_identity::{Digest, Timestamp};
 use kreisnetz_present::wording::notices;
-use kreisnetz_present::wording::text::{join_nonempty, line, quoted, truncate_words};
+use kreisnetz_present::wording::text::{capitalize, join_nonempty, line, quoted, truncate_words};
 
 use super::outbox::{Audience, Message, Origin, Section};
 
@@ -99,8 +99,9 @@ impl Composer {
             Some(before) => args!["before" => before, "after" => after],
             None => args!["before" => "none", "after" => after],
         });
+        let title = (item.title.as_ref()).map(|title| quoted(language, title, SUMMARY_CHARS));
         let details = [
-            (item.title.as_ref()).map(|title| quoted(language, title, SUMMARY_CHARS)),
+            title.filter(|title| !summary.contains(title)),
             Some(summary),
             versions.map(|values| language.text("mail-versions", &values)),
         ];
@@ -155,8 +156,7 @@ impl Composer {
     fn check(&self, check: &Check) -> Section {
         let values = |key: &str, text: &str| self.language.text(key, &args!["value" => text]);
         let hint = check.hint.iter().map(|hint| values("mail-hint", hint));
-        let finding = format!("{}: {}", values("mail-check", &check.id), check.message);
-        let details = std::iter::once(finding).chain(hint);
+        let details = std::iter::once(capitalize(&check.message)).chain(hint);
         Section {
             heading: self.language.say(&format!("web-health-{}", check.id)),
             // Dots stay, because these texts name files and settings.
@@ -236,7 +236,8 @@ fn wrap(text: &str) -> Vec<String> {
 /// in `https[:]//example[.]org`. Plain email addresses are kept.
 fn defang(text: &str) -> String {
     let defang_word = |word: &str| {
-        if is_email(word.trim_end_matches([',', '.'])) {
+        // Wrapping would split a longer address, and could leave a host name on its own line.
+        if word.len() <= LINE_CHARS && is_email(word.trim_end_matches([',', '.'])) {
             return word.to_owned();
         }
         let (characters, mut defanged) = (Vec::from_iter(word.chars()), String::new());
@@ -244,8 +245,13 @@ fn defang(text: &str) -> String {
             let is_link = match (character, &characters[index + 1..]) {
                 ('.' | '。' | '．' | '｡', [first, second, ..]) => {
                     first.is_alphabetic() && second.is_alphabetic()
+                        || matches!(characters[..index], [.., 'w' | 'W', 'w' | 'W', 'w' | 'W'])
                 }
                 (':', ['/', ..]) | ('\\', _) => true,
+                // German writes "Bürger:in" and "Bürger:innen".
+                (':', ['i', 'n'] | ['i', 'n', 'n', 'e', 'n', ..]) => false,
+                // Schemes such as `mailto` and `search-ms` need no slashes.
+                (':', [_, ..]) => defanged.ends_with(|last: char| last.is_ascii_alphabetic()),
                 _ => false,
             };
             match is_link {

@@ -116,12 +116,18 @@ impl Outbox {
             .retain(|it| !it.audience.mailboxes(config).is_subset(&it.delivered_to));
     }
 
-    /// Replaces the details of each section whose origin is gone by `note`. This keeps erased and
-    /// blocked text out of delayed messages.
-    pub(super) fn redact(&mut self, note: &str, exists: impl Fn(&Origin) -> bool) {
+    /// Replaces the details of each section by those that `current` returns for it, or by `note` if
+    /// its origin is gone. This keeps erased and blocked text out of delayed messages.
+    pub(super) fn redact(
+        &mut self,
+        note: &str,
+        current: impl Fn(&Origin, &[String]) -> Option<Vec<String>>,
+    ) {
         for section in self.0.iter_mut().flat_map(|message| &mut message.sections) {
-            if section.origin.take_if(|origin| !exists(origin)).is_some() {
-                section.details = vec![note.to_owned()];
+            if let Some(origin) = &section.origin {
+                let details = current(origin, &section.details);
+                section.origin.take_if(|_| details.is_none());
+                section.details = details.unwrap_or_else(|| vec![note.to_owned()]);
             }
         }
     }

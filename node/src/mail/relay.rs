@@ -2,8 +2,10 @@
 //!
 //! lettre's client blocks, and limits each read and each response (100 kB), but not a whole
 //! session. So every delivery runs on its own thread, which is abandoned at the deadline.
+//! lettre does not expose its socket either, so it connects through a [`Tunnel`] that we can close.
 
-use std::io::Write;
+use std::io::{self, ErrorKind, Write};
+use std::net::{Ipv4Addr, SocketAddr};
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -20,7 +22,9 @@ use lettre::transport::smtp::authentication::{Credentials, Mechanism};
 use lettre::transport::smtp::client::{SmtpConnection, TlsParameters};
 use lettre::transport::smtp::extension::ClientId;
 use rustix::process::{Pid, Signal, kill_process_group};
+use tokio::net::{TcpListener, TcpStream, lookup_host};
 use tokio::sync::{Semaphore, oneshot};
+use tokio::time::{sleep, timeout};
 
 use super::compose;
 use super::outbox::{Audience, Message};
@@ -93,20 +97,32 @@ impl Relay {
         let sending = async move {
             let permit = THREADS.acquire().await.ok()?;
             let (done, result) = oneshot::channel();
-            let session = move || {
-                let _permit = permit;
-                match &relay.transport {
-                    Transport::Smtp(smtp) => smtp.send(&relay.from, &email, limit / 3, done),
-                    Transport::Sendmail(program) => {
-                        let _ = done.send(sendmail(program, &relay.from, &to, &email, deadline));
-                    }
+            let mut tunnel = None;
+            let session: Box<dyn FnOnce() + Send> = match relay.transport {
+                Transport::Smtp(smtp) => {
+                    let address = match Tunnel::open(&smtp.host, smtp.port, limit / 3).await {
+                        Ok(opened) => tunnel.insert(opened).address,
+                        Err(error) => return Some(Err(MailError::new("unreachable", error))),
+                    };
+                    Box::new(move || smtp.send(address, &relay.from, &email, limit / 3, done))
                 }
+                Transport::Sendmail(program) => Box::new(move || {
+                    let _ = done.send(sendmail(&program, &relay.from, &to, &email, deadline));
+                }),
             };
             let builder = thread::Builder::new().name("mail".to_owned());
-            builder.spawn(session).ok()?;
-            result.await.ok()
+            let spawned = builder.spawn(move || {
+                let _permit = permit;
+                session();
+            });
+            spawned.ok()?;
+            let result = result.await.ok();
+            if let Some(tunnel) = tunnel {
+                tunnel.close_after_quit();
+            }
+            result
         };
-        let result = tokio::time::timeout(limit, sending).await.ok().flatten();
+        let result = timeout(limit, sending).await.ok().flatten();
         let result = result.unwrap_or_else(|| Err(MailError::new("timeout", "")));
         result.map_err(|error| match is_refusal(&error) {
             true => refused(&format!("{mailbox}: {}", error.detail)),
@@ -134,6 +150,51 @@ impl Relay {
     }
 }
 
+/// Forwards one loopback connection to the relay. TLS passes through it unchanged. Dropping it
+/// closes both sockets, which ends the thread of the delivery.
+struct Tunnel {
+    address: SocketAddr,
+    finished: oneshot::Sender<()>,
+}
+
+impl Tunnel {
+    /// `limit` applies to each address of `host`.
+    async fn open(host: &str, port: u16, limit: Duration) -> io::Result<Self> {
+        let mut relay = Err(io::Error::from(ErrorKind::NotFound));
+        for address in lookup_host((host, port)).await? {
+            let connected = timeout(limit, TcpStream::connect(address)).await;
+            relay = connected.unwrap_or_else(|elapsed| Err(elapsed.into()));
+            if relay.is_ok() {
+                break;
+            }
+        }
+        let (mut relay, listener) = (relay?, TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await?);
+        let (address, (finished, closing)) = (listener.local_addr()?, oneshot::channel());
+        let forward = async move {
+            let (mut client, _) = listener.accept().await?;
+            drop(listener);
+            client.set_nodelay(true).and(relay.set_nodelay(true))?;
+            tokio::io::copy_bidirectional(&mut client, &mut relay).await
+        };
+        tokio::spawn(async move {
+            let closed = async {
+                if closing.await.is_ok() {
+                    sleep(QUIT_TIMEOUT).await;
+                }
+            };
+            tokio::select! {
+                _ = forward => {}
+                () = closed => {}
+            }
+        });
+        Ok(Self { address, finished })
+    }
+
+    fn close_after_quit(self) {
+        let _ = self.finished.send(());
+    }
+}
+
 impl Smtp {
     fn new(home: &Home, config: &Config) -> Result<Self, MailError> {
         let mail = &config.mail;
@@ -157,12 +218,13 @@ impl Smtp {
     /// write.
     fn send(
         &self,
+        tunnel: SocketAddr,
         from: &Address,
         email: &Email,
         timeout: Duration,
         done: oneshot::Sender<Result<(), MailError>>,
     ) {
-        let mut connection = match self.connect(from, timeout) {
+        let mut connection = match self.connect(tunnel, from, timeout) {
             Ok(connection) => connection,
             Err(error) => return drop(done.send(Err(error))),
         };
@@ -171,19 +233,22 @@ impl Smtp {
             let sent = connection.send(email.envelope(), &email.formatted());
             let _ = done.send(sent.map(drop).map_err(|it| MailError::new("refused", it)));
         }
-        let _ = connection.set_timeout(Some(QUIT_TIMEOUT));
         connection.abort();
     }
 
     /// Connects, secures the connection and logs in. Never falls back to cleartext.
-    fn connect(&self, from: &Address, timeout: Duration) -> Result<SmtpConnection, MailError> {
+    fn connect(
+        &self,
+        tunnel: SocketAddr,
+        from: &Address,
+        timeout: Duration,
+    ) -> Result<SmtpConnection, MailError> {
         let name = ClientId::Domain(from.domain().to_owned());
         // This loads the system's certificate authorities, so a new one needs no restart.
         let tls = self.has_tls.then(|| TlsParameters::new(self.host.clone()));
         let tls = tls.transpose().map_err(|it| MailError::new("tls", it))?;
         let implicit = tls.as_ref().filter(|_| self.port == IMPLICIT_TLS_PORT);
-        let address = (self.host.as_str(), self.port);
-        let mut connection = SmtpConnection::connect(address, Some(timeout), &name, implicit, None)
+        let mut connection = SmtpConnection::connect(tunnel, Some(timeout), &name, implicit, None)
             .map_err(|it| MailError::new("unreachable", it))?;
         if let (Some(tls), None) = (&tls, implicit) {
             if !connection.can_starttls() {
@@ -214,7 +279,7 @@ fn sendmail(
     email: &Email,
     deadline: Instant,
 ) -> Result<(), MailError> {
-    let failed = |error: std::io::Error| MailError::new("sendmail", error);
+    let failed = |error: io::Error| MailError::new("sendmail", error);
     let mut child = Command::new(program)
         .args(["-i", "-f", from.as_ref(), "--", to.as_ref()])
         .env_remove("NOTIFY_SOCKET")

@@ -1,7 +1,6 @@
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader, Write};
 use std::net::{TcpListener, TcpStream};
-use std::os::unix::fs::PermissionsExt;
 use std::time::Duration;
 
 use kreisnetz_api::{Check, InboxItem, Level};
@@ -178,8 +177,9 @@ fn full_outbox_defers_events() {
 fn delayed_message_drops_vanished_text() {
     let mut schedule = started();
     schedule.alert(&at(1), &[item("recall", "a", 0)]);
-    schedule.outbox.redact("outdated", |_| false);
+    schedule.outbox.redact("outdated", |_, _| Some(Vec::new()));
     assert!(!json!(schedule).to_string().contains("Secret"));
+    schedule.outbox.redact("outdated", |_, _| None);
     assert!(drain(&mut schedule)[0].contains("a/e0\n  | outdated\n"));
 }
 
@@ -206,6 +206,18 @@ fn foreign_text_cannot_fake_a_line_or_link() {
     );
 }
 
+#[test]
+fn links_without_slashes_are_defanged() {
+    let mut item = item("feedback", "a", 0);
+    let split = format!("{}@abc.evil.example", "a".repeat(63));
+    let title = format!("Bürger:innen it@kreis.example search-ms:x WWW.1a.c%6Fm {split} z");
+    item.title = Some(title.into());
+    let text = body(&at(0).alert(&[&item]));
+    let expected = "Bürger:innen it@kreis.example search-ms[:]x WWW[.]1a";
+    assert!(text.contains(expected), "{text}");
+    assert!(!text.contains("evil.example"), "{text}");
+}
+
 /// Sends a test message and returns the cause of the failure, if any.
 async fn send(config: &Config, limit: Duration) -> Option<&'static str> {
     let result = match Relay::new(&Home::new("/"), config) {
@@ -229,12 +241,16 @@ const PATIENCE: Duration = Duration::from_secs(400);
 async fn endless_and_slow_responses_are_cut_off() {
     let endless = relay(|mut stream| while stream.write_all(b"220-more\r\n").is_ok() {});
     assert_eq!(send(&endless, PATIENCE).await, Some("unreachable"));
-    let slow = relay(|mut stream| {
+    let (disconnected, has_ended) = tokio::sync::oneshot::channel();
+    let slow = relay(move |mut stream| {
         while stream.write_all(b"2").is_ok() {
             std::thread::sleep(Duration::from_millis(20));
         }
+        disconnected.send(()).unwrap();
     });
     assert!(send(&slow, Duration::from_millis(600)).await.is_some());
+    let ended = tokio::time::timeout(PATIENCE, has_ended).await;
+    assert!(ended.is_ok(), "the connection outlived its delivery");
 }
 
 #[tokio::test]
@@ -251,7 +267,8 @@ async fn password_is_never_sent_in_cleartext() {
     });
     config.mail.password_file = file.path().to_owned();
     assert_eq!(send(&config, PATIENCE).await, Some("no_starttls"));
-    assert_eq!(Vec::from_iter(commands), ["EHLO kreis.example"]);
+    let commands = tokio::task::spawn_blocking(|| Vec::from_iter(commands));
+    assert_eq!(commands.await.unwrap(), ["EHLO kreis.example"]);
     config.mail.tls = false;
     assert_eq!(send(&config, PATIENCE).await, Some("cleartext"));
 }
@@ -276,8 +293,14 @@ async fn sendmail_gets_the_message_and_a_deadline() {
         ),
     ] {
         let program = folder.path().join(name);
-        std::fs::write(&program, format!("#!/bin/sh\n{script}\n")).unwrap();
-        std::fs::set_permissions(&program, std::fs::Permissions::from_mode(0o755)).unwrap();
+        // A child writes the script. If this process had it open for writing while another test
+        // forked, executing it would fail with ETXTBSY.
+        let written = std::process::Command::new("sh")
+            .args(["-c", r#"printf '%s\n' "$1" > "$0" && chmod 700 "$0""#])
+            .arg(&program)
+            .arg(format!("#!/bin/sh\n{script}"))
+            .status();
+        assert!(written.unwrap().success());
         config.mail.relay = program.display().to_string();
         assert_eq!(send(&config, limit).await, cause, "{name}");
     }

@@ -1,13 +1,16 @@
 //! Renders the pages below `/edit/` and gives them access to the proposals.
 
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_authoring::proposals::{ProposalDesk, Proposals, ReceivedFile};
-use kreisnetz_web::desk::{Rejection, Submission, User};
+use kreisnetz_home::system::clock::moment_of;
+use kreisnetz_web::desk::{Action, Rejection, Submission, User};
 use kreisnetz_web::{Outcome, Request, Response};
 use tokio::runtime::Handle;
-use tokio::sync::Semaphore;
+use tokio::sync::{Semaphore, SemaphorePermit};
+use tokio::task::spawn_blocking;
 use tokio_util::sync::CancellationToken;
 
 use super::Node;
@@ -18,6 +21,9 @@ const RENDERING_MAX: usize = 1;
 pub(super) struct Editing {
     proposals: Proposals,
     slots: Semaphore,
+    /// Imports have their own queue, because planning a large one takes seconds.
+    table_slots: Semaphore,
+    has_erasure_failed: AtomicBool,
     /// Ends the owner's current session.
     session: Mutex<CancellationToken>,
 }
@@ -27,8 +33,14 @@ impl Editing {
         Self {
             proposals,
             slots: Semaphore::new(RENDERING_MAX),
+            table_slots: Semaphore::new(RENDERING_MAX),
+            has_erasure_failed: AtomicBool::new(false),
             session: Mutex::default(),
         }
+    }
+
+    pub(super) fn has_erasure_failed(&self) -> bool {
+        self.has_erasure_failed.load(Ordering::Relaxed)
     }
 }
 
@@ -48,9 +60,15 @@ impl Node {
         self.home.require_publisher()?;
         let (node, settings, runtime) = (self.clone(), self.web_settings(), Handle::current());
         let handled = tokio::spawn(async move {
-            let _permit = (node.editing.slots.acquire().await).map_err(Failure::internal)?;
-            let (inner, (form, uploads)) = (node.clone(), form.unzip());
+            let id = proposal_id(&request.path).to_owned();
+            let (_permit, action) = node.wait_for_slot(&id).await?;
+            let may_erase = form.is_some() && matches!(action, Some(Action::Withdraw { .. }));
+            let (inner, mut form) = (node.clone(), form);
             let page = node.with_context(move |context| {
+                if let Some((form, files)) = &mut form {
+                    assign_names(inner.proposals(), (&id, &user.name), form, files);
+                }
+                let (form, uploads) = form.unzip();
                 let desk = ProposalDesk {
                     proposals: inner.proposals(),
                     authoring: &inner.authoring,
@@ -65,9 +83,46 @@ impl Node {
                 }
                 page
             });
-            page.await
+            let page = page.await;
+            if may_erase {
+                node.erase_proposals().await;
+            }
+            page
         });
         handled.await.map_err(Failure::internal)?
+    }
+
+    /// Waits in the queue that the proposal belongs to. Also returns its action, if it is stored.
+    async fn wait_for_slot(
+        &self,
+        id: &str,
+    ) -> Result<(SemaphorePermit<'_>, Option<Action>), Failure> {
+        let mut is_table = false;
+        loop {
+            let slots = match is_table {
+                true => &self.editing.table_slots,
+                false => &self.editing.slots,
+            };
+            let permit = slots.acquire().await.map_err(Failure::internal)?;
+            // While we wait, the id can be discarded and reused for another action.
+            let (node, id) = (self.clone(), id.to_owned());
+            let action = spawn_blocking(move || node.proposals().action(&id));
+            let action = action.await.map_err(Failure::internal)?;
+            if is_table == (action == Some(Action::Table)) {
+                return Ok((permit, action));
+            }
+            is_table = !is_table;
+        }
+    }
+
+    /// Runs [`Proposals::erase`]. A failure shows in `status`.
+    pub(crate) async fn erase_proposals(&self) {
+        let (node, now) = (self.clone(), moment_of(self.now()));
+        let erased = self.read(move |view| node.proposals().erase(view, now));
+        let erased = erased.await.inspect_err(|failure| {
+            tracing::error!(event = "erasure_overdue", %failure, "failed to remove deleted entries from the proposals");
+        });
+        (self.editing.has_erasure_failed).store(erased.is_err(), Ordering::Relaxed);
     }
 
     pub(crate) async fn rejection_page(
@@ -99,5 +154,30 @@ impl Node {
     /// Waits until the node shuts down.
     pub(crate) async fn stopping(&self) {
         self.supervisor.stopping().await;
+    }
+}
+
+/// Returns the id in `/edit/proposals/ID` or a path below it, or an empty string.
+fn proposal_id(path: &str) -> &str {
+    let rest = path.strip_prefix("/edit/proposals/").unwrap_or_default();
+    // The pages ignore trailing backslashes.
+    rest.split(['/', '\\']).next().unwrap_or_default()
+}
+
+/// Renames the files that would replace other uploads, and records that in the form.
+fn assign_names(
+    proposals: &Proposals,
+    (id, user): (&str, &str),
+    form: &mut Submission,
+    files: &mut [ReceivedFile],
+) {
+    // The form lists the published files.
+    let is_listed = |name: &str| form.fields.iter().any(|(_, value)| value == name);
+    proposals.assign_names((id, user), files, is_listed);
+    let stored = (form.uploads.iter_mut()).filter(|upload| upload.refusal.is_none());
+    for (upload, file) in stored.zip(files) {
+        if upload.name != file.name() {
+            upload.renamed_from = Some(std::mem::replace(&mut upload.name, file.name().into()));
+        }
     }
 }

@@ -33,7 +33,9 @@ impl Handler for PublishRequest {
 impl Handler for WithdrawRequest {
     async fn handle(self, node: &Node) -> ApiResult<PublishData> {
         node.home.require_publisher()?;
-        node.authoring.withdraw(self).await
+        let response = node.authoring.withdraw(self).await?;
+        node.erase_proposals().await;
+        Ok(response)
     }
 }
 

@@ -32,8 +32,10 @@ impl RunningNode for NodeState {
             held_by: Some(self.authoring.holder_count() as u64),
             failed,
             lost_files: self.lost_files(),
-            is_erasure_overdue: self.store_view.is_erasure_overdue(),
+            is_erasure_overdue: self.store_view.is_erasure_overdue()
+                || self.editing.has_erasure_failed(),
             mail: self.mail_problem.borrow().clone(),
+            picture_error: self.assets.picture_error.borrow().clone(),
             space: self.disk_space.level(),
             changed_settings: settings.loaded.reload().ok().map(|read| ChangedSettings {
                 to_reload: read.changed,

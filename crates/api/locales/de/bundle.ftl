@@ -5,6 +5,8 @@ error-usage-publiccode_repository = { $ref } nennt keine Adresse des Quelltexts,
 error-usage-publiccode_contractor = { $ref } wird vertraglich gepflegt, nennt aber keine Einrichtung oder kein Vertragsende
 error-usage-publiccode_contact = Weder { $ref } noch der Anbieter nennt eine Kontaktstelle
 error-usage-publiccode_language = { $ref } nennt seine Sprachen nicht mit Kürzeln wie de oder en
+error-usage-publiccode_description = { $ref } hat keine Beschreibung mit mindestens 150 Zeichen, die publiccode.yml verlangt
+error-usage-publiccode_missing = In { $ref } fehlt die Angabe „{ $field }“, die publiccode.yml verlangt
 hint-usage-publiccode = das kann nur der Anbieter ergänzen; die vorhandenen Angaben: kreisnetz zeige { $ref }
 
 export-done =
@@ -47,7 +49,7 @@ import-nothing =
     Nichts Neues: { $held ->
         [one] 1 Katalog ist
        *[other] { $held } Kataloge sind
-    } schon vorhanden ({ $stored } neu, { $entries } Einträge)
+    } schon vorhanden ({ $stored } neu, Einträge: { $entries })
 import-refused =
     { $count ->
         [one] 1 Katalog wurde

@@ -10,6 +10,8 @@ origin-by = { $kind } von { $name }
 origin-listed = { $kind }, eingetragen von { $name }
 origin-updated = Stand { $day }
 change-files = Die Dateien haben sich geändert.
+change-added = { $label } ergänzt: { $value }
+change-removed = { $label } entfernt: { $value }
 
 heading-operators = Betrieb für andere
 heading-procurement = Beschaffung
@@ -81,7 +83,7 @@ cost-days =
 cost-basis = brutto, ohne eigenes Personal
 cost-basis-for = brutto, ohne eigenes Personal; nur Preise je Einwohner sind auf { $count } Einwohner umgerechnet
 cost-unknown = im Netz nicht beziffert
-cost-see-asset = für den Dienst nicht beziffert; siehe den Baustein dazu
+cost-see-asset = für den Dienst nicht beziffert; siehe die Lösung dazu
 cost-compared = Kosten { $basis }. Jeder Kreis zählt einmal; ab drei Angaben gilt der Median.
 
 use-none = keine Nutzung durch andere Kreise gemeldet

@@ -21,7 +21,7 @@ error-usage-missing =
         [COUNTY] Der Kreis
         [FILE] Die Datei
         [KEY] Der Name der Einstellung
-        [KIND] Die Art des Eintrags (etwa Baustein)
+        [KIND] Die Art des Eintrags (etwa Lösung)
         [SLUG] Der Name
         [NAME] Der Name
         [ID] Die Kennung

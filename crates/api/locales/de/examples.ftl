@@ -35,7 +35,7 @@ help-examples-draft =
 
 help-examples-search =
     kreisnetz suche Helfer für Vereine
-    kreisnetz suche Buchung --kind Baustein --land NI
+    kreisnetz suche Buchung --kind Lösung --land NI
 
 help-examples-list =
     kreisnetz liste themen

@@ -133,7 +133,7 @@ help-command-draft =
     kreisnetz entwurf: verwaltet die Entwürfe (TOML-Dateien im Ordner drafts/)
 
       liste, list          alle Entwürfe, und ob sie veröffentlicht sind
-      neu, new ART NAME    einen Entwurf anlegen: Dienst, Baustein, Hilfegesuch …
+      neu, new ART NAME    einen Entwurf anlegen: Dienst, Lösung, Hilfegesuch …
         --title "TEXT"     der Titel; beim Hilfegesuch: was Sie suchen
         --topic FELD       das Handlungsfeld, etwa Ehrenamt oder Verkehr
       anschließen, join EINTRAG
@@ -155,7 +155,7 @@ help-command-search =
     kreisnetz suche WORT…: findet Einträge, mit deutschen und englischen Wortformen
 
       -o liste.xlsx        für Excel und LibreOffice
-      --kind ART           Baustein, Dienst … oder asset, service
+      --kind ART           Lösung, Dienst … oder asset, service
       --topic FELD         Handlungsfeld: "Energie und Klima" oder energy-climate
       --land LAND          Niedersachsen, NI oder 03
       --licence LIZENZ     SPDX-Kennung, oder copyleft, permissive, open-data …
@@ -227,7 +227,7 @@ help-command-adopt =
       --procurement ART    Inhouse-Vergabe, Kooperation, Rahmenvertrag,
                            Direktauftrag, Ausschreibung oder Verhandlungsvergabe
       --contract-until TAG Ende des Vertrags
-      --document BAUSTEIN  eigener Baustein mit Unterlagen, etwa zur Vergabe
+      --document LÖSUNG    eigene Lösung mit Unterlagen, etwa zur Vergabe
       --stage STUFE        Interesse, Abstimmung, vereinbart, Einführung, Betrieb
                            oder beendet
       --operating-model M  Eigenbetrieb, "kommunaler IT-Dienstleister",
@@ -261,7 +261,7 @@ help-examples-download =
 help-command-compare =
     kreisnetz vergleiche EINTRAG EINTRAG…: 2 bis 6 Einträge nebeneinander
 
-    Vergleichen lassen sich Kreise oder Bausteine und Dienste. Die jährlichen Kosten
+    Vergleichen lassen sich Kreise oder Lösungen und Dienste. Die jährlichen Kosten
     gelten für Ihren Kreis, soweit der Eintrag sie nennt.
 
       --all                alle Zeilen, auch wenn sie nicht ins Fenster passen
@@ -424,7 +424,7 @@ help-command-export =
       --all --sort --limit --offset --fail-empty
 
       -o treffer.xlsx      für Excel und LibreOffice; ohne -o oder als .csv
-                           mit Kommas (RFC 4180), für Programme. Über 10 000
+                           mit Kommas (RFC 4180), für Programme. Über 10.000
                            Treffer stehen nach Anbietern geordnet.
 
 help-command-import =

@@ -28,7 +28,6 @@ mail-proposals =
         [one] Ein Vorschlag wartet
        *[other] { $count } Vorschläge warten
     } auf die Freigabe.
-mail-check = Prüfung { $value }
 mail-hint = Nächster Schritt: { $value }
 mail-test-sent = der Mailserver hat eine Testnachricht angenommen; bitte sehen Sie in diesen Postfächern nach: { $mailboxes }
 mail-test-sendmail = der Test lief außerhalb der Sandbox des Dienstes, in der das sendmail von Postfix und Exim nicht arbeitet: kreisnetz hilfe mail

@@ -19,7 +19,7 @@ mirror-delisted = Nicht mehr geführt; entfällt nach dem Veröffentlichen in de
 mirror-superseded = Auch von einem Mitglied unter eigenem Namen veröffentlicht:
 mirror-left-out = Ohne diese Angaben übernommen:
 mirror-refused = Abgelehnt:
-mirror-shrinks = { $delisted } von { $listed } Programmen aus { $source } fehlen in diesen Dateien und würden nicht mehr geführt. Jede Übernahme muss alle Dateien der Quelle enthalten.
+mirror-shrinks = Programme aus { $source }, die in diesen Dateien fehlen und nicht mehr geführt würden: { $delisted } von { $listed }. Jede Übernahme muss alle Dateien der Quelle enthalten.
 mirror-shrinks-go-on = Trotzdem übernehmen? [j/N]
 warning-mirror_drafts_kept = Die Einträge sind zurückgezogen, aber ihre Entwürfe ließen sich nicht löschen: { $where }
 mirror-totals = { $files ->
@@ -84,7 +84,11 @@ solution-mirror = „{ $title }“, gespiegelt von { $name }
 solution-used-by = genutzt von { $names }
 solution-uses = als Produkt genutzt von { $names }
 solution-also = Dieselbe Lösung: { $entries }
-solution-more = { $count } weitere Einträge
+solution-more =
+    { $count ->
+        [one] 1 weiterer Eintrag
+       *[other] { $count } weitere Einträge
+    }
 solution-column = Produkt: Hersteller und Adresse
 compare-vendor = Hersteller
 compare-address = Adresse
@@ -108,6 +112,6 @@ error-missing_input-like = Dieser Datenordner gehört zu keinem Kreis; für „�
 hint-missing_input-like = nennen Sie ihn, etwa: kreisnetz liste ähnliche uelzen
 
 inbox-what-move_offer = Wechsel möglich
-notice-move_offer = { $name } veröffentlicht { $ref } unter eigenem Namen und nennt dieselbe Adresse wie eine Lösung, die wir nutzen. Ob { $name } der Hersteller ist, ist nicht geprüft. Unsere Angabe bleibt unverändert, solange wir sie nicht übertragen: kreisnetz nachnutzen { $ref }
+notice-move_offer = { $name } veröffentlicht { $entry } unter eigenem Namen und nennt dieselbe Adresse wie eine Lösung, die wir nutzen. Ob { $name } der Hersteller ist, ist nicht geprüft. Unsere Angabe bleibt unverändert, solange wir sie nicht übertragen: kreisnetz nachnutzen { $ref }
 web-news-label-move_offer = Wechsel möglich
 warning-adoption_moved = Unsere bisherige Angabe { $where } wird samt Stufe und Kosten auf diesen Eintrag übertragen

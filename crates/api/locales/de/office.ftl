@@ -82,6 +82,6 @@ ours-report-catalogs = Ausgewertete Kataloge
 ours-report-members = Mitglieder des Netzes
 ours-report-compared = Letzter Abgleich mit dem Netz
 ours-report-limits = Aussagekraft
-ours-report-basis = Grundlage sind { $held } von { $all } Katalogen der Mitglieder von kreisnetz.
+ours-report-basis = Ausgewertete Kataloge der Mitglieder von kreisnetz: { $held } von { $all }.
 ours-report-basis-day = Sie wurden zuletzt am { $day } abgeglichen.
 ours-report-limits-text = Alle Angaben sind signierte Selbstauskünfte und wurden nicht geprüft. Es fehlen zurückgezogene Einträge und jede Nutzung, die niemand gemeldet hat. Im Überblick zählt jeder andere Kreis samt seinen Gemeinden einmal. Als Betrieb gilt dort bei anderen Kreisen nur, was in den letzten zwölf Monaten bestätigt wurde. Zurückgerufene, eingestellte und abgelaufene Einträge zählen nicht als Angebot.

@@ -76,7 +76,7 @@ paper-written = Öffnen Sie die Datei mit Word oder LibreOffice und ergänzen Si
 paper-as-file = Als Datei für Word und LibreOffice: derselbe Befehl mit -o vorlage.docx
 error-usage-paper_number = In eine Vorlage passen 1 bis 4 Lösungen, nicht { $number }
 error-usage-paper_kind = { $ref } ({ TERM($kind, of: "kind") }) ist keine Lösung, die sich nachnutzen lässt
-hint-usage-paper_kind = Lösungen finden Sie mit: kreisnetz suche --kind Baustein,Dienst
+hint-usage-paper_kind = Lösungen finden Sie mit: kreisnetz suche --kind Lösung,Dienst
 error-usage-paper_ending = Eine Vorlage wird als .docx oder .md geschrieben, nicht als { $value }
 hint-usage-paper_ending = Nehmen Sie -o vorlage.docx; Word und LibreOffice speichern sie auch als PDF
 

@@ -16,3 +16,7 @@ web-read-picture = Bild
 web-read-recalled = Diese Version wurde zurückgerufen. Den Grund finden Sie im Eintrag.
 web-read-cut = Hier steht nur der Anfang der Datei. Für den vollständigen Text laden Sie die Datei bitte herunter.
 web-read-unreadable = Diese Datei ist zu groß oder keine Textdatei und kann hier nicht angezeigt werden. Sie können sie herunterladen.
+check-pictures = Logos und Bildschirmfotos lassen sich nicht speichern oder löschen: { $why }
+check-pictures-hint = freien Platz, Eigentümer und Rechte des Ordners blobs/pictures prüfen; der Knoten versucht es von selbst erneut
+help-check-pictures = Für die Webseiten legt der Knoten Kopien der Logos und Bildschirmfotos im Ordner blobs/pictures ab. Das Schreiben oder Löschen ist dort fehlgeschlagen. Fehlerhafte oder nicht erreichbare Bilder anderer Mitglieder lösen diese Meldung nicht aus.
+web-health-pictures = Bilder lassen sich nicht speichern oder löschen.

@@ -26,20 +26,20 @@ recall-versions =
         [one] Version { $versions }
        *[other] Versionen { $versions }
     }
-recall-text = RÜCKRUF von { $ref } ({ $versions }) durch { $name } am { $day }: { $reason }
+recall-text = RÜCKRUF: { $name } hat { $entry } ({ $versions }) am { $day } zurückgerufen. { $reason }
 recall-no-reason = Ein Grund ist nicht angegeben; bitte fragen Sie dort nach.
-recall-cleared = Entwarnung vom { $day } zum Rückruf von { $ref } ({ $versions }): { $text }
-recall-of-software = Dieser Dienst verwendet { $ref } und kann betroffen sein.
+recall-cleared = Entwarnung vom { $day } zum Rückruf von { $entry } ({ $versions }): { $text }
+recall-of-software = Dieser Dienst verwendet { $entry } und kann betroffen sein.
 recall-affected = Als eingesetzt ist Version { $version } vermerkt; sie gilt als betroffen.
 recall-unknown = Die eingesetzte Version ist nicht vermerkt; bitte prüfen Sie, ob Sie betroffen sind.
 recall-other = Als eingesetzt ist Version { $version } vermerkt; der Rückruf nennt sie nicht. Bitte prüfen Sie, ob der Vermerk noch stimmt.
-recall-claimed = { $name } führt unter { $ref } ein Produkt, das auch Sie nutzen, und warnt vor einem Fehler ({ $versions }): { $reason } Ob diese Stelle für den Hersteller spricht, ist nicht geprüft. Bitte fragen Sie Ihren Anbieter.
-recall-hint = Ungeprüfte Warnung vom { $day }: { $name } führt dieses Produkt unter { $ref } und meldet einen Fehler ({ $versions }): { $reason } Ob diese Stelle für den Hersteller spricht, ist nicht geprüft. Bitte fragen Sie den Hersteller.
+recall-claimed = { $name } führt unter { $entry } ein Produkt, das auch Sie nutzen, und warnt vor einem Fehler ({ $versions }): { $reason } Ob diese Stelle für den Hersteller spricht, ist nicht geprüft. Bitte fragen Sie Ihren Anbieter.
+recall-hint = Ungeprüfte Warnung vom { $day }: { $name } führt dieses Produkt unter { $entry } und meldet einen Fehler ({ $versions }): { $reason } Ob diese Stelle für den Hersteller spricht, ist nicht geprüft. Bitte fragen Sie den Hersteller.
 show-version-current = aktuell
 show-version-ours = bei Ihnen im Einsatz
 show-versions-note = Weitere frühere Versionen verzeichnet der Katalog nicht.
-notice-files_changed = Die Dateien von { $ref } wurden geändert, die Version { $version } aber nicht. Bitte fragen Sie den Anbieter, bevor Sie sie einspielen.
-notice-release = Neu in { $ref } { $version }: { $notes }
+notice-files_changed = Die Dateien von { $entry } wurden geändert, die Version { $version } aber nicht. Bitte fragen Sie den Anbieter, bevor Sie sie einspielen.
+notice-release = { $name } hat Version { $version } von { $entry } veröffentlicht. Neu ist: { $notes }
 
 inbox-what-recall_other = Rückruf anderer Versionen
 inbox-what-recall_claimed = Warnung, ungeprüft

@@ -261,6 +261,7 @@ status-fine =
         [one] 1 Prüfung ist in Ordnung
        *[other] alle { $count } Prüfungen sind in Ordnung
     }
+status-explained = Erläuterung: { $commands }
 
 peers-none = Noch ist kein anderer Knoten bekannt.
 peer-connected = verbunden
@@ -345,7 +346,7 @@ hint-usage-product_drafted = veröffentlichen Sie ihn zuerst (kreisnetz veröffe
 error-usage-product_ambiguous = Ihr Kreis nutzt mehrere Produkte, auf die das zutrifft; nennen Sie eines davon: { $refs }
 error-usage-product_version = Ein Produkt ohne Eintrag hat keine Versionen und keine Dateien; lassen Sie { $flag } weg
 error-usage-contract_until = „{ $value }“ ist kein gültiges Datum für --contract-until; schreiben Sie etwa 31.12.2028
-error-usage-document = „{ $value }“ ist kein veröffentlichter Baustein Ihres Kreises mit Dateien; veröffentlichen Sie die Unterlagen zuerst als Baustein
+error-usage-document = „{ $value }“ ist keine veröffentlichte Lösung Ihres Kreises mit Dateien; veröffentlichen Sie die Unterlagen zuerst als Lösung
 adopt-would = Vorschau: Nachnutzung von { $ref }, Stufe „{ $stage }“, Katalog Nr. { $seq }.
 adopt-would-version = Vorschau: Nachnutzung von { $ref } { $version }, Stufe „{ $stage }“, Katalog Nr. { $seq }.
 publisher-id = Kennung
@@ -485,12 +486,12 @@ compare-rural_type = Raumtyp
 compare-land = Land
 compare-programmes = Programme
 compare-services = Dienste
-compare-assets = Bausteine
+compare-assets = Lösungen
 compare-adopted = Nachgenutzt
 compare-adopted_by = Nachnutzer
 compare-topics = Handlungsfeld
 compare-kind = Art
-compare-type = Bausteinart
+compare-type = Art der Lösung
 compare-state = Zustand
 compare-evidence = Gemeldet als
 compare-licence = Lizenz

@@ -1,18 +1,18 @@
 ## Nachrichten an Nachnutzer
 
-notice-discontinued = { $name } hat { $ref } eingestellt.
+notice-discontinued = { $name } hat { $entry } eingestellt.
 notice-erased = Der Anbieter hat { $ref } zur Löschung zurückgezogen ({ $reason }). Der Knoten löscht seine eigene Kopie. Löschen Sie Kopien, die Sie gespeichert oder weitergegeben haben, etwa mit nachnutzen --to angelegte Ordner.
 notice-blocked =
     { $source ->
         [policy] Der Anbieter von { $ref } ist durch die lokale Regel dieses Knotens gesperrt.
        *[charter] Die Treuhänder des Netzes haben { $ref } oder dessen Anbieter gesperrt. Erfragen Sie den Grund bei einem Treuhänder.
     } Der Knoten löscht den Eintrag und seine Dateien, nicht aber anderswo gespeicherte oder installierte Kopien. Prüfen Sie, ob diese weiter genutzt werden dürfen; andernfalls löschen Sie sie und beenden die Nachnutzung.
-notice-unavailable = { $ref } ist nicht mehr verfügbar: Die Identität, unter der der Eintrag veröffentlicht wurde, ist kein Mitglied mehr, und niemand hat ihn übernommen.
-notice-maintenance_ended = Die Wartung von { $ref } endete am { $day }.
-notice-maintenance_ending = Die Wartung von { $ref } endet am { $day }.
-notice-publisher_silent = { $name }, der Anbieter von { $ref }, ist seit dem { $day } im Netz inaktiv. Der Eintrag bleibt verfügbar; ob er weiter gepflegt wird, ist offen.
-notice-continued = { $name } führt { $former } als { $ref } fort. Unsere Nachnutzung zählt jetzt dort.
-notice-new_identity = { $name } veröffentlicht { $ref } jetzt unter einer neuen Identität. Unsere Nachnutzung zählt jetzt dort.
+notice-unavailable = { $entry } ist nicht mehr verfügbar: Die Identität, unter der der Eintrag veröffentlicht wurde, ist kein Mitglied mehr, und niemand hat ihn übernommen.
+notice-maintenance_ended = Die Wartung von { $entry } endete am { $day }.
+notice-maintenance_ending = Die Wartung von { $entry } endet am { $day }.
+notice-publisher_silent = { $name }, der Anbieter von { $entry }, ist seit dem { $day } im Netz inaktiv. Der Eintrag bleibt verfügbar; ob er weiter gepflegt wird, ist offen.
+notice-continued = { $name } führt { $entry } als Rechtsnachfolger fort. Unsere Nachnutzung zählt jetzt dort.
+notice-new_identity = { $name } veröffentlicht { $entry } jetzt unter einer neuen Identität. Unsere Nachnutzung zählt jetzt dort.
 other-users = Weitere Nachnutzer: { $mailboxes }
 other-users-none = Postfächer weiterer Nachnutzer sind nicht bekannt.
 

@@ -38,7 +38,7 @@ greeting =
       kreisnetz zeige 1
 
     Eine eigene Lösung anbieten:
-      kreisnetz entwurf neu Baustein NAME
+      kreisnetz entwurf neu Lösung NAME
 
     Weitere Befehle: kreisnetz hilfe
 error-usage-compare_same = Sie haben nur einen Eintrag genannt, diesen aber mehrmals: { $ref }

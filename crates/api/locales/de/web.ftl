@@ -7,7 +7,11 @@ web-search = Suchen
 web-news = Neu für uns
 web-counties = Kreise
 web-contribute = Beitragen
-web-messages = Nachrichten
+web-messages =
+    { $value ->
+        [one] Nachricht
+       *[other] Nachrichten
+    }
 web-foot =
     Stand { $when }: { $entries ->
         [one] 1 Eintrag
@@ -64,7 +68,8 @@ web-kind = Art des Eintrags
 web-everything = Alle
 web-kinds-other = Sonstiges
 web-solutions = Lösungen
-web-facet-kind = Art der Lösung
+web-facet-kind = Art des Eintrags
+web-kind-asset = Lösung zum Übernehmen
 web-sorted = Sortieren nach:
 web-order-relevance = Relevanz
 web-order-adopters = Verbreitung
@@ -113,19 +118,19 @@ web-superseded = Ein Mitglied veröffentlicht diese Software unter eigenem Namen
 web-newer = Seit unserer Nachnutzung ist eine neue Version erschienen.
 web-newer-version = Wir nutzen Version { $before }. Inzwischen gibt es Version { $after }.
 web-changes = Änderungen
-web-runs-on = Kosten und Dateien finden Sie bei dem Baustein, mit dem dieser Dienst betrieben wird:
+web-runs-on = Kosten und Dateien finden Sie bei der Lösung, mit der dieser Dienst betrieben wird:
 web-by = Von
 web-version = Version { $value }
 web-actions = Aktionen zu diesem Eintrag
-web-action-use = Nutzung melden
-web-action-update = Unsere Nutzung aktualisieren
+web-action-use = Interesse oder Nutzung melden
+web-action-update = Unsere Nutzung ändern oder beenden
 web-action-answer = Hilfe anbieten
 web-action-change = Ändern
 web-action-release = Neue Version veröffentlichen
 web-action-confirm = Als aktuell bestätigen
-web-action-recall = Zurückrufen
+web-action-recall = Vor einem Fehler warnen (Rückruf)
 web-action-all-clear = Entwarnung geben
-web-action-withdraw = Zurückziehen
+web-action-withdraw = Aus dem Katalog zurückziehen
 web-action-files = Dateien
 web-action-compare = Vergleichen
 web-figure-free = Kostenlos
@@ -174,6 +179,8 @@ web-licence-copyleft = frei nutzbar; Änderungen dürfen nur unter derselben Liz
 web-licence-public-domain = frei, ohne Bedingungen
 web-licence-open-data = frei nutzbar, meist mit Quellenangabe
 web-licence-not-open = Bedingungen beim Anbieter erfragen
+web-licence-unstated = nicht angegeben; Bedingungen beim Anbieter erfragen
+licence-unstated = Lizenz nicht angegeben
 web-adopters = Nutzende Kreise
 web-adopters-caption = Die Angaben stammen von den Kreisen selbst. Ein dünner Balken steht für Interesse und Abstimmung, ein mittlerer für die Einführung, ein breiter für den Betrieb.
 web-on-map = Auf der Karte
@@ -234,7 +241,7 @@ web-record-step = Suche dokumentieren
 web-record-text = Auch eine Suche ohne Treffer lässt sich belegen.
 web-record-hint = Diesen Vermerk können Sie drucken oder zur Akte nehmen. Bitte ergänzen Sie die Stellen in eckigen Klammern.
 web-file-record = suchvermerk
-web-file-paper = vorlage
+web-file-paper = beschlussvorlage
 web-file-comparison = vergleich
 web-file-hits = treffer
 web-file-counties = kreise
@@ -390,7 +397,7 @@ web-info-title-about = So funktioniert kreisnetz
 web-info-text-about =
     Viele Kreise stehen vor denselben Aufgaben. Hier sehen Sie, was andere schon gelöst haben, wer es nutzt, was es dort kostet und wen Sie fragen können.
     # Was Sie hier finden
-    Ein Baustein ist etwas, das unser Kreis übernehmen kann: Software, ein Leitfaden, ein Vertragsmuster. Ein Dienst ist ein Angebot, das ein Kreis vor Ort betreibt. Erprobungen und Evaluationen berichten, wie es gelaufen ist.
+    Eine Lösung ist etwas, das unser Kreis übernehmen kann: Software, ein Leitfaden, ein Vertragsmuster. Ein Dienst ist ein Angebot, das ein Kreis vor Ort betreibt. Erprobungen und Evaluationen berichten, wie es gelaufen ist.
     # Woher die Angaben kommen
     Jeder Kreis führt seinen eigenen Katalog und signiert ihn elektronisch. Die Kreise tauschen ihre Kataloge untereinander aus; eine Zentrale gibt es nicht. Wer eine Lösung nutzt oder nicht mehr nutzt, meldet das selbst.
     Die Signatur belegt, von wem eine Angabe stammt. Ob sie zutrifft, erfahren Sie am besten von einem Kreis, der die Lösung nutzt.
@@ -450,7 +457,7 @@ web-public-data = Jede Suche gibt es auch als Tabelle, als JSON und als Feed:
 web-public-text-about =
     Viele Kreise stehen vor denselben Aufgaben. Hier sehen Sie, was sie schon gelöst haben, wer es nutzt, was es dort kostet und wen Sie fragen können.
     # Was Sie hier finden
-    Ein Baustein ist etwas, das eine Verwaltung übernehmen kann: Software, ein Leitfaden, ein Vertragsmuster. Ein Dienst ist ein Angebot, das ein Kreis vor Ort betreibt. Erprobungen und Evaluationen berichten, wie es gelaufen ist.
+    Eine Lösung ist etwas, das eine Verwaltung übernehmen kann: Software, ein Leitfaden, ein Vertragsmuster. Ein Dienst ist ein Angebot, das ein Kreis vor Ort betreibt. Erprobungen und Evaluationen berichten, wie es gelaufen ist.
     # Woher die Angaben kommen
     Jedes Mitglied führt seinen eigenen Katalog, signiert ihn elektronisch und verantwortet seinen Inhalt. Wir geben die Kataloge unverändert wieder. Die Signatur belegt, von wem eine Angabe stammt, nicht, ob sie zutrifft.
     # Wie die Kosten berechnet werden

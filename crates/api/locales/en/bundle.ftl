@@ -5,6 +5,8 @@ error-usage-publiccode_repository = { $ref } names no repository, which publicco
 error-usage-publiccode_contractor = { $ref } is maintained under contract, but lacks the organisation or the end date
 error-usage-publiccode_contact = neither { $ref } nor its publisher names a contact
 error-usage-publiccode_language = { $ref } does not name its languages in the form de or en
+error-usage-publiccode_description = { $ref } has no description of at least 150 characters, which publiccode.yml requires
+error-usage-publiccode_missing = { $ref } lacks the field "{ $field }", which publiccode.yml requires
 hint-usage-publiccode = only its publisher can add that; kreisnetz show { $ref } shows the current fields
 
 export-done =
@@ -47,7 +49,7 @@ import-nothing =
     Nothing new: { $held ->
         [one] 1 catalog is
        *[other] { $held } catalogs are
-    } held already ({ $stored } new, { $entries } entries)
+    } held already ({ $stored } new, entries: { $entries })
 import-refused =
     { $count ->
         [one] 1 catalog was

@@ -10,6 +10,8 @@ origin-by = { $kind } by { $name }
 origin-listed = { $kind }, listed by { $name }
 origin-updated = as of { $day }
 change-files = The files have changed.
+change-added = { $label } added: { $value }
+change-removed = { $label } removed: { $value }
 
 heading-operators = Run for others
 heading-procurement = Procurement

@@ -28,7 +28,6 @@ mail-proposals =
         [one] One proposal is
        *[other] { $count } proposals are
     } waiting for approval.
-mail-check = Check { $value }
 mail-hint = Next step: { $value }
 mail-test-sent = the mail server accepted a test message; please look in these mailboxes: { $mailboxes }
 mail-test-sendmail = the test ran outside the service's sandbox, in which the sendmail of Postfix and Exim does not work: kreisnetz help mail

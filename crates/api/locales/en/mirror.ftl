@@ -84,7 +84,11 @@ solution-mirror = "{ $title }", mirrored by { $name }
 solution-used-by = used by { $names }
 solution-uses = used as a product by { $names }
 solution-also = Same solution: { $entries }
-solution-more = { $count } more entries
+solution-more =
+    { $count ->
+        [one] 1 more entry
+       *[other] { $count } more entries
+    }
 solution-column = Product: vendor and address
 compare-vendor = Vendor
 compare-address = Address
@@ -108,6 +112,6 @@ error-missing_input-like = this data folder belongs to no county, so "similar" n
 hint-missing_input-like = name the county, for example: kreisnetz list similar uelzen
 
 inbox-what-move_offer = can be moved
-notice-move_offer = { $name } publishes { $ref } in its own name, with the same address as a solution that we use. Nothing proves that { $name } is the maker. Our statement stays as it is unless we move it: kreisnetz adopt { $ref }
+notice-move_offer = { $name } publishes { $entry } in its own name, with the same address as a solution that we use. Nothing proves that { $name } is the maker. Our statement stays as it is unless we move it: kreisnetz adopt { $ref }
 web-news-label-move_offer = Can be moved
 warning-adoption_moved = our earlier statement { $where } moves to this entry, with its stage and costs

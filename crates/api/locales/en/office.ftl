@@ -82,6 +82,6 @@ ours-report-catalogs = Catalogs evaluated
 ours-report-members = Members of the network
 ours-report-compared = Last synchronised with the network
 ours-report-limits = Limitations
-ours-report-basis = This report is based on { $held } of the { $all } catalogs of the members of kreisnetz.
+ours-report-basis = Catalogs of the members of kreisnetz on which this report is based: { $held } of { $all }.
 ours-report-basis-day = They were last synchronised on { $day }.
 ours-report-limits-text = All statements are signed by their authors and have not been checked. Withdrawn entries are missing, and so is any use that nobody reported. In the summary, each other county counts once, together with its municipalities, and as operating a solution only if it confirmed this within the last twelve months. Recalled, discontinued and expired entries do not count as offered.

@@ -26,20 +26,20 @@ recall-versions =
         [one] version { $versions }
        *[other] versions { $versions }
     }
-recall-text = RECALL of { $ref } ({ $versions }) by { $name } on { $day }: { $reason }
+recall-text = RECALL of { $entry } ({ $versions }) by { $name } on { $day }: { $reason }
 recall-no-reason = No reason is given; please ask there.
-recall-cleared = All-clear of { $day } for the recall of { $ref } ({ $versions }): { $text }
-recall-of-software = This service uses { $ref } and may be affected.
+recall-cleared = All-clear of { $day } for the recall of { $entry } ({ $versions }): { $text }
+recall-of-software = This service uses { $entry } and may be affected.
 recall-affected = Your recorded version is { $version }, which counts as affected.
 recall-unknown = Your version is not recorded here; please check whether you are affected.
 recall-other = Your recorded version is { $version }, which is not named. Please check that the record is still correct.
-recall-claimed = { $name } lists a product that you also use as { $ref }, and warns of a defect ({ $versions }): { $reason } Nothing proves that it speaks for the maker. Please ask your vendor.
-recall-hint = Unverified warning of { $day }: { $name } lists this product as { $ref } and reports a defect ({ $versions }): { $reason } Nothing proves that it speaks for the maker. Please ask the maker.
+recall-claimed = { $name } lists a product that you also use as { $entry }, and warns of a defect ({ $versions }): { $reason } Nothing proves that it speaks for the maker. Please ask your vendor.
+recall-hint = Unverified warning of { $day }: { $name } lists this product as { $entry } and reports a defect ({ $versions }): { $reason } Nothing proves that it speaks for the maker. Please ask the maker.
 show-version-current = current
 show-version-ours = in use here
 show-versions-note = The catalog does not record other earlier versions.
-notice-files_changed = The files of { $ref } have changed, but its version is still { $version }. Please ask the publisher before you install them.
-notice-release = New in { $ref } { $version }: { $notes }
+notice-files_changed = The files of { $entry } have changed, but its version is still { $version }. Please ask the publisher before you install them.
+notice-release = { $name } has released version { $version } of { $entry }. New: { $notes }
 
 inbox-what-recall_other = other versions recalled
 inbox-what-recall_claimed = unverified warning

@@ -271,6 +271,7 @@ status-fine =
         [one] 1 check is fine
        *[other] all { $count } checks are fine
     }
+status-explained = Explanation: { $commands }
 
 peers-none = No other node is known yet.
 peer-connected = connected

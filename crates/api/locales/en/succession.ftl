@@ -1,18 +1,18 @@
 ## Messages to adopters
 
-notice-discontinued = { $name } has discontinued { $ref }.
+notice-discontinued = { $name } has discontinued { $entry }.
 notice-erased = Its publisher has withdrawn { $ref } for deletion ({ $reason }). The node deletes its own copy. Delete the copies that you saved or passed on, such as folders written by adopt --to.
 notice-blocked =
     { $source ->
         [policy] This node's local policy blocks the publisher of { $ref }.
        *[charter] The trustees of the network have blocked { $ref } or its publisher. Ask one of them for the reason.
     } The node deletes the entry and its files, but not copies that were saved or installed elsewhere. Check whether these may still be used; if not, delete them and end the adoption.
-notice-unavailable = { $ref } is no longer available: the identity that published it is not a member any more, and nobody has taken the entry over.
-notice-maintenance_ended = The maintenance of { $ref } ended on { $day }.
-notice-maintenance_ending = The maintenance of { $ref } ends on { $day }.
-notice-publisher_silent = { $name }, the publisher of { $ref }, has been silent since { $day }. The entry stays available, but do not count on updates.
-notice-continued = { $name } continues { $former } as { $ref }. Our adoption now counts there.
-notice-new_identity = { $name } now publishes { $ref } under a new identity. Our adoption now counts there.
+notice-unavailable = { $entry } is no longer available: the identity that published it is not a member any more, and nobody has taken the entry over.
+notice-maintenance_ended = The maintenance of { $entry } ended on { $day }.
+notice-maintenance_ending = The maintenance of { $entry } ends on { $day }.
+notice-publisher_silent = { $name }, the publisher of { $entry }, has been silent since { $day }. The entry stays available, but do not count on updates.
+notice-continued = { $name } continues { $entry } as the legal successor. Our adoption now counts there.
+notice-new_identity = { $name } now publishes { $entry } under a new identity. Our adoption now counts there.
 other-users = Other users: { $mailboxes }
 other-users-none = No mailbox of another user is known.
 

@@ -7,7 +7,11 @@ web-search = Search
 web-news = New for us
 web-counties = Counties
 web-contribute = Contribute
-web-messages = messages
+web-messages =
+    { $value ->
+        [one] message
+       *[other] messages
+    }
 web-foot =
     As of { $when }: { $entries ->
         [one] 1 entry
@@ -68,7 +72,8 @@ web-kind = Kind of entry
 web-everything = Everything
 web-kinds-other = Other
 web-solutions = Solutions
-web-facet-kind = Kind of solution
+web-facet-kind = Kind of entry
+web-kind-asset = Solution to reuse
 web-sorted = First:
 web-order-relevance = best match
 web-order-adopters = most used
@@ -121,15 +126,15 @@ web-runs-on = Costs and files for adopting it are with the asset that this servi
 web-by = By
 web-version = Version { $value }
 web-actions = Actions for this entry
-web-action-use = Report our use
-web-action-update = Update our use
+web-action-use = Report interest or use
+web-action-update = Update or end our use
 web-action-answer = Offer help
 web-action-change = Change
 web-action-release = Release a version
 web-action-confirm = Confirm as current
-web-action-recall = Recall
+web-action-recall = Warn of a defect (recall)
 web-action-all-clear = Give the all-clear
-web-action-withdraw = Withdraw
+web-action-withdraw = Withdraw from the catalog
 web-action-files = Files
 web-action-compare = Compare
 web-figure-free = Free of charge
@@ -178,6 +183,8 @@ web-licence-copyleft = free to use; changes are passed on under the same licence
 web-licence-public-domain = free, without conditions
 web-licence-open-data = free to use, usually with attribution
 web-licence-not-open = ask the publisher for the terms
+web-licence-unstated = not stated; ask the publisher for the terms
+licence-unstated = licence not stated
 web-adopters = Who uses it
 web-adopters-caption = Each county says so itself, with its signature. Thin bar: interest and agreement; half: rollout; full: operation.
 web-on-map = On the map

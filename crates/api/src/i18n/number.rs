@@ -1,4 +1,4 @@
-//! Localised numbers: `1,284` and `0.2` in English, `1 284` and `0,2` in German.
+//! Localised numbers: `1,284` and `0.2` in English, `1.284` and `0,2` in German.
 
 use super::Language;
 
@@ -8,8 +8,7 @@ pub fn integer(language: Language, number: u64) -> String {
     let digits = number.to_string();
     let separator = match language {
         Language::English => ',',
-        // No-break space, to keep the number on one line.
-        Language::German => '\u{a0}',
+        Language::German => '.',
     };
     let mut grouped = String::with_capacity(digits.len() + digits.len() / 3);
     for (index, digit) in digits.chars().enumerate() {
@@ -83,23 +82,16 @@ mod tests {
     #[test]
     fn groups_digits() {
         assert_eq!(integer(Language::English, 1284), "1,284");
-        assert_eq!(
-            integer(Language::German, 1_284_000),
-            "1\u{a0}284\u{a0}000",
-            "the separator must be a no-break space"
-        );
+        assert_eq!(integer(Language::German, 1_284_000), "1.284.000");
         assert_eq!(integer(Language::German, 284), "284");
     }
 
     #[test]
     fn localises_decimal_separator() {
         assert_eq!(decimal(Language::English, 2), "0.2");
-        assert_eq!(decimal(Language::German, 12_842), "1\u{a0}284,2");
+        assert_eq!(decimal(Language::German, 12_842), "1.284,2");
         assert_eq!(decimal(Language::German, 30), "3");
-        assert_eq!(
-            decimal_from_str(Language::German, "1462.59"),
-            "1\u{a0}462,59"
-        );
+        assert_eq!(decimal_from_str(Language::German, "1462.59"), "1.462,59");
         assert_eq!(decimal_from_str(Language::English, "-1462.5"), "-1,462.5");
         assert_eq!(decimal_from_str(Language::German, "12"), "12");
         assert_eq!(decimal_from_str(Language::German, "1.2.0"), "1.2.0");

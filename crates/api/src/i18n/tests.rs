@@ -289,10 +289,7 @@ fn displayed_labels_can_be_parsed() {
 fn groups_digits_in_messages() {
     let mut args = Args::default();
     args.set("count", 1284_u64);
-    assert_eq!(
-        Language::German.text("ago-days", &args),
-        "vor 1\u{a0}284 Tagen"
-    );
+    assert_eq!(Language::German.text("ago-days", &args), "vor 1.284 Tagen");
 }
 
 #[test]

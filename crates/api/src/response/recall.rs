@@ -11,6 +11,8 @@ pub struct RecallInfo {
     /// `county/slug` of the recalled entry. For a service, this may be the software that it runs.
     #[serde(rename = "ref")]
     pub reference: String,
+    /// Title of the recalled entry, unless it has been withdrawn.
+    pub title: Option<UntrustedText>,
     /// Name of the publisher that signed the recall.
     pub by: UntrustedText,
     pub day: Day,

@@ -52,7 +52,7 @@ pub fn list(workspace: &DraftsFolder<'_>) -> Result<ApiResponse<DraftListData>, 
     };
     let data = DraftListData {
         items,
-        proposals: kreisnetz_home::proposals::waiting(workspace.loaded.home())?,
+        proposals: kreisnetz_home::proposals::list(workspace.loaded.home()).waiting,
     };
     Ok(ApiResponse::new(
         data,

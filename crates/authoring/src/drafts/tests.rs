@@ -378,7 +378,7 @@ fn import_reports_findings_and_records_origin() {
         (used_by.level, used_by.message.as_str()),
         (
             ProblemLevel::Note,
-            "2 users named by the provider; that is not an adoption"
+            "users named by the provider: 2; that is not an adoption"
         )
     );
     assert!(
@@ -524,7 +524,7 @@ fn new_draft_refers_to_an_existing_schema() {
         dry_run: false,
     };
     let imported = import(&county.workspace(), &request).unwrap().data;
-    assert_schema(&imported.slug, "Baustein / asset");
+    assert_schema(&imported.slug, "Lösung / asset");
     assert_eq!(folder::list_drafts(&drafts).unwrap().len(), 4);
 }
 

@@ -5,6 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_identity::Digest;
 use kreisnetz_web::desk::{Conflict, Edit, Values, field_of};
 
@@ -16,6 +17,10 @@ const HASH_DIGITS: usize = 12;
 const FORM: &str = "!form";
 /// Fingerprint key for a conflict that the form showed.
 const CONFLICT: &str = "!conflict";
+/// Fingerprint key for an upload that the form showed.
+const UPLOAD: &str = "!upload";
+/// The field that lists an entry's files.
+const FILES: &str = "files";
 
 /// Trims a value and normalises its line breaks.
 pub(super) fn clean(value: &str) -> String {
@@ -49,6 +54,47 @@ pub(super) fn rebase(record: &mut Record, published: &Values) {
     record.base = published.clone();
 }
 
+/// Adds a conflict if an upload would replace a file that was published after it.
+pub(super) fn rebase_uploads(record: &mut Record, published: &[ManifestFile]) {
+    let mut is_overtaken = false;
+    for (name, origin) in &mut record.uploads {
+        let current = checksum(published, name);
+        is_overtaken |= current.is_some() && current != origin.replaces;
+        origin.replaces = current;
+    }
+    if is_overtaken {
+        add_conflict(record, FILES.to_owned(), select(&record.base, FILES));
+    }
+}
+
+pub(super) fn checksum(files: &[ManifestFile], name: &str) -> Option<[u8; 32]> {
+    let file = files.iter().find(|file| file.path().as_str() == name)?;
+    Some(*file.sha256())
+}
+
+/// Appends the rows of the stored uploads that a form did not show. Its user cannot have meant to
+/// remove them.
+fn keep_unseen_uploads(record: &Record, rendered: &[(&str, &str)], files: &mut Values) {
+    let stored = select(&record.values, FILES);
+    for (input, name) in &stored {
+        let Some(row) = input.strip_suffix(".path") else {
+            continue;
+        };
+        if !record.uploads.contains_key(name)
+            || rendered.contains(&(UPLOAD, name_hash(name).as_str()))
+            || (files.iter()).any(|(input, path)| input.ends_with(".path") && path == name)
+        {
+            continue;
+        }
+        let rows = files.keys().filter_map(|input| input.split_once(']'));
+        let count = BTreeSet::from_iter(rows.map(|(row, _)| row)).len();
+        files.extend(stored.iter().filter_map(|(input, value)| {
+            let part = input.strip_prefix(row)?;
+            Some((format!("{FILES}[{count}]{part}"), value.clone()))
+        }));
+    }
+}
+
 /// Merges a posted form into a proposal. Returns whether that changed the proposal.
 pub(super) fn apply(record: &mut Record, edit: &Edit) -> bool {
     let before = (record.values.clone(), record.conflicts.clone());
@@ -66,8 +112,12 @@ pub(super) fn apply(record: &mut Record, edit: &Edit) -> bool {
     let nothing = hash(&Values::new());
     for field in &edit.fields {
         let seen = seen.get(field.as_str()).copied().unwrap_or(&nothing);
-        let (ours, theirs) = (select(&posted, field), select(&record.values, field));
-        if hash(&ours) == seen || ours == theirs {
+        let (mut ours, theirs) = (select(&posted, field), select(&record.values, field));
+        let is_untouched = hash(&ours) == seen;
+        if field == FILES {
+            keep_unseen_uploads(record, &rendered, &mut ours);
+        }
+        if is_untouched || ours == theirs {
             continue;
         }
         if hash(&theirs) != seen {
@@ -83,7 +133,9 @@ pub(super) fn apply(record: &mut Record, edit: &Edit) -> bool {
 pub(super) fn seen(record: &Record, form: &str) -> String {
     let conflicts = record.conflicts.iter();
     let conflicts = conflicts.map(|it| format!(" {CONFLICT}:{}", conflict_hash(it)));
-    fingerprint(&record.values, form) + &String::from_iter(conflicts)
+    let uploads = record.uploads.keys();
+    let uploads = uploads.map(|name| format!(" {UPLOAD}:{}", name_hash(name)));
+    fingerprint(&record.values, form) + &String::from_iter(conflicts.chain(uploads))
 }
 
 fn fingerprint(values: &Values, form: &str) -> String {
@@ -118,6 +170,10 @@ fn set(values: &mut Values, field: &str, new: Values) {
 fn hash(values: &Values) -> String {
     let bytes = serde_json::to_vec(values).unwrap_or_default();
     Digest::of(&bytes).to_string()[..HASH_DIGITS].to_owned()
+}
+
+fn name_hash(name: &str) -> String {
+    Digest::of(name.as_bytes()).to_string()[..HASH_DIGITS].to_owned()
 }
 
 fn conflict_hash(conflict: &Conflict) -> String {

@@ -1,11 +1,12 @@
 //! Stores proposals, their uploads and the log.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{self, File, OpenOptions};
-use std::io::{self, ErrorKind, Write};
+use std::io::{self, BufRead, BufReader, BufWriter, ErrorKind, Write};
 use std::os::unix::fs::{FileExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicU64;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_blobs::BlobStore;
@@ -13,7 +14,8 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_home::proposals::{self, BYTES_MAX, FOLDER, INCOMING_FOLDER};
 use kreisnetz_home::{
-    FOLDER_MODE, SECRET_MODE, create_folder, io_failure, is_absent, open_file, replace, sync_parent,
+    AtomicFile, FOLDER_MODE, SECRET_MODE, create_folder, io_failure, is_absent, open_file, replace,
+    sync_parent,
 };
 use kreisnetz_web::desk::{Action, Conflict, LogRecord, ProposalFile, Summary, Values, field_of};
 use serde::{Deserialize, Serialize};
@@ -44,6 +46,18 @@ pub(super) struct Record {
     pub(super) conflicts: Vec<Conflict>,
     /// Fingerprint of the values that were posted last.
     pub(super) last_post: Option<String>,
+    /// Slug of the entry that `base` was copied from.
+    pub(super) base_slug: Option<String>,
+    /// The uploads, by file name.
+    pub(super) uploads: BTreeMap<String, UploadOrigin>,
+}
+
+#[derive(Clone, Debug, Deserialize, Serialize)]
+pub(super) struct UploadOrigin {
+    /// Login name of the uploader.
+    pub(super) user: String,
+    /// SHA-256 of the published file that had the same name at the last merge.
+    pub(super) replaces: Option<[u8; 32]>,
 }
 
 impl Record {
@@ -82,10 +96,29 @@ pub(super) fn is_same_user(one: &str, other: &str) -> bool {
 pub struct Proposals {
     home: PathBuf,
     blobs: Arc<BlobStore>,
-    /// Serialises changes and previews.
-    lock: Mutex<()>,
+    /// Ids of the proposals that are being changed or previewed.
+    locked: Mutex<BTreeSet<String>>,
+    unlocked: Condvar,
+    /// Serialises signing, which also updates the drafts folder.
+    signing: Mutex<()>,
+    /// Serialises changes to the log.
+    logging: Mutex<()>,
     /// Total size of the uploads in progress.
     incoming_bytes: Arc<AtomicU64>,
+}
+
+/// Exclusive access to one proposal.
+pub(super) struct Locked<'a>(&'a Proposals, &'a str);
+
+impl Drop for Locked<'_> {
+    fn drop(&mut self) {
+        lock(&self.0.locked).remove(self.1);
+        self.0.unlocked.notify_all();
+    }
+}
+
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 impl Proposals {
@@ -99,7 +132,10 @@ impl Proposals {
         Self {
             home: home.to_owned(),
             blobs,
-            lock: Mutex::default(),
+            locked: Mutex::default(),
+            unlocked: Condvar::new(),
+            signing: Mutex::default(),
+            logging: Mutex::default(),
             incoming_bytes: Arc::default(),
         }
     }
@@ -116,7 +152,8 @@ impl Proposals {
     pub fn receive(&self, name: &str, earlier: &[ReceivedFile]) -> Result<ReceivedFile, Failure> {
         let mut stored = 0;
         for id in proposals::ids(&self.home)? {
-            let uploads = self.uploads(&id)?.into_iter();
+            // One damaged proposal must not prevent uploads to the others.
+            let uploads = self.uploads(&id).unwrap_or_default().into_iter();
             stored += uploads.map(|it| upload::cost(it.size_bytes)).sum::<u64>();
         }
         let folder = self.create()?.join(INCOMING_FOLDER);
@@ -126,6 +163,37 @@ impl Proposals {
             stored,
         };
         ReceivedFile::create(&folder, name, earlier, quota)
+    }
+
+    /// Renames each file that would replace another user's upload, or an earlier one of `files`.
+    /// New names avoid those for which `is_taken` is true. Blocking.
+    pub fn assign_names(
+        &self,
+        (id, user): (&str, &str),
+        files: &mut [ReceivedFile],
+        is_taken: impl Fn(&str) -> bool,
+    ) {
+        // Saving fails too if the proposal is unreadable.
+        let record = self.read(id).ok().flatten();
+        let stored = record.map(|record| record.uploads).unwrap_or_default();
+        let mut names = Vec::from_iter(files.iter().map(|file| file.name().to_owned()));
+        for (index, file) in files.iter_mut().enumerate() {
+            let uploader = stored.get(file.name()).map(|origin| origin.user.as_str());
+            if uploader.is_some_and(|uploader| !is_same_user(uploader, user))
+                || names[..index].contains(&names[index])
+            {
+                file.rename(|name| {
+                    is_taken(name) || stored.contains_key(name) || names.iter().any(|it| it == name)
+                });
+                file.name().clone_into(&mut names[index]);
+            }
+        }
+    }
+
+    /// Returns the action of a stored, readable proposal. Blocking.
+    #[must_use]
+    pub fn action(&self, id: &str) -> Option<Action> {
+        Some(self.read(id).ok()??.summary.action)
     }
 
     /// Opens an upload and returns it with its size.
@@ -141,8 +209,18 @@ impl Proposals {
         Ok((file, upload.size_bytes))
     }
 
-    pub(super) fn lock(&self) -> MutexGuard<'_, ()> {
-        self.lock.lock().unwrap_or_else(PoisonError::into_inner)
+    pub(super) fn lock<'a>(&'a self, id: &'a str) -> Locked<'a> {
+        let waited = (self.unlocked).wait_while(lock(&self.locked), |ids| ids.contains(id));
+        (waited.unwrap_or_else(PoisonError::into_inner)).insert(id.to_owned());
+        Locked(self, id)
+    }
+
+    pub(super) fn lock_signing(&self) -> MutexGuard<'_, ()> {
+        lock(&self.signing)
+    }
+
+    pub(super) fn ids(&self) -> Result<Vec<String>, Failure> {
+        proposals::ids(&self.home)
     }
 
     pub(super) fn blobs(&self) -> &BlobStore {
@@ -160,7 +238,7 @@ impl Proposals {
         proposals::read(&self.home, id)
     }
 
-    /// Lists the readable proposals. `draft list` reports the others.
+    /// Lists the readable proposals. `status` reports the others.
     pub(super) fn summaries(&self) -> Result<Vec<Summary>, Failure> {
         let ids = proposals::ids(&self.home)?;
         let records = ids.iter().filter_map(|id| self.read(id).ok().flatten());
@@ -237,6 +315,7 @@ impl Proposals {
 
     /// Appends a record to the log and syncs it.
     pub(super) fn log(&self, record: &LogRecord) -> Result<(), Failure> {
+        let _guard = lock(&self.logging);
         let path = self.create()?.join(LOG_FILE);
         let line = serde_json::to_string(record).map_err(Failure::internal)?;
         let append = || {
@@ -251,6 +330,44 @@ impl Proposals {
         };
         append().map_err(|error| io_failure(&path, &error))?;
         sync_parent(&path)
+    }
+
+    /// Passes each line of the log to `visit`, with its record unless the line is damaged.
+    pub(super) fn visit_log(
+        &self,
+        mut visit: impl FnMut(&[u8], Option<LogRecord>) -> Result<(), Failure>,
+    ) -> Result<(), Failure> {
+        let path = self.home.join(FOLDER).join(LOG_FILE);
+        let file = match open_file(&path) {
+            Err(error) if is_absent(&path, &error) => return Ok(()),
+            file => file.map_err(|error| io_failure(&path, &error))?,
+        };
+        BufReader::new(file).split(b'\n').try_for_each(|line| {
+            let line = line.map_err(|error| io_failure(&path, &error))?;
+            visit(&line, serde_json::from_slice(&line).ok())
+        })
+    }
+
+    /// Applies `edit` to all records of the log, atomically.
+    pub(super) fn rewrite_log(&self, edit: impl Fn(&mut LogRecord)) -> Result<(), Failure> {
+        let _guard = lock(&self.logging);
+        let path = self.home.join(FOLDER).join(LOG_FILE);
+        let failed = |error: io::Error| io_failure(&path, &error);
+        let mut target = AtomicFile::create(&path, SECRET_MODE)?;
+        let mut output = BufWriter::new(target.file().ok_or(ErrorCode::Internal)?);
+        self.visit_log(|line, record| {
+            let written = match record {
+                Some(mut record) => {
+                    edit(&mut record);
+                    serde_json::to_writer(&mut output, &record).map_err(io::Error::from)
+                }
+                None => output.write_all(line),
+            };
+            written.and_then(|()| writeln!(output)).map_err(failed)
+        })?;
+        output.flush().map_err(failed)?;
+        drop(output);
+        target.commit(&path)
     }
 
     /// Returns the latest records of the log, newest first.
@@ -289,5 +406,27 @@ fn ignore_not_found(result: io::Result<()>) -> io::Result<()> {
     match result {
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
         result => result,
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use kreisnetz_blobs::Limits;
+
+    use super::*;
+
+    #[test]
+    fn lock_covers_one_proposal() {
+        let home = tempfile::tempdir().unwrap();
+        let blobs = BlobStore::open(&home.path().join("blobs"), Limits::default()).unwrap();
+        let proposals = Proposals::new(home.path(), Arc::new(blobs));
+        let (first, _second) = (proposals.lock("a"), proposals.lock("b"));
+        std::thread::scope(|scope| {
+            let waiting = scope.spawn(|| drop(proposals.lock("a")));
+            assert!(!waiting.is_finished());
+            drop(first);
+        });
+        assert_eq!(*lock(&proposals.locked), ["b".to_owned()].into());
     }
 }

@@ -102,6 +102,12 @@ impl Target {
         })
     }
 
+    /// Returns the slug of the entry that `values` was copied from.
+    pub(super) fn copied_slug(&self) -> Option<String> {
+        let entry = self.entry.as_ref().filter(|_| self.values.is_some());
+        entry.map(|entry| entry.slug().to_string())
+    }
+
     pub(super) fn title(&self, record: &Record) -> String {
         let inputs = ["title.de", "title", "product.name", "county", "table"];
         let typed = inputs.iter().find_map(|input| record.values.get(*input));

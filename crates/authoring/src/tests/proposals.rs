@@ -299,8 +299,8 @@ fn adoption_moves_through_its_stages() {
     assert!(!interest.changes[0].values_after.contains_key("version"));
     assert_eq!(user.version_in_use().unwrap(), "1.0");
 
-    let (_, incomplete) = user.propose(&action, &[("stage", "operation")], &[]);
-    assert_eq!(errors(&incomplete), ["operating_model"]);
+    let (_, incomplete) = user.propose(&action, &[("stage", "ended")], &[]);
+    assert_eq!(errors(&incomplete), ["ended_reason"]);
     let operation = [
         ("stage", "operation"),
         ("operating_model", "saas"),
@@ -497,7 +497,7 @@ fn roles_and_four_eyes_are_enforced_and_logged() {
     let (id, preview) = office.propose(&new("asset"), GUIDE, &[("leitfaden.pdf", "%PDF")]);
     let (digest, seq) = (preview.digest.unwrap(), office.node.seq());
     let approve = |user| office.by(user, |desk| desk.approve(&id, &digest));
-    let waiting = || kreisnetz_home::proposals::waiting(office.home().root()).unwrap();
+    let waiting = || kreisnetz_home::proposals::list(office.home().root()).waiting;
     assert_fails(approve("chefin"), "not_submitted");
     assert!(!preview.may_approve && waiting().is_empty());
     office.by("anna", |desk| {
@@ -624,6 +624,90 @@ fn input_cannot_name_a_path_or_a_protected_entry() {
         &[],
     );
     assert_eq!(renamed.changes[0].reference, "uelzen/termine");
+}
+
+#[test]
+fn stale_form_keeps_the_uploads_of_others() {
+    let [office] = offices(["uelzen"]);
+    let (id, _) = office.propose(&new("asset"), GUIDE, &[("leitfaden.pdf", "%PDF")]);
+    let tabs = [(); 2].map(|()| office.by("chef", |desk| desk.load(&id)).unwrap());
+    for (user, tab) in ["anna", "bernd"].into_iter().zip(&tabs) {
+        let row = [("files[1].path", user), ("files[1].role", "documentation")];
+        let saved = office.request(user, &[(user, "")], |desk| desk.save(&typed(tab, &row)));
+        saved.unwrap();
+    }
+    office.by("bernd", |desk| {
+        let resolved = desk.save(&typed(&desk.load(&id).unwrap(), &[])).unwrap();
+        assert_eq!(resolved.values["files[2].path"], "anna");
+        assert_eq!(desk.preview(&id).unwrap().changes[0].files.len(), 3);
+        let removal = [("files[2].path", ""), ("files[2].role", "")];
+        let removed = desk.save(&typed(&resolved, &removal)).unwrap();
+        assert_eq!(removed.files.len(), 2);
+    });
+}
+
+#[test]
+fn upload_conflicts_with_a_file_published_later() {
+    let [office] = offices(["uelzen"]);
+    office.publish_guide();
+    let (id, _) = office.propose(&change("termine"), &[], &[("leitfaden.pdf", "Anna")]);
+    office.publish(&change("termine"), &[], &[("leitfaden.pdf", "Bernd")]);
+    office.by("chef", |desk| {
+        assert_eq!(desk.preview(&id).unwrap().digest, None);
+        let shown = desk.load(&id).unwrap();
+        assert_eq!(shown.conflicts[0].field, "files");
+        desk.save(&typed(&shown, &[])).unwrap();
+        assert!(desk.preview(&id).unwrap().digest.is_some());
+    });
+}
+
+#[test]
+fn erasure_reaches_proposals_and_the_log() {
+    let [maker, user] = offices(["uelzen", "luechow-dannenberg"]);
+    let named = [GUIDE, &[("title.de", "Termine Geheim")]].concat();
+    let (id, preview) = maker.propose(&new("asset"), &named, &[("leitfaden.pdf", "%PDF")]);
+    maker.by("chef", |desk| {
+        desk.submit(&id).unwrap();
+        desk.send_back(&id, "Geheim?").unwrap();
+        desk.approve(&id, &preview.digest.unwrap()).unwrap();
+    });
+    // The slug of an erased entry stays public, so only the capitalised word must vanish.
+    let slug = || "termine-geheim".to_owned();
+    maker.publish_guide();
+    maker.send_to(&user);
+    let reference = format!("uelzen/{}", slug());
+    let adopt = Action::Use { reference };
+    user.publish(&adopt, &[("stage", "interest")], &[]);
+    let (adoption, _) = user.propose(&adopt, &[("effort_days", "3")], &[]);
+    let (copy, _) = maker.propose(&change(&slug()), &[], &[("leitfaden.pdf", "Neu")]);
+    let (recall, _) = maker.propose(&Action::Recall { slug: slug() }, &[], &[]);
+    let (unrelated, _) = maker.propose(&change("termine"), &[("version", "2")], &[]);
+    let withdraw = |slug, reason| {
+        maker.publish(&Action::Withdraw { slug }, &[("reason", reason)], &[]);
+    };
+    withdraw("termine".to_owned(), "mistake");
+    withdraw(slug(), "personal-data");
+    maker.send_to(&user);
+
+    for office in [&maker, &user] {
+        let has_text = || {
+            let files = fs::read_dir(office.home().root().join("proposals")).unwrap();
+            let mut texts = files.filter_map(|it| fs::read_to_string(it.unwrap().path()).ok());
+            texts.any(|text| text.contains("Geheim"))
+        };
+        assert!(has_text());
+        let view = QueryView::from_node(&office.node.store_view, clock().now());
+        let now = office.node.authoring.sources.now();
+        office.proposals.erase(&view, now).unwrap();
+        assert!(!has_text());
+    }
+    assert!(!maker.home().root().join("proposals").join(copy).exists());
+    for (office, id) in [(&maker, recall), (&maker, unrelated), (&user, adoption)] {
+        office.by("chef", |desk| desk.load(&id)).unwrap();
+    }
+    let log = maker.by("chef", |desk| desk.log()).unwrap();
+    assert_eq!((log.len(), log[0].event), (7, LogEvent::Erased));
+    assert_eq!(log[3].proposal.title, "Termine");
 }
 
 #[test]

@@ -440,15 +440,15 @@ fn health(response: &ApiResponse<StatusData>, screen: &Screen) -> String {
             .text("status-fine", &args!["count" => response.data.checks.len()]);
         return format!("  {}{message}\n", screen.mark(Mark::Success));
     }
-    failing
+    let failed = (response.data.checks.iter()).filter(|check| check.level != Level::Ok);
+    let commands = failed.map(|check| format!("kreisnetz help {}", check.id));
+    let commands = args!["commands" => Vec::from_iter(commands).join(", ")];
+    let explained = screen.language.text("status-explained", &commands);
+    failing + &hanging(screen, "  ", 4, &explained, None)
 }
 
 pub(super) fn check_line(check: &Check, screen: &Screen) -> String {
-    let message = format!(
-        "{}: {}",
-        terminal::line(&check.id),
-        terminal::line(&check.message)
-    );
+    let message = terminal::line(&check.message);
     let hint = check.hint.as_deref().map(terminal::line);
     let (prefix, indent) = if screen.layout() == Layout::Accessible {
         (mark(check, screen), 0)

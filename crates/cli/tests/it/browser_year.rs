@@ -44,6 +44,8 @@ fn counties_work_a_year_in_chromium() {
         node.start();
     }
     town.nodes.iter().for_each(Node::wait_ready);
+    // The form for the profile needs a published one.
+    town.nodes[1].publish();
     let ports = [free_port(), free_port()];
     let _nginx = start_nginx(town.folder(), &town.nodes, ports);
 

@@ -40,7 +40,7 @@ fn output_is_usable_from_any_folder() {
     std::fs::write(uelzen.home.join("run/service"), "").unwrap();
     let quiet = uelzen.run(&["status", "--quiet"]);
     assert!(
-        quiet.stdout.contains("stopped") && !quiet.stdout.contains("Catalog"),
+        quiet.stdout.contains("is not running") && !quiet.stdout.contains("Catalog"),
         "--quiet prints only problems: {quiet:?}"
     );
     uelzen

@@ -24,7 +24,8 @@ fn accepts_localised_labels_dates_and_amounts() {
             .stdout
             .contains("uelzen/raeume")
     });
-    let output = run("nachnutzen uelzen/raeume --stage Betrieb --yes --lang de");
+    let output =
+        run("nachnutzen uelzen/raeume --stage Betrieb --operating-model Keller --yes --lang de");
     assert!(output.stderr.contains("Eigenbetrieb"), "{output:?}");
     run("nachnutzen uelzen/raeume --stage Betrieb --operating-model Eigenbetrieb --cost-year 3.500,00 --yes").ok();
     assert!(

@@ -65,7 +65,7 @@ const EXAMPLES: [Example; 13] = [
             ("version", r#""1.0.0""#),
             ("files", r#"[{ path = "heft.md", role = "main" }]"#),
         ],
-        label: ["Baustein", "asset"],
+        label: ["Lösung", "asset"],
         search_term: "Querformat",
     },
     Example {

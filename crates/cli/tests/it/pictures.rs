@@ -6,6 +6,7 @@ use std::net::TcpStream;
 use std::process::Command;
 
 use crate::assets::DRAFT;
+use crate::systemd::failed_check;
 use crate::town::{Node, Town, free_port, wait_for};
 
 const ENTRY: &str = "/entries/uelzen/kuubu";
@@ -137,7 +138,15 @@ fn pictures_are_reencoded_and_follow_their_entry() {
         &["recall", "kuubu", "--reason", "Sicherheitslücke."],
     );
     wait_gone("the recall");
+    let is_reported = || failed_check(reader, "pictures").is_some();
+    assert!(!is_reported(), "invalid pictures are not our failure");
+    let obstacle = reader.home.join("blobs/pictures");
+    fs::remove_dir(&obstacle).unwrap();
+    fs::write(&obstacle, "").unwrap();
     run(uelzen, &["recall", "kuubu", "--all-clear", "Fehlalarm."]);
+    wait_for("the failed check", is_reported);
+    fs::remove_file(&obstacle).unwrap();
+    wait_for("the recovery", || !is_reported());
     wait_back("the all-clear");
     run(reader, &["trust", "uelzen", "--block"]);
     wait_gone("the block");

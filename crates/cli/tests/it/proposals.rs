@@ -247,8 +247,40 @@ fn proposal_survives_attacks_and_a_restart() {
     assert_eq!(county.publish()["data"]["changes"], serde_json::json!([]));
     assert!(!county.log().contains("müller"));
 
+    uploads_are_kept_apart(county);
     town.nodes[0].stop();
     owner_publishes_without_a_node(&town.nodes[0], &town.nodes[1]);
+
+    let county = &town.nodes[0];
+    county.withdraw("termine", "personal-data");
+    let log = fs::read_to_string(county.home.join("proposals/log.jsonl")).unwrap();
+    assert!(!log.lines().next().unwrap().contains("Termine"), "{log}");
+}
+
+fn uploads_are_kept_apart(county: &Node) {
+    let proposal = "/edit/proposals/00000000000000aa";
+    let upload = |user, files: &[(&str, &str)], status| {
+        let form = (files.iter()).fold(Form::guide(), |form, (name, content)| {
+            form.with_file(name, content)
+        });
+        let path = format!("{proposal}/form");
+        expect(county, user, &path, Some(&form), status)
+    };
+    let page = upload(EDITOR, &[("a.pdf", "first"), ("a.pdf", "second")], 422);
+    assert!(page.contains("a-2.pdf"));
+    upload(APPROVER, &[("a.pdf", "third")], 422);
+    upload(EDITOR, &[("a-2.pdf", "corrected")], 303);
+    // A JPEG file that cannot be re-encoded would keep its Exif data.
+    upload(EDITOR, &[("photo.jpg", "Exif")], 422);
+    for (name, status, content) in [
+        ("a.pdf", 200, "first"),
+        ("a-2.pdf", 200, "corrected"),
+        ("a-3.pdf", 200, "third"),
+        ("photo.jpg", 404, ""),
+    ] {
+        let path = format!("{proposal}/files/{name}");
+        assert!(expect(county, EDITOR, &path, None, status).ends_with(content));
+    }
 }
 
 fn owner_publishes_without_a_node(county: &Node, neighbour: &Node) {

@@ -120,7 +120,7 @@ fn every_field_and_metric_changes() {
     let proposals = node.home.join("proposals");
     fs::create_dir(&proposals).unwrap();
     let submitted = r#"{"summary": {"kind": "service", "title": "Rufbus", "editors": ["anna"],
-        "state": "submitted", "changed": "2026-11-23T13:00:00Z"}}"#;
+        "state": "submitted", "changed": "2026-11-23T13:00:00Z"}, "values": {}}"#;
     fs::write(proposals.join("0123456789abcdef.json"), submitted).unwrap();
 
     let mut elsewhere = Town::unfounded(1);

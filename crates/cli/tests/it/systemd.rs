@@ -49,7 +49,7 @@ impl Systemd {
     }
 }
 
-fn failed_check(node: &Node, id: &str) -> Option<Value> {
+pub(crate) fn failed_check(node: &Node, id: &str) -> Option<Value> {
     let status = node.run(&["status", "--json"]).json();
     let mut checks = status["data"]["checks"].as_array().unwrap().iter();
     checks

@@ -5,8 +5,7 @@
 //! title would quote the adopted entry, and the quote would remain after that entry is erased.
 //! Readers derive a title for display.
 //!
-//! The use of a product needs no start date and no operating model, because inventories rarely
-//! record them.
+//! The use of a product needs no start date, because inventories rarely record one.
 
 use super::check::Check;
 use super::envelope::COSTS_8;
@@ -16,9 +15,6 @@ use super::{
 };
 use crate::lifecycle;
 use crate::vocabulary::{CONNECTION, ENDED_REASON, OPERATING_MODEL, PROCUREMENT, STAGE};
-
-/// Stages in which the adoption of an entry requires an operating model.
-const AGREED_STAGES: &[&str] = &["agreed", "rollout", "operation"];
 
 pub(super) const ADOPTION: Schema = Schema {
     name: "adoption",
@@ -193,7 +189,6 @@ fn rules(check: &mut Check<'_>) {
     check_date_order(check, stage);
     if check.body().get("about").is_some() {
         check_stage_date(check, stage);
-        check_operating_model(check, stage);
     }
 }
 
@@ -275,22 +270,6 @@ fn check_date_order(check: &mut Check<'_>, stage: &str) {
                 ("before", "operation".to_owned()),
                 ("after", "confirmed_on".to_owned()),
             ],
-        );
-    }
-}
-
-/// Requires the operating model from the `agreed` stage on, and also after such an adoption ended.
-fn check_operating_model(check: &mut Check<'_>, stage: &str) {
-    let was_agreed = check
-        .body()
-        .map("dates")
-        .is_some_and(|dates| AGREED_STAGES.iter().any(|stage| dates.get(stage).is_some()));
-    let is_required = AGREED_STAGES.contains(&stage) || stage == "ended" && was_agreed;
-    if is_required && check.body().get("operating_model").is_none() {
-        check.report_at(
-            Path::from_key("operating_model"),
-            slug::MISSING_WHEN,
-            [("when", "stage".to_owned()), ("value", stage.to_owned())],
         );
     }
 }

@@ -1,4 +1,6 @@
 //! `asset`: software, a document or another resource that other counties can reuse.
+//!
+//! Only the facts that any clerk knows are required. Without a licence, no rights are granted.
 
 use super::check::Check;
 use super::envelope::COSTS_8;
@@ -15,10 +17,9 @@ use crate::vocabulary::{
 
 pub(super) const ASSET: Schema = Schema {
     name: "asset",
-    de: Label::new("Baustein", "Bausteine"),
+    de: Label::new("Lösung", "Lösungen"),
     en: Label::new("asset", "Assets"),
     lifecycle: Some(&lifecycle::ASSET),
-    description: Presence::Required,
     adoptable: true,
     solution: true,
     listing: Listing::Start,
@@ -36,10 +37,10 @@ pub(super) const ASSET: Schema = Schema {
         Field::required(
             "type",
             Shape::Term(&ASSET_TYPE),
-            "Art des Bausteins",
+            "Art der Lösung",
             "type of asset",
         ),
-        Field::required(
+        Field::optional(
             "licence",
             Shape::Spdx,
             "Lizenz, als SPDX-Ausdruck oder „proprietär“",
@@ -51,8 +52,7 @@ pub(super) const ASSET: Schema = Schema {
             "Rechteinhaber",
             "copyright",
         ),
-        Field::optional("version", Shape::Version, "Version", "version")
-            .with_presence(Presence::required_when("state", &["piloted", "operation"])),
+        Field::optional("version", Shape::Version, "Version", "version"),
         Field::optional("released", Shape::PastDate, "erschienen am", "released on"),
         Field::optional(
             "release_notes",
@@ -60,26 +60,26 @@ pub(super) const ASSET: Schema = Schema {
             "Neuerungen, in dieser Version",
             "release notes, for this version",
         ),
-        Field::required(
+        Field::optional(
             "operating_models",
             Shape::list(&Shape::Term(&OPERATING_MODEL), 6),
             "Betriebsmodelle",
             "operating models",
         ),
-        Field::required(
+        Field::optional(
             "privacy",
             Shape::Term(&PRIVACY),
             "Personenbezug",
             "personal data",
         ),
-        Field::required("maintenance", MAINTENANCE_TABLE, "Wartung", "maintenance"),
-        Field::required(
+        Field::optional("maintenance", MAINTENANCE_TABLE, "Wartung", "maintenance"),
+        Field::optional(
             "software",
             SOFTWARE,
             "Angaben aus publiccode.yml",
             "software details, as in publiccode.yml",
         )
-        .with_presence(Presence::exactly_when("type", &["software"])),
+        .with_presence(Presence::only_when("type", &["software"])),
         Field::optional("repository", Shape::Url, "Quelltext", "source code"),
         Field::optional(
             "files",
@@ -213,13 +213,13 @@ pub(super) const MANIFEST: Shape = Shape::Table(&[
 ]);
 
 const SOFTWARE: Shape = Shape::Table(&[
-    Field::required(
+    Field::optional(
         "platforms",
         Shape::list(&Shape::Line { max: 40 }, 10),
         "Plattformen",
         "platforms",
     ),
-    Field::required(
+    Field::optional(
         "type",
         Shape::Term(&SOFTWARE_TYPE),
         "Art der Software",
@@ -237,13 +237,13 @@ const SOFTWARE: Shape = Shape::Table(&[
         "Aufgabenbereiche",
         "sectors",
     ),
-    Field::required(
+    Field::optional(
         "languages",
         Shape::list(&Shape::Line { max: 20 }, 30),
         "Sprachen",
         "languages",
     ),
-    Field::required(
+    Field::optional(
         "localisation_ready",
         Shape::Bool,
         "weitere Sprachen möglich",
@@ -280,6 +280,7 @@ fn rules(check: &mut Check<'_>) {
     let has = |check: &Check<'_>, key: &str| check.body().get(key).is_some();
     let terms = check.body().text("licence").unwrap_or_default();
     if check.root().text("state") == Some("operation")
+        && has(check, "licence")
         && !licence::is_proprietary(terms)
         && !has(check, "files")
         && !has(check, "repository")

@@ -73,6 +73,10 @@ pub fn envelope(schema: &Schema) -> Vec<Field> {
         Presence::Optional => 1,
         _ => 20,
     };
+    let description_min = match schema.description {
+        Presence::Optional => 1,
+        _ => 150,
+    };
     let mut fields = vec![
         Field::required(
             "v",
@@ -111,7 +115,7 @@ pub fn envelope(schema: &Schema) -> Vec<Field> {
         Field::optional(
             "description",
             Shape::LangText {
-                min: 150,
+                min: description_min,
                 max: 10_000,
             },
             "Beschreibung",

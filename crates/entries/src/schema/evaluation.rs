@@ -67,7 +67,7 @@ pub(super) const EVALUATION: Schema = Schema {
         Field::optional(
             "report",
             Shape::Ref(Targets::Only(&[Kind::Asset])),
-            "Bericht: Baustein#Datei",
+            "Bericht: Lösung#Datei",
             "report: asset#file",
         )
         .with_presence(Presence::required_when("state", &["final"])),

@@ -36,18 +36,7 @@ pub(super) const FIELD: Field = Field::optional(
 );
 
 /// Fields that are required in regular assets but optional in mirrored ones.
-pub(crate) const OPTIONAL: [&str; 10] = [
-    "summary",
-    "description",
-    "topics",
-    "state",
-    "licence",
-    "version",
-    "operating_models",
-    "privacy",
-    "maintenance",
-    "software",
-];
+pub(crate) const OPTIONAL: [&str; 4] = ["summary", "topics", "state", "maintenance"];
 
 pub(crate) fn is_mirrored(root: &TreeMap) -> bool {
     root.map("body").is_some_and(|body| body.map(KEY).is_some())

@@ -88,7 +88,7 @@ pub(super) const PARTICIPATION: Schema = Schema {
         Field::optional(
             "report",
             Shape::Ref(Targets::Only(&[Kind::Asset])),
-            "Bericht: Baustein#Datei",
+            "Bericht: Lösung#Datei",
             "report: asset#file",
         ),
     ],

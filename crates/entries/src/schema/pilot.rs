@@ -81,7 +81,7 @@ pub(super) const PILOT: Schema = Schema {
         Field::optional(
             "report",
             Shape::Ref(Targets::Only(&[Kind::Asset])),
-            "Bericht: Baustein#Datei",
+            "Bericht: Lösung#Datei",
             "report: asset#file",
         ),
     ],

@@ -50,7 +50,7 @@ pub(super) const SERVICE: Schema = Schema {
         Field::optional(
             "uses",
             Shape::list(&Shape::Ref(Targets::Only(&[Kind::Asset])), 12),
-            "verwendete Bausteine",
+            "verwendete Lösungen",
             "assets used",
         ),
         Field::optional(

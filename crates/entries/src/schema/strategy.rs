@@ -37,7 +37,7 @@ pub(super) const STRATEGY: Schema = Schema {
         Field::optional(
             "document",
             Shape::Ref(Targets::Only(&[Kind::Asset])),
-            "Dokument: Baustein#Datei",
+            "Dokument: Lösung#Datei",
             "document: asset#file",
         )
         .with_presence(Presence::required_when("state", APPROVED)),

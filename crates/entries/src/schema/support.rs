@@ -26,7 +26,7 @@ const ABOUT: Field = Field::optional(
 );
 const FORMS: Field = Field::required(
     "forms",
-    Shape::list(&Shape::Term(&SUPPORT_FORM), 6),
+    Shape::list(&Shape::Term(&SUPPORT_FORM), 7),
     "Art der Hilfe",
     "forms",
 );

@@ -424,12 +424,15 @@ pub const ENDED_REASON: Vocabulary = Vocabulary {
         term("replaced", "ersetzt", "replaced"),
         term("programme-ended", "Förderende", "funding ended"),
         term("legal", "rechtlich", "legal"),
+        term("recall", "Rückruf", "recall"),
+        term("other", "Sonstiges", "other"),
     ],
 };
 
 pub const SUPPORT_FORM: Vocabulary = Vocabulary {
     name: "support-form",
     terms: &[
+        term("solution", "fertige Lösung", "ready-made solution"),
         term("mentoring", "Begleitung", "mentoring"),
         term("shadowing", "Hospitation", "job shadowing"),
         term("advice", "Beratung", "advice"),

@@ -315,12 +315,12 @@ fn enforces_the_description_limit() {
 
 #[test]
 fn rejects_short_text() {
-    let author = county("uelzen");
+    let author = county("bernkastel-wittlich");
     for (key, n) in [("summary", 20), ("description", 150)] {
-        let with = |n: usize| edit(ASSET, key, Some(&format!("\"{}\"", "ä".repeat(n))));
-        assert_eq!(author.problems("kuubu", &with(n)), []);
+        let with = |n: usize| edit(SERVICE, key, Some(&format!("\"{}\"", "ä".repeat(n))));
+        assert_eq!(author.problems("landraeume", &with(n)), []);
         author.assert_problem(
-            "kuubu",
+            "landraeume",
             &with(n - 1),
             "text_too_short",
             &format!("{key}.de"),

@@ -34,7 +34,7 @@ fn reports_all_problems_with_positions() {
         (5, 17, "wrong_type", "effort_days"),
         (6, 23, "unknown_value_nearest", "topics[1]"),
         (1, 1, "missing", "title"),
-        (1, 1, "missing", "privacy"),
+        (1, 1, "missing", "type"),
     ] {
         assert!(found.contains(&expected), "{expected:?} in {found:?}");
     }
@@ -599,11 +599,9 @@ fn enforces_cross_field_rules_for_adoptions() {
         luechow.problems(slug, &staged("alignment", "{ alignment = 2026-04-02 }")),
         []
     );
-    luechow.assert_problem(
-        slug,
-        &staged("agreed", "{ agreed = 2026-04-02 }"),
-        "missing_when",
-        "operating_model",
+    assert_eq!(
+        luechow.problems(slug, &staged("agreed", "{ agreed = 2026-04-02 }")),
+        []
     );
     let ended = |dates: &str| {
         add(
@@ -617,12 +615,6 @@ fn enforces_cross_field_rules_for_adoptions() {
             &ended("{ interest = 2026-04-02, ended = 2026-05-01 }")
         ),
         []
-    );
-    luechow.assert_problem(
-        slug,
-        &ended("{ agreed = 2026-04-02, ended = 2026-05-01 }"),
-        "missing_when",
-        "operating_model",
     );
     luechow.assert_problem(
         slug,

@@ -246,27 +246,13 @@ fn examples() -> [(&'static str, &'static str, Author, &'static [&'static str]);
             "kuubu",
             ASSET,
             county("uelzen"),
-            &[
-                "kind",
-                "title",
-                "summary",
-                "description",
-                "topics",
-                "type",
-                "state",
-                "licence",
-                "version",
-                "operating_models",
-                "privacy",
-                "maintenance",
-                "software",
-            ],
+            &["kind", "title", "summary", "topics", "type", "state"],
         ),
         (
             "nachnutzung-kuubu",
             ADOPTION,
             county("luechow-dannenberg"),
-            &["kind", "stage", "dates", "confirmed_on", "operating_model"],
+            &["kind", "stage", "dates", "confirmed_on"],
         ),
         (
             "rueckmeldung-kuubu",
@@ -503,7 +489,7 @@ fn reports_missing_nested_field() {
                 .trim();
             for pair in inner.split(", ").filter(|pair| pair.contains(" = ")) {
                 let name = pair.split(" = ").next().unwrap();
-                let optional = OPTIONAL_NESTED_KEYS.contains(&name);
+                let optional = key == "software" || OPTIONAL_NESTED_KEYS.contains(&name);
                 let shorter = edit(
                     toml,
                     key,

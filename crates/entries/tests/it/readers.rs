@@ -85,8 +85,8 @@ fn reports_violated_rules() {
         drop(body(root).insert("adopter", Tree::from("x")))
     });
     assert_eq!(reasons(&inside), [("unknown_key", "adopter".to_owned())]);
-    let missing = forged(&all[3], |root| drop(body(root).remove("privacy")));
-    assert_eq!(reasons(&missing), [("missing", "privacy".to_owned())]);
+    let missing = forged(&all[3], |root| drop(root.remove("summary")));
+    assert_eq!(reasons(&missing), [("missing", "summary".to_owned())]);
     let bidi = forged(&all[3], |root| {
         root.insert(
             "title",

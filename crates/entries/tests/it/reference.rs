@@ -23,7 +23,7 @@ In a draft (TOML), all fields are at the top level. In the signed bytes, the kin
 table such as `{ de = \"…\", en = \"…\" }`; a plain string is German. Fields marked *publish* are set by the program and must not appear in a draft.
 An asset with `mirror` needs only a title, a type and a repository, and may use more languages; see [founding.md](founding.md#filling-a-new-network).
 
-Drafts also accept quoted values in the form that the program displays: labels such as `Baustein` or `Betrieb`, dates such as `01.03.2026`, amounts such as
+Drafts also accept quoted values in the form that the program displays: labels such as `Lösung` or `Betrieb`, dates such as `01.03.2026`, amounts such as
 `3.500,00`, `ja` and `nein`, and the names of Länder. This does not change the signed bytes.
 ";
 

@@ -53,7 +53,7 @@ pub(super) fn add(graph: &mut Graph, catalog: &Catalog<'_>, profile: Profile) {
         &format!("kreisnetz-Katalog {}", catalog.name),
         "de",
     );
-    let description = "Signierter Katalog der digitalen Dienste und nachnutzbaren Bausteine.";
+    let description = "Signierter Katalog der digitalen Dienste und nachnutzbaren Lösungen.";
     graph.lang_text(&iri, dct::DESCRIPTION, description, "de");
     graph.link(&iri, dct::PUBLISHER, &names::agent(catalog));
     if let Some(german) = agent::language(graph, "de") {

@@ -21,6 +21,8 @@ use super::{categories, formats};
 const VERSION: &str = "0.5";
 /// Maximum length of the `usedBy` list.
 const USED_BY_MAX: usize = 100;
+/// Minimum length of `longDescription`.
+const DESCRIPTION_CHARS_MIN: usize = 150;
 
 /// Export data that is not part of the entry: its publisher, users and contractor.
 #[derive(Clone, Copy, Debug)]
@@ -60,6 +62,12 @@ pub enum ExportError {
     /// None of the listed languages is a valid language tag.
     #[error("entry has no valid language tag")]
     NoLanguage,
+    /// No language has both a summary and a description of the required length.
+    #[error("entry has no description of at least {DESCRIPTION_CHARS_MIN} characters")]
+    NoDescription,
+    /// The entry lacks this field, which the standard requires.
+    #[error("entry has no {0}")]
+    Missing(&'static str),
 }
 
 /// Serializes an entry as publiccode.yml.
@@ -182,7 +190,10 @@ struct Localisation<'a> {
 
 fn file<'a>(entry: &'a Entry, context: &ExportContext<'a>) -> Result<File<'a>, ExportError> {
     let asset = entry.asset().ok_or(ExportError::NotSoftware)?;
-    let software = asset.software().ok_or(ExportError::NotSoftware)?;
+    if asset.asset_type() != Some("software") {
+        return Err(ExportError::NotSoftware);
+    }
+    let software = asset.software().ok_or(ExportError::Missing("software"))?;
     let (_, name) = entry
         .title()
         .and_then(|title| title.best("de"))
@@ -200,6 +211,14 @@ fn file<'a>(entry: &'a Entry, context: &ExportContext<'a>) -> Result<File<'a>, E
     if languages.is_empty() {
         return Err(ExportError::NoLanguage);
     }
+    let platforms: Vec<&str> = software.texts("platforms").collect();
+    if platforms.is_empty() {
+        return Err(ExportError::Missing("software.platforms"));
+    }
+    let description = descriptions(entry, name);
+    if description.is_empty() {
+        return Err(ExportError::NoDescription);
+    }
     let stated = software.texts("scopes").filter_map(publiccode::scope);
     let mut scope: Vec<&'static str> = stated.map(|known| known.term.value).collect();
     if scope.is_empty() {
@@ -214,7 +233,7 @@ fn file<'a>(entry: &'a Entry, context: &ExportContext<'a>) -> Result<File<'a>, E
         software_version: asset.version(),
         release_date: asset.released().map(|date| date.to_string()),
         logo: files_with_role(entry, "logo", formats::LOGO_EXTENSIONS).next(),
-        platforms: software.texts("platforms").collect(),
+        platforms,
         categories: software
             .texts("categories")
             .filter_map(categories::category)
@@ -231,11 +250,13 @@ fn file<'a>(entry: &'a Entry, context: &ExportContext<'a>) -> Result<File<'a>, E
             .collect(),
         roadmap: link("roadmap"),
         development_status: status(entry.state()),
-        software_type: software.text("type").ok_or(ExportError::NotSoftware)?,
+        software_type: software
+            .text("type")
+            .ok_or(ExportError::Missing("software.type"))?,
         intended_audience: (!scope.is_empty()).then_some(Audience { scope }),
-        description: descriptions(entry, name),
+        description,
         legal: Legal {
-            license: licence::to_spdx(asset.licence().unwrap_or_default()),
+            license: licence::to_spdx(asset.licence().ok_or(ExportError::Missing("licence"))?),
             main_copyright_owner: asset.copyright(),
         },
         maintenance: maintenance(entry, context)?,
@@ -243,7 +264,7 @@ fn file<'a>(entry: &'a Entry, context: &ExportContext<'a>) -> Result<File<'a>, E
             localisation_ready: software
                 .get("localisation_ready")
                 .and_then(|ready| ready.as_bool())
-                .unwrap_or_default(),
+                .ok_or(ExportError::Missing("software.localisation_ready"))?,
             available_languages: languages,
         },
     })
@@ -323,6 +344,7 @@ fn descriptions<'a>(entry: &'a Entry, name: &'a str) -> BTreeMap<&'a str, Descri
     };
     let languages = description.into_iter().flat_map(|texts| texts.iter());
     languages
+        .filter(|(_, long)| long.chars().count() >= DESCRIPTION_CHARS_MIN)
         .filter_map(|(language, long)| Some(section(language, summary?.get(language)?, long)))
         .collect()
 }
@@ -332,7 +354,9 @@ fn maintenance<'a>(
     context: &ExportContext<'a>,
 ) -> Result<Maintenance<'a>, ExportError> {
     let asset = entry.asset().ok_or(ExportError::NotSoftware)?;
-    let (form, until) = asset.maintenance().ok_or(ExportError::NotSoftware)?;
+    let (form, until) = asset
+        .maintenance()
+        .ok_or(ExportError::Missing("maintenance"))?;
     let office = || {
         let contact = entry
             .contact()

@@ -345,7 +345,11 @@ fn row(language: Language, name: &str, solution: &ShowData) -> Vec<TableCell> {
             note: join_nonempty(
                 [
                     Some(line(&origin(language, entry))),
-                    (entry.licence.as_ref()).map(|it| labels::licence(language, it.as_untrusted())),
+                    (entry.licence.as_ref())
+                        .map(|it| labels::licence(language, it.as_untrusted()))
+                        .or_else(|| {
+                            (entry.kind == "asset").then(|| language.say("licence-unstated"))
+                        }),
                 ],
                 ", ",
             ),

@@ -13,8 +13,8 @@ use kreisnetz_api::{
 /// Maximum number of sources named in one remark.
 const NAMES_MAX: usize = 5;
 
-/// Formats an amount, such as "27 500 €" or "mindestens 25 500 €". For two sources this is a range
-/// such as "23 500–36 000 €", and for more it is their median.
+/// Formats an amount, such as "27.500 €" or "mindestens 25.500 €". For two sources this is a range
+/// such as "23.500–36.000 €", and for more it is their median.
 pub fn money(language: Language, range: impl Into<CostRange>) -> String {
     let range = range.into();
     let amount = match range.median() {
@@ -46,7 +46,7 @@ fn origin(language: Language, range: CostRange) -> Option<String> {
     }
 }
 
-/// Describes the spread around a median, such as "3 900–7 200 € ohne 1 Ausreißer".
+/// Describes the spread around a median, such as "3.900–7.200 € ohne 1 Ausreißer".
 fn spread(language: Language, range: CostRange) -> Option<String> {
     range.median()?;
     let is_span = range.min_cents != range.max_cents;
@@ -102,7 +102,7 @@ fn missing_parts(language: Language, range: CostRange) -> String {
     }
 }
 
-/// Formats an amount with its reliability, such as "27 500 € (zum Teil geschätzt)".
+/// Formats an amount with its reliability, such as "27.500 € (zum Teil geschätzt)".
 pub fn with_reliability(language: Language, range: impl Into<CostRange>) -> String {
     phrase(language, "cost-plain", range.into())
 }
@@ -158,7 +158,7 @@ pub fn bare_range(language: Language, range: ReportedRange) -> String {
     join_nonempty([min, Some(integer(language, range.max))], "–")
 }
 
-/// Formats the yearly cost for a list, such as "3 900–5 100 € im Jahr". Falls back to the unit
+/// Formats the yearly cost for a list, such as "3.900–5.100 € im Jahr". Falls back to the unit
 /// prices, then to the one-off cost. Empty if the costs are unknown.
 #[must_use]
 pub fn brief(language: Language, costs: &CostSummary) -> String {
@@ -231,7 +231,7 @@ pub fn figure(language: Language, basis: &str, value: u64) -> String {
     }
 }
 
-/// Groups pairs of name and figure by name, such as "Lörrach (7 200 € im Jahr, 900 € einmalig)".
+/// Groups pairs of name and figure by name, such as "Lörrach (7.200 € im Jahr, 900 € einmalig)".
 pub fn by_source(
     language: Language,
     figures: impl IntoIterator<Item = (String, String)>,

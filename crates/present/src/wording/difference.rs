@@ -1,7 +1,7 @@
 //! Formats a changed field using its schema. For example, `costs[0].eur` is shown as a label and an
 //! amount in euros.
 
-use kreisnetz_api::i18n::Language;
+use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_api::{Difference, terminal};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::{self, Shape};
@@ -39,10 +39,21 @@ pub fn change_text(kind: &str, change: &Difference, language: Language) -> Optio
         }
         _ => fields::value(language, "", &shape, &value),
     };
-    let texts = (change.values(&shape)).map(|value| value.map_or_else(|| "–".to_owned(), text));
-    let [before, after] = elide_common(texts);
+    let described = match change.values(&shape).map(|value| value.map(text)) {
+        [Some(before), Some(after)] => {
+            let [before, after] = elide_common([before, after]);
+            format!("{label}: {before} → {after}")
+        }
+        [None, Some(added)] => {
+            language.text("change-added", &args!["label" => label, "value" => added])
+        }
+        [removed, None] => {
+            let values = args!["label" => label, "value" => removed?];
+            language.text("change-removed", &values)
+        }
+    };
     // The path is as untrusted as the values.
-    Some(terminal::line(&format!("{label}: {before} → {after}")))
+    Some(terminal::line(&described))
 }
 
 /// Returns the label and type of a field path such as `costs[0].eur`.
@@ -69,7 +80,9 @@ fn resolve(language: Language, kind: &str, path: &str) -> Option<(String, Shape)
                 (format!(", {}", fields::name(field, language)), field.shape)
             }
             Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. } => {
-                (format!(" ({step})"), TEXT)
+                let name = language.text("language-name", &args!["tag" => step]);
+                let suffix = (step != language.tag()).then(|| format!(" ({name})"));
+                (suffix.unwrap_or_default(), TEXT)
             }
             Shape::DateOf(vocabulary) => (term(vocabulary), Shape::PastDate),
             Shape::ScoreOf(vocabulary) => (term(vocabulary), TEXT),
@@ -149,7 +162,7 @@ mod tests {
                 Some(&text("neu"))
             )
             .as_deref(),
-            Some("Beschreibung (de): … c d e f g alt h i j k l … → … c d e f g neu h i j k l …")
+            Some("Beschreibung: … c d e f g alt h i j k l … → … c d e f g neu h i j k l …")
         );
     }
 
@@ -160,13 +173,13 @@ mod tests {
                 "costs[0].eur",
                 "480000",
                 "520000",
-                ": 4\u{a0}800\u{a0}€ → 5\u{a0}200\u{a0}€",
+                ": 4.800\u{a0}€ → 5.200\u{a0}€",
             ),
             (
                 "costs.per-year",
                 "480000",
                 "520000",
-                ", je Jahr: 4\u{a0}800\u{a0}€ → 5\u{a0}200\u{a0}€",
+                ", je Jahr: 4.800\u{a0}€ → 5.200\u{a0}€",
             ),
             ("costs[0].year", "2025", "2026", ": 2025 → 2026"),
             (
@@ -181,12 +194,7 @@ mod tests {
                 "community",
                 ": Gemeinschaft und Ehrenamt, Mobilität und Verkehr → Gemeinschaft und Ehrenamt",
             ),
-            (
-                "title.de",
-                "kuubu",
-                "kuubu 2",
-                "Titel (de): kuubu → kuubu 2",
-            ),
+            ("title.de", "kuubu", "kuubu 2", "Titel: kuubu → kuubu 2"),
         ];
         for (field, before, after, expected) in cases {
             let text = describe("asset", field, Some(before), Some(after)).unwrap_or_default();
@@ -206,15 +214,15 @@ mod tests {
         );
         assert_eq!(
             describe("asset", "moon[0].phase", None, Some("full")).as_deref(),
-            Some("moon[0].phase: – → full")
+            Some("moon[0].phase ergänzt: full")
         );
         assert_eq!(
             describe("horoscope", "sign", Some("a\u{1b}b"), None).as_deref(),
-            Some("sign: ab → –")
+            Some("sign entfernt: ab")
         );
         assert_eq!(
             describe("asset", "title.d\u{1b}e", None, Some("kuubu")).as_deref(),
-            Some("Titel (de): – → kuubu")
+            Some("Titel (Deutsch) ergänzt: kuubu")
         );
     }
 }

@@ -8,7 +8,7 @@ use super::{Fact, adopters, costs, fields, findings, labels, related, solution, 
 use kreisnetz_api::i18n::{Language, args, size, utc_day};
 use kreisnetz_api::{AdoptionCounts, Freshness, ShowData, terminal};
 
-/// Returns the byline, such as "Baustein (Software) von Uelzen, in Betrieb, Stand 18.12.2026".
+/// Returns the byline, such as "Lösung (Software) von Uelzen, in Betrieb, Stand 18.12.2026".
 #[must_use]
 pub fn byline(language: Language, data: &ShowData) -> String {
     let entry = &data.entry;

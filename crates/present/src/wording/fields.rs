@@ -394,7 +394,7 @@ mod tests {
                 "terms",
                 json!({ "max_eur": 500_000, "max_months": 1 })
             ),
-            "Förderung: bis zu 5 000 €, für höchstens 1 Monat"
+            "Förderung: bis zu 5.000 €, für höchstens 1 Monat"
         );
     }
 

@@ -1,6 +1,6 @@
 //! Text for notices about the support and succession of adopted entries.
 
-use super::text::line;
+use super::text::{entry_name, line};
 use super::{adopters, labels};
 use kreisnetz_api::i18n::{Language, args, day};
 use kreisnetz_api::{
@@ -50,7 +50,7 @@ pub fn text(language: Language, item: &InboxItem) -> Option<String> {
     let values = args![
         "name" => name.unwrap_or_default(),
         "ref" => &item.reference,
-        "former" => reason,
+        "entry" => entry_name(language, item.title.as_ref(), &item.reference),
         "source" => reason,
         "day" => reason.parse::<Day>().map(|date| day(language, date)).unwrap_or_default(),
     ];

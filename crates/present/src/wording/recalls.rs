@@ -3,7 +3,7 @@
 use kreisnetz_api::i18n::{Language, args, day};
 use kreisnetz_api::{AdopterItem, Freshness, InboxItem, InboxKind, RecallInfo, ShowData};
 
-use super::text::{join_nonempty, line, quoted};
+use super::text::{entry_name, join_nonempty, line, quoted};
 
 /// The schema's limit, so that a reason is never shortened.
 const REASON_CHARS_MAX: usize = 500;
@@ -12,13 +12,14 @@ const NOTES_CHARS_MAX: usize = 400;
 /// Returns one sentence per recall of an entry, and whether that recall is verified and in force.
 pub fn of_entry(language: Language, data: &ShowData) -> impl Iterator<Item = (String, bool)> {
     data.recalls.iter().map(move |recall| {
+        let entry = entry_name(language, recall.title.as_ref(), &recall.reference);
         if recall.unverified {
-            return (describe(language, "recall-hint", recall), false);
+            return (describe(language, "recall-hint", recall, &entry), false);
         }
         let is_in_force = recall.all_clear.is_none();
         let software = (is_in_force && recall.reference != data.entry.reference)
-            .then(|| language.text("recall-of-software", &args!["ref" => &recall.reference]));
-        let text = join_nonempty([software, Some(sentence(language, recall))], " ");
+            .then(|| language.text("recall-of-software", &args!["entry" => &entry]));
+        let text = join_nonempty([software, Some(sentence(language, recall, &entry))], " ");
         (text, is_in_force)
     })
 }
@@ -53,39 +54,44 @@ pub fn of_adopter(language: Language, item: &AdopterItem) -> Option<String> {
 #[must_use]
 pub fn message(language: Language, item: &InboxItem) -> Option<String> {
     let version = item.version_before.as_ref().map(line).unwrap_or_default();
-    let values = args!["ref" => &item.reference, "version" => &version];
+    let entry = entry_name(language, item.title.as_ref(), &item.reference);
+    let values = args!["entry" => &entry, "version" => &version];
     if item.what == InboxKind::FilesChanged {
         return Some(language.text("notice-files_changed", &values));
     }
     let recall = item.recall.as_ref()?;
     let key = match item.what {
-        InboxKind::RecallClaimed => return Some(describe(language, "recall-claimed", recall)),
+        InboxKind::RecallClaimed => {
+            return Some(describe(language, "recall-claimed", recall, &entry));
+        }
         InboxKind::RecallOther => Some("recall-other"),
         _ if recall.versions.is_empty() || recall.all_clear.is_some() => None,
         _ if version.is_empty() => Some("recall-unknown"),
         _ => Some("recall-affected"),
     };
     let ours = key.map(|key| language.text(key, &values));
-    Some(join_nonempty([Some(sentence(language, recall)), ours], " "))
+    let sentence = sentence(language, recall, &entry);
+    Some(join_nonempty([Some(sentence), ours], " "))
 }
 
 /// Formats the release notes of a message about a new version.
 #[must_use]
 pub fn release_notes(language: Language, item: &InboxItem) -> Option<String> {
     let values = args![
-        "ref" => &item.reference,
+        "entry" => entry_name(language, item.title.as_ref(), &item.reference),
+        "name" => item.publisher.as_ref().map(|it| line(&it.name)).unwrap_or_default(),
         "version" => item.version_after.as_ref().map(line).unwrap_or_default(),
         "notes" => quoted(language, item.release_notes.as_ref()?, NOTES_CHARS_MAX),
     ];
     Some(language.text("notice-release", &values))
 }
 
-fn sentence(language: Language, recall: &RecallInfo) -> String {
+fn sentence(language: Language, recall: &RecallInfo, entry: &str) -> String {
     let Some(all_clear) = &recall.all_clear else {
-        return describe(language, "recall-text", recall);
+        return describe(language, "recall-text", recall, entry);
     };
     let values = args![
-        "ref" => &recall.reference,
+        "entry" => entry,
         "versions" => versions(language, recall),
         "day" => day(language, all_clear.day),
         "text" => quoted(language, &all_clear.text, REASON_CHARS_MAX),
@@ -93,13 +99,13 @@ fn sentence(language: Language, recall: &RecallInfo) -> String {
     language.text("recall-cleared", &values)
 }
 
-fn describe(language: Language, key: &str, recall: &RecallInfo) -> String {
+fn describe(language: Language, key: &str, recall: &RecallInfo, entry: &str) -> String {
     let reason = recall.reason.as_ref().map_or_else(
         || language.say("recall-no-reason"),
         |reason| quoted(language, reason, REASON_CHARS_MAX),
     );
     let values = args![
-        "ref" => &recall.reference,
+        "entry" => entry,
         "name" => &recall.by,
         "versions" => versions(language, recall),
         "day" => day(language, recall.day),

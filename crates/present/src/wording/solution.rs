@@ -145,7 +145,7 @@ pub fn peer_group(language: Language, group: &PeerGroup) -> String {
     language.text(key, &args!["county" => &group.county, "names" => names])
 }
 
-/// Returns a line such as "Uelzen: über Dataport, 4 800 € im Jahr (abgerechnet)".
+/// Returns a line such as "Uelzen: über Dataport, 4.800 € im Jahr (abgerechnet)".
 #[must_use]
 pub fn peer_use(language: Language, peer: &PeerUse) -> String {
     let price = costs::payments(language, &peer.costs);

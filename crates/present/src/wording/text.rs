@@ -74,3 +74,13 @@ pub fn capitalize(text: &str) -> String {
         .map(|first| first.to_uppercase().chain(letters).collect())
         .unwrap_or_default()
 }
+
+/// Names an entry by its quoted title, or by its reference if the title is not available.
+#[must_use]
+pub fn entry_name(language: Language, title: Option<&UntrustedText>, reference: &str) -> String {
+    const TITLE_CHARS_MAX: usize = 100;
+    title.map_or_else(
+        || reference.to_owned(),
+        |title| quoted(language, title, TITLE_CHARS_MAX),
+    )
+}

@@ -64,7 +64,7 @@ fn cost_range_is_shown_in_all_views() {
         accessible: false,
         now,
     };
-    let both = "3\u{a0}900–5\u{a0}100\u{a0}€ im Jahr";
+    let both = "3.900–5.100\u{a0}€ im Jahr";
     let reference = "uelzen/kuubu".to_owned();
 
     let shown = catalogs
@@ -128,10 +128,7 @@ fn cost_range_is_shown_in_all_views() {
         json!([{ "min": 390_000, "max": 510_000, "counties": 2 }, null])
     );
     let text = commands::compare::render(&compared, &screen);
-    assert!(
-        text.contains("3\u{a0}900–5\u{a0}100\u{a0}€ (abgerechnet)"),
-        "{text}"
-    );
+    assert!(text.contains("3.900–5.100\u{a0}€ (abgerechnet)"), "{text}");
 }
 
 #[test]

@@ -227,8 +227,8 @@ fn summary_fits_one_screen() {
         &[
             "2 Kreise nutzen es",
             "1 Kreis hat die Nutzung beendet",
-            "3 900–7 200 € im Jahr (abgerechnet)",
-            "mindestens 20 500 € in fünf Jahren (hochgerechnet, Einmalkosten und laufende Kosten fehlen teils)",
+            "3.900–7.200 € im Jahr (abgerechnet)",
+            "mindestens 20.500 € in fünf Jahren (hochgerechnet, Einmalkosten und laufende Kosten fehlen teils)",
             "Erfahrung 1/2",
             "Grenzen: Zwei Kreise.",
             "Waldnaab (uns am ähnlichsten)",
@@ -241,7 +241,7 @@ fn summary_fits_one_screen() {
         &show::render_full(&response, &screen(Language::German)),
         &[
             "Lörrach Betrieb ab 01.01.2025, beendet am 01.01.2026, aus Kostengründen; beim kommunalen IT-Dienstleister",
-            "15 Personentage mindestens 36 000 € in fünf Jahren (hochgerechnet)",
+            "15 Personentage mindestens 36.000 € in fünf Jahren (hochgerechnet)",
         ],
     );
 }
@@ -299,11 +299,11 @@ fn comparison_fits_screen_and_shows_costs() {
     let mut screen = screen(Language::German);
     let text = compare::render(&response, &screen);
     assert!(text.lines().count() < 24, "{text}");
-    assert_contains(&text, &["Einmalig 1 000–4 000 €", "--all"]);
+    assert_contains(&text, &["Einmalig 1.000–4.000 €", "--all"]);
     screen.height = None;
     assert_contains(
         &compare::render(&response, &screen),
-        &["laut Anbieter 3 500 €"],
+        &["laut Anbieter 3.500 €"],
     );
 }
 
@@ -317,8 +317,8 @@ fn proposed_budget_names_higher_amounts() {
     assert_contains(
         &text(&world),
         &[
-            "einmalig [Betrag] und jährlich 3 900 €",
-            "gemeldet von Lörrach (7 200 € im Jahr) und Uelzen (4 800 € im Jahr); eine Reserve",
+            "einmalig [Betrag] und jährlich 3.900 €",
+            "gemeldet von Lörrach (7.200 € im Jahr) und Uelzen (4.800 € im Jahr); eine Reserve",
         ],
     );
     // With only two counties left, the publisher's figures count.
@@ -326,8 +326,8 @@ fn proposed_budget_names_higher_amounts() {
     assert_contains(
         &text(&world),
         &[
-            "einmalig 3 500 € und jährlich 3 900 €",
-            "Waldnaab (4 000 € einmalig) und Uelzen (4 800 € im Jahr)",
+            "einmalig 3.500 € und jährlich 3.900 €",
+            "Waldnaab (4.000 € einmalig) und Uelzen (4.800 € im Jahr)",
         ],
     );
 }
@@ -390,7 +390,7 @@ fn paper_lists_dropouts_open_points_and_sources() {
             &text,
             &[
                 "Landkreis Lüchow-Dannenberg",
-                "mindestens 20 500 €",
+                "mindestens 20.500 €",
                 "Grenzen: Zwei Kreise.",
                 "Lörrach, beendet am 01.01.2026, aus Kostengründen.",
                 "kuubu: Die Kosten sind nicht vollständig belegt",

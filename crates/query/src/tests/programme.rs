@@ -631,7 +631,7 @@ fn compares_programme_terms() {
     );
     assert_eq!(row("max_cents")[4], Value::Null);
     let text = kreisnetz_cli::commands::compare::render(&response, &screen(Language::German));
-    assert!(text.contains("1\u{a0}000\u{a0}000\u{a0}€"), "{text}");
+    assert!(text.contains("1.000.000\u{a0}€"), "{text}");
     assert!(text.contains("keine Angabe"), "{text}");
 }
 

@@ -354,7 +354,7 @@ fn facets_accept_labels_and_reject_unknown_values() {
     );
     assert_eq!(
         query(&[
-            "kind=Baustein",
+            "kind=Lösung",
             "topic=Gemeinschaft und Ehrenamt",
             "publisher=Kreis Coesfeld"
         ])
@@ -383,7 +383,7 @@ fn facets_accept_labels_and_reject_unknown_values() {
         assert!(query(&[wrong]).is_err(), "{wrong}");
     }
     let typed = SearchRequest {
-        kind: vec!["Baustein".into()],
+        kind: vec!["Lösung".into()],
         topic: vec!["Kinder".into(), " Jugend und Familie".into()],
         ..Default::default()
     };

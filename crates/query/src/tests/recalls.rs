@@ -110,7 +110,7 @@ fn recall_shows_on_services_and_in_their_paper() {
         .next()
         .unwrap();
     assert!(
-        text.contains("uelzen/kuubu") && text.contains(REASON),
+        text.contains("verwendet „kuubu: ") && text.contains(REASON),
         "{text}"
     );
 }

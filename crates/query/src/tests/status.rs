@@ -36,6 +36,7 @@ pub(super) fn running() -> RuntimeStatus {
         lost_files: Vec::new(),
         is_erasure_overdue: false,
         mail: None,
+        picture_error: None,
         space: SpaceLevel::Plenty,
         changed_settings: Some(ChangedSettings::default()),
     }

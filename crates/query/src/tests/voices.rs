@@ -88,14 +88,14 @@ fn paper_shows_median_and_names_outliers() {
     report(&mut world, COESFELD, Some(990_000), Some(70_000));
     let text = text(&paper(&world, &["uelzen/kuubu"]));
     for phrase in [
-        "4 800 € (Median aus 3 Angaben, 3 900–4 800 € ohne 1 Ausreißer, abgerechnet)",
-        "Ausreißer, nicht in der Spanne: Coesfeld (990 000 € im Jahr)",
-        "nicht eingerechnet: Coesfeld (70 000 € einmalig)",
-        "einmalig [Betrag] und jährlich 4 800 €",
+        "4.800 € (Median aus 3 Angaben, 3.900–4.800 € ohne 1 Ausreißer, abgerechnet)",
+        "Ausreißer, nicht in der Spanne: Coesfeld (990.000 € im Jahr)",
+        "nicht eingerechnet: Coesfeld (70.000 € einmalig)",
+        "einmalig [Betrag] und jährlich 4.800 €",
     ] {
         assert!(text.contains(phrase), "{phrase} in\n{text}");
     }
-    assert_eq!(text.matches("990 000").count(), 1, "{text}");
+    assert_eq!(text.matches("990.000").count(), 1, "{text}");
 }
 
 #[test]
@@ -106,15 +106,15 @@ fn five_year_total_follows_from_the_shown_figures() {
     };
     let mut world = two_honest_users();
     report(&mut world, COESFELD, Some(4_000), Some(120_000));
-    assert_eq!(total(&world), "mindestens 20 000 € (hochgerechnet)");
+    assert_eq!(total(&world), "mindestens 20.000 € (hochgerechnet)");
     // A false one-off cost does not raise the total, even if only one honest user states one.
     report(&mut world, LUECHOW, Some(3_900), Some(2_000));
     assert_eq!(
         total(&world),
-        "mindestens 22 000 € (hochgerechnet, Einmalkosten fehlen teils)"
+        "mindestens 22.000 € (hochgerechnet, Einmalkosten fehlen teils)"
     );
     report(&mut world, NEUSTADT, Some(4_800), Some(3_000));
-    assert_eq!(total(&world), "23 000 € (hochgerechnet)");
+    assert_eq!(total(&world), "23.000 € (hochgerechnet)");
 }
 
 #[test]
@@ -129,7 +129,7 @@ fn plain_amount_has_no_label_and_replaces_an_older_invoice() {
     world.publish(LUECHOW, vec![with_field(used, "costs", tree(&lines))]);
     let data = shown(&world);
     let paid = costs::payments(Language::German, &data.adopters_list[0].experience.costs);
-    assert_eq!(paid.replace('\u{a0}', " "), "7 400 € im Jahr");
+    assert_eq!(paid.replace('\u{a0}', " "), "7.400 € im Jahr");
 }
 
 #[test]
@@ -158,7 +158,7 @@ fn comparison_names_outliers() {
     let rows = comparison::rows(Language::German, &data);
     let row = rows.iter().find(|row| row.key == "outliers").unwrap();
     let texts = row.texts.join("|").replace('\u{a0}', " ");
-    assert_eq!(texts, "Coesfeld (990 000 € im Jahr)|–");
+    assert_eq!(texts, "Coesfeld (990.000 € im Jahr)|–");
 }
 
 #[test]

@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 
 use kreisnetz_api::i18n::{args, size};
 use kreisnetz_api::terminal;
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::scalar;
 use kreisnetz_entries::schema::licence::PROPRIETARY;
 use kreisnetz_entries::schema::{Field, Presence, Shape, Targets};
@@ -158,8 +159,6 @@ impl<'a> Builder<'a> {
                 }
                 // Feedback needs these fields unless it is a reply.
                 Presence::Optional if self.wording.form == "feedback" => {}
-                // The hint names the stages that need it.
-                Presence::Optional if field.name == "operating_model" => {}
                 Presence::Optional if marks_optional && control.widget != Widget::Flag => {
                     control.label = self.wording.ui.fill("edit-optional", &control.label);
                 }
@@ -207,7 +206,7 @@ impl<'a> Builder<'a> {
                 self.input(control, Widget::Date);
             }
             Shape::Bool if ["update", "despite_recall"].contains(&control.name.as_str()) => {
-                self.input(control, Widget::Flag);
+                self.input(with_class(control, "unless-ended"), Widget::Flag);
             }
             Shape::Bool | Shape::Term(_) | Shape::State(_) => self.one_of(control, shape),
             Shape::Spdx => self.licence(control),
@@ -338,8 +337,13 @@ impl<'a> Builder<'a> {
         // Radio buttons cannot be cleared, so optional fields get a menu.
         let has_radios =
             control.is_required && self.open_groups.is_empty() && options.len() <= RADIOS_MAX;
+        // Two menus side by side keep the form for a new solution short.
+        let is_paired = has_radios && self.wording.form == Kind::Asset.name();
+        if is_paired {
+            control = with_class(control, "half");
+        }
         control.choices = self.choices(&control.name, shape, options);
-        let widget = if has_radios {
+        let widget = if has_radios && !is_paired {
             Widget::Radios
         } else {
             Widget::Select
@@ -381,6 +385,7 @@ impl<'a> Builder<'a> {
             (value.to_owned(), label)
         });
         control.choices = self.choices(&control.name, &Shape::Spdx, options.to_vec());
+        control.note = ui.say("edit-licence-none");
         self.input(control, Widget::Select);
     }
 

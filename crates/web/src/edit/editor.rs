@@ -1,8 +1,8 @@
 //! The context of a request below `/edit/`.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::terminal;
 
+use super::wording;
 use crate::desk::{Action, Desk, Summary};
 use crate::exchange::Response;
 use crate::links::{Link, encode_segments};
@@ -32,7 +32,7 @@ pub(super) struct Editor<'a> {
 
 impl Editor<'_> {
     pub(super) fn user_name(&self) -> String {
-        terminal::line(&self.desk.user().name)
+        wording::user(self.ui, &self.desk.user().name)
     }
 
     /// Whether the URL of a proposal selects the short form for a release.
@@ -73,7 +73,8 @@ impl Editor<'_> {
     /// Returns the comment of the approver who returned the proposal, as a sentence.
     pub(super) fn comment(&self, summary: &Summary) -> Option<String> {
         let comment = summary.comment.as_ref()?;
-        let args = kreisnetz_api::args!["user" => &comment.user, "text" => &comment.text];
+        let user = wording::user(self.ui, &comment.user);
+        let args = kreisnetz_api::args!["user" => user, "text" => &comment.text];
         Some(self.ui.text("edit-comment", &args))
     }
 }

@@ -4,6 +4,7 @@ use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ProblemLevel, ShowData};
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema;
 use kreisnetz_present::wording::text::line;
 
 use super::controls::{Builder, Control, Widget};
@@ -44,6 +45,7 @@ struct Page<'a> {
     hidden: Vec<(String, String)>,
     first: Vec<Control>,
     more: Vec<Control>,
+    more_title: String,
     is_more_open: bool,
     has_upload: bool,
     /// Target of the button that discards a stored proposal.
@@ -163,6 +165,7 @@ pub(super) fn page(
         conflicts: conflicts(wording, proposal, &layout),
         target: editor.form_href(id, is_release, &[]),
         hidden,
+        more_title: wording.more(),
         is_more_open: (more.iter()).any(|it| it.has_focus || !it.error.is_empty()),
         has_upload: first.iter().any(|it| it.widget == Widget::Upload),
         first,
@@ -216,6 +219,8 @@ fn pointers(editor: &Editor<'_>, proposal: &Proposal, is_recalled: bool) -> Vec<
         let note = ui.say(&format!("edit-pointer-{key}"));
         Link::new(ui.say(&format!("edit-pointer-{key}-link")), href).note(note)
     };
+    let task = |slug: &str, task: &str| ui.to(&format!("/edit/entries/{slug}/{task}"));
+    let is_adoptable = schema::by_name(&proposal.summary.kind).is_some_and(|it| it.adoptable);
     let mut pointers = Vec::new();
     if proposal.is_saved {
         return pointers;
@@ -225,8 +230,12 @@ fn pointers(editor: &Editor<'_>, proposal: &Proposal, is_recalled: bool) -> Vec<
             pointers.push(pointer("service", ui.to("/edit/new/service")));
         }
         Action::Recall { slug } if is_recalled => {
-            let href = ui.to(&format!("/edit/entries/{slug}/all-clear"));
-            pointers.push(pointer("all-clear", href));
+            pointers.push(pointer("all-clear", task(slug, "all-clear")));
+        }
+        Action::Recall { slug } => pointers.push(pointer("withdraw", task(slug, "withdraw"))),
+        Action::AllClear { slug } => pointers.push(pointer("recall-more", task(slug, "recall"))),
+        Action::Withdraw { slug } if is_adoptable && !is_recalled => {
+            pointers.push(pointer("recall", task(slug, "recall")));
         }
         _ => {}
     }

@@ -128,13 +128,20 @@ fn drop_empty_rows(values: &mut Values) {
     }
 }
 
-/// Names the stored uploads in the values. Returns a mistake for each refused one.
+/// Names the stored uploads in the values. Returns a mistake for each refused or renamed one.
 fn attach(ui: &Ui<'_>, action: &Action, form: &Submission, values: &mut Values) -> Vec<Mistake> {
     let is_table = *action == Action::Table;
     let mut mistakes = Vec::new();
     for upload in &form.uploads {
         let value = |row: u16, part: &str| values.get(&format!("files[{row}].{part}"));
         let files = rows(values, "files");
+        if let Some(original) = upload.renamed_from.as_ref().filter(|_| !is_table) {
+            let args = args!["name" => original, "stored" => &upload.name];
+            mistakes.push(Mistake {
+                key: "_upload".to_owned(),
+                text: ui.text("edit-upload-renamed", &args),
+            });
+        }
         if let Some(refusal) = &upload.refusal {
             let args = args!["name" => &upload.name, "why" => wording::failure(ui, refusal)];
             mistakes.push(Mistake {

@@ -23,6 +23,9 @@ const INTERNAL: &[&str] = &[
     "publisher",
 ];
 
+/// The fields that follow the texts in the first part of the form for an asset.
+const SOLUTION: &[&str] = &["type", "state", "successor", "topics", "files", "licence"];
+
 /// The first part of the form for an adoption, in order.
 const ADOPTION: &[&str] = &[
     "product",
@@ -69,6 +72,7 @@ impl Layout {
                 return Some(match writable(kind)? {
                     Kind::Adoption => Self::adoption(true),
                     Kind::Asset if is_release => Self::release(),
+                    Kind::Asset => Self::solution(is_new),
                     kind => Self::entry(kind, is_new),
                 });
             }
@@ -101,8 +105,7 @@ impl Layout {
 
     fn entry(kind: Kind, is_new: bool) -> Self {
         let is_first = |field: &Field| match (kind, field.name) {
-            (Kind::Asset, "files" | "repository")
-            | (Kind::SupportOffer, "about")
+            (Kind::SupportOffer, "about")
             | (Kind::Feedback, "about" | "audience" | "responses" | "ratings" | "text") => true,
             // These have defaults, or apply only later.
             (Kind::SupportRequest, "summary") => false,
@@ -112,6 +115,20 @@ impl Layout {
         let (first, more) = editable(kind).into_iter().partition(is_first);
         Self {
             form: kind.name(),
+            first,
+            more,
+        }
+    }
+
+    fn solution(is_new: bool) -> Self {
+        let mut more = editable(Kind::Asset);
+        let mut first = take(&mut more, &["title", "summary"]);
+        if !is_new {
+            first.extend(take(&mut more, &["description"]));
+        }
+        first.extend(take(&mut more, SOLUTION));
+        Self {
+            form: Kind::Asset.name(),
             first,
             more,
         }

@@ -12,7 +12,7 @@ use kreisnetz_present::wording::text::capitalize;
 use super::editor::{Editor, Outcome};
 use super::layout::writable;
 use super::wording;
-use crate::desk::{LogEvent, LogRecord, State, Summary};
+use crate::desk::{Action, LogEvent, LogRecord, State, Summary};
 use crate::links::Link;
 use crate::table::{Cell, Row, Table};
 use crate::ui::Ui;
@@ -65,10 +65,14 @@ pub(super) fn start(editor: &Editor<'_>) -> Result<Outcome, Failure> {
         let href = ui.to(&format!("/edit/new/{}", kind.name()));
         Link::new(capitalize(kind.label(ui.language.tag())), href)
     });
+    let may_adopt = may_write(Kind::Adoption);
+    let slug = Kind::County.name().to_owned();
+    let has_profile = editor.subject_link(&Action::Change { slug }).is_some();
     let others = [
+        (may_adopt, "edit-title-adoption", "/edit/new/adoption"),
+        (may_adopt, "edit-title-table", "/edit/table"),
         (true, "edit-ours", "/ours"),
-        (may_write(Kind::Adoption), "edit-title-table", "/edit/table"),
-        (true, "edit-profile", "/edit/entries/county"),
+        (has_profile, "edit-profile", "/edit/entries/county"),
         (class == Class::County, "edit-title-vouch", "/edit/vouch"),
         (true, "edit-proposals", "/edit/proposals"),
         (ui.can_save_searches(), "searches-title", "/edit/searches"),
@@ -136,10 +140,6 @@ fn subject_cell(ui: &Ui<'_>, summary: &Summary) -> Cell {
     Cell::new(wording::proposal_title(ui, summary)).note(wording::title(ui, &summary.action, false))
 }
 
-fn editors_cell(summary: &Summary) -> Cell {
-    Cell::new(terminal::line(&summary.editors.join(", ")))
-}
-
 fn table(ui: &Ui<'_>, caption: &str, columns: &[&str], rows: Vec<Vec<Cell>>) -> Table {
     let heading = |column: &&str| ui.heading(&format!("edit-column-{column}"));
     Table {
@@ -155,7 +155,7 @@ fn proposal_table(editor: &Editor<'_>, proposals: &[Summary]) -> Table {
         vec![
             subject_cell(ui, summary).link(editor.preview_href(&summary.id, false)),
             Cell::new(state(ui, &summary.state)),
-            editors_cell(summary),
+            Cell::new(wording::editors(ui, summary)),
             Cell::new(instant(ui.language, summary.changed, ui.now)),
         ]
     });
@@ -171,14 +171,16 @@ fn log_table(ui: &Ui<'_>, records: &[LogRecord]) -> Table {
             LogEvent::Approved => "edit-event-approved",
             LogEvent::Failed => "edit-event-failed",
             LogEvent::Discarded => "edit-event-discarded",
+            LogEvent::Erased => "edit-event-erased",
         };
         let comment = record.proposal.comment.as_ref();
         let comment = comment.filter(|_| record.event == LogEvent::Returned);
         let comment = comment.map(|comment| terminal::line(&comment.text));
+        let user = wording::user(ui, &record.user);
         vec![
             subject_cell(ui, &record.proposal),
-            Cell::new(ui.fill(event, &record.user)).note(comment.unwrap_or_default()),
-            editors_cell(&record.proposal),
+            Cell::new(ui.fill(event, user)).note(comment.unwrap_or_default()),
+            Cell::new(wording::editors(ui, &record.proposal)),
             Cell::new(instant(ui.language, record.at, ui.now)),
         ]
     });

@@ -36,7 +36,6 @@ pub(super) fn new_entry(ui: &Ui<'_>, kind: Kind, values: &mut Values) {
         );
     }
     match kind {
-        Kind::Asset => set("software.languages[0]", "de"),
         Kind::Training => set("course.languages[0]", "de"),
         Kind::Adoption => set("stage", "operation"),
         Kind::SupportRequest => {

@@ -7,11 +7,12 @@ use kreisnetz_api::{Operation, ProblemLevel, TableImportData, TableOutcome, term
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::Field;
 use kreisnetz_present::wording::labels;
-use kreisnetz_present::wording::text::{capitalize, join_nonempty, line};
+use kreisnetz_present::wording::text::{capitalize, join_nonempty, line, truncate_words};
 
 use super::description::{Description, Difference};
 use super::editor::{Editor, Outcome};
 use super::layout::Layout;
+use super::paging::{Items, Position};
 use super::values::draft_fields;
 use super::wording::{self, Wording};
 use super::{form, input, references};
@@ -23,6 +24,8 @@ use crate::ui::{Ui, full_name};
 
 /// Maximum number of published entries that the page after an approval links to.
 const LINKED_MAX: usize = 3;
+/// Maximum length of a list of column headings.
+const HEADINGS_CHARS_MAX: usize = 2_000;
 
 #[derive(Template)]
 #[template(path = "edit/preview.html")]
@@ -42,6 +45,10 @@ struct Page<'a> {
     /// Inputs and effects that are not part of an entry.
     facts: Vec<Detail>,
     changes: Vec<Change>,
+    /// States the page number, if the preview has several pages.
+    position: Option<String>,
+    /// Links to the previous and the next page.
+    neighbours: Vec<Link>,
     target: String,
     /// The digest, if this user can publish the proposal now.
     digest: Option<String>,
@@ -141,26 +148,44 @@ pub(super) fn page(
         (false, true) => "edit-lead-submit",
     };
     let is_editor = summary.editors.contains(&user.name);
+    let mut items = Items {
+        errors: mistakes.into_iter().map(|mistake| mistake.text).collect(),
+        warnings: warnings(ui, &proposal, &preview),
+        facts: facts(ui, &proposal, &preview),
+        changes: preview.changes.iter().collect(),
+    };
+    // The links between the pages carry the digest, so that all pages show the same state.
+    let digest = preview.digest.as_deref().unwrap_or_default();
+    let wanted = ui.parameter("page").and_then(|page| page.parse().ok());
+    let is_outdated = wanted.is_some() && ui.parameter("of").unwrap_or_default() != digest;
+    let position = items.select(&preview, wanted.filter(|_| !is_outdated).unwrap_or(1));
+    let outdated = is_outdated.then(|| ui.say("edit-changed-while-paging"));
     let errors = refusal.iter().map(|refusal| refusal.text.clone());
-    let errors = errors.chain(mistakes.into_iter().map(|mistake| mistake.text));
-    let changes = preview.changes.iter();
+    let errors = errors.chain(outdated).chain(items.errors);
+    let changes = items.changes.into_iter();
     let page = Page {
         ui,
         user: editor.user_name(),
         task: wording::title(ui, &summary.action, is_release),
         title: wording::proposal_title(ui, summary),
         meta: vec![
-            ui.fill("edit-by", summary.editors.join(", ")),
+            ui.fill("edit-by", wording::editors(ui, summary)),
             instant(ui.language, summary.changed, ui.now),
             super::overview::state(ui, &summary.state),
         ],
         lead: ui.say(lead),
         errors: errors.collect(),
-        warnings: warnings(ui, &proposal, &preview),
+        warnings: items.warnings,
         comment: editor.comment(summary),
         subject: editor.subject_link(&summary.action),
-        facts: facts(ui, &proposal, &preview),
+        facts: items.facts,
         changes: changes.map(|it| change(ui, &proposal, it)).collect(),
+        position: (position.pages > 1).then(|| {
+            let Position { page, pages } = position;
+            let args = args!["page" => page, "pages" => pages, "entries" => preview.changes.len()];
+            ui.text("edit-pages", &args)
+        }),
+        neighbours: neighbours(ui, position, digest),
         target: editor.preview_href(id, is_release),
         digest: preview.digest.clone().filter(|_| may_approve),
         approve: ui.say(match summary.action {
@@ -178,18 +203,35 @@ pub(super) fn page(
     Outcome::html(refusal.map_or(200, |refusal| refusal.status), &page)
 }
 
+fn neighbours(ui: &Ui<'_>, position: Position, digest: &str) -> Vec<Link> {
+    let Position { page, pages } = position;
+    let targets = [("web-previous", page - 1), ("web-next", page + 1)].into_iter();
+    let links = targets.filter(|(_, page)| (1..=pages).contains(page));
+    let links = links.map(|(key, page)| {
+        let page = page.to_string();
+        let href = ui.href(&ui.path, [("page", page.as_str()), ("of", digest)]);
+        Link::new(ui.say(key), href)
+    });
+    links.collect()
+}
+
 fn warnings(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<String> {
     let kind = proposal.summary.kind.as_str();
     let fields = kind.parse().map(draft_fields).unwrap_or_default();
     let problems = preview.problems.iter();
     let problems = problems.filter(|problem| problem.level == ProblemLevel::Warning);
+    // An upload that no entry names, such as the table itself, is never meant to be published.
+    let problems = problems.filter(|problem| problem.slug != "files_unnamed");
     let problems = problems.map(|problem| {
         let name = crate::desk::field_of(problem.key.as_deref().unwrap_or_default());
         let field = fields.iter().find(|field| field.name == name);
         let label = field.map(|field| Wording { ui, form: kind }.label(name, field));
         join_nonempty([label, Some(wording::problem(ui, problem))], ": ")
     });
-    let others = preview.warnings.iter().map(|it| wording::warning(ui, it));
+    // Ending a use is the right response to a recall, so it needs no warning.
+    let is_ended = (proposal.values.get("stage")).is_some_and(|stage| stage == "ended");
+    let others = (preview.warnings.iter()).filter(|it| !(is_ended && it.slug == "recalled"));
+    let others = others.map(|it| wording::warning(ui, it));
     let lapsing = join_nonempty(preview.lapsing.iter().map(full_name), ", ");
     let lapsing = (!lapsing.is_empty()).then(|| ui.fill("edit-lapsing", lapsing));
     problems.chain(others).chain(lapsing).collect()
@@ -248,6 +290,7 @@ fn table_facts(ui: &Ui<'_>, table: &TableImportData) -> Vec<Detail> {
         let all = table.sheets.iter().flat_map(|sheet| &sheet.columns);
         let headings = all.filter(|column| column.field.is_some() == is_read);
         let headings = join_nonempty(headings.map(|column| line(&column.heading)), ", ");
+        let headings = truncate_words(&headings, HEADINGS_CHARS_MAX);
         Detail::new(ui.say(key), (!headings.is_empty()).then_some(headings))
     };
     let rows = |key: &str, outcomes: &[TableOutcome]| {

@@ -12,7 +12,7 @@ use kreisnetz_present::wording::labels;
 use kreisnetz_present::wording::text::{capitalize, join_nonempty};
 
 use super::values::is_multiline;
-use crate::desk::{Action, Summary};
+use crate::desk::{Action, OWNER, Summary};
 use crate::ui::Ui;
 
 /// The texts of one form.
@@ -58,14 +58,13 @@ impl Wording<'_> {
         let ui = self.ui;
         let own = self.find("hint", name, "");
         let generic = match field.shape {
+            Shape::LangText { min, .. } if min > 1 => Some(ui.fill("edit-chars-min", min)),
             _ if own.is_some()
                 || name.contains('.') && !matches!(field.shape, Shape::List { .. }) =>
             {
                 None
             }
-            Shape::LangLine { min, .. } | Shape::LangText { min, .. } if min > 1 => {
-                Some(ui.fill("edit-chars-min", min))
-            }
+            Shape::LangLine { min, .. } if min > 1 => Some(ui.fill("edit-chars-min", min)),
             Shape::Ags => Some(ui.say("edit-place")),
             Shape::List {
                 element: Shape::Ags | Shape::CountyAgs,
@@ -105,6 +104,12 @@ impl Wording<'_> {
             _ if name.contains("languages") => self.language_name(value),
             _ => terminal::line(value),
         })
+    }
+
+    /// Returns the heading of the folded part of the form.
+    pub(super) fn more(&self) -> String {
+        let own = optional(self.ui, &format!("edit-more-{}", self.form));
+        own.unwrap_or_else(|| self.ui.say("edit-more"))
     }
 
     /// Returns the noun for one row of the list `name`.
@@ -159,6 +164,17 @@ pub(super) fn proposal_title(ui: &Ui<'_>, summary: &Summary) -> String {
     } else {
         terminal::line(&summary.title)
     }
+}
+
+pub(super) fn user(ui: &Ui<'_>, name: &str) -> String {
+    match name {
+        OWNER => ui.say("edit-owner"),
+        _ => terminal::line(name),
+    }
+}
+
+pub(super) fn editors(ui: &Ui<'_>, summary: &Summary) -> String {
+    join_nonempty(summary.editors.iter().map(|name| user(ui, name)), ", ")
 }
 
 /// Formats a problem, preferring a message that mentions no keys and no TOML.

@@ -147,7 +147,8 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
 
 pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {
     let sheet = sheet::comparison::sheet(&load_comparison(ui)?, ui.language);
-    Response::xlsx(&ui.say("web-file-comparison"), &[sheet], ui.language)
+    let name = ui.file_name_by_titles("web-file-comparison");
+    Response::xlsx(&name, &[sheet], ui.language)
 }
 
 fn search_href(ui: &Ui<'_>, data: &CompareData) -> String {

@@ -235,8 +235,17 @@ impl Writer {
         self.bytes += match &token {
             Token::Markup(markup) => markup.len(),
             Token::OrderedList(_) => "<ol start=\"1\">".len(),
-            Token::Span(span) => span.text.len() + span.href.len(),
+            Token::Span(span) => escaped_len(&span.text) + escaped_len(&span.href),
         };
-        self.tokens.push(token);
+        if self.bytes > OUTPUT_BYTES_MAX && matches!(token, Token::Span(_)) {
+            self.is_cut = true;
+        } else {
+            self.tokens.push(token);
+        }
     }
+}
+
+/// Returns the length of `text` after HTML escaping.
+fn escaped_len(text: &str) -> usize {
+    text.len() + text.matches(['&', '<', '>', '"', '\'']).count() * "#38;".len()
 }

@@ -58,6 +58,10 @@ impl Message {
             .title
             .clone()
             .or_else(|| ui.source.title(&item.reference, ui.language));
+        let item = &InboxItem {
+            title: title.clone(),
+            ..item.clone()
+        };
         Self {
             id: item.id.clone(),
             at: item.at,
@@ -149,7 +153,10 @@ fn details(ui: &Ui<'_>, item: &InboxItem) -> Option<Vec<Detail>> {
                 lang: ui.lang(),
             };
             let entry_data = ui.source.show_brief(&request).ok()?.data;
-            let changes = entry_data.diff.iter().flatten().filter_map(|change| {
+            // The message already has the release notes and the date.
+            let changes = (entry_data.diff.iter().flatten())
+                .filter(|change| !change.field.starts_with("release"));
+            let changes = changes.filter_map(|change| {
                 difference::change_text(&entry_data.entry.kind, change, ui.language)
             });
             Some(vec![

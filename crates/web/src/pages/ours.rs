@@ -189,7 +189,10 @@ fn waiting(ui: &Ui<'_>, report: &Report<'_>) -> Rows {
 
     rows.extend(entries.proposals.iter().map(|proposal| {
         let label = ui.say("ours-proposal");
-        let mut title = Cell::new(proposal.title.as_ref().map_or_else(|| label.clone(), line));
+        let mut title = Cell::new(match &proposal.kind {
+            Some(kind) => capitalize(&labels::kind(ui.language, kind)),
+            None => ui.say("edit-title-table"),
+        });
         if ui.can_edit() {
             let path = format!("/edit/proposals/{}", encode_segments(&proposal.id));
             title = title.link(ui.to(&path));

@@ -42,7 +42,8 @@ pub(crate) fn record_page(ui: &Ui<'_>) -> Result<Response, Failure> {
 }
 
 pub(crate) fn record_document(ui: &Ui<'_>) -> Result<Response, Failure> {
-    Response::docx(&ui.say("web-file-record"), &record(ui)?)
+    let name = ui.file_name("web-file-record", ui.parameter("q").unwrap_or_default());
+    Response::docx(&name, &record(ui)?)
 }
 
 fn record(ui: &Ui<'_>) -> Result<Paper, Failure> {
@@ -60,7 +61,7 @@ fn record(ui: &Ui<'_>) -> Result<Paper, Failure> {
 }
 
 pub(crate) fn document(ui: &Ui<'_>) -> Result<Response, Failure> {
-    Response::docx(&ui.say("web-file-paper"), &paper(ui)?)
+    Response::docx(&ui.file_name_by_titles("web-file-paper"), &paper(ui)?)
 }
 
 fn paper(ui: &Ui<'_>) -> Result<Paper, Failure> {

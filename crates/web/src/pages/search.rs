@@ -117,7 +117,8 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
 
 pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {
     let sheet = sheet::hits::sheet(&table_rows(ui)?, ui.language);
-    Response::xlsx(&ui.say("web-file-hits"), &[sheet], ui.language)
+    let name = ui.file_name("web-file-hits", ui.parameter("q").unwrap_or_default());
+    Response::xlsx(&name, &[sheet], ui.language)
 }
 
 /// Returns the hits for programs, with the columns of `kreisnetz export csv`.

@@ -207,6 +207,23 @@ mod tests {
     use super::*;
 
     #[test]
+    fn unread_large_pages_are_limited() {
+        let reply = |bytes| {
+            bounded_reply(kreisnetz_web::Response {
+                status: 200,
+                content_type: "text/html",
+                file_name: None,
+                body: vec![0; bytes],
+            })
+        };
+        let mut unread = Vec::from_iter((0..4).map(|_| reply(LARGE_PAGE_BYTES + 1)));
+        assert_eq!(reply(LARGE_PAGE_BYTES + 1).status(), 503);
+        assert_eq!(reply(LARGE_PAGE_BYTES).status(), 200);
+        unread.pop();
+        assert_eq!(reply(LARGE_PAGE_BYTES + 1).status(), 200);
+    }
+
+    #[test]
     fn only_same_origin_forms_pass() {
         for (host, origin, site, expected) in [
             ("intranet", "https://intranet", "same-origin", true),

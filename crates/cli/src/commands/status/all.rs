@@ -78,7 +78,7 @@ impl Report {
         };
         let first = |level| data.checks.iter().find(|check| check.level == level);
         let detail = match first(Level::Error).or_else(|| first(Level::Warning)) {
-            Some(check) => format!("{}: {}", check.id, check.message),
+            Some(check) => check.message.clone(),
             None => language.text("status-peers", &args!["connected" => data.peers.connected]),
         };
         (language.say(state), detail)

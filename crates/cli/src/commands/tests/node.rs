@@ -84,7 +84,7 @@ fn uses_colour_only_if_enabled() {
             ..screen(Language::English)
         },
     );
-    assert!(coloured.contains("\u{1b}[33m!\u{1b}[0m lag"), "{coloured}");
+    assert!(coloured.contains("\u{1b}[33m!\u{1b}[0m last"), "{coloured}");
     assert!(!status::render(&degraded(), &screen(Language::English)).contains('\u{1b}'));
 }
 

@@ -91,7 +91,7 @@ fn workbook_preserves_cell_types() {
     assert_eq!(text("Zusammenfassung"), "Für Dörfer, Größe 1-2");
     assert_eq!(
         (text("Art").as_str(), text("Handlungsfeld").as_str()),
-        ("Baustein", "Gemeinschaft und Ehrenamt")
+        ("Lösung", "Gemeinschaft und Ehrenamt")
     );
     assert_eq!(
         column(&sheet, "Kosten im Jahr, bis (€)"),

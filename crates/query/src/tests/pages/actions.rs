@@ -27,7 +27,7 @@ fn entry_offers_the_forms_that_apply() {
     let site = site.with_forms();
     assert_eq!(
         forms(&site, KUUBU),
-        ["Report our use: /use?ref=uelzen%2Fkuubu"]
+        ["Report interest or use: /use?ref=uelzen%2Fkuubu"]
     );
     assert_eq!(
         forms(&site, own),
@@ -35,8 +35,8 @@ fn entry_offers_the_forms_that_apply() {
             "Change: /entries/hilfe",
             "Release a version: /entries/hilfe/release",
             "Confirm as current: /entries/hilfe/confirm",
-            "Recall: /entries/hilfe/recall",
-            "Withdraw: /entries/hilfe/withdraw",
+            "Warn of a defect (recall): /entries/hilfe/recall",
+            "Withdraw from the catalog: /entries/hilfe/withdraw",
         ]
     );
 

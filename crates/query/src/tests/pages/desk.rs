@@ -19,6 +19,8 @@ pub(super) struct FakeDesk {
     kind: &'static str,
     /// The values of every published entry.
     values: Values,
+    /// Number of entries that the proposal changes.
+    pub(super) entries: usize,
     pub(super) posted: Mutex<Option<Edit>>,
 }
 
@@ -39,6 +41,7 @@ impl FakeDesk {
             user,
             kind,
             values,
+            entries: 1,
             posted: Mutex::default(),
         }
     }
@@ -127,7 +130,8 @@ impl Desk for FakeDesk {
             }],
         };
         Ok(Preview {
-            changes: vec![change],
+            changes: vec![change; self.entries],
+            digest: Some(self.entries.to_string()),
             ..Preview::default()
         })
     }

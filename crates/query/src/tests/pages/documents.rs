@@ -51,6 +51,9 @@ fn long_and_expanding_files_are_cut() {
         let page = site.document("a.md", Some(&source));
         assert!(page.text.contains("nur der Anfang") && page.text.len() < 300_000);
     }
+    let escaped = format!("[a]: https://a.example/{}\n\n[a] [a]", "'".repeat(40_000));
+    let page = site.document("a.md", Some(&escaped));
+    assert!(page.text.contains("nur der Anfang") && page.all(".document a").is_empty());
     for nested in ["> ", "- ", "> 1. "] {
         let page = site.document("a.md", Some(&(nested.repeat(5000) + "tief")));
         assert!(page.all(".document *").len() <= 12 && page.text.contains("tief"));

@@ -138,6 +138,34 @@ fn untouched_form_changes_nothing() {
 }
 
 #[test]
+fn long_preview_is_paged() {
+    let world = World::with_kuubu();
+    let mut site = Site::new(&world, 0);
+    let draft =
+        json!({"product": {"name": "Aktenplan", "vendor": "Muster AG"}, "stage": "operation"});
+    let mut desk = FakeDesk::new("adoption", values_of(Kind::Adoption, draft));
+    desk.entries = 200;
+    site.desk = Some(desk);
+    let (mut address, mut shown) = (format!("/edit/proposals/{ID}"), 0);
+    loop {
+        let response = site.send(&address, "de", None);
+        assert!(response.body.len() < 40_000, "{}", response.body.len());
+        let page = invariants::check(&response);
+        shown += page.all(".change").len();
+        let links = page.all(".editing a");
+        let Some(next) = links.iter().find(|link| link.text == "Nächste Seite") else {
+            break;
+        };
+        address = next.attribute("href").unwrap().to_owned();
+    }
+    assert_eq!(shown, 200);
+
+    site.desk.as_mut().unwrap().entries = 199;
+    let text = site.page(&address, "de").text;
+    assert!(text.contains("von vorn") && text.contains("dies ist Seite 1."));
+}
+
+#[test]
 fn difference_names_every_field() {
     let world = World::with_kuubu();
     let mut site = Site::new(&world, 0);
@@ -149,6 +177,23 @@ fn difference_names_every_field() {
         assert_eq!(page.all(".differences ins").len(), fields, "{kind}");
         site.page(&format!("/edit/proposals/{ID}/form"), language);
     }
+}
+
+#[test]
+fn preview_shows_the_ids_of_rows() {
+    let world = World::with_kuubu();
+    let mut site = Site::new(&world, 0);
+    let draft = json!({ "goals": [{ "id": "signed-text", "title": { "de": "Mobil" } }] });
+    site.desk = Some(FakeDesk::new("strategy", values_of(Kind::Strategy, draft)));
+    let page = site.page(&format!("/edit/proposals/{ID}"), "de");
+    assert!(page.one("main").text.contains("signed-text"));
+}
+
+#[test]
+fn long_list_is_cut_before_parsing() {
+    let values = Values::from([("area".to_owned(), "qq\n".repeat(2_000))]);
+    let draft = to_draft(Kind::Service, &values);
+    assert!(draft["area"].as_array().unwrap().len() < 2_000);
 }
 
 #[test]

@@ -9,6 +9,7 @@ use super::site::{Site, local_links};
 use crate::PublicViews;
 use crate::tests::entries::{adoption, asset, evaluation, feedback, kuubu, reply};
 use crate::tests::recalls::recall;
+use crate::tests::status::{status, warnings};
 use crate::tests::world::{BEVENSEN, COESFELD, DUELMEN, LUECHOW, UELZEN, World};
 
 /// Uelzen's node. Coesfeld and its town operate both offers, Lüchow-Dannenberg has ended one, and
@@ -119,6 +120,23 @@ fn stays_small_and_complete_with_500_entries() {
     assert_eq!(listed.len(), 40);
     let report = xlsx_text(&site.respond("/ours.xlsx", "de").body);
     assert_eq!(report.matches("|uelzen/loesung-").count(), 500);
+}
+
+#[test]
+fn damaged_proposal_shows_in_status_and_hides_no_other() {
+    let world = world();
+    let folder = world.home().root().join("proposals");
+    std::fs::create_dir(&folder).unwrap();
+    let submitted = r#"{"summary": {"kind": "service", "title": "Unapproved", "editors": ["anna"],
+        "state": "submitted", "changed": "2026-11-23T13:00:00Z"}, "values": {}}"#;
+    std::fs::write(folder.join("0000000000000001.json"), submitted).unwrap();
+    std::fs::write(folder.join("0000000000000002.json"), &submitted[..50]).unwrap();
+    let waiting = rows(&Site::new(&world, 5), "waiting").concat();
+    assert!(waiting.contains("waiting for approval"), "{waiting}");
+    assert!(!waiting.contains("Unapproved"), "the page has no login");
+    let status = status(&world, &world.view(5), None);
+    assert!(warnings(&status).contains(&"proposal_damaged"));
+    assert_eq!(status.proposals, Some(1));
 }
 
 #[test]

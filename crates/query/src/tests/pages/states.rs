@@ -118,7 +118,7 @@ fn page_of_recalled_entry_shows_warning_and_hides_adoption() {
         );
     }
     for address in ["/", "/new"] {
-        assert_page_contains(&site, address, ["RÜCKRUF von", "RECALL of"]);
+        assert_page_contains(&site, address, ["RÜCKRUF: ", "RECALL of"]);
     }
     assert_page_contains(&site, "/entries?q=kuubu", ["zurückgerufen", "recalled"]);
     assert!(site.page(KUUBU, "de").all(".steps").is_empty());
@@ -210,7 +210,7 @@ fn missing_costs_are_not_shown_as_zero() {
     assert_page_contains(
         &Site::new(&world, 1),
         KUUBU,
-        ["mindestens 25 500 €", "at least €25,500"],
+        ["mindestens 25.500 €", "at least €25,500"],
     );
 }
 

@@ -65,6 +65,8 @@ fn own(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
         .any(|recall| recall.reference == entry.reference && recall.all_clear.is_none());
     let is_ours = entry.mirror.is_none();
     let can_confirm = !is_use || entry.state.as_deref() == Some("operation");
+    // A recall of earlier versions must not prevent one of the current version.
+    let can_recall = schema.adoptable && is_ours && !entry.recalled;
     let actions = [
         ("web-action-update", "", is_use),
         ("web-action-change", "", !is_use),
@@ -74,7 +76,7 @@ fn own(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
             entry.kind == "asset" && is_ours,
         ),
         ("web-action-confirm", "/confirm", can_confirm),
-        ("web-action-recall", "/recall", schema.adoptable && is_ours),
+        ("web-action-recall", "/recall", can_recall),
         (
             "web-action-all-clear",
             "/all-clear",

@@ -60,6 +60,10 @@ impl Fields {
         if let (Some(detail), Some(meaning)) = (licence, ui.licence_meaning(entry)) {
             detail.lines.push(vec![Span::plain(&meaning)]);
         }
+        if entry.kind == "asset" && entry.licence.is_none() {
+            let unstated = ui.say("web-licence-unstated");
+            aside.insert(0, Detail::new(ui.say("label-licence"), [unstated]));
+        }
         aside.extend(
             data.contact
                 .iter()

@@ -124,6 +124,7 @@ fn label(ui: &Ui<'_>, facet: &str, value: &str) -> String {
         ("publisher", _) => ui.member(value).map(|member| line(&member.name)),
         ("kind", SOLUTIONS) => Some(ui.say("web-solutions")),
         ("kind", PRODUCTS) => Some(ui.say("web-products")),
+        ("kind", "asset") => Some(ui.say("web-kind-asset")),
         ("like", "self") => Some(ui.say("web-like-own")),
         ("like", _) => {
             let member = ui.member(value).map(|member| line(&member.name));

@@ -167,6 +167,7 @@ fn upload(
         submission.uploads.push(Upload {
             input,
             name: safe_file_name(name),
+            renamed_from: None,
             refusal: file.map(|file| files.push(file)).err(),
         });
     }

@@ -18,7 +18,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{ApiResponse, ApiResult, EditRequest, Source, WebData};
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_home::system::entropy::token;
-use kreisnetz_web::desk::{Rejection, User};
+use kreisnetz_web::desk::{OWNER, Rejection, User};
 use subtle::ConstantTimeEq;
 use tokio::net::TcpListener;
 use tokio::time::sleep;
@@ -32,8 +32,6 @@ use crate::service::{Handler, Node};
 const LINK_LIFETIME: Duration = Duration::from_hours(1);
 const SESSION_LIFETIME: Duration = Duration::from_hours(12);
 const COOKIE: &str = "kreisnetz";
-/// The owner's name in proposals and in the log.
-const OWNER: &str = "kreisnetz web --edit";
 
 /// The secrets of one session.
 struct Secrets {

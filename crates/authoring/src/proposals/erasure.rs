@@ -1,0 +1,121 @@
+//! Removes the text of erased and blocked entries from the proposals and the log.
+
+use std::collections::BTreeMap;
+
+use kreisnetz_api::Moment;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_query::QueryView;
+use kreisnetz_web::desk::{Action, LogEvent, LogRecord, Summary};
+
+use super::store::Proposals;
+
+impl Proposals {
+    /// Deletes the proposals that contain a copy of an erased or blocked entry. In the log and in
+    /// other proposals about that entry, its slug replaces the title, and comments are removed.
+    /// Blocking.
+    ///
+    /// # Errors
+    ///
+    /// `store_damaged`, or an I/O failure.
+    pub fn erase(&self, view: &QueryView, now: Moment) -> Result<(), Failure> {
+        let mut result = Ok(());
+        for id in self.ids()? {
+            result = result.and(self.erase_proposal(view, &id, now));
+        }
+        self.erase_log(view).and(result)
+    }
+
+    fn erase_proposal(&self, view: &QueryView, id: &str, now: Moment) -> Result<(), Failure> {
+        // `status` reports an unreadable proposal.
+        let read = || self.read(id).ok().flatten();
+        // An import concerns no single entry, and its preview holds the lock for seconds.
+        if read().is_none_or(|record| record.summary.action == Action::Table) {
+            return Ok(());
+        }
+        let _guard = self.lock(id);
+        let Some(mut record) = read() else {
+            return Ok(());
+        };
+        let copied = record.base_slug.as_deref().or(record.created.as_deref());
+        if let Some(slug) = first_deleted(view, copied)? {
+            redact(&mut record.summary, &slug);
+            self.log(&LogRecord {
+                at: now,
+                user: String::new(),
+                event: LogEvent::Erased,
+                proposal: record.summary,
+                entries: vec![slug],
+                digest: None,
+            })?;
+            return self.remove(id);
+        }
+        match first_deleted(view, subject(&record.summary.action))? {
+            Some(name) if record.summary.title != name => {
+                redact(&mut record.summary, &name);
+                self.write(&record)
+            }
+            _ => Ok(()),
+        }
+    }
+
+    fn erase_log(&self, view: &QueryView) -> Result<(), Failure> {
+        // Only the last record of a proposal for a new entry has its slug.
+        let mut names = BTreeMap::new();
+        self.visit_log(|_, record| {
+            let Some(record) = record.filter(|it| it.proposal.action != Action::Table) else {
+                return Ok(());
+            };
+            let slugs = record.entries.iter().filter_map(|it| it.rsplit('/').next());
+            let entries = subject(&record.proposal.action).into_iter().chain(slugs);
+            let name = first_deleted(view, entries)?;
+            names.extend(name.map(|name| (record.proposal.id, name)));
+            Ok(())
+        })?;
+        let mut has_text = false;
+        self.visit_log(|_, record| {
+            has_text |= record.is_some_and(|LogRecord { proposal, .. }| {
+                let name = names.get(&proposal.id);
+                name.is_some_and(|name| proposal.title != *name || proposal.comment.is_some())
+            });
+            Ok(())
+        })?;
+        if !has_text {
+            return Ok(());
+        }
+        self.rewrite_log(|record| {
+            if let Some(name) = names.get(&record.proposal.id) {
+                redact(&mut record.proposal, name);
+            }
+        })
+    }
+}
+
+/// Returns the slug or reference of the entry that gives a proposal its title.
+fn subject(action: &Action) -> Option<&str> {
+    match action {
+        Action::Use { reference } => Some(reference),
+        Action::Change { slug }
+        | Action::Confirm { slug }
+        | Action::Recall { slug }
+        | Action::AllClear { slug }
+        | Action::Withdraw { slug } => Some(slug),
+        Action::New { .. } | Action::Vouch | Action::Table => None,
+    }
+}
+
+fn first_deleted<'a>(
+    view: &QueryView,
+    names: impl IntoIterator<Item = &'a str>,
+) -> Result<Option<String>, Failure> {
+    for name in names {
+        if view.must_delete(name)? {
+            return Ok(Some(name.to_owned()));
+        }
+    }
+    Ok(None)
+}
+
+fn redact(summary: &mut Summary, name: &str) {
+    name.clone_into(&mut summary.title);
+    summary.comment = None;
+}
