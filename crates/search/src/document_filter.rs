@@ -50,12 +50,15 @@ pub(crate) fn visibilities(
     let [since, now] = [query.updated_since, query.now].map(|time| time.unwrap_or(i64::MIN));
     let rows = snapshot.rows()?.iter().enumerate();
     let states = rows.map(|(document, row)| {
+        if !matches(document) {
+            return None;
+        }
         let visibility = if query.hide_expired & (row.expires < now) {
             Visibility::Hidden
         } else {
             Visibility::Visible
         };
-        (matches(document) & (row.updated >= since)).then_some(visibility)
+        (row.updated >= since).then_some(visibility)
     });
     Ok(states.collect())
 }
