@@ -6,7 +6,7 @@
 
 use std::sync::{Arc, PoisonError};
 
-use tantivy::{DocId, Term};
+use tantivy::DocId;
 
 use crate::analysis::{Language, Word, compound, stem};
 use crate::compound_cache::Compounds;
@@ -14,7 +14,8 @@ use crate::limits::COMPOUNDS_MAX;
 use crate::positions::positions;
 use crate::schema::ClassMask;
 use crate::segment_words::for_each_line_with;
-use crate::snapshot::{Snapshot, for_each_posting};
+use crate::snapshot::Snapshot;
+use crate::text_index::TextField;
 
 impl Snapshot {
     /// Returns the German compounds in the index that contain the word.
@@ -65,13 +66,13 @@ impl Snapshot {
         let (mut masks, mut live_documents) = (vec![ClassMask::default(); self.len()], 0);
         for (surface, segment_index) in found {
             let (first, segment) = segments[*segment_index];
-            let term = Term::from_field_text(self.fields.vocabulary_german, surface);
-            for_each_posting(segment, &term, |document, count| {
+            let field = TextField::Vocabulary(Language::German);
+            for (document, classes) in self.texts[*segment_index].postings(field, surface)? {
                 let mask = &mut masks[first + document as usize];
                 live_documents +=
                     u64::from(*mask == ClassMask::default() && !segment.is_deleted(document));
-                mask.merge(ClassMask::from_term_freq(count));
-            })?;
+                mask.merge(ClassMask::from_bits(classes));
+            }
         }
         let documents = positions(&masks, |mask| *mask != ClassMask::default());
         Ok(Compounds {

@@ -4,39 +4,17 @@ use std::collections::BTreeSet;
 
 use tantivy::TantivyDocument;
 
-use crate::analysis::Language;
-use crate::analysis::cache::{WordCache, WordId};
 use crate::document::{Document, Family, LocalText};
-use crate::glossary;
 use crate::limits::{FACET_VALUE_BYTES_MAX, SNIPPET_SOURCE_BYTES_MAX};
 use crate::names;
-use crate::schema::{self, ClassMask, FACET_SEPARATOR, Fields};
+use crate::schema::{self, FACET_SEPARATOR, Fields};
 
 /// Name of the facet that every document has.
 const KIND: &str = "kind";
 
-/// Analysis results that are reused across documents.
-#[derive(Debug)]
-pub(crate) struct WordCaches {
-    german: WordCache,
-    english: WordCache,
-}
-
-impl Default for WordCaches {
-    fn default() -> Self {
-        Self {
-            german: WordCache::new(Language::German),
-            english: WordCache::new(Language::English),
-        }
-    }
-}
-
-pub(crate) fn to_tantivy(
-    document: &Document,
-    fields: &Fields,
-    caches: &mut WordCaches,
-) -> TantivyDocument {
-    let mut doc = TantivyDocument::with_capacity(4096);
+/// Converts everything except the searchable words, which go into the text index.
+pub(crate) fn to_tantivy(document: &Document, fields: &Fields) -> TantivyDocument {
+    let mut doc = TantivyDocument::with_capacity(2048);
     doc.add_text(fields.key, schema::key(&document.publisher, &document.slug));
     doc.add_bytes(fields.publisher, &document.publisher);
     doc.add_text(fields.slug, &document.slug);
@@ -49,9 +27,6 @@ pub(crate) fn to_tantivy(
     doc.add_bool(fields.evaluated, document.is_evaluated);
     doc.add_bool(fields.author_counted, document.is_author_counted);
     doc.add_bool(fields.was_in_use, document.has_unconfirmed_use);
-    let mut labels = Vec::new();
-    caches.german.analyze(&document.labels, &mut labels);
-    doc.add_text(fields.labels, stems(&labels, &caches.german));
     for name in names::document_terms(document) {
         doc.add_u64(fields.name, name);
     }
@@ -80,12 +55,6 @@ pub(crate) fn to_tantivy(
     for text in &document.texts {
         add_passages(&mut doc, text, fields);
     }
-    add_words(
-        &mut doc,
-        &glossary::with_german(&document.texts),
-        fields,
-        caches,
-    );
     doc
 }
 
@@ -111,76 +80,5 @@ fn add_passages(doc: &mut TantivyDocument, text: &LocalText, fields: &Fields) {
                 format!("{}\n{}", text.lang, &passage[..end]),
             );
         }
-    }
-}
-
-/// Indexes the texts. All texts analyzed as the same language share one field value per class, so
-/// the field length covers them all.
-fn add_words(
-    doc: &mut TantivyDocument,
-    texts: &[LocalText],
-    fields: &Fields,
-    caches: &mut WordCaches,
-) {
-    for (language, cache) in [
-        (Language::German, &mut caches.german),
-        (Language::English, &mut caches.english),
-    ] {
-        let (mut words, mut occurrences) = (Vec::new(), Vec::new());
-        for (index, class) in fields.classes.iter().enumerate() {
-            for text in texts {
-                if Language::from_tag(&text.lang) == language {
-                    cache.analyze(class_text(text, index), &mut words);
-                }
-            }
-            if !words.is_empty() {
-                doc.add_text(class.field(language), stems(&words, cache));
-            }
-            occurrences.extend(words.drain(..).map(|id| (id, ClassMask::from_class(index))));
-        }
-        if !occurrences.is_empty() {
-            let vocabulary = vocabulary(&mut occurrences, language, cache);
-            doc.add_text(fields.vocabulary(language), vocabulary);
-        }
-        cache.trim();
-    }
-}
-
-/// Lists the distinct surface forms. A German word is repeated so that its term frequency encodes
-/// the classes in which it occurs.
-fn vocabulary(
-    occurrences: &mut [(WordId, ClassMask)],
-    language: Language,
-    cache: &WordCache,
-) -> String {
-    occurrences.sort_unstable_by_key(|(id, _)| *id);
-    let mut text = String::with_capacity(occurrences.len() * 16);
-    for word in occurrences.chunk_by(|one, other| one.0 == other.0) {
-        let mut mask = ClassMask::default();
-        word.iter().for_each(|(_, class)| mask.merge(*class));
-        let repetitions = match language {
-            Language::German => mask.to_term_freq(),
-            Language::English => 1,
-        };
-        for _ in 0..repetitions {
-            text.extend([cache.surface(word[0].0), " "]);
-        }
-    }
-    text
-}
-
-fn stems(words: &[WordId], cache: &WordCache) -> String {
-    let mut text = String::with_capacity(words.len() * 10);
-    text.extend(words.iter().flat_map(|id| [cache.stem(*id), " "]));
-    text
-}
-
-/// Returns the text for the class at `index` in [`Fields::classes`].
-fn class_text(text: &LocalText, index: usize) -> &str {
-    match index {
-        0 => &text.title,
-        1 => &text.other,
-        2 => &text.summary,
-        _ => &text.description,
     }
 }

@@ -7,10 +7,11 @@ use std::sync::Arc;
 
 use tantivy::directory::MmapDirectory;
 use tantivy::directory::error::{LockError, OpenReadError};
-use tantivy::{IndexSettings, TantivyDocument, TantivyError};
+use tantivy::{IndexBuilder, TantivyDocument, TantivyError};
 
 use crate::schema::{self, Fields, INDEX_VERSION};
 use crate::searcher::Searcher;
+use crate::text_index::TextPlugin;
 use crate::writer::{PAYLOAD_MARKER, WriteError, Writer, payload};
 
 /// Error opening an index.
@@ -61,18 +62,23 @@ impl Index {
         fs::create_dir_all(dir).map_err(|error| directory_error(dir, &error))?;
         let directory = MmapDirectory::open(dir).map_err(|error| directory_error(dir, &error))?;
         if !tantivy::Index::exists(&directory).map_err(|error| directory_error(dir, &error))? {
-            return Self::create(
-                tantivy::Index::builder()
-                    .schema(schema::schema().0)
-                    .settings(IndexSettings::default())
-                    .open_or_create(directory),
-            )
-            .map_err(|error| open_error(dir, error));
+            return Self::create(builder().open_or_create(directory))
+                .map_err(|error| open_error(dir, error));
         }
         probe_files(dir).map_err(|error| directory_error(dir, &error))?;
-        let inner = tantivy::Index::open(directory).map_err(|error| open_error(dir, error))?;
+        let inner = open(directory).map_err(|error| open_error(dir, error))?;
         verify(&inner, dir)?;
         Self::with_searcher(inner).map_err(|error| open_error(dir, error))
+    }
+
+    /// Like [`open_or_create`](Self::open_or_create), but creates nothing.
+    ///
+    /// # Errors
+    ///
+    /// See [`OpenError`].
+    pub fn open_existing(dir: &Path) -> Result<Self, OpenError> {
+        probe_files(dir).map_err(|error| directory_error(dir, &error))?;
+        Self::open_read_only(dir)
     }
 
     /// Opens an existing index for searching. Another process may be writing to it.
@@ -91,7 +97,7 @@ impl Index {
         if !tantivy::Index::exists(&directory).map_err(|error| directory_error(dir, &error))? {
             return Err(OpenError::Missing(dir.to_owned()));
         }
-        let inner = tantivy::Index::open(directory).map_err(|error| open_error(dir, error))?;
+        let inner = open(directory).map_err(|error| open_error(dir, error))?;
         verify(&inner, dir)?;
         Self::with_searcher(inner).map_err(|error| open_error(dir, error))
     }
@@ -102,8 +108,7 @@ impl Index {
     ///
     /// Fails only if a thread cannot be spawned.
     pub fn in_memory() -> Result<Self, WriteError> {
-        Self::create(Ok(tantivy::Index::create_in_ram(schema::schema().0)))
-            .map_err(WriteError::from)
+        Self::create(builder().create_in_ram()).map_err(WriteError::from)
     }
 
     /// Opens the writer, which locks the directory until it is dropped.
@@ -160,6 +165,17 @@ impl Index {
         let searcher = Searcher::open(&inner, fields)?;
         Ok(Self { inner, searcher })
     }
+}
+
+fn builder() -> IndexBuilder {
+    let builder = tantivy::Index::builder().schema(schema::schema().0);
+    builder.register_plugin(Arc::new(TextPlugin))
+}
+
+fn open(directory: MmapDirectory) -> tantivy::Result<tantivy::Index> {
+    let mut index = tantivy::Index::open(directory)?;
+    index.register_plugin(Arc::new(TextPlugin));
+    Ok(index)
 }
 
 fn parse_payload(payload: Option<&str>) -> Result<u64, OpenError> {

@@ -8,6 +8,7 @@ use crate::analysis::compound::{self, Lexicon, PREFIX_LETTERS};
 use crate::analysis::fold::fold;
 use crate::analysis::{Language, QueryForm, Token, Word, stem, typos, words};
 use crate::limits::{COMPOUND_PARTS_MAX, SIMILAR_WORDS_MAX, TYPO_LETTERS_MIN};
+use crate::positions::filled;
 use crate::query::Relation;
 use crate::query_word::{Certainty, QueryWord, Reading};
 use crate::scores::{Scope, combine_scores};
@@ -37,9 +38,9 @@ impl Interpreter<'_> {
             is_widened: false,
             is_subject: true,
             readings: Vec::new(),
-            scores: vec![0.0; self.snapshot.len()],
+            scores: filled(0.0, self.snapshot.len()),
             best_score: 0.0,
-            best_reading: vec![0; self.snapshot.len()],
+            best_reading: filled(0, self.snapshot.len()),
         };
         let literal = Reading {
             expr: self.literal_expr(token)?,

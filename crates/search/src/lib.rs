@@ -8,7 +8,8 @@
 //! This crate builds on tantivy and depends on no other workspace crate.
 //!
 //! `search.rs` drives a query: `interpret.rs` expands each word, `matching.rs` combines the words,
-//! and `ranking.rs` orders the hits. Language-specific code is in `analysis/`.
+//! and `ranking.rs` orders the hits. Language-specific code is in `analysis/`, and the posting lists
+//! of words are in `text_index/`.
 //!
 //! ```
 //! use kreisnetz_search::{Document, Index, LocalText, Query};
@@ -57,6 +58,7 @@ mod snippet;
 mod spelling;
 mod synonyms;
 mod term_expr;
+mod text_index;
 mod thesaurus;
 mod vocabulary;
 mod writer;

@@ -64,7 +64,7 @@ pub const SNIPPET_CHARS_MAX: usize = 160;
 
 /// Number of bytes that each indexing thread buffers before it flushes a segment. Each segment has
 /// its own term dictionary, so few large segments are much faster to build than many small ones.
-pub const WRITER_BUFFER_BYTES: usize = 32_000_000;
+pub const WRITER_BUFFER_BYTES: usize = 27_000_000;
 
 /// Number of decompressed blocks of the document store that are cached per segment. Each block has
 /// 16 KiB.

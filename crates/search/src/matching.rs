@@ -9,7 +9,7 @@ use crate::analysis::{self, Token, words};
 use crate::families::Member;
 use crate::interpret::Interpreter;
 use crate::limits::{QUERY_BYTES_MAX, QUERY_WORDS_MAX};
-use crate::positions::positions;
+use crate::positions::{filled, positions};
 use crate::query::{Relation, SearchError};
 use crate::query_word::{Certainty, QueryWord};
 use crate::{names, thesaurus};
@@ -312,7 +312,7 @@ impl Matches {
     /// Returns the documents that match at least `min_words` words, with any certainty. Only the
     /// words selected by `is_counted` count.
     fn candidates(&self, is_counted: impl Fn(&QueryWord) -> bool, min_words: usize) -> Vec<usize> {
-        let mut present = vec![0_u8; self.by_document.len()];
+        let mut present = filled(0_u8, self.by_document.len());
         for word in self.words.iter().filter(|word| is_counted(word)) {
             for (present, score) in present.iter_mut().zip(&word.scores) {
                 *present = present.saturating_add(u8::from(*score > 0.0));

@@ -1,15 +1,28 @@
-//! Branchless selection from per-document arrays.
+//! Helpers for per-document arrays.
+
+use std::hint::black_box;
 
 /// Returns the indices of the cells that satisfy `predicate`, in ascending order.
 ///
 /// Avoids `filter`, which would cause a branch misprediction for most of the scattered hits.
 pub(crate) fn positions<T>(items: &[T], predicate: impl Fn(&T) -> bool) -> Vec<usize> {
-    let mut positions = vec![0; items.iter().filter(|item| predicate(item)).count() + 1];
-    let mut count = 0;
-    for (position, item) in items.iter().enumerate() {
-        positions[count] = position;
-        count += usize::from(predicate(item));
+    const CHUNK: usize = u32::BITS as usize;
+    let mut positions = Vec::new();
+    for (number, chunk) in items.chunks(CHUNK).enumerate() {
+        let flags = chunk.iter().enumerate();
+        let mut bits = flags.fold(0, |bits, (at, item)| {
+            bits | u32::from(predicate(item)) << at
+        });
+        while bits != 0 {
+            positions.push(number * CHUNK + bits.trailing_zeros() as usize);
+            bits &= bits - 1;
+        }
     }
-    positions.truncate(count);
     positions
+}
+
+/// Like `vec![value; len]`, but never asks the allocator for zeroed memory. Jemalloc zeroes a large
+/// block by returning its pages to the kernel, which costs a page fault for each.
+pub(crate) fn filled<T: Clone>(value: T, len: usize) -> Vec<T> {
+    std::iter::repeat_n(black_box(value), len).collect()
 }

@@ -7,6 +7,8 @@ use std::time::{Duration, Instant};
 
 use tantivy::{Document, TantivyDocument};
 
+use crate::document::LocalText;
+
 /// Maximum number of queued documents.
 const QUEUED_MAX: usize = 1_024;
 const POLL_INTERVAL: Duration = Duration::from_millis(5);
@@ -20,22 +22,31 @@ pub(crate) struct Queue(Arc<()>);
 
 impl Queue {
     /// Blocks while the queue is full.
-    pub(crate) fn admit(&self, document: TantivyDocument) -> QueuedDocument {
+    pub(crate) fn admit(&self, document: TantivyDocument, texts: Texts) -> QueuedDocument {
         let start = Instant::now();
         while Arc::strong_count(&self.0) > QUEUED_MAX && start.elapsed() < WAIT_MAX {
             sleep(POLL_INTERVAL);
         }
         QueuedDocument {
             document,
+            texts,
             _slot: Arc::clone(&self.0),
         }
     }
+}
+
+/// The searchable texts of a document. The indexing thread analyzes them.
+#[derive(Debug)]
+pub(crate) struct Texts {
+    pub(crate) texts: Vec<LocalText>,
+    pub(crate) labels: String,
 }
 
 /// A document that occupies a slot in the [`Queue`] until it is dropped.
 #[derive(Debug)]
 pub(crate) struct QueuedDocument {
     document: TantivyDocument,
+    pub(crate) texts: Texts,
     _slot: Arc<()>,
 }
 

@@ -1,28 +1,20 @@
 //! Index schema, field weights and format version.
 
 use tantivy::Term;
-use tantivy::schema::{
-    FAST, Field, INDEXED, IndexRecordOption, STORED, STRING, Schema, TextFieldIndexing, TextOptions,
-};
+use tantivy::schema::{FAST, Field, INDEXED, STORED, STRING, Schema, TextOptions};
 
-use crate::analysis::Language;
 use crate::document::PublisherKey;
 
 /// Index format version. Bump it whenever the fields, their contents or the analysis change. An
 /// index with a different version is rebuilt.
-pub(crate) const INDEX_VERSION: u32 = 8;
+pub(crate) const INDEX_VERSION: u32 = 9;
 
 /// Separates a facet's name from its value.
 pub(crate) const FACET_SEPARATOR: char = '\u{1f}';
 
-/// Text is analyzed before indexing, so tantivy only needs to split at whitespace.
-const TOKENIZER: &str = "whitespace";
-
-/// A class of text, such as title or summary, with its per-language fields and scoring parameters.
+/// The scoring parameters of a class of text, such as title or summary.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct TextClass {
-    pub(crate) german: Field,
-    pub(crate) english: Field,
     /// Score multiplier.
     pub(crate) weight: f32,
     /// Typical length in words. BM25 uses this instead of the actual average, so scores are
@@ -30,18 +22,7 @@ pub(crate) struct TextClass {
     pub(crate) typical_words: f32,
 }
 
-impl TextClass {
-    pub(crate) fn field(&self, language: Language) -> Field {
-        match language {
-            Language::German => self.german,
-            Language::English => self.english,
-        }
-    }
-}
-
 /// A bit set of text classes, with the title in the highest bit.
-///
-/// Stored in the index as the term frequency of a word in the German vocabulary field.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub(crate) struct ClassMask(u8);
 
@@ -54,13 +35,12 @@ impl ClassMask {
         Self(1 << (CLASSES - 1 - index))
     }
 
-    /// Decodes a mask from a term frequency.
-    pub(crate) fn from_term_freq(count: u32) -> Self {
-        Self(u8::try_from(count).unwrap_or_default() & (Self::COUNT as u8 - 1))
+    /// Decodes a mask from the lowest [`CLASSES`] bits.
+    pub(crate) fn from_bits(bits: u32) -> Self {
+        Self(bits as u8 & (Self::COUNT as u8 - 1))
     }
 
-    /// Encodes the mask as a term frequency.
-    pub(crate) fn to_term_freq(self) -> usize {
+    pub(crate) fn to_bits(self) -> u32 {
         self.0.into()
     }
 
@@ -71,7 +51,7 @@ impl ClassMask {
 
     /// Converts an array index to a mask.
     pub(crate) fn from_index(index: usize) -> Self {
-        Self::from_term_freq(u32::try_from(index).unwrap_or_default())
+        Self::from_bits(u32::try_from(index).unwrap_or_default())
     }
 
     pub(crate) fn merge(&mut self, other: Self) {
@@ -106,9 +86,6 @@ pub(crate) struct Fields {
     pub(crate) evaluated: Field,
     pub(crate) was_in_use: Field,
     pub(crate) author_counted: Field,
-    /// Stems of the document's labels. Excluded from the vocabulary, so that *Wald* does not match
-    /// everything published by the county of Waldeck.
-    pub(crate) labels: Field,
     /// Publisher plus slug or title, as a single term.
     pub(crate) name: Field,
     pub(crate) anchor: Field,
@@ -116,22 +93,11 @@ pub(crate) struct Fields {
     pub(crate) report_on: Field,
     /// Source text for snippets, one `language\ntext` value per passage.
     pub(crate) passage: Field,
-    /// Folded, unstemmed words, used to look up compounds and corrections. The term frequency of a
-    /// German word encodes its [`ClassMask`].
-    pub(crate) vocabulary_german: Field,
-    pub(crate) vocabulary_english: Field,
     /// Title, other, summary, description.
     pub(crate) classes: [TextClass; CLASSES],
 }
 
 impl Fields {
-    pub(crate) fn vocabulary(&self, language: Language) -> Field {
-        match language {
-            Language::German => self.vocabulary_german,
-            Language::English => self.vocabulary_english,
-        }
-    }
-
     /// Returns the primary key term of an entry.
     pub(crate) fn key_term(&self, publisher: &PublisherKey, slug: &str) -> Term {
         Term::from_field_text(self.key, &key(publisher, slug))
@@ -177,17 +143,15 @@ pub(crate) fn facet(name: &str, value: &str) -> String {
 /// Builds the schema for [`INDEX_VERSION`] and its field handles.
 pub(crate) fn schema() -> (Schema, Fields) {
     let mut builder = Schema::builder();
-    let mut class = |name: &str, weight: f32, typical_words: f32| TextClass {
-        german: builder.add_text_field(&format!("{name}_de"), text(IndexRecordOption::WithFreqs)),
-        english: builder.add_text_field(&format!("{name}_en"), text(IndexRecordOption::WithFreqs)),
+    let class = |weight, typical_words| TextClass {
         weight,
         typical_words,
     };
     let classes = [
-        class("title", 4.0, 4.0),
-        class("other", 2.4, 12.0),
-        class("summary", 2.0, 12.0),
-        class("description", 1.0, 80.0),
+        class(4.0, 4.0),
+        class(2.4, 12.0),
+        class(2.0, 12.0),
+        class(1.0, 80.0),
     ];
     let fields = Fields {
         key: builder.add_text_field("key", STRING),
@@ -209,30 +173,8 @@ pub(crate) fn schema() -> (Schema, Fields) {
         anchor: builder.add_u64_field(column::ANCHOR, FAST),
         part_of: builder.add_u64_field(column::PART_OF, FAST),
         report_on: builder.add_u64_field(column::REPORT_ON, FAST),
-        labels: builder.add_text_field("labels", text(IndexRecordOption::Basic)),
         passage: builder.add_text_field("passage", STORED),
-        vocabulary_german: builder.add_text_field("vocabulary_de", freqs_only()),
-        vocabulary_english: builder.add_text_field("vocabulary_en", text(IndexRecordOption::Basic)),
         classes,
     };
     (builder.build(), fields)
-}
-
-/// Options for a field with term frequencies but no field norms. Such a field stores bit masks as
-/// its frequencies, so its length is meaningless.
-fn freqs_only() -> TextOptions {
-    let indexing = TextFieldIndexing::default()
-        .set_tokenizer(TOKENIZER)
-        .set_index_option(IndexRecordOption::WithFreqs)
-        .set_fieldnorms(false);
-    TextOptions::default().set_indexing_options(indexing)
-}
-
-fn text(option: IndexRecordOption) -> TextOptions {
-    let has_lengths = option.has_freq();
-    let indexing = TextFieldIndexing::default()
-        .set_tokenizer(TOKENIZER)
-        .set_index_option(option)
-        .set_fieldnorms(has_lengths);
-    TextOptions::default().set_indexing_options(indexing)
 }

@@ -3,15 +3,16 @@
 //! A query word can expand to dozens of terms. Accumulating their postings term by term in a
 //! per-document array is faster than merging them.
 
-use tantivy::Term;
+use tantivy::fieldnorm::FieldNormReader;
 use tantivy::query::Bm25Weight;
 
 use crate::analysis::{self, Language};
 use crate::compound_cache::Compounds;
-use crate::positions::positions;
+use crate::positions::{filled, positions};
 use crate::schema::{CLASSES, ClassMask, TextClass};
-use crate::snapshot::{Snapshot, for_each_posting};
+use crate::snapshot::Snapshot;
 use crate::term_expr::{Expansion, TermExpr};
+use crate::text_index::{StemCount, TextField};
 
 /// Score multiplier for a match inside a compound.
 const COMPOUND_FACTOR: f32 = 0.9;
@@ -56,9 +57,9 @@ impl Snapshot {
                 self.for_each_match(&only[0], scope, on_match)
             }
             TermExpr::All(exprs) => {
-                let mut sums = vec![0.0; self.len()];
+                let mut sums = filled(0.0, self.len());
                 for expr in exprs {
-                    let mut scores = vec![0.0; self.len()];
+                    let mut scores = filled(0.0, self.len());
                     self.for_each_match(expr, scope, &mut |document, score| {
                         scores[document] = combine_scores(scores[document], score);
                     })?;
@@ -81,31 +82,26 @@ impl Snapshot {
     /// Returns the documents whose German title has the same words as `text`, in ascending order.
     pub(crate) fn titled(&self, text: &str) -> tantivy::Result<Vec<usize>> {
         let words = analysis::words(text, Language::German);
-        let field = self.fields.classes[0].german;
-        let mut titled = Vec::new();
-        for (first, segment) in self.segments() {
-            let lengths = segment.get_fieldnorms_reader(field)?;
-            let mut found: Option<Vec<usize>> = None;
-            for word in &words {
-                let mut next = Vec::new();
-                let term = Term::from_field_text(field, &word.stem);
-                for_each_posting(segment, &term, |document, _| {
-                    let at = first + document as usize;
-                    if lengths.fieldnorm(document) as usize == words.len()
-                        && found
-                            .as_ref()
-                            .is_none_or(|found| found.binary_search(&at).is_ok())
-                    {
-                        next.push(at);
-                    }
-                })?;
-                if found.insert(next).is_empty() {
-                    break;
+        let field = TextField::Stems(Language::German, 0);
+        let mut found: Option<Vec<usize>> = None;
+        for word in &words {
+            let mut next = Vec::new();
+            self.for_each_posting(field, &word.stem, |document, value| {
+                let length =
+                    FieldNormReader::id_to_fieldnorm(StemCount::decode(value).fieldnorm_id);
+                if length as usize == words.len()
+                    && found
+                        .as_ref()
+                        .is_none_or(|found| found.binary_search(&document).is_ok())
+                {
+                    next.push(document);
                 }
+            })?;
+            if found.insert(next).is_empty() {
+                break;
             }
-            titled.extend(found.unwrap_or_default());
         }
-        Ok(titled)
+        Ok(found.unwrap_or_default())
     }
 
     fn word_matches(
@@ -130,9 +126,11 @@ impl Snapshot {
             self.compound_matches(compounds, frequency, classes, on_match);
         }
         if let (Some(label), Scope::All) = (&word.label, scope) {
-            let term = Term::from_field_text(self.fields.labels, label);
-            let score = LABEL_WEIGHT * self.idf(frequency.max(self.doc_freq(&term)?));
-            self.for_each_with(&term, |document| on_match(document, score))?;
+            let labelled = self.doc_freq(TextField::Labels, label, usize::MAX)?;
+            let score = LABEL_WEIGHT * self.idf(frequency.max(labelled));
+            self.for_each_posting(TextField::Labels, label, |document, _| {
+                on_match(document, score);
+            })?;
         }
         Ok(())
     }
@@ -150,17 +148,15 @@ impl Snapshot {
             return Ok(0);
         }
         let documents = self.searcher.num_docs();
-        for class in classes {
-            let term = Term::from_field_text(class.field(language), stem);
+        for (index, class) in classes.iter().enumerate() {
             let bm25 =
                 Bm25Weight::for_one_term_without_explain(frequency, documents, class.typical_words);
-            for (first, segment) in self.segments() {
-                let lengths = segment.get_fieldnorms_reader(term.field())?;
-                for_each_posting(segment, &term, |document, term_freq| {
-                    let score = bm25.score(lengths.fieldnorm_id(document), term_freq);
-                    on_match(first + document as usize, class.weight * score);
-                })?;
-            }
+            let field = TextField::Stems(language, index);
+            self.for_each_posting(field, stem, |document, value| {
+                let count = StemCount::decode(value);
+                let score = bm25.score(count.fieldnorm_id, count.term_freq);
+                on_match(document, class.weight * score);
+            })?;
         }
         Ok(frequency)
     }

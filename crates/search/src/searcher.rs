@@ -3,8 +3,11 @@
 use std::collections::BTreeSet;
 use std::sync::{Arc, PoisonError, RwLock};
 
+use tantivy::directory::error::OpenReadError;
 use tantivy::schema::{IndexRecordOption, Value};
-use tantivy::{DocAddress, DocSet, IndexReader, ReloadPolicy, TERMINATED, TantivyDocument, Term};
+use tantivy::{
+    DocAddress, DocSet, IndexReader, ReloadPolicy, TERMINATED, TantivyDocument, TantivyError, Term,
+};
 
 use crate::candidates::Pool;
 use crate::document::PublisherKey;
@@ -15,6 +18,9 @@ use crate::schema::{Fields, column};
 use crate::search;
 use crate::snapshot::Snapshot;
 use crate::synonyms::Synonyms;
+
+/// Maximum number of reloads if segments disappear while a snapshot is being opened.
+const RELOADS_MAX: usize = 8;
 
 /// A handle for searching the last commit. Clones are cheap and share state.
 ///
@@ -39,7 +45,7 @@ impl Searcher {
         let reader: IndexReader = builder
             .doc_store_cache_num_blocks(STORE_CACHE_BLOCKS)
             .try_into()?;
-        let snapshot = Snapshot::new(reader.searcher(), fields.clone(), None);
+        let snapshot = load_snapshot(&reader, &fields, None)?;
         Ok(Self {
             reader,
             fields,
@@ -65,11 +71,7 @@ impl Searcher {
     pub fn reload(&self) -> Result<(), SearchError> {
         self.reader.reload()?;
         let mut current = self.current.write().unwrap_or_else(PoisonError::into_inner);
-        *current = Arc::new(Snapshot::new(
-            self.reader.searcher(),
-            self.fields.clone(),
-            Some(&current),
-        ));
+        *current = Arc::new(load_snapshot(&self.reader, &self.fields, Some(&current))?);
         Ok(())
     }
 
@@ -200,6 +202,27 @@ impl Searcher {
             .unwrap_or_else(PoisonError::into_inner)
             .clone()
     }
+}
+
+/// Creates a snapshot of the reader's segments.
+///
+/// Tantivy opens its own files under a lock, but the text index is opened afterwards. If a merge
+/// has deleted a segment in between, this reloads the reader and tries again.
+fn load_snapshot(
+    reader: &IndexReader,
+    fields: &Arc<Fields>,
+    previous: Option<&Snapshot>,
+) -> tantivy::Result<Snapshot> {
+    let open = || Snapshot::new(reader.searcher(), Arc::clone(fields), previous);
+    for _ in 0..RELOADS_MAX {
+        match open() {
+            Err(TantivyError::OpenReadError(OpenReadError::FileDoesNotExist(_))) => {
+                reader.reload()?;
+            }
+            result => return result,
+        }
+    }
+    open()
 }
 
 fn validate_query(query: &Query) -> Result<(), SearchError> {

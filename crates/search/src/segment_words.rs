@@ -3,13 +3,12 @@
 use std::ops::Range;
 
 use memchr::{memchr, memmem, memrchr};
-use tantivy::SegmentReader;
 
 use crate::analysis::Language;
 use crate::analysis::compound::PREFIX_LETTERS;
 use crate::analysis::ending_filter::EndingFilter;
 use crate::analysis::hashes::{WordHashes, hash, prefix_hash};
-use crate::schema::Fields;
+use crate::text_index::{TextField, TextIndex};
 
 /// Minimum length for an indexed word to count as a compound part. Shorter words must be in the
 /// built-in list.
@@ -33,15 +32,13 @@ pub(crate) struct SegmentWords {
 }
 
 impl SegmentWords {
-    pub(crate) fn read(segment: &SegmentReader, fields: &Fields) -> tantivy::Result<Self> {
+    pub(crate) fn read(texts: &TextIndex) -> tantivy::Result<Self> {
         let read = |language| {
-            let index = segment.inverted_index(fields.vocabulary(language))?;
             let mut lines = String::from("\n");
-            let mut stream = index.terms().stream()?;
-            while let Some((word, _)) = stream.next() {
+            texts.for_each_term(TextField::Vocabulary(language), |word| {
                 lines.push_str(&String::from_utf8_lossy(word));
                 lines.push('\n');
-            }
+            })?;
             lines.shrink_to_fit();
             Ok::<_, tantivy::TantivyError>(lines)
         };

@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use tantivy::index::SegmentId;
 use tantivy::schema::IndexRecordOption;
-use tantivy::{DocAddress, DocId, DocSet, SegmentReader, TERMINATED, TantivyDocument, Term};
+use tantivy::{DocAddress, DocSet, SegmentReader, TERMINATED, TantivyDocument, Term};
 
 use crate::analysis::ending_filter::EndingFilter;
 use crate::analysis::{Language, words};
@@ -13,8 +13,9 @@ use crate::columns::{self, Row, Table};
 use crate::compound_cache::CompoundCache;
 use crate::facets::FacetTable;
 use crate::families::{self, Member};
-use crate::schema::Fields;
+use crate::schema::{CLASSES, Fields};
 use crate::segment_words::SegmentWords;
+use crate::text_index::{TextField, TextIndex};
 
 /// Vocabulary by segment. Segments are immutable, so each is read only once.
 pub(crate) type WordsBySegment = BTreeMap<SegmentId, Arc<SegmentWords>>;
@@ -26,6 +27,8 @@ pub(crate) type Groups<T> = Arc<Vec<Vec<T>>>;
 pub(crate) struct Snapshot {
     pub(crate) searcher: tantivy::Searcher,
     pub(crate) fields: Arc<Fields>,
+    /// The text index of each segment.
+    pub(crate) texts: Vec<TextIndex>,
     words: OnceLock<WordsBySegment>,
     /// Endings of all indexed words and listed compound parts.
     endings: OnceLock<EndingFilter>,
@@ -44,9 +47,11 @@ impl Snapshot {
         searcher: tantivy::Searcher,
         fields: Arc<Fields>,
         previous: Option<&Self>,
-    ) -> Self {
+    ) -> tantivy::Result<Self> {
         let previous_words = previous.map(Self::loaded_words).unwrap_or_default();
-        Self {
+        let texts = searcher.segment_readers().iter().map(TextIndex::open);
+        Ok(Self {
+            texts: texts.collect::<tantivy::Result<_>>()?,
             searcher,
             fields,
             words: OnceLock::new(),
@@ -57,7 +62,7 @@ impl Snapshot {
             table: OnceLock::new(),
             previous_words,
             compound_cache: Mutex::default(),
-        }
+        })
     }
 
     /// Returns the vocabulary of each segment. Loaded on first use, to save memory on nodes that
@@ -67,11 +72,11 @@ impl Snapshot {
             return Ok(words);
         }
         let mut words = WordsBySegment::new();
-        for segment in self.searcher.segment_readers() {
+        for (segment, texts) in self.searcher.segment_readers().iter().zip(&self.texts) {
             let id = segment.segment_id();
             let read = match self.previous_words.get(&id) {
                 Some(known) => known.clone(),
-                None => Arc::new(SegmentWords::read(segment, &self.fields)?),
+                None => Arc::new(SegmentWords::read(texts)?),
             };
             words.insert(id, read);
         }
@@ -93,20 +98,34 @@ impl Snapshot {
     /// Returns whether a live document has this term.
     pub(crate) fn is_alive(&self, term: &Term) -> tantivy::Result<bool> {
         for segment in self.searcher.segment_readers() {
-            if live_documents(segment, term, 1)? > 0 {
+            if has_live_document(segment, term)? {
                 return Ok(true);
             }
         }
         Ok(false)
     }
 
-    /// Counts the live documents that contain `term`.
-    pub(crate) fn doc_freq(&self, term: &Term) -> tantivy::Result<u64> {
-        self.searcher
-            .segment_readers()
-            .iter()
-            .map(|segment| live_documents(segment, term, u64::MAX))
-            .sum()
+    /// Counts the live documents that contain `word`. May stop counting at `limit`.
+    pub(crate) fn doc_freq(
+        &self,
+        field: TextField,
+        word: &str,
+        limit: usize,
+    ) -> tantivy::Result<u64> {
+        let mut count = 0;
+        for (segment, texts) in self.searcher.segment_readers().iter().zip(&self.texts) {
+            let postings = texts.postings(field, word)?;
+            count += if segment.has_deletes() {
+                let live = postings.filter(|(document, _)| !segment.is_deleted(*document));
+                live.take(limit).count()
+            } else {
+                postings.doc_freq as usize
+            };
+            if count >= limit {
+                break;
+            }
+        }
+        Ok(count as u64)
     }
 
     /// Returns a stem's highest document frequency across all text classes.
@@ -114,8 +133,8 @@ impl Snapshot {
     /// Using the maximum keeps a common word from scoring high in a class where it happens to be
     /// rare.
     pub(crate) fn frequency(&self, language: Language, stem: &str) -> tantivy::Result<u64> {
-        self.fields.classes.iter().try_fold(0, |max: u64, class| {
-            Ok(max.max(self.doc_freq(&Term::from_field_text(class.field(language), stem))?))
+        (0..CLASSES).try_fold(0, |max: u64, class| {
+            Ok(max.max(self.doc_freq(TextField::Stems(language, class), stem, usize::MAX)?))
         })
     }
 
@@ -145,10 +164,31 @@ impl Snapshot {
         mut visit: impl FnMut(usize),
     ) -> tantivy::Result<()> {
         self.segments().try_for_each(|(first, segment)| {
-            for_each_posting(segment, term, |document, _| {
-                visit(first + document as usize)
-            })
+            let index = segment.inverted_index(term.field())?;
+            if let Some(mut block) = index.read_block_postings(term, IndexRecordOption::Basic)? {
+                while !block.docs().is_empty() {
+                    (block.docs().iter()).for_each(|document| visit(first + *document as usize));
+                    block.advance();
+                }
+            }
+            Ok(())
         })
+    }
+
+    /// Calls `visit` with the document number and value of each posting of `word`. Includes deleted
+    /// documents.
+    pub(crate) fn for_each_posting(
+        &self,
+        field: TextField,
+        word: &str,
+        mut visit: impl FnMut(usize, u32),
+    ) -> tantivy::Result<()> {
+        for ((first, _), texts) in self.segments().zip(&self.texts) {
+            for (document, value) in texts.postings(field, word)? {
+                visit(first + document as usize, value);
+            }
+        }
+        Ok(())
     }
 
     pub(crate) fn stored(&self, document: usize) -> tantivy::Result<TantivyDocument> {
@@ -216,38 +256,13 @@ fn cached<T>(cell: &OnceLock<T>, read: impl FnOnce() -> tantivy::Result<T>) -> t
     }
 }
 
-/// Calls `visit` with the document ID and term frequency of each posting in a segment.
-pub(crate) fn for_each_posting(
-    segment: &SegmentReader,
-    term: &Term,
-    mut visit: impl FnMut(DocId, u32),
-) -> tantivy::Result<()> {
+fn has_live_document(segment: &SegmentReader, term: &Term) -> tantivy::Result<bool> {
     let index = segment.inverted_index(term.field())?;
-    let Some(mut block) = index.read_block_postings(term, IndexRecordOption::WithFreqs)? else {
-        return Ok(());
-    };
-    while !block.docs().is_empty() {
-        for (i, document) in block.docs().iter().enumerate() {
-            visit(*document, block.freq(i));
-        }
-        block.advance();
-    }
-    Ok(())
-}
-
-/// Counts a segment's live documents that contain `term`. May stop counting at `limit`.
-fn live_documents(segment: &SegmentReader, term: &Term, limit: u64) -> tantivy::Result<u64> {
-    let index = segment.inverted_index(term.field())?;
-    if !segment.has_deletes() {
-        return Ok(u64::from(index.doc_freq(term)?));
-    }
     let Some(mut postings) = index.read_postings(term, IndexRecordOption::Basic)? else {
-        return Ok(0);
+        return Ok(false);
     };
-    let mut count = 0;
-    while postings.doc() != TERMINATED && count < limit {
-        count += u64::from(!segment.is_deleted(postings.doc()));
+    while postings.doc() != TERMINATED && segment.is_deleted(postings.doc()) {
         postings.advance();
     }
-    Ok(count)
+    Ok(postings.doc() != TERMINATED)
 }

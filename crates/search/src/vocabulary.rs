@@ -3,14 +3,13 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use tantivy::Term;
-
 use crate::analysis::compound::{Lexicon, PREFIX_LETTERS};
 use crate::analysis::hashes::{WordHashes, hash, prefix_hash};
 use crate::analysis::{Language, Word, stem, typos, words};
 use crate::limits::{CORRECTIONS_MAX, TYPO_LETTERS_MIN};
 use crate::segment_words::{SegmentWords, UNLISTED_PART_LETTERS_MIN};
 use crate::snapshot::Snapshot;
+use crate::text_index::TextField;
 
 impl Snapshot {
     /// Returns the indexed German words that share the longest prefix with `word`. The prefix must
@@ -122,11 +121,7 @@ impl Snapshot {
     /// Whether a live document contains `word`. Read errors are ignored here, since the search
     /// itself reports them.
     fn is_live_word(&self, word: &str, language: Language) -> bool {
-        self.is_alive(&Term::from_field_text(
-            self.fields.vocabulary(language),
-            word,
-        ))
-        .unwrap_or(false)
+        (self.doc_freq(TextField::Vocabulary(language), word, 1)).is_ok_and(|count| count > 0)
     }
 }
 

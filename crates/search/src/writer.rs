@@ -11,11 +11,11 @@ use tantivy::query::AllQuery;
 use tantivy::{IndexWriter, TantivyError, Term};
 
 use crate::document::{Document, PublisherKey};
-use crate::entry::{self, WordCaches};
 use crate::limits::WRITER_BUFFER_BYTES;
-use crate::queue::{Queue, QueuedDocument};
+use crate::queue::{Queue, QueuedDocument, Texts};
 use crate::schema::{self, Fields, INDEX_VERSION};
 use crate::searcher::Searcher;
+use crate::{entry, glossary};
 
 /// Suffix of the commit payload while a purge is pending.
 const PURGE_MARKER: &str = " purge";
@@ -48,8 +48,6 @@ impl From<TantivyError> for WriteError {
 pub struct Writer {
     inner: IndexWriter<QueuedDocument>,
     queue: Queue,
-    /// Dropped at each commit, since a node is mostly idle.
-    caches: WordCaches,
     /// Hashes of the keys added since the last commit.
     added: HashSet<u64>,
     fields: Fields,
@@ -81,7 +79,6 @@ impl Writer {
             needs_purge: payload.is_some_and(|payload| payload.ends_with(PURGE_MARKER)),
             inner,
             queue: Queue::default(),
-            caches: WordCaches::default(),
             added: HashSet::new(),
             fields: schema::schema().1,
             searcher,
@@ -102,8 +99,12 @@ impl Writer {
         {
             self.inner.delete_term(key);
         }
-        let document = entry::to_tantivy(document, &self.fields, &mut self.caches);
-        self.inner.add_document(self.queue.admit(document))?;
+        let texts = Texts {
+            texts: glossary::with_german(&document.texts).into_owned(),
+            labels: document.labels.clone(),
+        };
+        let document = entry::to_tantivy(document, &self.fields);
+        self.inner.add_document(self.queue.admit(document, texts))?;
         Ok(())
     }
 
@@ -139,7 +140,6 @@ impl Writer {
     ///
     /// Returns [`WriteError::Failed`] on failure. The previous commit remains intact.
     pub fn commit(&mut self, watermark: u64) -> Result<(), WriteError> {
-        self.caches = WordCaches::default();
         let mut prepared = self.inner.prepare_commit()?;
         let mark = if self.needs_purge { PURGE_MARKER } else { "" };
         prepared.set_payload(&(payload(watermark) + mark));

@@ -2,20 +2,59 @@
 
 use std::collections::HashMap;
 
-use super::{Language, fold, for_each_raw_word, is_indexable, stem, words};
+use super::{Language, Word, fold, for_each_raw_word, is_indexable, stem, words};
+use crate::limits::WORD_BYTES_MAX;
 
-/// Number of words above which the cache is emptied. Limits its size to about 8 MB.
-const WORDS_MAX: usize = 50_000;
-/// Maximum length of a spelling that is cached, in bytes.
+/// Maximum length of a spelling that is stored inline, in bytes.
 const SPELLING_BYTES_MAX: usize = 24;
 
-/// Handle to a word in a [`WordCache`]. Valid until the next [`WordCache::trim`].
-#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
-pub(crate) struct WordId {
-    /// Offset in [`WordCache::text`] of the surface form, which is followed by the stem.
-    start: u32,
-    surface_len: u8,
-    stem_len: u8,
+/// Index of a word in a [`WordList`].
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub(crate) struct WordId(u32);
+
+impl WordId {
+    pub(crate) fn index(self) -> usize {
+        self.0 as usize
+    }
+}
+
+/// Folded words with their stems. A word is listed once for each of its spellings.
+#[derive(Debug, Default)]
+pub(crate) struct WordList {
+    text: String,
+    /// For each word, the offsets in `text` of its surface form, its stem and its end.
+    offsets: Vec<[u32; 3]>,
+}
+
+impl WordList {
+    pub(crate) fn ids(&self) -> impl Iterator<Item = WordId> {
+        (0..self.offsets.len() as u32).map(WordId)
+    }
+
+    pub(crate) fn surface(&self, id: WordId) -> &str {
+        let [start, end, _] = self.offsets[id.index()];
+        &self.text[start as usize..end as usize]
+    }
+
+    pub(crate) fn stem(&self, id: WordId) -> &str {
+        let [_, start, end] = self.offsets[id.index()];
+        &self.text[start as usize..end as usize]
+    }
+
+    fn push(&mut self, word: &Word) -> WordId {
+        self.offsets
+            .push([&*word.surface, &word.stem, ""].map(|part| {
+                let start = self.text.len() as u32;
+                self.text.push_str(part);
+                start
+            }));
+        WordId(self.offsets.len() as u32 - 1)
+    }
+}
+
+#[derive(Clone, Copy, Debug)]
+struct CachedWord {
+    id: WordId,
     is_stop_word: bool,
 }
 
@@ -24,10 +63,9 @@ pub(crate) struct WordId {
 pub(crate) struct WordCache {
     language: Language,
     /// Words as written, padded with zeros. Inline keys save a CPU cache miss per lookup.
-    spellings: HashMap<[u8; SPELLING_BYTES_MAX], WordId>,
-    /// Folded words. All spellings of a word share one ID.
-    surfaces: HashMap<Box<str>, WordId>,
-    text: String,
+    spellings: HashMap<[u8; SPELLING_BYTES_MAX], CachedWord>,
+    long_spellings: HashMap<Box<str>, CachedWord>,
+    words: WordList,
 }
 
 impl WordCache {
@@ -35,63 +73,66 @@ impl WordCache {
         Self {
             language,
             spellings: HashMap::new(),
-            surfaces: HashMap::new(),
-            text: String::new(),
+            long_spellings: HashMap::new(),
+            words: WordList::default(),
         }
     }
 
-    /// Empties the cache if it is full. Invalidates all IDs.
-    pub(crate) fn trim(&mut self) {
-        if self.spellings.len().max(self.surfaces.len()) > WORDS_MAX {
-            *self = Self::new(self.language);
-        }
+    /// Returns the approximate memory usage.
+    pub(crate) fn bytes(&self) -> usize {
+        self.spellings.capacity() * size_of::<([u8; SPELLING_BYTES_MAX], CachedWord)>()
+            + self.long_spellings.len() * (size_of::<(Box<str>, CachedWord)>() + WORD_BYTES_MAX)
+            + self.words.text.len()
+            + size_of_val(&*self.words.offsets)
+    }
+
+    /// Frees the lookup tables and returns the words.
+    pub(crate) fn into_words(self) -> WordList {
+        self.words
     }
 
     /// Appends the words of `text` to `ids`. Drops stop words.
     pub(crate) fn analyze(&mut self, text: &str, ids: &mut Vec<WordId>) {
         for_each_raw_word(text, |raw, keeps_stop_word| {
-            ids.extend((self.lookup(raw)).filter(|id| !id.is_stop_word || keeps_stop_word()));
+            if let Some(word) = self.lookup(raw)
+                && (!word.is_stop_word || keeps_stop_word())
+            {
+                ids.push(word.id);
+            }
         });
     }
 
-    pub(crate) fn surface(&self, id: WordId) -> &str {
-        &self.text[id.start as usize..][..id.surface_len.into()]
-    }
-
-    pub(crate) fn stem(&self, id: WordId) -> &str {
-        &self.text[id.start as usize + usize::from(id.surface_len)..][..id.stem_len.into()]
-    }
-
-    fn lookup(&mut self, raw: &str) -> Option<WordId> {
+    fn lookup(&mut self, raw: &str) -> Option<CachedWord> {
         let mut key = [0; SPELLING_BYTES_MAX];
         let Some(prefix) = key.get_mut(..raw.len()) else {
-            return self.intern(raw);
+            return self.lookup_long(raw);
         };
         prefix.copy_from_slice(raw.as_bytes());
-        if let Some(id) = self.spellings.get(&key) {
-            return Some(*id);
+        if let Some(cached) = self.spellings.get(&key) {
+            return Some(*cached);
         }
-        let id = self.intern(raw)?;
-        self.spellings.insert(key, id);
-        Some(id)
+        let cached = self.add(raw)?;
+        self.spellings.insert(key, cached);
+        Some(cached)
+    }
+
+    fn lookup_long(&mut self, raw: &str) -> Option<CachedWord> {
+        if let Some(cached) = self.long_spellings.get(raw) {
+            return Some(*cached);
+        }
+        let cached = self.add(raw)?;
+        self.long_spellings.insert(raw.into(), cached);
+        Some(cached)
     }
 
     /// Returns `None` if the word is empty or too long to be indexed.
-    fn intern(&mut self, raw: &str) -> Option<WordId> {
+    fn add(&mut self, raw: &str) -> Option<CachedWord> {
         let surface = Some(fold::fold(raw, self.language)).filter(|word| is_indexable(word))?;
-        if let Some(id) = self.surfaces.get(surface.as_str()) {
-            return Some(*id);
-        }
         let word = stem::word(surface, self.language);
-        let id = WordId {
-            start: self.text.len().try_into().ok()?,
-            surface_len: word.surface.len().try_into().ok()?,
-            stem_len: word.stem.len().try_into().ok()?,
+        Some(CachedWord {
+            id: self.words.push(&word),
             is_stop_word: words::is_stop_word(&word.surface, self.language),
-        };
-        self.text.extend([&*word.surface, &*word.stem]);
-        self.surfaces.insert(word.surface.into(), id);
-        Some(id)
+        })
     }
 }
 
@@ -105,7 +146,8 @@ mod tests {
         for language in [Language::German, Language::English] {
             let (mut cache, mut ids) = (WordCache::new(language), Vec::new());
             cache.analyze(text, &mut ids);
-            let cached = ids.iter().map(|id| (cache.surface(*id), cache.stem(*id)));
+            let list = cache.into_words();
+            let cached = ids.iter().map(|id| (list.surface(*id), list.stem(*id)));
             let words = super::super::words(text, language);
             let expected = words.iter().map(|word| (&*word.surface, &*word.stem));
             assert_eq!(Vec::from_iter(cached), Vec::from_iter(expected));
@@ -113,10 +155,10 @@ mod tests {
     }
 
     #[test]
-    fn spellings_of_a_word_share_an_id() {
+    fn repeated_spelling_is_listed_once() {
         let (mut cache, mut ids) = (WordCache::new(Language::German), Vec::new());
-        cache.analyze("Müll muell MULL Bus", &mut ids);
-        assert_eq!(ids[..3], [ids[0]; 3]);
-        assert_ne!(ids[3], ids[0]);
+        cache.analyze(&"Müll Kraftfahrzeugzulassungsstellen ".repeat(2), &mut ids);
+        assert_eq!(ids[..2], ids[2..]);
+        assert_eq!(cache.into_words().ids().count(), 2);
     }
 }

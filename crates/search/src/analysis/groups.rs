@@ -4,7 +4,7 @@ use std::ops::Range;
 
 /// Runs of alphanumeric characters that are joined by a single hyphen, dot or similar character.
 /// Each run is stored as a byte range into the text.
-#[derive(Clone, Debug, Eq, PartialEq)]
+#[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub(crate) struct Group {
     pub(crate) parts: Vec<Range<usize>>,
 }
@@ -28,36 +28,51 @@ fn is_joiner(c: char) -> bool {
 }
 
 /// Splits `text` into groups.
-pub(crate) fn split(text: &str) -> impl Iterator<Item = Group> + '_ {
-    let mut rest = parts(text).peekable();
-    std::iter::from_fn(move || {
-        let mut parts = vec![rest.next()?];
-        while let Some(next) = rest.next_if(|next| is_joined(text, &parts, next)) {
-            parts.push(next);
-        }
-        Some(Group { parts })
-    })
+pub(crate) fn split(text: &str) -> Groups<'_> {
+    Groups { text, offset: 0 }
 }
 
-fn is_joined(text: &str, parts: &[Range<usize>], next: &Range<usize>) -> bool {
-    let Some(last) = parts.last() else {
-        return false;
-    };
-    let mut between = text[last.end..next.start].chars();
-    between.next().is_some_and(is_joiner) && between.next().is_none()
+/// Iterator over the groups of a text.
+pub(crate) struct Groups<'a> {
+    text: &'a str,
+    offset: usize,
 }
 
-fn parts(text: &str) -> impl Iterator<Item = Range<usize>> + '_ {
-    let mut chars = text.char_indices().peekable();
-    std::iter::from_fn(move || {
-        while chars.next_if(|(_, c)| !c.is_alphanumeric()).is_some() {}
-        let start = chars.peek()?.0;
-        let mut end = start;
-        while let Some((at, c)) = chars.next_if(|(_, c)| c.is_alphanumeric()) {
-            end = at + c.len_utf8();
+impl Groups<'_> {
+    /// Overwrites `group` with the next group, reusing its allocation. Returns `false` at the end.
+    #[inline]
+    pub(crate) fn read_into(&mut self, group: &mut Group) -> bool {
+        group.parts.clear();
+        self.skip_while(|c| !c.is_alphanumeric());
+        while self.offset < self.text.len() {
+            let start = self.offset;
+            self.skip_while(char::is_alphanumeric);
+            group.parts.push(start..self.offset);
+            let mut rest = self.text[self.offset..].chars();
+            match rest.next() {
+                Some(c) if is_joiner(c) && rest.next().is_some_and(char::is_alphanumeric) => {
+                    self.offset += c.len_utf8();
+                }
+                _ => break,
+            }
         }
-        Some(start..end)
-    })
+        !group.parts.is_empty()
+    }
+
+    #[inline]
+    fn skip_while(&mut self, predicate: impl Fn(char) -> bool) {
+        let rest = self.text[self.offset..].trim_start_matches(predicate);
+        self.offset = self.text.len() - rest.len();
+    }
+}
+
+impl Iterator for Groups<'_> {
+    type Item = Group;
+
+    fn next(&mut self) -> Option<Group> {
+        let mut group = Group::default();
+        self.read_into(&mut group).then_some(group)
+    }
 }
 
 #[cfg(test)]

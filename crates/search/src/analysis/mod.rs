@@ -106,7 +106,8 @@ fn for_each_raw_word(text: &str, mut visit: impl FnMut(&str, &dyn Fn() -> bool))
         text.nfc().collect()
     };
     let capitals = Capitalization::from_text(&text);
-    for group in groups::split(&text) {
+    let (mut groups, mut group) = (groups::split(&text), Group::default());
+    while groups.read_into(&mut group) {
         for part in &group.parts {
             let raw = &text[part.clone()];
             visit(raw, &|| capitals.marks_content_word(raw));

@@ -190,6 +190,34 @@ fn rebuild_preserves_results_and_scores() {
 }
 
 #[test]
+fn merging_preserves_results_and_scores() {
+    let documents = corpus::documents();
+    let index = Index::in_memory().unwrap();
+    let mut writer = index.writer().unwrap();
+    for batch in documents.chunks(documents.len() / 20) {
+        for document in batch {
+            writer.replace(document).unwrap();
+        }
+        writer.commit(1).unwrap();
+    }
+    let mut kept = Vec::new();
+    for (number, document) in documents.into_iter().enumerate() {
+        if number % 3 == 0 {
+            writer.remove(&document.publisher, &document.slug);
+        } else {
+            kept.push(document);
+        }
+    }
+    writer.purge(2).unwrap();
+    writer.finish().unwrap();
+
+    let (merged, fresh) = (index.searcher(), build_index(kept).searcher());
+    for text in TEXTS {
+        assert_eq!(run_query(&merged, text), run_query(&fresh, text), "{text}");
+    }
+}
+
+#[test]
 fn detects_missing_and_incompatible_index() {
     let dir = tempfile::tempdir().unwrap();
     let index_dir = dir.path().join("index");
@@ -204,7 +232,7 @@ fn detects_missing_and_incompatible_index() {
     for (from, to) in [
         ("kreisnetz-search ", "kreisnetz-search 99"),
         ("kreisnetz-search ", "someone else "),
-        ("summary_de", "summary_xx"),
+        ("passage", "renamed"),
         ("segments", ""),
     ] {
         assert!(original.contains(from), "{from}");
@@ -228,32 +256,33 @@ fn detects_missing_and_incompatible_index() {
 
 #[test]
 fn detects_corrupt_and_missing_files() {
-    for damage in ["flip", "lose", "cut"] {
+    let damages = ["flip", "lose", "cut"].into_iter();
+    for (damage, wanted) in damages.flat_map(|damage| [(damage, "store"), (damage, "text")]) {
         let dir = tempfile::tempdir().unwrap();
         populate(&Index::open_or_create(dir.path()).unwrap(), 1);
         let files = fs::read_dir(dir.path())
             .unwrap()
             .map(|file| file.unwrap().path());
-        let store = files
+        let file = files
             .into_iter()
             .find(|file| {
                 file.extension()
-                    .is_some_and(|extension| extension == "store")
+                    .is_some_and(|extension| extension == wanted)
             })
             .unwrap();
-        let mut bytes = fs::read(&store).unwrap();
+        let mut bytes = fs::read(&file).unwrap();
         match damage {
             "flip" => bytes[40] ^= 1,
             "cut" => bytes.truncate(bytes.len() / 2),
-            _ => fs::remove_file(&store).unwrap(),
+            _ => fs::remove_file(&file).unwrap(),
         }
         if damage != "lose" {
-            fs::write(&store, bytes).unwrap();
+            fs::write(&file, bytes).unwrap();
         }
         let opened = Index::open_or_create(dir.path());
         assert!(
             matches!(opened, Err(OpenError::Corrupt { .. })),
-            "{damage}: {opened:?}"
+            "{damage} {wanted}: {opened:?}"
         );
     }
 }
