@@ -55,3 +55,5 @@ mod web_address;
 mod test_peers;
 #[cfg(test)]
 mod tests;
+
+pub use transport::warm_up_rng;

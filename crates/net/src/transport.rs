@@ -118,7 +118,7 @@ fn with_idle_timeout(stream: tcp::tokio::TcpStream) -> Pin<Box<TimeoutStream<Tcp
 
 /// Warms up the RNG used by handshakes. Its first use gathers jitter entropy for about 30 ms, which
 /// would delay the first connection.
-fn warm_up_rng() {
+pub fn warm_up_rng() {
     std::thread::spawn(|| {
         // Any error will resurface in the first handshake.
         let _ = aws_lc_rs::rand::fill(&mut [0; 1]);

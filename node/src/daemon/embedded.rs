@@ -116,6 +116,8 @@ impl Drop for Embedded {
 const STACK_BYTES: usize = 8 * 1024 * 1024;
 
 fn run(loaded: LoadedConfig, link: Link) -> Result<(), Failure> {
+    // A user is waiting, so do this while the store opens.
+    kreisnetz_net::warm_up_rng();
     let home = Home::new(loaded.home()).with_credential(loaded.variables());
     home.require_owner()?;
     let proxy = loaded.proxy()?;

@@ -157,7 +157,17 @@ impl IndexUpdater {
     /// Opens the index for a store whose last change is `sequence`. The index may lag behind. If it
     /// is unusable for any reason, it is replaced with an empty one.
     pub(crate) fn open(folder: &Path, sequence: u64, is_reader: bool) -> Result<Self, IndexError> {
-        match catch_panic(|| Self::open_existing(folder, sequence, is_reader)) {
+        Self::open_with(None, folder, sequence, is_reader)
+    }
+
+    /// Like [`Self::open`], but reuses `index` if the caller has already opened `folder`.
+    pub(crate) fn open_with(
+        index: Option<Index>,
+        folder: &Path,
+        sequence: u64,
+        is_reader: bool,
+    ) -> Result<Self, IndexError> {
+        match catch_panic(|| Self::open_existing(index, folder, sequence, is_reader)) {
             Ok(updater) if updater.seen <= sequence => Ok(updater),
             Ok(updater) => {
                 tracing::warn!(
@@ -185,11 +195,16 @@ impl IndexUpdater {
         clear(folder).map_err(|error| {
             IndexError::Index(format!("{} cannot be replaced: {error}", folder.display()))
         })?;
-        catch_panic(|| Self::open_existing(folder, sequence, is_reader))
+        catch_panic(|| Self::open_existing(None, folder, sequence, is_reader))
     }
 
-    fn open_existing(folder: &Path, sequence: u64, is_reader: bool) -> Result<Self, IndexError> {
-        let index = Index::open_or_create(folder)?;
+    fn open_existing(
+        index: Option<Index>,
+        folder: &Path,
+        sequence: u64,
+        is_reader: bool,
+    ) -> Result<Self, IndexError> {
+        let index = index.map_or_else(|| Index::open_or_create(folder), Ok)?;
         let seen = index.watermark()?;
         // A reader's user waits for the index. Nodes save memory, since many may share a machine.
         let writer = if is_reader {

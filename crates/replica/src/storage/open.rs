@@ -2,11 +2,14 @@
 
 use std::path::Path;
 use std::sync::Arc;
+use std::thread;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::Chain;
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_identity::Signer;
+use kreisnetz_search::Index;
+use kreisnetz_store::Store;
 use tokio::sync::watch;
 
 use super::erasure_state::ErasureState;
@@ -24,6 +27,7 @@ use kreisnetz_home::disk_space::{DiskSpace, is_full};
 use kreisnetz_home::failpoint::Failpoint;
 use kreisnetz_home::store::{self, read_failure};
 use kreisnetz_home::system::clock::Clock;
+use kreisnetz_home::system::panics::catch_silently;
 use kreisnetz_home::{Home, charter_file};
 
 /// Maximum number of changes indexed synchronously at startup. A larger backlog is processed in the
@@ -57,7 +61,7 @@ pub fn open_with_lag(
     lag_max: u64,
 ) -> Result<(Storage, StoreView), Failure> {
     home.require_initialised()?;
-    let mut store = store::open(home)?;
+    let (mut store, index) = open_store_and_index(home)?;
     charter_file::require_network(&charter, store.reader().network())?;
     let signer = if home.is_reader() {
         None
@@ -85,7 +89,7 @@ pub fn open_with_lag(
         today: clock.today(),
     };
     let backlog = initial_backlog(&context, redirected)?;
-    let updater = match catch_panic(|| open_index(&home.index(), &context, lag_max)) {
+    let updater = match catch_panic(|| open_index(index, &home.index(), &context, lag_max)) {
         Ok(updater) => Some(updater),
         Err(IndexError::Store(failure)) => return Err(failure),
         Err(error @ IndexError::Index(_)) => {
@@ -148,8 +152,23 @@ pub fn open_with_lag(
     ))
 }
 
+/// Opens the store and the index in parallel, because both verify all their checksums.
+///
+/// The index is `None` if it is missing or unusable. [`open_index`] then tries again and handles
+/// the error.
+fn open_store_and_index(home: &Home) -> Result<(Store, Option<Index>), Failure> {
+    let folder = home.index();
+    thread::scope(|scope| {
+        let open = || catch_silently(|| Index::open_existing(&folder).ok()).flatten();
+        let helper = thread::Builder::new().spawn_scoped(scope, open).ok();
+        let store = store::open(home)?;
+        Ok((store, helper.and_then(|helper| helper.join().ok()?)))
+    })
+}
+
 /// Opens the index and applies a small backlog. A larger one is left to the index thread.
 fn open_index(
+    index: Option<Index>,
     folder: &Path,
     context: &IndexContext<'_>,
     lag_max: u64,
@@ -160,7 +179,8 @@ fn open_index(
         return Err(IndexError::Index("the disk is full".to_owned()));
     }
     let sequence = context.reader.sequence().map_err(read_failure)?;
-    let mut updater = IndexUpdater::open(folder, sequence, context.membership.is_reader())?;
+    let mut updater =
+        IndexUpdater::open_with(index, folder, sequence, context.membership.is_reader())?;
     if sequence - updater.seen() <= lag_max && !Failpoint::IndexCommit.is_paused() {
         while updater.step(sequence, context)? {}
         updater.commit()?;
