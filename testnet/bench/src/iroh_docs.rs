@@ -3,7 +3,8 @@
 //!
 //! A single document is the best case for iroh-docs, because one reconciliation covers all entries.
 //! The iroh stores do not signal durability, so timing stops when the content of every entry is
-//! present. The data may not be durable yet at that point.
+//! present. The data may not be durable yet at that point. A single change is therefore measured
+//! twice: without and with an explicit flush on both nodes.
 
 use std::path::Path;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -16,14 +17,16 @@ use iroh::protocol::Router;
 use iroh::{Endpoint, EndpointAddr, RelayMode};
 use iroh_blobs::store::fs::FsStore;
 use iroh_blobs::{BlobsProtocol, Hash};
+use iroh_docs::actor::SyncHandle;
 use iroh_docs::api::Doc;
 use iroh_docs::api::protocol::{AddrInfoOptions, ShareMode};
-use iroh_docs::engine::LiveEvent;
+use iroh_docs::engine::{DefaultAuthorStorage, Engine, LiveEvent};
 use iroh_docs::protocol::Docs;
-use iroh_docs::store::Query;
+use iroh_docs::store::{Query, Store};
 use iroh_docs::{AuthorId, Capability, ContentStatus};
 use iroh_gossip::net::Gossip;
 use tokio::runtime::Runtime;
+use tokio::sync::Notify;
 
 use crate::catalogs::Sizes;
 use crate::metering::{Cost, Mark};
@@ -45,6 +48,7 @@ struct Node {
     router: Router,
     blobs: FsStore,
     docs: Docs,
+    docs_store: SyncHandle,
 }
 
 /// Results of one run.
@@ -52,6 +56,8 @@ struct Node {
 pub(crate) struct Outcome {
     pub(crate) first: Cost,
     pub(crate) change: Cost,
+    /// Median time until both nodes have flushed a change to disk.
+    pub(crate) flushed_change: Duration,
 }
 
 /// The source node, which is filled once and reused for every run.
@@ -72,7 +78,7 @@ impl Node {
             .enable_all()
             .build()?;
         std::fs::create_dir_all(folder.join("docs"))?;
-        let (router, blobs, docs) = runtime.block_on(async {
+        let (router, blobs, docs, docs_store) = runtime.block_on(async {
             let endpoint = Endpoint::builder(presets::Minimal)
                 .relay_mode(RelayMode::Disabled)
                 .clear_ip_transports();
@@ -81,26 +87,46 @@ impl Node {
                 .await
                 .map_err(|error| anyhow!("{error}"))?;
             let gossip = Gossip::builder().spawn(endpoint.clone());
-            let docs = Docs::persistent(folder.join("docs"))
-                .spawn(endpoint.clone(), (*blobs).clone(), gossip.clone())
-                .await?;
+            // Equivalent to `Docs::persistent`, which does not expose the handle for flushing.
+            let engine = Engine::spawn(
+                endpoint.clone(),
+                gossip.clone(),
+                Store::persistent(folder.join("docs/docs.redb"))?,
+                (*blobs).clone(),
+                blobs.downloader(&endpoint),
+                DefaultAuthorStorage::Persistent(folder.join("docs/default-author")),
+                None,
+            )
+            .await?;
+            let docs_store = engine.sync.clone();
+            let docs = Docs::new(engine);
             let router = Router::builder(endpoint)
                 .accept(iroh_blobs::ALPN, BlobsProtocol::new(&blobs, None))
                 .accept(iroh_gossip::ALPN, gossip)
                 .accept(iroh_docs::ALPN, docs.clone())
                 .spawn();
-            anyhow::Ok((router, blobs, docs))
+            anyhow::Ok((router, blobs, docs, docs_store))
         })?;
         Ok(Self {
             runtime,
             router,
             blobs,
             docs,
+            docs_store,
         })
     }
 
     fn address(&self) -> EndpointAddr {
         self.router.endpoint().addr()
+    }
+
+    /// Commits the open transactions of the docs store and the blob store concurrently. Returns
+    /// the time at which both are durable.
+    async fn flush(&self) -> anyhow::Result<Instant> {
+        let (docs, blobs) = tokio::join!(self.docs_store.flush_store(), self.blobs.sync_db());
+        docs?;
+        blobs.map_err(|error| anyhow!("{error}"))?;
+        Ok(Instant::now())
     }
 
     fn stop(self) -> anyhow::Result<()> {
@@ -109,8 +135,9 @@ impl Node {
             router,
             blobs,
             docs,
+            docs_store,
         } = self;
-        drop(docs);
+        drop((docs, docs_store));
         // Shutting down the router also stops its protocols and the blob store.
         runtime
             .block_on(async { router.shutdown().await })
@@ -177,12 +204,21 @@ impl Filled {
         }
         changes.sort_by_key(|cost| cost.time);
         let change = changes[changes.len() / 2];
+        let mut flushed = Vec::new();
+        for _ in 0..crate::args::CHANGES {
+            flushed.push(self.one_flushed_change(&second, &heard)?);
+        }
+        flushed.sort();
         drop((doc, heard));
         second.stop()?;
         // Ignore errors: the blob store may still be writing a file. The parent directory is
         // removed at the end anyway.
         let _ = std::fs::remove_dir_all(folder);
-        Ok(Outcome { first, change })
+        Ok(Outcome {
+            first,
+            change,
+            flushed_change: flushed[flushed.len() / 2],
+        })
     }
 
     fn first_sync(&self, second: &Node) -> anyhow::Result<(Cost, Doc, Heard)> {
@@ -252,6 +288,29 @@ impl Filled {
         mark.cost_at(end)
     }
 
+    /// Changes one entry and waits until both nodes have flushed it. The source flushes while the
+    /// change is in transit, which is the best case for iroh-docs.
+    fn one_flushed_change(&mut self, second: &Node, heard: &Heard) -> anyhow::Result<Duration> {
+        self.changes += 1;
+        let content = entries::entry(0, 0, self.changes);
+        heard.wait_for(Hash::new(&content));
+        let send = async {
+            self.doc.set_bytes(self.author, key(0, 0), content).await?;
+            self.node.flush().await
+        };
+        let receive = async {
+            tokio::time::timeout(PATIENCE, heard.arrival()).await?;
+            second.flush().await
+        };
+        let runtime = &self.node.runtime;
+        // Exclude earlier writes from the measurement.
+        runtime.block_on(async { tokio::try_join!(self.node.flush(), second.flush()) })?;
+        quiet::wait();
+        let start = Instant::now();
+        let (sent, received) = runtime.block_on(async { tokio::try_join!(send, receive) })?;
+        Ok(sent.max(received) - start)
+    }
+
     /// Shuts down the source node.
     pub(crate) fn stop(self) -> anyhow::Result<()> {
         drop(self.doc);
@@ -265,7 +324,7 @@ fn key(catalog: usize, number: usize) -> String {
 
 /// Records the time at which a node reports that a blob has arrived. A separate task consumes the
 /// events, so the benchmark never blocks the node.
-struct Heard(Arc<Mutex<Word>>);
+struct Heard(Arc<Mutex<Word>>, Arc<Notify>);
 
 struct Word {
     /// Hash of the awaited blob.
@@ -282,7 +341,8 @@ impl Heard {
             wanted: None,
             came: None,
         }));
-        let heard = Self(Arc::clone(&word));
+        let arrived = Arc::new(Notify::new());
+        let heard = Self(Arc::clone(&word), Arc::clone(&arrived));
         tokio::spawn(async move {
             while let Some(Ok(event)) = events.next().await {
                 let Some(hash) = content_of(&event) else {
@@ -292,6 +352,7 @@ impl Heard {
                 let mut word = word.lock().unwrap_or_else(PoisonError::into_inner);
                 if word.wanted == Some(hash) {
                     word.came = word.came.or(Some(now));
+                    arrived.notify_one();
                 }
             }
         });
@@ -301,6 +362,13 @@ impl Heard {
     fn wait_for(&self, hash: Hash) {
         let mut word = self.lock();
         (word.wanted, word.came) = (Some(hash), None);
+    }
+
+    /// Waits until the awaited blob has arrived.
+    async fn arrival(&self) {
+        while self.came().is_none() {
+            self.1.notified().await;
+        }
     }
 
     fn came(&self) -> Option<Instant> {

@@ -194,6 +194,8 @@ pub(crate) struct IrohDocs {
     pub(crate) ratio_to_iroh_docs: f64,
     pub(crate) wire_bytes_of_iroh_docs: f64,
     pub(crate) one_change_iroh_docs_ms: f64,
+    /// Time until both iroh-docs nodes have also flushed the change to disk.
+    pub(crate) one_change_iroh_docs_flushed_ms: f64,
     pub(crate) one_change_iroh_docs_wire_bytes: u64,
 }
 
@@ -296,6 +298,10 @@ impl IrohDocs {
             wire_bytes_of_iroh_docs: our_bytes as f64 / bytes,
             one_change_iroh_docs_ms: median(
                 runs.iter().map(|run| run.change.time.as_secs_f64() * 1e3),
+            ),
+            one_change_iroh_docs_flushed_ms: median(
+                runs.iter()
+                    .map(|run| run.flushed_change.as_secs_f64() * 1e3),
             ),
             one_change_iroh_docs_wire_bytes: median(
                 runs.iter().map(|run| run.change.wire.bytes as f64),

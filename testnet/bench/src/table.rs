@@ -37,6 +37,7 @@ pub(crate) fn sync(document: &Document<Row>) -> String {
         "wire B",
         "pulls",
         "iroh ms",
+        "iroh ms, flushed",
         "iroh wire B",
     ]);
     for row in &document.rows {
@@ -76,6 +77,7 @@ pub(crate) fn sync(document: &Document<Row>) -> String {
             row.one_change_kreisnetz_wire_bytes.to_string(),
             row.one_change_kreisnetz_pulls.to_string(),
             or_none(iroh.map(|iroh| format!("{:.1}", iroh.one_change_iroh_docs_ms))),
+            or_none(iroh.map(|iroh| format!("{:.1}", iroh.one_change_iroh_docs_flushed_ms))),
             or_none(iroh.map(|iroh| iroh.one_change_iroh_docs_wire_bytes.to_string())),
         ]);
     }
