@@ -15,7 +15,7 @@ const FRAME: Point = [500.0, 680.0];
 const ASPECT: f64 = 0.629;
 
 type Point = [f64; 2];
-/// Arc indices; `!n` is arc `n` reversed.
+/// A closed outline, as a list of arc indices. A negative index `!n` means arc `n` in reverse.
 type Ring = Vec<i32>;
 
 fn main() -> Result<(), Box<dyn Error>> {
@@ -50,7 +50,8 @@ fn main() -> Result<(), Box<dyn Error>> {
     )?)
 }
 
-/// Returns a Rust expression for the map of the counties whose AGS starts with `land`.
+/// Generates the Rust source for the map of one federal state. `land` is the state's code, or empty
+/// for all of Germany.
 fn map(land: &str, counties: &BTreeMap<String, Vec<Ring>>, arcs: &[Vec<Point>]) -> String {
     let counties: Vec<_> = counties
         .iter()
@@ -118,8 +119,8 @@ fn bounds<'a>(points: impl Iterator<Item = &'a Point> + Clone) -> (Point, Point)
     )
 }
 
-/// Douglas-Peucker (1973) simplification. Endpoints are kept so that neighbouring shapes still
-/// meet.
+/// Simplifies a line with the Douglas-Peucker algorithm (1973). The endpoints are kept, so that
+/// neighbouring shapes still meet.
 fn simplify(points: &[Point], tolerance: f64) -> Vec<Point> {
     let [first, .., last] = *points else {
         return points.to_vec();

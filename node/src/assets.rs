@@ -48,18 +48,20 @@ pub(crate) struct Assets {
     storage: StorageHandle,
     clock: Clock,
     stewardship: Arc<Mutex<stewardship::Stewardship>>,
-    /// Notified when an audit changes the stewards of an asset.
+    /// Notified when a node that should keep a replica has failed its checks and another node takes
+    /// its place.
     substituted: Arc<Notify>,
     spare: spare::SpareCopies,
     withheld: withheld::WithheldSender,
     sightings: sightings::Sightings,
-    /// Notified when a fetch finds a checksum mismatch, to trigger deletion of the files.
+    /// Notified when downloaded files do not match their checksum, so that they get deleted.
     rejected: Arc<Notify>,
-    /// Notified when files of a blocked entry are on disk.
+    /// Notified when the files of a blocked catalog entry are found on disk, so that they get
+    /// deleted.
     blocked: Arc<Notify>,
-    /// State of the housekeeping rounds that [`Self::tidy`] runs.
+    /// The state that [`Self::tidy`] keeps between its runs.
     rounds: Arc<Mutex<housekeeping::State>>,
-    /// Set once a listener for pages has started.
+    /// Whether the node serves web pages. If it does not, it needs no pictures.
     serves_pages: tokio::sync::watch::Sender<bool>,
     /// Start time of the node.
     started: Instant,
@@ -105,8 +107,8 @@ impl Assets {
     }
 }
 
-/// Fetches the files that this node should hold and audits other nodes' copies, until `stop` is
-/// cancelled.
+/// Downloads the files that this node should keep, and verifies the copies on other nodes. Runs
+/// until `stop` is cancelled.
 pub(crate) async fn run(assets: Assets, is_steward: bool, stop: CancellationToken) {
     tokio::select! {
         () = copies::run(assets.clone()) => {}
@@ -115,7 +117,8 @@ pub(crate) async fn run(assets: Assets, is_steward: bool, stop: CancellationToke
     }
 }
 
-/// Like [`run`], for an embedded node: serves the stored files, but neither fetches nor audits.
+/// Serves the files that are already stored, without downloading any or verifying other nodes'
+/// copies. A temporary node uses this instead of [`run`].
 pub(crate) async fn serve_only(assets: Assets, is_steward: bool) {
     // Files are withheld until the first round.
     assets.tidy(is_steward).await;

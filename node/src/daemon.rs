@@ -87,7 +87,8 @@ const TOKEN_BYTES_MAX: u64 = 4 * 1024;
 /// One is enough, because storage, search and hashing have their own threads. A second worker
 /// increased CPU time by a third when starting 400 nodes.
 pub const WORKER_THREADS: usize = 1;
-/// Capacity of the storage job queue: the identities and catalogs of two full batches.
+/// Capacity of the storage job queue. It fits two full batches of downloaded catalogs, each catalog
+/// with its publisher's identity.
 pub const STORE_JOBS_MAX: usize = 4 * kreisnetz_protocol::limits::BATCH_CATALOGS_MAX;
 /// How long shutdown waits for leftover blocking tasks.
 const RUNTIME_SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(5);
@@ -132,7 +133,7 @@ fn block_on(node: impl Future<Output = Result<(), Failure>>) -> Result<(), Failu
     result
 }
 
-/// Whether the node owns its process.
+/// How the node runs: as a service in its own process, or inside a command's process.
 enum Role {
     Service(LogControl),
     Embedded(embedded::Link),
@@ -514,8 +515,8 @@ async fn serve(
     shut_down(&supervisor, storage_thread).await
 }
 
-/// Returns the address settings and a channel for address changes, or `None` if the `node` entry is
-/// maintained by hand.
+/// Returns the address settings, and a channel that reports changes to this node's addresses.
+/// Returns `None` if the operator has disabled publishing the addresses automatically.
 fn advertised_addresses(
     config: &Config,
     home: &Home,
@@ -530,10 +531,10 @@ fn advertised_addresses(
     Ok(Some((reach, known)))
 }
 
-/// Copies this node's addresses from the published `node` entry into `node`.
+/// Sets the addresses in `node` to those that our catalog already lists.
 ///
-/// An embedded node has no listen addresses. Without the copy, it would withdraw the addresses of
-/// the county's temporarily stopped service.
+/// A temporary node has no listen addresses. Without this step, it would publish an empty list and
+/// thereby remove the addresses of the county's regular node.
 fn keep_published_addresses(node: &mut LocalNode, store_view: &StoreView) {
     let (reader, own) = (&store_view.reader, store_view.membership().own);
     let published = || {
@@ -809,7 +810,7 @@ mod tests {
     use super::MEMORY_BYTES_MAX;
 
     #[test]
-    fn unit_limits_memory() {
+    fn systemd_memory_limit_matches_the_code() {
         let unit = include_str!("../../packaging/systemd/kreisnetz.service");
         let limit = format!("MemoryMax={}M", 2 * (MEMORY_BYTES_MAX >> 20));
         assert!(unit.lines().any(|line| line == limit), "{limit}");

@@ -115,8 +115,7 @@ impl Target {
     }
 }
 
-/// Parses addresses that end in a peer id. Invalid ones are skipped here; they are fatal at node
-/// startup.
+/// Parses addresses that end in a peer id, and skips invalid ones.
 fn parse_contacts<'a>(addresses: impl IntoIterator<Item = &'a String>) -> Vec<Target> {
     let contacts = addresses
         .into_iter()
@@ -169,7 +168,8 @@ pub async fn diagnose(
     Ok(verdicts::checks(&findings, is_uninitialised, now, language))
 }
 
-/// Builds the inbound reachability check from the reports of other nodes.
+/// Builds the check of whether this node is reachable from outside, based on what other nodes
+/// reported after dialling it.
 #[must_use]
 pub fn reachability_check(data: &ReachData, loaded: &LoadedConfig, language: Language) -> Check {
     let expects_inbound = !loaded.config.network.external.is_empty();

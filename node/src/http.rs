@@ -32,7 +32,8 @@ use tokio_util::sync::CancellationToken;
 /// Timeout for receiving the request headers. It starts when the client connects, and again after
 /// each response.
 const HEADER_TIMEOUT: Duration = Duration::from_secs(10);
-/// Maximum size of the request line and headers. Kerberos tickets can take 48 KB.
+/// Maximum size of the request line and headers. It leaves room for a Kerberos ticket, which can
+/// take 48 KB.
 const HEADER_BYTES_MAX: usize = 64 * 1024;
 /// Write timeout for clients that stop reading a response.
 const WRITE_TIMEOUT: Duration = Duration::from_secs(30);

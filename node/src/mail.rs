@@ -41,23 +41,24 @@ use outbox::{Audience, Origin};
 use relay::Relay;
 use schedule::{Hits, Schedule};
 
-/// Maximum interval between two passes. Health checks change without a notification.
+/// Maximum interval between two checks for events to report.
 const POLL_INTERVAL: Duration = Duration::from_secs(60);
-/// After a pass, the task pauses for this multiple of its duration, to limit its share of the CPU.
+/// Ratio of the pause after a check for new events to the duration of that check. It limits the
+/// mail task's share of the CPU.
 const PAUSE_FACTOR: u32 = 10;
 const PAUSE_MIN: Duration = Duration::from_millis(500);
 const PAUSE_MAX: Duration = Duration::from_secs(5);
-/// After startup, a due digest waits this long for the first reconciliation.
+/// How long after startup the mail digest waits for the node to sync with a peer.
 const SYNC_TIMEOUT: Duration = Duration::from_secs(120);
 /// Time limit of one delivery.
 const DELIVERY_TIMEOUT: Duration = Duration::from_secs(180);
-/// Time limit of one delivery by `doctor`.
+/// Timeout for sending a test message with the `doctor` command.
 const TEST_TIMEOUT: Duration = Duration::from_secs(45);
-/// Time that a delivery in progress gets at shutdown.
+/// How long a delivery in progress may continue after shutdown has begun.
 const SHUTDOWN_GRACE: Duration = Duration::from_secs(3);
-/// Well above the size of a full outbox.
+/// Maximum size of the file with the mail state. A full outbox is much smaller.
 const STATE_BYTES_MAX: u64 = 64 * 1024 * 1024;
-/// Number of the freshest hits that are examined for each saved search.
+/// Number of results that are examined for each saved search, starting with the newest.
 const HITS_MAX: u64 = 200;
 
 /// Queues and delivers mail until `stop` is cancelled. Idles while `mail.relay` is empty.
@@ -182,18 +183,18 @@ impl Backoff {
 struct Mailer {
     path: PathBuf,
     schedule: Schedule,
-    /// Contents of the file at `path`.
+    /// The state as it was last written to disk.
     saved: Vec<u8>,
     save_error: Option<MailError>,
-    /// Delays all deliveries.
+    /// The back-off after the relay has failed. No mail is sent until it ends.
     outage: Option<Backoff>,
-    /// Delays single deliveries, keyed by message id and mailbox.
+    /// The back-off of each delivery that the relay has refused, by message id and mailbox.
     refusals: BTreeMap<(String, String), Backoff>,
 }
 
 impl Mailer {
-    /// Loads the state. An unreadable file is replaced and reported by mail, so that it cannot
-    /// suppress future recalls.
+    /// Loads the mail state from disk. If the file is unreadable, starts with an empty state and
+    /// queues a message that reports the loss.
     fn open(home: &Home, config: &Config, now: Timestamp) -> Self {
         let path = home.mail();
         let schedule = load(&path).unwrap_or_else(|error| {
@@ -265,8 +266,8 @@ impl Mailer {
         result
     }
 
-    /// Writes the state if it has changed. After a failure the task continues from memory, so that
-    /// it can report a full disk.
+    /// Writes the mail state to disk if it has changed. If that fails, the task continues with the
+    /// state in memory, so that it can still report a full disk.
     async fn save(&mut self) {
         let (path, schedule) = (self.path.clone(), &self.schedule);
         let result = match serde_json::to_vec(schedule) {
@@ -282,8 +283,8 @@ impl Mailer {
         self.save_error = result.err().map(|it| MailError::new("storage", it));
     }
 
-    /// Attempts the due deliveries, oldest first. Returns after [`POLL_INTERVAL`] plus one attempt
-    /// at the latest.
+    /// Sends the messages that are due, oldest first. Starts no further delivery once
+    /// [`POLL_INTERVAL`] has passed.
     async fn deliver(&mut self, relay: &Relay, config: &Config, stop: &CancellationToken) {
         let (pending, began) = (self.schedule.outbox.pending(config), Instant::now());
         self.refusals.retain(|key, _| pending.contains(key));
@@ -331,7 +332,7 @@ impl Mailer {
         })
     }
 
-    /// Returns the time of the next retry or poll, given the start of the last pass.
+    /// Returns when the mail task should run next, given that it last ran at `last`.
     fn next_pass(&self, last: Instant) -> Instant {
         let backoffs = self.outage.iter().chain(self.refusals.values());
         let retries = backoffs.map(|it| it.until).filter(|until| *until > last);
@@ -352,8 +353,8 @@ fn load(path: &Path) -> std::io::Result<Schedule> {
     }
 }
 
-/// Returns the freshest foreign hits that match all words, or `None` if the index is incomplete or
-/// has failed. The health checks report both.
+/// Returns the newest entries of other publishers that match all `words`. Returns `None` if the
+/// search index is incomplete or has failed.
 fn search(view: &QueryView, words: &str, composer: &Composer) -> Option<Hits> {
     let request = SearchRequest {
         q: words.to_owned(),

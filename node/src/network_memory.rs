@@ -9,7 +9,7 @@ use tokio_util::sync::CancellationToken;
 
 use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
-/// Store key of the saved state.
+/// The key under which the network state is saved in the database.
 const STORE_KEY: &str = "network";
 /// Interval between periodic saves.
 const SAVE_INTERVAL: Duration = Duration::from_secs(3600);

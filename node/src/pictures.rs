@@ -20,11 +20,13 @@ const INPUT_SIDE_MAX: u32 = 8192;
 const INPUT_PIXELS_MAX: u64 = 13_000_000;
 /// Maximum size of the decoded pixels and the decoder's buffers.
 const MEMORY_BYTES_MAX: u64 = 40 << 20;
-/// Maximum memory for the chunks of a PNG file, which may be compressed.
+/// Maximum memory for the metadata chunks of a PNG file after decompression.
 const PNG_CHUNK_BYTES_MAX: u64 = 4 << 20;
-/// Buffer size per pixel for a JPEG file with several scans: four components of four bytes.
+/// Number of buffer bytes per pixel that the decoder needs for a JPEG file with several scans, such
+/// as a progressive one.
 const JPEG_BUFFER_BYTES: u64 = 16;
-/// Side length of the largest minimum coded unit. JPEG buffers are padded to whole units.
+/// Side length in pixels of the largest block (MCU) in a JPEG file. The decoder pads its buffers to
+/// whole blocks.
 const JPEG_UNIT: u32 = 32;
 const JPEG_QUALITY: u8 = 85;
 
@@ -34,7 +36,8 @@ const SCREENSHOT_PIXELS_MAX: u32 = 1920 * 1200;
 /// Allows one conversion at a time in the whole process.
 static DECODER: Semaphore = Semaphore::const_new(1);
 
-/// An opaque picture of at most [`IMAGE_BYTES_MAX`] bytes, without metadata.
+/// A re-encoded picture without transparency or metadata. Its size is at most [`IMAGE_BYTES_MAX`]
+/// bytes.
 #[derive(Debug)]
 pub(crate) struct Encoded {
     pub(crate) bytes: Vec<u8>,
@@ -119,8 +122,8 @@ fn encode(image: &DynamicImage, extension: &'static str) -> Option<Encoded> {
     })
 }
 
-/// Averages squares of `factor` pixels over a white background, so that dark logos stay visible on
-/// a dark page. Unlike `imageops::resize`, this needs no intermediate buffer.
+/// Scales `image` down by `factor` and replaces transparency with white. The white background keeps
+/// dark logos visible on a dark page.
 fn shrink(image: DynamicImage, factor: u32) -> DynamicImage {
     if factor == 1 && image.as_rgb8().is_some() {
         return image;
@@ -178,8 +181,10 @@ const SOI: [u8; 2] = [0xff, 0xd8];
 const EOI: [u8; 2] = [0xff, 0xd9];
 const SOS: u8 = 0xda;
 
-/// Removes comments, Exif, XMP, colour profiles and trailing data. They may contain thumbnails,
-/// whose markers would mislead [`has_single_scan`]. Also returns the Exif orientation.
+/// Returns the JPEG file without its metadata and trailing data, together with its Exif
+/// orientation.
+///
+/// Metadata can contain a thumbnail, whose markers would mislead [`has_single_scan`].
 fn strip_metadata(jpeg: &[u8]) -> Option<(Vec<u8>, Orientation)> {
     let (mut rest, mut kept) = (jpeg.strip_prefix(&SOI)?, SOI.to_vec());
     let mut orientation = None;
@@ -208,9 +213,11 @@ fn strip_metadata(jpeg: &[u8]) -> Option<(Vec<u8>, Orientation)> {
     }
 }
 
-/// Whether the file has one sequential frame and one scan with all components, which is decoded
-/// without buffering. Every pair of bytes counts as a possible marker, so the result does not depend
-/// on how the decoder parses a malformed file.
+/// Whether the JPEG file stores the whole picture in a single sequential scan. Only such a file can
+/// be decoded without a large buffer.
+///
+/// The check treats every pair of bytes as a possible marker, so that a malformed file cannot hide
+/// a second scan.
 fn has_single_scan(jpeg: &[u8]) -> bool {
     let only = |is_marker: fn(u8) -> bool| {
         let pairs = jpeg.windows(2).enumerate();

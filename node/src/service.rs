@@ -55,11 +55,12 @@ pub(crate) const BODY_BYTES_MAX: usize = 1024 * 1024;
 const READERS_MAX: usize = 8;
 /// Maximum number of concurrent bundle exports.
 const EXPORTS_MAX: usize = 2;
-/// Bundles are imported one at a time, since concurrent imports would see each other's partial
-/// state.
+/// Maximum number of concurrent bundle imports. It is one, because concurrent imports would see
+/// each other's partial state.
 const IMPORTS_MAX: usize = 1;
 
-/// Age at which our head is signed again, to show that the county is still active.
+/// Age at which our catalog is signed again without changes, to show that the county is still
+/// active.
 pub(crate) const RENEW_AFTER: Duration = Duration::from_hours(7 * 24);
 /// Maximum number of concurrent user-requested fetches.
 const FETCHES_MAX: usize = 4;
@@ -71,8 +72,8 @@ pub(crate) trait Handler: Endpoint {
     /// Maximum size of the JSON body.
     const BODY_BYTES_MAX: usize = BODY_BYTES_MAX;
 
-    /// The future is cancelled if the client disconnects. If several steps must all complete, run
-    /// them in a spawned task.
+    /// Handles the request. The future is cancelled if the client disconnects, so steps that must
+    /// all complete belong in a spawned task.
     fn handle(self, node: &Node) -> impl Future<Output = Result<Self::Response, Failure>> + Send;
 }
 
@@ -85,9 +86,10 @@ pub(crate) struct Settings {
 /// The current settings. Only a reload changes them.
 pub(crate) type SharedSettings = Arc<watch::Sender<Arc<Settings>>>;
 
-/// The running node. Clones refer to the same node.
+/// A handle to the running node. Clones refer to the same node.
 ///
-/// The second field is the base path of the pages in the owner's session.
+/// The second field is only set for an editing session of the operator. It is the secret path below
+/// which that session's pages are served.
 #[derive(Clone)]
 pub(crate) struct Node(Arc<NodeState>, Option<Arc<str>>);
 
@@ -118,9 +120,10 @@ pub(crate) struct NodeState {
     storage: StorageHandle,
     supervisor: Supervisor,
     lookups: Lookups,
-    /// Set by the mail task, for `status`.
+    /// The current problem with sending mail, if any. The `status` command reports it.
     pub(crate) mail_problem: watch::Sender<Option<kreisnetz_query::MailProblem>>,
-    /// Wakes the mail task, so that it records the present hits of a new search.
+    /// Notified when a user saves a search, so that the mail task records the search's current
+    /// results.
     pub(crate) search_saved: tokio::sync::Notify,
     sync: sync::SyncState,
     handover: tokio::sync::Mutex<Option<handover::Handover>>,
@@ -140,7 +143,8 @@ impl Node {
         ApiResponse::new(data, moment_of(self.now()), Source::Node)
     }
 
-    /// Runs `read` against one snapshot, on a blocking thread.
+    /// Runs `read` on a blocking thread, with a consistent snapshot of the catalogs and access to
+    /// the node's state.
     async fn with_context<T: Send + 'static>(
         &self,
         read: impl FnOnce(&Context<'_>) -> Result<T, Failure> + Send + 'static,
@@ -219,8 +223,8 @@ impl Node {
         self.lookups.clone()
     }
 
-    /// Stores the identity in a hex-encoded inception that the operator supplied. The identity is
-    /// treated like one that a user looked up by id.
+    /// Verifies and stores a publisher's identity document that the operator has supplied.
+    /// `inception` is the document in hexadecimal.
     async fn add_identity(&self, inception: &str) -> Result<(), Failure> {
         let network = self.store_view.membership().charter.network();
         let bytes = hex::decode(inception).unwrap_or_default();
@@ -261,21 +265,22 @@ impl Node {
         self.store_view.derived().head(&own).cloned()
     }
 
-    /// Re-signs the catalog at head `based_on` without changes, and returns the new sequence
-    /// number.
+    /// Signs our catalog again without changes, and returns the new sequence number. `based_on` is
+    /// the version that the caller expects to be current.
     pub(crate) async fn renew(&self, based_on: Rank) -> Result<u64, Failure> {
         Ok(self.authoring.renew(based_on).await?.head.seq)
     }
 
-    /// Whether there are unacknowledged foreign heads. Also `true` if the store cannot be read.
+    /// Whether another machine has signed our catalog and the operator has not yet acknowledged
+    /// that. Also returns `true` if the store cannot be read.
     pub(crate) async fn has_alarm(&self) -> bool {
         let reader = self.store_view.reader.clone();
         let heads = tokio::task::spawn_blocking(move || reader.foreign_heads()).await;
         !matches!(heads, Ok(Ok(heads)) if heads.count == 0)
     }
 
-    /// Republishes the `node` entry if it is out of date. Returns the new head's sequence number,
-    /// if one was signed.
+    /// Publishes this node's peer id and addresses if they have changed. If so, returns the
+    /// sequence number of the new catalog version.
     pub(crate) async fn update_node_entry(&self) -> Result<Option<u64>, Failure> {
         self.authoring.update_node_entry().await
     }

@@ -21,8 +21,8 @@ use tokio_util::task::TaskTracker;
 const RESTART_MIN: Duration = Duration::from_millis(250);
 /// Maximum restart delay.
 const RESTART_MAX: Duration = Duration::from_secs(5 * 60);
-/// A restarted task is reported as failed until it has run this long, so that monitoring can
-/// notice.
+/// How long a restarted task must run before it counts as healthy again. The delay lets monitoring
+/// notice the failure.
 const STEADY_AFTER: Duration = Duration::from_secs(if cfg!(test) { 2 } else { 60 });
 /// Grace period for in-flight work during shutdown.
 const SHUTDOWN_GRACE: Duration = Duration::from_secs(10);
@@ -177,8 +177,8 @@ impl Supervisor {
         self.lock().fatal.take()
     }
 
-    /// Ignores poisoning: every update is a single step, so a panic cannot leave the state
-    /// inconsistent.
+    /// Locks the state, ignoring mutex poisoning. Every update is a single step, so a panic cannot
+    /// leave the state inconsistent.
     fn lock(&self) -> MutexGuard<'_, State> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }

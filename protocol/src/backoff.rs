@@ -29,8 +29,8 @@ struct Wait {
 }
 
 impl<P: Ord + Clone> Backoff<P> {
-    /// Creates an empty table for up to `peers_max` peers. A full table evicts the peer whose
-    /// back-off ends first.
+    /// Creates an empty table for up to `peers_max` peers. When the table is full, a new peer
+    /// replaces the one whose back-off ends first.
     #[must_use]
     pub const fn new(peers_max: usize) -> Self {
         Self {
@@ -39,7 +39,8 @@ impl<P: Ord + Clone> Backoff<P> {
         }
     }
 
-    /// Restores persisted state, capping each wait at the maximum back-off plus jitter.
+    /// Restores the back-off state that was saved before a restart. Each delay is capped at the
+    /// longest possible back-off.
     pub(crate) fn restore(&mut self, saved: Vec<BackoffState<P>>, now: u64) {
         for saved in saved {
             let wait = self.wait(&saved.peer);
@@ -58,15 +59,17 @@ impl<P: Ord + Clone> Backoff<P> {
         self.waits.iter().map(saved).collect()
     }
 
-    /// Records a failure. The back-off starts at five seconds and doubles up to `max`, before
-    /// `jitter` is applied.
+    /// Records a failed attempt and delays the next attempt with `peer`.
+    ///
+    /// The delay starts at five seconds and doubles with each failure, up to `max`. `jitter` then
+    /// randomises the delay.
     pub fn failed(&mut self, peer: &P, now: u64, max: u64, jitter: impl FnOnce(u64) -> u64) {
         let wait = self.wait(peer);
         wait.until = now + jitter(exponential(BACKOFF_MS_MIN, wait.failures, max));
         wait.failures = wait.failures.saturating_add(1);
     }
 
-    /// Delays a peer without counting a failure.
+    /// Delays the next attempt with `peer` until the given time, without counting a failure.
     pub fn defer(&mut self, peer: &P, until: u64) {
         let wait = self.wait(peer);
         wait.until = wait.until.max(until);
@@ -77,7 +80,7 @@ impl<P: Ord + Clone> Backoff<P> {
         self.waits.remove(peer);
     }
 
-    /// Ends all waits, but keeps the failure counts.
+    /// Allows all peers to be retried immediately. Their failure counts are kept.
     pub fn end_waits(&mut self) {
         for wait in self.waits.values_mut() {
             wait.until = 0;
@@ -170,7 +173,7 @@ mod tests {
     }
 
     #[test]
-    fn evicts_entry_that_expires_first() {
+    fn full_table_evicts_backoff_that_ends_first() {
         let mut backoff = Backoff::new(2);
         for (now, peer) in [(2, "coesfeld"), (1, "uelzen"), (3, "aurich")] {
             failed(&mut backoff, peer, now);

@@ -7,7 +7,8 @@ use crate::limits::BUCKETS;
 
 const BYTES: usize = BUCKETS / 8;
 
-/// A subset of the 256 buckets. Bucket 0 is the most significant bit of the first byte.
+/// A bit set over the 256 buckets into which the version vector is split. Bucket 0 is the most
+/// significant bit of the first byte.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(try_from = "ByteBuf", into = "ByteBuf")]
 pub struct Buckets([u8; BYTES]);

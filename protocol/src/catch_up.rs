@@ -13,11 +13,14 @@ use crate::limits::{CATCH_UP_MS_MAX, CATCH_UP_MS_MIN, GATHER_MS};
 pub(crate) struct CatchUp {
     /// Time of the next reconciliation, or `None` if the node is not catching up.
     due: Option<u64>,
-    /// Milliseconds between reconciliations. Doubles after each one that yields no catalog.
+    /// Milliseconds between two reconciliations. The pause doubles whenever a reconciliation finds
+    /// no new catalog.
     pause: u64,
-    /// End of the current burst of new catalogs. Each arrival extends it.
+    /// Time at which the current burst of new catalogs counts as over. Each new catalog moves this
+    /// time further out.
     burst_end: Option<u64>,
-    /// The publisher of the latest head in this burst that was not relayed, if any.
+    /// The publisher of the last catalog in the current burst, if its announcement has been held
+    /// back.
     withheld: Option<PublisherId>,
 }
 
@@ -26,15 +29,17 @@ impl CatchUp {
         self.due.is_some()
     }
 
-    /// Whether new catalogs are arriving in a burst. During a burst, pulls are delayed so that they
-    /// can be batched.
+    /// Whether a burst of new catalogs is in progress. During a burst, the node delays its requests
+    /// so that it can batch them.
     pub(crate) const fn is_gathering(&self) -> bool {
         self.burst_end.is_some()
     }
 
-    /// Records that a publisher's first catalog was stored. Returns whether to relay its head now.
+    /// Records that the node has stored its first catalog from `publisher`, and starts or extends
+    /// catch-up mode.
     ///
-    /// Starts catch-up mode. If the mode is already active, resets the reconciliation interval.
+    /// Returns `true` if the catalog should be announced now. During a burst of new catalogs,
+    /// announcements are held back.
     pub(crate) fn stored(&mut self, publisher: PublisherId, now: u64) -> bool {
         self.pause = CATCH_UP_MS_MIN;
         self.due = Some(self.due.unwrap_or(u64::MAX).min(now + self.pause));
@@ -47,15 +52,18 @@ impl CatchUp {
         self.due = None;
     }
 
-    /// If the burst has ended, returns the publisher whose withheld head should now be relayed.
+    /// Returns the publisher of the last catalog whose announcement was held back. Returns `None`
+    /// until the burst of new catalogs has ended.
     pub(crate) fn take_withheld(&mut self, now: u64) -> Option<PublisherId> {
         self.burst_end
             .take_if(|end| *end <= now || self.due.is_none())?;
         self.withheld.take()
     }
 
-    /// Returns whether to reconcile now. Always `false` while `is_busy`, i.e. while the node is
-    /// still pulling catalogs.
+    /// Returns whether a reconciliation should start now, and schedules the next one.
+    ///
+    /// `is_busy` means that the node is still fetching catalogs. In that case, the result is always
+    /// `false`.
     pub(crate) fn take_due(&mut self, now: u64, is_busy: bool) -> bool {
         if self.due.is_none_or(|due| due > now) {
             return false;

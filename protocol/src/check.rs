@@ -7,10 +7,10 @@ use std::sync::Arc;
 use kreisnetz_catalog::{Head, HeadVerifyError, verify_head};
 use kreisnetz_identity::{Identity, Signed, Verified};
 
-/// Verifies head signatures against the publisher's identity.
+/// A strategy for verifying the signatures of a catalog head.
 ///
-/// Only a real signature check can produce a [`Verified`]. An implementation can therefore cache
-/// results or reject more heads, but cannot accept an invalid one.
+/// Implementations may cache results. They cannot accept an invalid head, because only a real
+/// signature check can create a [`Verified`] value.
 pub trait HeadCheck: fmt::Debug + Send + Sync {
     /// Verifies the head and its delegation, as [`verify_head`] does.
     ///

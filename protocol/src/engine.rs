@@ -52,11 +52,12 @@ use crate::{
     Notice, Offence, Output, Reason,
 };
 
-/// Progress towards [`Output::CaughtUp`].
+/// The phase of the engine's startup, which ends with [`Output::CaughtUp`].
 #[derive(Clone, Copy, Debug)]
 enum Startup {
     Comparing,
-    /// Waiting for a newer version of our own catalog, until this deadline.
+    /// The node is fetching a newer version of its own catalog. The value is the time at which it
+    /// stops waiting.
     Pulling(u64),
     Done,
 }
@@ -74,10 +75,11 @@ pub struct Engine<P> {
     other_members: usize,
     clocks: Clocks<P>,
     knowledge: Knowledge,
-    /// Each publisher's newest gossiped head whose catalog is not stored yet.
+    /// Catalog heads that were announced by gossip, but whose content is not stored yet. Only the
+    /// newest head of each publisher is kept.
     announced: BTreeMap<PublisherId, Verified<Head>>,
-    /// Publishers that were not members yet when their heads arrived, each with the last sender and
-    /// the rank that it claimed. Those heads were ignored.
+    /// Announcements that were ignored because their publisher was not a member yet. The value is
+    /// the last peer that sent one, and the announced catalog version.
     announced_too_early: BTreeMap<PublisherId, (P, Rank)>,
     head_verdicts: VerdictCache,
     relays: Relays<P>,
@@ -86,8 +88,8 @@ pub struct Engine<P> {
     backoff: Backoff<P>,
     reconciles: Reconciles<P>,
     fetches: Fetches<P>,
-    /// One timer per pending catalog. When a timer expires, we request the catalog from members
-    /// instead of its current source.
+    /// Timers for catalogs that are being fetched. If a catalog has not arrived when its timer
+    /// expires, it is requested from members instead.
     fallbacks: BTreeMap<PublisherId, fallback::Fallback>,
     next_fallback_comparison: u64,
     inquiries: InquiryQueue<P>,
@@ -97,7 +99,7 @@ pub struct Engine<P> {
     intake: Intake,
     /// When this node next announces its own head. Only used while the node is not a member.
     next_self_announcement: u64,
-    /// Number of self-announcements since a peer last connected.
+    /// Number of times that this node has announced itself since the last new connection.
     self_announcements: u32,
     parked_requests: ParkedRequests,
     followed: Followed<P>,
@@ -112,7 +114,8 @@ pub struct Engine<P> {
 }
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Creates an engine from the node's stored knowledge and persisted back-off state.
+    /// Creates an engine from the identities, catalog heads and back-off state that the node has
+    /// stored.
     #[must_use]
     pub fn new(
         config: Config,
@@ -221,7 +224,8 @@ impl<P: Clone + Ord> Engine<P> {
         self.outbox.pop_front()
     }
 
-    /// Returns when [`Input::DeadlineReached`] is next due, in [`Moment`] milliseconds.
+    /// Returns the time at which the caller must next send [`Input::DeadlineReached`], on the
+    /// monotonic clock of [`Moment`].
     #[must_use]
     pub fn deadline(&self) -> u64 {
         let startup = match self.startup {
@@ -242,7 +246,7 @@ impl<P: Clone + Ord> Engine<P> {
             .min(self.fallback_deadline())
     }
 
-    /// Returns the newest stored head of each member.
+    /// Returns the node's version vector: the newest stored catalog head of each member.
     #[must_use]
     pub const fn frontier(&self) -> &Frontier {
         &self.knowledge.frontier
@@ -260,14 +264,15 @@ impl<P: Clone + Ord> Engine<P> {
         self.backoff.backoff_states(self.now.millis)
     }
 
-    /// Returns the recorded conflict of a member.
+    /// Returns the proof, if any, that a member has signed two catalog heads with the same sequence
+    /// number.
     #[must_use]
     pub fn conflict(&self, publisher: &PublisherId) -> Option<&Conflict> {
         self.knowledge.frontier.conflict(publisher)
     }
 
-    /// Returns the offset of the local wall clock from other members' clocks, or `None` without
-    /// samples.
+    /// Returns how far the local wall clock differs from the clocks of other members. Returns
+    /// `None` if no member has reported its time yet.
     #[must_use]
     pub fn clock_difference(&self) -> Option<ClockDifference> {
         self.clocks
@@ -310,7 +315,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Greets all peers. A peer that is behind requests our frontier in return.
+    /// Schedules a handshake with every connected peer. A peer that lacks some of our catalogs will
+    /// then request them.
     fn greet_all(&mut self) {
         let peers: Vec<P> = self.sessions.peers().cloned().collect();
         for peer in peers {
@@ -318,7 +324,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Replaces the set of followed publishers and reconciles with their nodes immediately.
+    /// Sets the publishers whose entries are in use on this node, and reconciles with their nodes
+    /// immediately.
     fn follow(&mut self, nodes: BTreeMap<PublisherId, BTreeSet<P>>) {
         self.followed.set(nodes);
         self.fetches
@@ -406,7 +413,8 @@ impl<P: Clone + Ord> Engine<P> {
         self.other_members = self.admission.members().filter(counts).count();
     }
 
-    /// Adds a stored head to the in-memory state.
+    /// Records that the catalog with this head is stored. Returns whether the head replaced the
+    /// known one.
     fn hold(&mut self, head: Verified<Head>) -> bool {
         let is_member = self.is_member(&head.publisher);
         self.knowledge.hold(Arc::new(head), is_member)
@@ -416,17 +424,18 @@ impl<P: Clone + Ord> Engine<P> {
         self.admission.membership(publisher).is_member()
     }
 
-    /// Whether a peer is another member's node.
+    /// Whether `peer` is the node of another member.
     ///
-    /// Returns `false` while that member is moving to a new epoch, because an attacker with the old
-    /// key may have listed the peer.
+    /// A member does not count while we are fetching its first catalog under a new signing key. The
+    /// old key may have been stolen, and the thief may have listed `peer` as the member's node.
     fn is_members_node(&self, peer: &P) -> bool {
         self.owners
             .of(peer)
             .any(|owner| self.is_other_member(owner) && !self.is_recovering(owner))
     }
 
-    /// Schedules a pull from a peer if `target` outranks the stored head.
+    /// Schedules fetching a publisher's catalog from `peer`, if the version `target` is newer than
+    /// the stored one.
     fn want(
         &mut self,
         publisher: PublisherId,
@@ -457,7 +466,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Returns a publisher's highest gossiped head, if the publisher's catalog is being fetched.
+    /// Returns the newest announced head of a catalog that is being fetched. Returns `None` if the
+    /// catalog is not being fetched or was not announced by gossip.
     fn awaited(&self, publisher: &PublisherId) -> Option<&Verified<Head>> {
         let target = self.fetches.target(publisher)?;
         self.announced
@@ -465,13 +475,15 @@ impl<P: Clone + Ord> Engine<P> {
             .filter(|head| head.rank() <= target)
     }
 
-    /// Whether we are fetching a catalog of `publisher` whose epoch is higher than `epoch`.
+    /// Whether we are fetching a catalog of `publisher` from a later signing key period than
+    /// `epoch`.
     fn awaits_later_epoch(&self, publisher: &PublisherId, epoch: u64) -> bool {
         self.awaited(publisher)
             .is_some_and(|head| head.epoch > epoch)
     }
 
-    /// Whether we are fetching a catalog whose epoch is higher than the stored catalog's epoch.
+    /// Whether `publisher` has changed its signing key and we are still fetching its first catalog
+    /// under the new key.
     fn is_recovering(&self, publisher: &PublisherId) -> bool {
         let held = self.held(publisher);
         held.is_some_and(|held| self.awaits_later_epoch(publisher, held.epoch))

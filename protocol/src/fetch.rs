@@ -17,17 +17,17 @@ use crate::requests::Sent;
 use crate::sources::{Reservation, Sources};
 use crate::window::Window;
 
-/// Wanted catalogs.
+/// The catalogs that the node wants to fetch, and the state of each fetch.
 #[derive(Debug)]
 pub(crate) struct Fetches<P> {
     wants: BTreeMap<PublisherId, Want<P>>,
-    /// Current maximum number of catalogs per batch. Shrinks after a timeout, since the link may be
-    /// slow.
+    /// Current limit on the number of catalogs in one batch request. The limit is halved after a
+    /// timeout, in case the link is slow.
     batch_size: usize,
     sources: Sources<P>,
     /// Wanted catalogs with no known source.
     orphans: BTreeSet<PublisherId>,
-    /// Entry bytes in flight or being stored.
+    /// Total size in bytes of the entries that are being received or stored.
     bytes: u64,
     /// Publishers whose catalogs have priority.
     urgent: BTreeSet<PublisherId>,
@@ -38,16 +38,19 @@ pub(crate) struct Fetches<P> {
 struct Want<P> {
     target: Rank,
     tries: u32,
-    /// Whether the inception must be fetched before the catalog.
+    /// Whether the publisher's identity document must be fetched before the catalog.
     identity_first: bool,
-    /// Whether to request the full catalog. Set after a delta has failed the Merkle root check.
+    /// Whether to request the full catalog instead of only the changes. This becomes `true` after
+    /// an update has failed verification.
     full: bool,
     /// Whether the catalog is excluded from batches.
     alone: bool,
     by_gossip: bool,
-    /// Peers that might have the catalog but have not announced it. Each is tried once.
+    /// Peers that might have the catalog, although they have not announced it. Each of them is
+    /// asked only once.
     guesses: BTreeSet<P>,
-    /// Sources that have failed. They are retried only after all others.
+    /// Peers that have failed to deliver the catalog. They are asked again only after all other
+    /// sources.
     failed: BTreeSet<P>,
     phase: Phase<P>,
 }
@@ -56,7 +59,8 @@ struct Want<P> {
 enum Phase<P> {
     Waiting,
     Batched(Sent<P>),
-    /// An individual request for the catalog or its inception is in flight.
+    /// The catalog or its publisher's identity document has been requested on its own, not in a
+    /// batch.
     Requested(Sent<P>, Reservation),
     Storing {
         peer: P,
@@ -64,8 +68,8 @@ enum Phase<P> {
         bytes: u64,
         /// Total size of the received entries.
         entry_bytes: u64,
-        /// Whether the delta arrived by gossip or in a batch. `false` if it was pulled
-        /// individually.
+        /// Whether the update arrived by gossip or in a batch, rather than through a request of its
+        /// own.
         is_small: bool,
     },
 }
@@ -98,8 +102,8 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Records that `source` has a newer head, to be requested no earlier than `not_before`.
-    /// Returns `false` if the table is full.
+    /// Records that the catalog version `target` should be fetched from `source`, no earlier than
+    /// `not_before`. Returns `false` if too many catalogs are already wanted.
     pub(crate) fn want(
         &mut self,
         publisher: PublisherId,
@@ -149,9 +153,10 @@ impl<P: Ord + Clone> Fetches<P> {
         true
     }
 
-    /// Interrupts a pull and makes `members` the preferred sources. Returns the request to cancel.
+    /// Interrupts the fetch of a catalog so that it continues from `members`. Returns the request
+    /// that the caller must cancel, if any.
     ///
-    /// Set `is_guess` if these members have not announced the catalog.
+    /// Pass `is_guess` as `true` if these peers have not announced the catalog and may not have it.
     pub(crate) fn reassign(
         &mut self,
         publisher: PublisherId,
@@ -187,12 +192,12 @@ impl<P: Ord + Clone> Fetches<P> {
         self.window.sent(sent.id, sent.at);
     }
 
-    /// Grows the congestion window if this was a request's first frame and it arrived in time.
+    /// Records that a response frame has arrived. A timely first frame grows the congestion window.
     pub(crate) fn frame_received(&mut self, sent: &Sent<P>) {
         self.window.responded(sent.id, sent.late_at());
     }
 
-    /// Shrinks the congestion window for each request that has become late.
+    /// Shrinks the congestion window once for each request whose response is overdue.
     pub(crate) fn expire_window(&mut self, now: u64) {
         self.window.expire(now);
     }
@@ -207,24 +212,24 @@ impl<P: Ord + Clone> Fetches<P> {
         self.urgent = publishers;
     }
 
-    /// Returns the rank of the wanted head of a publisher.
+    /// Returns the version of the publisher's catalog that the node wants to fetch.
     pub(crate) fn target(&self, publisher: &PublisherId) -> Option<Rank> {
         self.wants.get(publisher).map(|want| want.target)
     }
 
-    /// Returns the number of failed attempts to fetch the wanted head of a publisher.
+    /// Returns the number of failed attempts to fetch the publisher's catalog.
     pub(crate) fn tries(&self, publisher: &PublisherId) -> u32 {
         self.wants.get(publisher).map_or(0, |want| want.tries)
     }
 
-    /// Makes the next attempt fetch the inception first.
+    /// Records that the publisher's identity document must be fetched before its catalog.
     pub(crate) fn need_identity(&mut self, publisher: &PublisherId) {
         if let Some(want) = self.wants.get_mut(publisher) {
             want.identity_first = true;
         }
     }
 
-    /// Records that the inception has arrived.
+    /// Records that the publisher's identity document is now known.
     pub(crate) fn has_identity(&mut self, publisher: &PublisherId) {
         if let Some(want) = self.wants.get_mut(publisher) {
             want.identity_first = false;
@@ -272,8 +277,10 @@ impl<P: Ord + Clone> Fetches<P> {
         None
     }
 
-    /// Requeues a catalog if `peer` has already failed to deliver it and another source is still
-    /// untried. This keeps hostile sources from starving the others.
+    /// Whether to skip `peer` because it has already failed to deliver this catalog while another
+    /// source is still untried. A skipped catalog is queued again.
+    ///
+    /// This prevents hostile peers from taking every attempt.
     fn skip_failed_source(&mut self, publisher: &PublisherId, peer: &P, now: u64) -> bool {
         let want = self.wants.get_mut(publisher);
         let Some(want) = want.filter(|want| want.failed.contains(peer)) else {
@@ -306,7 +313,7 @@ impl<P: Ord + Clone> Fetches<P> {
         })
     }
 
-    /// Adds connected peers as sources for the catalogs that have no source.
+    /// Makes the connected `peers` the sources of every catalog that has no source left.
     fn adopt_orphans<'a>(&mut self, now: u64, peers: impl Iterator<Item = &'a P> + Clone)
     where
         P: 'a,
@@ -336,14 +343,16 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Completes an inception request and requeues the catalog.
+    /// Ends the request for a publisher's identity document, and queues the request for its
+    /// catalog.
     pub(crate) fn identity_received(&mut self, publisher: &PublisherId) {
         if self.end(publisher).is_some() {
             self.sources.resume(publisher);
         }
     }
 
-    /// Sets the number of bytes that a pull counts against the in-flight limits.
+    /// Sets the number of bytes that are reserved for the running download of a publisher's
+    /// catalog.
     pub(crate) fn reserve(&mut self, publisher: &PublisherId, bytes: u64) {
         if let Some(want) = self.wants.get_mut(publisher)
             && let Phase::Requested(sent, reserved) = &mut want.phase
@@ -360,7 +369,7 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Completes a request whose catalog has been fully received and passed to the store.
+    /// Records that a requested catalog has fully arrived and is now being stored.
     pub(crate) fn storing(&mut self, delta: &Delta) {
         let (publisher, bytes) = (&delta.head.publisher, delta.head.bytes);
         if let Some(sent) = self.end(publisher)
@@ -377,8 +386,8 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Marks a delta from gossip or a batch as being stored. Returns `false` if the catalog is not
-    /// wanted. Also returns `false` if it is already being pulled or stored.
+    /// Records that an update from gossip or from a batch is now being stored. Returns `false` if
+    /// the catalog is not wanted, or if it is already being downloaded or stored.
     pub(crate) fn arrived(&mut self, peer: &P, delta: &Delta) -> bool {
         let (publisher, bytes) = (&delta.head.publisher, delta.entry_bytes());
         let is_open =
@@ -399,10 +408,10 @@ impl<P: Ord + Clone> Fetches<P> {
         true
     }
 
-    /// Records that a catalog was stored. Returns two values:
+    /// Records that a catalog was stored. Returns a pair:
     ///
-    /// - Whether to announce the head. Heads that arrived by gossip are not announced again.
-    /// - A request that is now redundant, if any.
+    /// - Whether to announce the catalog. This is `false` if gossip has already announced it.
+    /// - A request that is no longer needed and should be cancelled, if any.
     pub(crate) fn stored(
         &mut self,
         publisher: &PublisherId,
@@ -423,8 +432,8 @@ impl<P: Ord + Clone> Fetches<P> {
         (announce, redundant)
     }
 
-    /// Removes a catalog from the wanted set because it was obtained by other means. Does nothing
-    /// if a request for the catalog is already in flight.
+    /// Stops wanting a catalog that the node has obtained in another way, such as an import. Does
+    /// nothing if the catalog has already been requested.
     pub(crate) fn held(&mut self, publisher: &PublisherId, rank: Rank) {
         let is_fulfilled =
             |want: &Want<P>| want.target <= rank && matches!(want.phase, Phase::Waiting);
@@ -433,7 +442,8 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Returns the entry bytes received for the catalog being stored.
+    /// Returns the size in bytes of the received entries that are currently being stored for
+    /// `publisher`.
     pub(crate) fn storing_bytes(&self, publisher: &PublisherId) -> u64 {
         match self.wants.get(publisher).map(|want| &want.phase) {
             Some(Phase::Storing { entry_bytes, .. }) => *entry_bytes,
@@ -449,8 +459,8 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Records that the store rejected a catalog. Returns the sender, and whether the sender had
-    /// sent the full catalog rather than a delta.
+    /// Records that the store has rejected a catalog, and schedules a retry. Returns the peer that
+    /// sent it, and whether that peer sent the full catalog.
     pub(crate) fn not_stored(&mut self, publisher: &PublisherId, now: u64) -> Option<(P, bool)> {
         let want = self.wants.get_mut(publisher)?;
         let Phase::Storing {
@@ -471,7 +481,8 @@ impl<P: Ord + Clone> Fetches<P> {
         Some((peer, was_full))
     }
 
-    /// Ends a failed or empty request and schedules a delayed retry, preferring another source.
+    /// Ends a request that did not deliver the catalog, and schedules a retry. Other sources are
+    /// tried first.
     pub(crate) fn failed(&mut self, publisher: &PublisherId, now: u64) {
         if let Some(sent) = self.end(publisher) {
             self.retry(publisher, &sent.peer, now);
@@ -489,12 +500,13 @@ impl<P: Ord + Clone> Fetches<P> {
         request
     }
 
-    /// Delays the next attempt at a peer until the given time.
+    /// Prevents the publisher's catalog from being requested from `peer` before `until`.
     pub(crate) fn defer(&mut self, publisher: &PublisherId, peer: &P, until: u64) {
         self.sources.defer(publisher, until, Some(peer));
     }
 
-    /// Removes a disconnected peer as a source. Its requests must have ended.
+    /// Removes a disconnected peer from the sources of all catalogs. The caller must first end all
+    /// requests to that peer.
     pub(crate) fn forget(&mut self, peer: &P) {
         let orphans = self.sources.drop_peer(peer);
         self.orphans.extend(orphans.into_iter().filter(|publisher| {
@@ -504,7 +516,7 @@ impl<P: Ord + Clone> Fetches<P> {
         }));
     }
 
-    /// Returns when the next retry is due or the next request becomes late.
+    /// Returns the next time at which a retry is due or a response becomes overdue.
     pub(crate) fn deadline(&self, now: u64) -> u64 {
         self.sources.deadline(now).min(self.window.deadline())
     }
@@ -514,7 +526,8 @@ impl<P: Ord + Clone> Fetches<P> {
         self.wants.len()
     }
 
-    /// Ends the individual request for a catalog, if there is one. The catalog is not requeued.
+    /// Ends the running request for a catalog and returns it, without scheduling a retry. Batch
+    /// requests are not affected.
     fn end(&mut self, publisher: &PublisherId) -> Option<Sent<P>> {
         let want = self.wants.get_mut(publisher)?;
         let Phase::Requested(sent, reserved) = &want.phase else {
@@ -570,7 +583,8 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Returns the peer from which a catalog or its inception is being requested.
+    /// Returns the peer that is currently being asked for the publisher's catalog or identity
+    /// document.
     pub(crate) fn active_source(&self, publisher: &PublisherId) -> Option<&P> {
         match &self.wants.get(publisher)?.phase {
             Phase::Requested(sent, _) | Phase::Batched(sent) => Some(&sent.peer),
@@ -579,7 +593,8 @@ impl<P: Ord + Clone> Fetches<P> {
     }
 }
 
-/// Leaves the `Storing` phase and releases its bytes. Returns `false` in any other phase.
+/// If `phase` is `Storing`, resets it to `Waiting` and subtracts its bytes from `total`. Returns
+/// whether it did so.
 fn release_stored<P>(phase: &mut Phase<P>, total: &mut u64) -> bool {
     let Phase::Storing { bytes, .. } = phase else {
         return false;

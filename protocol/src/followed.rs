@@ -7,11 +7,12 @@ use kreisnetz_identity::PublisherId;
 
 use crate::limits::FOLLOWED_PER_ROUND_MAX;
 
-/// Nodes to reconcile with in addition to the random peers.
+/// The publishers whose entries are in use on this node. The node reconciles with them directly, in
+/// addition to random peers.
 #[derive(Debug)]
 pub(crate) struct Followed<P> {
     nodes: BTreeMap<PublisherId, BTreeSet<P>>,
-    /// Round-robin cursor. Needed if the publishers do not all fit in one round.
+    /// The last publisher that was contacted. The next round continues after it.
     last: Option<PublisherId>,
 }
 
@@ -31,7 +32,7 @@ impl<P: Clone + Ord> Followed<P> {
         self.nodes.keys()
     }
 
-    /// Whether a peer is a node of a followed publisher.
+    /// Whether `peer` belongs to a publisher whose entries are in use on this node.
     pub(crate) fn has_node(&self, peer: &P) -> bool {
         self.nodes.values().any(|nodes| nodes.contains(peer))
     }

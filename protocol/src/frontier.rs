@@ -14,7 +14,7 @@ use kreisnetz_identity::{PublisherId, Verified};
 
 use crate::limits::BUCKETS;
 
-/// The newest head of each publisher. Cheap to clone.
+/// A version vector: the newest signed catalog head of each publisher. Cheap to clone.
 #[derive(Clone, Debug)]
 pub struct Frontier {
     buckets: Vec<Arc<Bucket>>,
@@ -22,10 +22,10 @@ pub struct Frontier {
     fingerprint: OnceLock<Fingerprint>,
 }
 
-/// Publishers whose IDs share the same first byte.
+/// The part of the version vector for all publishers whose IDs start with the same byte.
 #[derive(Clone, Debug, Default)]
 struct Bucket {
-    /// Rows are shared individually, so copying a bucket only copies pointers.
+    /// One row per publisher, sorted by ID.
     rows: Vec<Arc<Row>>,
     fingerprint: OnceLock<Fingerprint>,
 }
@@ -34,7 +34,8 @@ struct Bucket {
 struct Row {
     item: FrontierItem,
     head: Arc<Verified<Head>>,
-    /// Conflict within the head's epoch, if any.
+    /// Proof, if any, that the publisher has signed two conflicting heads in its current signing
+    /// key period.
     conflict: Option<Arc<Conflict>>,
 }
 
@@ -63,7 +64,7 @@ impl Default for Frontier {
 }
 
 impl Frontier {
-    /// Inserts a head if it outranks the current one. Returns whether it was inserted.
+    /// Replaces the publisher's head if `head` is newer. Returns whether the frontier changed.
     pub(crate) fn advance(&mut self, head: Arc<Verified<Head>>) -> bool {
         let held = self.row(&head.publisher);
         if held.is_some_and(|held| held.item.rank >= head.rank()) {
@@ -77,8 +78,10 @@ impl Frontier {
         true
     }
 
-    /// Records a conflict and returns `true`. Returns `false` if the conflict is from another epoch
-    /// or does not supersede the recorded one.
+    /// Records a conflict for its publisher, and returns whether it did so.
+    ///
+    /// The conflict is ignored if it is not from the publisher's current signing key period, or if
+    /// the recorded conflict takes precedence.
     pub(crate) fn keep_conflict(&mut self, conflict: &Conflict) -> bool {
         let Some(row) = self.row(&conflict.publisher()).filter(|row| {
             row.head.epoch == conflict.position().epoch
@@ -100,7 +103,7 @@ impl Frontier {
         self.row(publisher)?.conflict.as_deref()
     }
 
-    /// Moves the selected publishers to another frontier.
+    /// Moves the publishers for which `is_moved` returns `true` to `other`.
     pub(crate) fn move_to(&mut self, other: &mut Self, is_moved: impl Fn(&PublisherId) -> bool) {
         let moved: Vec<PublisherId> = self
             .items()
@@ -115,7 +118,7 @@ impl Frontier {
         }
     }
 
-    /// Returns the position of a publisher's head.
+    /// Returns the epoch and sequence number of a publisher's head.
     #[must_use]
     pub fn position(&self, publisher: &PublisherId) -> Option<Position> {
         self.rank(publisher).map(Rank::position)
@@ -139,7 +142,7 @@ impl Frontier {
             .flat_map(|bucket| bucket.rows.iter().map(|row| &row.head))
     }
 
-    /// Returns a publisher's frontier item, as exchanged during reconciliation.
+    /// Returns the summary of a publisher's head that peers exchange during reconciliation.
     #[must_use]
     pub fn item(&self, publisher: &PublisherId) -> Option<&FrontierItem> {
         self.row(publisher).map(|row| &row.item)
@@ -168,7 +171,7 @@ impl Frontier {
             .collect()
     }
 
-    /// Returns the fingerprint over the fingerprints of all buckets.
+    /// Returns a hash of the whole frontier, computed from the hashes of its buckets.
     pub(crate) fn fingerprint(&self) -> Fingerprint {
         *self
             .fingerprint
@@ -210,8 +213,8 @@ impl Frontier {
         &self.buckets[usize::from(bucket_of(publisher))]
     }
 
-    /// Returns a publisher's bucket for mutation (copy-on-write). Invalidates the cached
-    /// fingerprints.
+    /// Returns mutable access to a publisher's bucket, and clears the cached hashes. A shared
+    /// bucket is copied first.
     fn bucket_mut(&mut self, publisher: &PublisherId) -> &mut Bucket {
         self.fingerprint = OnceLock::new();
         let bucket = Arc::make_mut(&mut self.buckets[usize::from(bucket_of(publisher))]);

@@ -5,7 +5,7 @@ use kreisnetz_identity::{PublisherId, Signed, Verified};
 
 use crate::{Config, Knowledge, Reason};
 
-/// Borrowed engine state needed for validation.
+/// Validates catalog heads from peers against the engine's current state.
 pub(crate) struct HeadValidator<'a> {
     pub(crate) config: &'a Config,
     pub(crate) admission: &'a Admission,
@@ -16,15 +16,17 @@ pub(crate) struct HeadValidator<'a> {
 #[derive(Debug)]
 pub(crate) struct Rejection {
     pub(crate) reason: Reason,
-    /// Unverified publisher and rank, or `None` if the head could not be parsed.
+    /// The publisher and catalog version that the head claims, without verification. `None` if the
+    /// head could not be parsed.
     pub(crate) claims: Option<(PublisherId, Rank)>,
-    /// The rejected head, if it is valid but ranks below the stored head of the same epoch. Such a
-    /// head may reveal a fork.
+    /// The rejected head, if its only fault is that it is older than the stored head. The caller
+    /// can check it for signs of a fork.
     pub(crate) lower: Option<Box<Verified<Head>>>,
 }
 
 impl HeadValidator<'_> {
-    /// Returns the head if it is valid and outranks the stored one. Timestamps are ignored.
+    /// Parses and verifies a catalog head. Fails unless the head is newer than the stored one. The
+    /// head's timestamp is not checked.
     pub(crate) fn validate(&self, bytes: &[u8]) -> Result<Verified<Head>, Rejection> {
         let head = parse_head(bytes).map_err(|error| Rejection {
             reason: parse_reason(&error),
@@ -49,8 +51,10 @@ impl HeadValidator<'_> {
         }
     }
 
-    /// Whether a publisher's heads are accepted. Members are accepted. A former member is accepted
-    /// if it is not blocked and its catalog is still stored.
+    /// Whether the node accepts catalog updates from `publisher`.
+    ///
+    /// It accepts them from members. It also accepts them from a former member that is not blocked
+    /// and whose catalog is still stored.
     pub(crate) fn accepts(&self, publisher: &PublisherId) -> bool {
         match self.admission.membership(publisher) {
             Membership::Pending => self.knowledge.head(publisher).is_some(),

@@ -12,7 +12,7 @@ use crate::{NodeOwners, SmallDelta};
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct RequestId(pub(crate) u64);
 
-/// Identifies an inbound stream that awaits a response. Assigned by the driver.
+/// Identifies an inbound stream that awaits a response. The caller of the engine chooses the value.
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct StreamToken(pub u64);
 
@@ -22,14 +22,15 @@ pub enum Input<P> {
     /// The first connection to a peer was established.
     Connected {
         peer: P,
-        /// Whether we dialled. The dialler sends the greeting.
+        /// Whether this node dialled the peer. The dialling side starts the handshake.
         outbound: bool,
     },
-    /// Reports the IP address block of a connected peer. When the engine evicts identities of
-    /// non-members, it treats all senders in one block as a single source.
+    /// The IP address block of a connected peer is now known.
+    ///
+    /// The engine uses it to stop a single address block from filling the store with identities.
     Located {
         peer: P,
-        /// Identifier of the block, or 0 for none.
+        /// Identifier of the address block, or 0 if there is none.
         block: u64,
     },
     /// The last connection to a peer was closed.
@@ -38,7 +39,7 @@ pub enum Input<P> {
     Gossip {
         /// The peer that forwarded the message.
         peer: P,
-        /// Identifies the message in the verdict.
+        /// An identifier for the message. The engine returns it together with its verdict.
         token: u64,
         bytes: Vec<u8>,
     },
@@ -62,10 +63,10 @@ pub enum Input<P> {
         publisher: PublisherId,
         outcome: StoreOutcome,
     },
-    /// This node signed and stored a new head of its own.
+    /// This node has signed and stored a new version of its own catalog.
     Published {
         head: Verified<Head>,
-        /// The change, if it is small.
+        /// The changes since the previous version, if they are small enough for gossip.
         change: Option<SmallDelta>,
     },
     /// The store has completed an [`Output::Examine`](crate::Output::Examine).
@@ -73,18 +74,18 @@ pub enum Input<P> {
         /// The peer that sent the head.
         peer: P,
         head: Box<Verified<Head>>,
-        /// Conflict with a head in the stored history, if any.
+        /// The conflict between the examined head and a stored head, if there is one.
         conflict: Option<Box<Conflict>>,
-        /// Whether the head is an unmerged foreign head. A head is foreign if another machine
-        /// signed it with this node's key.
+        /// Whether another machine signed the head with this node's key, and its catalog has not
+        /// been merged yet.
         is_unmerged: bool,
     },
     /// The store has completed an [`Output::Merge`](crate::Output::Merge).
     Merged { outcome: StoreOutcome },
-    /// The set of stored catalogs that lost a fork has changed. The engine offers these catalogs to
-    /// their publishers' nodes.
+    /// The list of stored catalogs that lost a fork has changed. The engine offers each of them to
+    /// its publisher for merging.
     Losers {
-        /// Heads of all losing catalogs.
+        /// The signed heads of all stored catalogs that lost a fork.
         heads: Vec<Signed<Head>>,
     },
     /// A catalog was imported from a file and stored.
@@ -106,30 +107,35 @@ pub enum Input<P> {
         /// The complete new mapping.
         owners: NodeOwners<P>,
     },
-    /// Sets the publishers whose inceptions this node needs, e.g. because a member vouches for
-    /// them. The engine fetches the missing inceptions and protects the known ones from eviction.
+    /// Sets the publishers whose identity documents this node needs, for example because a member
+    /// vouches for them.
+    ///
+    /// The engine fetches the missing documents, and does not evict the ones that it has.
     IdentitiesWanted {
-        /// Replaces the previous list. Up to
-        /// [`STRANGERS_WANTED_MAX`](crate::limits::STRANGERS_WANTED_MAX) inceptions are requested
+        /// The new list, which replaces the previous one. At most
+        /// [`STRANGERS_WANTED_MAX`](crate::limits::STRANGERS_WANTED_MAX) identities are requested
         /// per reconciliation round.
         publishers: Vec<PublisherId>,
     },
-    /// Asks peers for witnesses, i.e. signed evidence that they have seen this publisher's head.
+    /// Asks the peers for signed evidence (witnesses) that they have seen the catalog of
+    /// `publisher`.
     WitnessesWanted { publisher: PublisherId },
-    /// Sets the publishers whose entries are in use locally. Their nodes are contacted in every
-    /// round, and their updates are pulled first.
+    /// Sets the publishers whose entries are in use on this node. The engine contacts them in every
+    /// reconciliation round and fetches their updates first.
     Followed {
-        /// Nodes of each publisher. Replaces the previous map.
+        /// The nodes of each of these publishers. This replaces the previous map.
         nodes: BTreeMap<PublisherId, BTreeSet<P>>,
     },
     /// Triggers an immediate reconciliation with a peer.
     ReconcileNow { peer: P },
-    /// New data was stored, but gossip could not announce it. Prompts all connected peers to
-    /// reconcile with us.
+    /// New data was stored, but could not be announced by gossip. The engine prompts all connected
+    /// peers to reconcile with us.
     Unannounced,
-    /// Controls a sync. [`Engine::sync_status`](crate::Engine::sync_status) reports its progress.
+    /// Starts, retries or ends an explicit sync with the connected peers.
+    /// [`Engine::sync_status`](crate::Engine::sync_status) reports the progress.
     Sync(SyncCommand),
-    /// Pauses or resumes pulling, e.g. while the store is full. Wanted catalogs stay queued.
+    /// Pauses or resumes the fetching of catalogs, for example while the store is full. Pending
+    /// fetches stay queued.
     Intake {
         /// Whether pulling is enabled.
         is_open: bool,
@@ -160,22 +166,24 @@ pub enum Failure {
 pub enum StoreOutcome {
     /// The catalog was verified and is durable.
     Stored(Verified<Head>),
-    /// The catalog was our own. The store merged it and signed this head for the result.
+    /// The catalog was a fork of this node's own catalog. The store has merged the two, and the
+    /// value is the newly signed head.
     Repaired(Verified<Head>),
     /// The stored catalog takes precedence and was kept.
     Superseded,
-    /// The leaves do not match the root. Requesting the full catalog may help.
+    /// The resulting catalog does not match the signed Merkle root. Requesting the full catalog may
+    /// help.
     RootMismatch,
     /// The catalog does not match its head. The sender is to blame.
     BadCatalog,
-    /// An entry's bytes are missing. The sender is not penalised, because its charter may block the
-    /// entry.
+    /// The content of an entry is missing. The sender is not penalised, because it may have deleted
+    /// an entry that its charter blocks.
     Incomplete,
-    /// A local error, reported to the driver separately.
+    /// Storing failed because of a local error, which is reported separately.
     Failed,
 }
 
-/// A step of a sync.
+/// A command that controls an explicit sync with the connected peers.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum SyncCommand {
     /// Reconciles with the connected peers and starts recording which catalogs they offer.

@@ -9,7 +9,8 @@ use crate::limits::INQUIRIES_WAITING_MAX;
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) enum InquiryKind {
     Conflict,
-    /// Offers a catalog that lost a fork. The digest identifies the catalog's head.
+    /// An offer to send a catalog that lost a fork to its publisher. The value is the digest of the
+    /// catalog's head.
     Offer(Digest),
     Witness,
 }
@@ -20,7 +21,7 @@ pub(crate) struct Inquiry {
     pub(crate) kind: InquiryKind,
 }
 
-/// Inquiries that wait for a free slot at their peer.
+/// A queue of small requests that wait until their peer can take another request.
 #[derive(Debug)]
 pub(crate) struct InquiryQueue<P>(BTreeSet<(P, Inquiry)>);
 
@@ -38,7 +39,8 @@ impl<P: Ord + Clone> InquiryQueue<P> {
         has_capacity
     }
 
-    /// Takes the next inquiry that can be sent, and drops those for disconnected peers.
+    /// Removes and returns the next inquiry whose peer can take another request. Inquiries for
+    /// disconnected peers are discarded.
     pub(crate) fn pop(
         &mut self,
         is_connected: impl Fn(&P) -> bool,

@@ -12,7 +12,7 @@ use kreisnetz_identity::PublisherId;
 use crate::limits::{DAY_MS, HEADS_BURST, HEADS_REFILL_MS, QUOTA_RENEWALS_PER_DAY};
 use crate::quota::{Bucket, Taken};
 
-/// Quotas of all members that have published since startup.
+/// Per-publisher quotas on announcements and downloaded bytes.
 #[derive(Debug)]
 pub(crate) struct Intake {
     bytes_per_day: u64,
@@ -21,11 +21,11 @@ pub(crate) struct Intake {
 
 #[derive(Debug)]
 struct Quota {
-    /// Highest epoch seen in a verified head.
+    /// The publisher's latest signing key period that a verified head has shown.
     epoch: u64,
     heads: Bucket,
     day: Day,
-    /// Daily quota shared by all epochs below `epoch`.
+    /// Today's download volume for catalogs from the publisher's earlier signing key periods.
     older_day: Day,
     renewals: Bucket,
 }
@@ -44,13 +44,14 @@ impl Intake {
         }
     }
 
-    /// Takes a token for relaying a verified head.
+    /// Counts a verified announcement against its publisher's rate limit. The result says whether
+    /// it may be relayed now.
     pub(crate) fn take_head(&mut self, head: &Head, now: u64) -> Taken {
         self.quota(head.publisher, head.epoch, now).heads.take(now)
     }
 
-    /// Charges the bytes of a verified catalog. Returns whether this call exhausted the daily
-    /// quota.
+    /// Counts the bytes of a verified catalog against its publisher's daily quota. Returns `true`
+    /// if these bytes used up the quota.
     pub(crate) fn charge(
         &mut self,
         publisher: PublisherId,
@@ -76,14 +77,15 @@ impl Intake {
         was_open && day.bytes >= limit
     }
 
-    /// Returns the earliest time at which a verified head's catalog may be pulled.
+    /// Returns the earliest time at which the publisher's quota allows downloading the catalog of
+    /// the verified `head`.
     pub(crate) fn available_at(&mut self, head: &Head, now: u64) -> u64 {
         self.quota(head.publisher, head.epoch, now);
         self.available_at_unverified(&head.publisher, head.epoch, now)
     }
 
-    /// Returns the earliest time at which a catalog may be requested. `epoch` is an unverified
-    /// claim.
+    /// Returns the earliest time at which the publisher's quota allows downloading a catalog.
+    /// `epoch` may be unverified, so this does not change any quota.
     pub(crate) fn available_at_unverified(
         &self,
         publisher: &PublisherId,
@@ -152,7 +154,7 @@ mod tests {
     }
 
     #[test]
-    fn thief_cannot_use_the_next_epochs_quota() {
+    fn old_key_cannot_use_up_new_keys_quota() {
         let mut intake = Intake::new(INTAKE_BYTES_PER_DAY);
         intake.charge(LOUD, 1, INTAKE_BYTES_PER_DAY, 0);
         intake.charge(LOUD, 2, 1, 1);
@@ -162,7 +164,7 @@ mod tests {
     }
 
     #[test]
-    fn limits_quota_renewals() {
+    fn repeated_key_changes_stop_renewing_the_quota() {
         let mut intake = Intake::new(INTAKE_BYTES_PER_DAY);
         let fresh = (1..100).filter(|epoch| intake.charge(LOUD, *epoch, INTAKE_BYTES_PER_DAY, 0));
         assert_eq!(fresh.count(), 1 + QUOTA_RENEWALS_PER_DAY as usize);

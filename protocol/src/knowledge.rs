@@ -8,12 +8,13 @@ use kreisnetz_identity::{Identity, NetworkId, PublisherId, Verified};
 
 use crate::Frontier;
 
-/// Verified identities and heads. Cheap to clone, since clones share their data.
+/// The verified identities and catalog heads that a node knows. Cheap to clone.
 #[derive(Clone, Debug, Default)]
 pub struct Knowledge {
     pub(crate) identities: Arc<BTreeMap<PublisherId, Arc<Identity>>>,
     pub(crate) frontier: Frontier,
-    /// Heads of non-members. They are served, but not reconciled.
+    /// The catalog heads of non-members. Peers can request these catalogs, but reconciliation
+    /// ignores them.
     pub(crate) strangers: Frontier,
 }
 
@@ -26,8 +27,8 @@ impl Knowledge {
 
     /// Creates the state from the contents of a store.
     ///
-    /// Skips identities of other networks and heads without an identity. All heads are treated as
-    /// members' heads until the engine applies the member list.
+    /// Identities from other networks are skipped, and so are heads whose publisher has no
+    /// identity. Every publisher counts as a member until the engine applies the real membership.
     #[must_use]
     pub fn new(
         network: NetworkId,
@@ -65,8 +66,8 @@ impl Knowledge {
         }
     }
 
-    /// Records a head and returns `true`. Returns `false` if the publisher's identity is unknown or
-    /// the head does not outrank the previous one.
+    /// Records `head` as the newest catalog head of its publisher. Returns `false` if the
+    /// publisher's identity is unknown or the recorded head is at least as new.
     pub(crate) fn hold(&mut self, head: Arc<Verified<Head>>, is_member: bool) -> bool {
         let frontier = if is_member {
             &mut self.frontier
@@ -76,7 +77,8 @@ impl Knowledge {
         self.identities.contains_key(&head.publisher) && frontier.advance(head)
     }
 
-    /// Moves heads between `frontier` and `strangers` after a membership change.
+    /// Separates the heads of members from those of non-members again. Call this after the
+    /// membership has changed.
     pub(crate) fn sort(&mut self, is_member: impl Fn(&PublisherId) -> bool) {
         self.frontier
             .move_to(&mut self.strangers, |publisher| !is_member(publisher));

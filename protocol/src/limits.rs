@@ -9,200 +9,216 @@ use kreisnetz_entries::ENTRY_BYTES_MAX;
 use kreisnetz_identity::INCEPTION_BYTES_MAX;
 use kreisnetz_identity::cose::STATEMENT_BYTES_MAX;
 
-/// Maximum size of a received gossip message. A message larger than [`GOSSIP_MESSAGE_BYTES_MAX`] is
-/// parsed only if it is a head without an inline change.
+/// Maximum size of a received gossip message.
+///
+/// Only a signed catalog head may be this large. A message that includes a change is limited to
+/// [`GOSSIP_MESSAGE_BYTES_MAX`].
 pub const GOSSIP_RECEIVED_BYTES_MAX: usize = STATEMENT_BYTES_MAX;
-/// Maximum size of a gossiped change. Larger changes are cheaper to pull, because gossip delivers
-/// some messages twice.
+/// Maximum size of a gossip message that includes a catalog change.
+///
+/// Larger changes are requested separately, which is cheaper because gossip delivers some messages
+/// twice.
 pub const GOSSIP_MESSAGE_BYTES_MAX: usize = 3 * 1024 + 512;
 /// Maximum decompressed size of a gossiped change.
 pub const CHANGE_BYTES_MAX: usize = 4 * 1024 + 512;
-/// A node sends gossipsub's IDONTWANT for messages larger than this. A typical head without an
-/// inline change is smaller.
+/// Message size above which a node asks its peers not to send duplicates, using gossipsub's
+/// IDONTWANT. A typical announcement without a change stays below this size.
 pub const DECLINED_ABOVE_BYTES: usize = 864;
 /// Percentage of nodes that relay a stored change without delay.
 pub const RELAY_AT_ONCE_PERCENT: u64 = 42;
-/// A node with this many peers or fewer always relays without delay. Such a node causes few
-/// duplicates and may be the only route to its peers.
+/// Number of peers up to which a node always relays changes without delay.
+///
+/// With so few peers, the node causes few duplicates and may be their only source.
 pub const RELAY_AT_ONCE_PEERS: usize = 3;
 /// Maximum random delay before relaying a change.
 pub const RELAY_DELAY_MS_MAX: u64 = 250;
 /// Maximum size of a frame, excluding its four-byte length prefix.
 pub const FRAME_BYTES_MAX: usize = 256 * 1024;
-/// Maximum size of a request. The largest request is the offer of a head.
+/// Maximum size of a request. It must leave room for one signed catalog head.
 pub const REQUEST_BYTES_MAX: usize = HEAD_BYTES_MAX + 1024;
 /// Maximum number of catalogs in a batch.
 pub const BATCH_CATALOGS_MAX: usize = 64;
 /// Maximum size of one catalog in a batch, counting head, leaves and entries.
 pub const BATCH_CATALOG_BYTES_MAX: usize = 32 * 1024;
-/// Catalogs with more leaves than this are not served in batches.
+/// Maximum number of leaves that a catalog may have to be served in a batch.
 pub const BATCH_CATALOG_LEAVES_MAX: u64 = 1_000;
-/// A node enters catch-up mode when it stores a new catalog and still lacks more than this many
-/// members' catalogs.
+/// Number of missing member catalogs above which a node enters catch-up mode.
 pub const CATCH_UP_AFTER: usize = 32;
 /// Interval between reconciliations during catch-up, while new catalogs keep arriving.
 pub const CATCH_UP_MS_MIN: u64 = 1_000;
-/// Maximum interval between reconciliations in catch-up mode. The mode ends when the interval would
-/// grow beyond this.
+/// Maximum interval between reconciliations in catch-up mode. The interval doubles while nothing
+/// new arrives, and the mode ends when it exceeds this value.
 pub const CATCH_UP_MS_MAX: u64 = 64_000;
-/// A burst of new catalogs ends after this long without a new catalog. During a burst, pulls of new
-/// catalogs are delayed by the same time, so that they can be batched.
+/// Time for which a node that is catching up collects announcements of new catalogs, so that it can
+/// request them in one batch.
+///
+/// If no new catalog arrives for this long, the burst of catalogs counts as over.
 pub const GATHER_MS: u64 = 10_000;
-/// Maximum number of publishers in a frontier.
+/// Maximum number of publishers in a version vector.
 pub const PUBLISHERS_MAX: usize = kreisnetz_catalog::admission::MEMBERS_MAX;
-/// Number of frontier buckets, indexed by the first byte of the publisher ID.
+/// Number of buckets into which the version vector is split. The first byte of a publisher's ID
+/// selects its bucket.
 pub const BUCKETS: usize = 256;
-/// Maximum number of items for which a frontier is sent as a plain list. For larger frontiers,
-/// bucket fingerprints are sent first.
+/// Maximum number of publishers for which the version vector is sent as a whole. For a larger
+/// vector, peers first compare a hash of each bucket.
 pub const PLAIN_LIST_MAX: usize = 500;
-/// Per-peer rate limit on checking heads against the stored history.
+/// Maximum number of catalog heads from one peer that are checked for forks per minute.
 pub const EXAMINATIONS_PER_MINUTE: u32 = 60;
-/// Maximum number of addresses tried in a dial-back.
+/// Maximum number of addresses that we dial when a peer asks us to test its reachability.
 pub const DIAL_BACK_ADDRESSES_MAX: usize = 8;
-/// Maximum size of a received witness. Larger than [`kreisnetz_catalog::WITNESS_BYTES_MAX`], to
-/// leave room for later protocol versions.
+/// Maximum size of a received witness (evidence that a peer has seen a catalog). It exceeds
+/// [`kreisnetz_catalog::WITNESS_BYTES_MAX`] to leave room for later protocol versions.
 pub const WITNESS_RECEIVED_BYTES_MAX: usize = STATEMENT_BYTES_MAX + 2 * 1024;
-/// Maximum number of small requests in flight per peer. Requests for conflicts, offers, witnesses,
-/// clocks and the inceptions of non-members all share this limit.
+/// Maximum number of small requests in flight per peer. A small request has a one-frame response,
+/// such as a clock query or the identity of a non-member.
 pub const SMALL_REQUESTS_PER_PEER: usize = 2;
-/// Maximum number of queued inquiries. Dropped ones are picked up by the next reconciliation.
+/// Maximum number of small requests that may wait to be sent. Further requests are dropped, and a
+/// later reconciliation repeats them.
 pub const INQUIRIES_WAITING_MAX: usize = 4_096;
-/// Maximum number of peers that we ask for a witness of one publisher.
+/// Maximum number of peers that we ask for evidence that they have seen a publisher's catalog.
 pub const WITNESS_PEERS_MAX: usize = 64;
-/// Maximum number of non-members whose inceptions we request in one reconciliation round.
+/// Maximum number of non-members whose identity documents we request in one reconciliation round.
 pub const STRANGERS_WANTED_MAX: usize = 1_024;
-/// Maximum number of concurrent requests for non-member inceptions.
+/// Maximum number of concurrent requests for the identity documents of non-members.
 pub const STRANGERS_AT_ONCE: usize = 8;
-/// Maximum number of peers that we ask for the inception of one non-member in each reconciliation
-/// round.
+/// Maximum number of peers that we ask for the same non-member's identity document in one
+/// reconciliation round.
 pub const STRANGER_PEERS_MAX: usize = 8;
-/// Maximum number of self-announced non-members whose inceptions are waiting to be requested.
+/// Maximum number of non-members that have announced themselves and are waiting for us to request
+/// their identity.
 pub const SELF_ANNOUNCED_MAX: usize = 16;
-/// Per-peer rate limit on announcements of unknown non-members.
+/// Maximum number of unknown non-members that one peer may announce per minute.
 pub const SELF_ANNOUNCEMENTS_PER_MINUTE: u32 = 4;
-/// Maximum number of stored identities of non-members that have only announced themselves. At the
-/// limit, a new identity evicts an older one.
+/// Maximum number of stored identities that nobody has vouched for. At the limit, each new identity
+/// evicts an older one.
 pub const STRANGERS_KNOWN_MAX: usize = 256;
-/// Initial interval at which a non-member re-announces its head, so that peers fetch its identity.
-/// Doubles each time, and resets when a peer connects.
+/// Initial interval at which a non-member announces itself, so that peers fetch its identity. The
+/// interval doubles each time, and resets when a peer connects.
 pub const SELF_ANNOUNCE_MS_MIN: u64 = 30_000;
-/// Upper bound for the interval that starts at [`SELF_ANNOUNCE_MS_MIN`].
+/// Maximum interval at which a non-member announces itself.
 pub const SELF_ANNOUNCE_MS_MAX: u64 = 60 * 60 * 1_000;
-/// Per-peer rate limit on inbound inquiries.
+/// Maximum number of small requests, such as clock queries, that one peer may send in ten seconds.
 pub const INQUIRIES_PER_TEN_SECONDS: u32 = 100;
-/// Maximum number of frontier items in a frame.
+/// Maximum number of version vector items in one frame.
 pub const FRONTIER_ITEMS_PER_FRAME: usize = 1_500;
-/// Maximum size of a frontier item: three 34-byte digests, two 9-byte integers and two array
-/// headers.
+/// Maximum encoded size of one item of a version vector. An item has three 34-byte digests, two
+/// 9-byte integers and two array headers.
 pub const FRONTIER_ITEM_BYTES_MAX: usize = 34 * 3 + 9 * 2 + 2;
 /// Maximum number of leaves in a frame.
 pub const LEAVES_PER_FRAME: usize = 1_000;
 /// Maximum size of one leaf.
 pub const LEAF_BYTES_MAX: usize = kreisnetz_catalog::LEAF_BYTES_MAX;
-/// A frame is flushed once it contains this many bytes of entries.
+/// Number of entry bytes at which a response frame counts as full and is sent.
 pub const ENTRY_BYTES_PER_FRAME: usize = 192 * 1024;
 /// Maximum number of delta requests in flight per peer.
 pub const DELTAS_PER_PEER: usize = 4;
-/// Maximum number of requests in flight per peer: deltas, small requests, one reconciliation and
-/// one pull of a losing catalog.
+/// Maximum number of requests of all kinds that are in flight to one peer.
 ///
-/// Each uses its own stream. The transport must allow this many, since a refused stream loses its
-/// request.
+/// Each request uses its own stream. The transport must allow this many streams, because a request
+/// is lost if its stream is refused.
 pub const REQUESTS_PER_PEER: usize = DELTAS_PER_PEER + SMALL_REQUESTS_PER_PEER + 2;
-/// Limit on the entry bytes in flight from one peer. At the limit, further pulls from that peer
-/// wait.
+/// Maximum number of entry bytes in flight from one peer. Further requests to that peer wait.
 ///
-/// Large catalogs are thus pulled one at a time, which avoids timeouts on slow links.
+/// As a result, large catalogs are fetched one at a time, which avoids timeouts on slow links.
 pub const PULL_BYTES_PER_PEER: u64 = 8 * 1024 * 1024;
-/// Initial size of the congestion window: the number of catalog requests that may await their first
-/// response frame at the same time.
+/// Initial size of the congestion window. The window limits how many catalog requests may be
+/// waiting for their response to begin.
 pub const WINDOW_START: u32 = 16;
-/// Minimum window size.
+/// Minimum size of the congestion window, in requests.
 pub const WINDOW_MIN: u32 = 2;
-/// Maximum window size.
+/// Maximum size of the congestion window, in requests.
 pub const WINDOW_MAX: u32 = 512;
-/// A response is late if its first frame takes longer than this. Late responses indicate overload.
+/// Time within which a response should begin. A later start is treated as a sign of overload.
 pub const LATE_MS: u64 = 2_000;
-/// Daily quota of entry bytes per publisher and epoch: twice the maximum catalog size. A
-/// publisher's updates beyond the quota are delayed until the quota resets.
+/// Number of entry bytes that a node downloads per publisher and day. Further updates wait until
+/// the quota resets.
+///
+/// The quota starts afresh when the publisher changes its signing key.
 pub const INTAKE_BYTES_PER_DAY: u64 = 2 * CATALOG_BYTES_MAX;
 pub const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
-/// Maximum number of wanted catalogs.
+/// Maximum number of catalogs that can be queued for fetching.
 pub const WANTS_MAX: usize = PUBLISHERS_MAX;
-/// Maximum number of sources tracked per wanted catalog.
+/// Maximum number of peers that are remembered as sources of one catalog.
 pub const SOURCES_MAX: usize = 8;
-/// Time that a guest gets to deliver a catalog that it has announced. After that, we request the
-/// catalog from members.
+/// Time that a non-member peer gets to deliver a catalog that it has announced. After that, we
+/// request the catalog from members.
 pub const GUEST_PULL_MS: u64 = 500;
-/// Initial retry interval for fetching a catalog that starts a new epoch. Doubles each time.
+/// Initial retry interval for fetching a publisher's first catalog after a change of its signing
+/// key. The interval doubles each time.
 pub const RECOVERY_FALLBACK_MS: u64 = 4_000;
-/// Maximum number of retries for a catalog that starts a new epoch. The retries span two minutes.
+/// Maximum number of retries for fetching a publisher's first catalog after a change of its signing
+/// key. The retries span two minutes.
 pub const RECOVERY_FALLBACKS: u32 = 5;
 /// Number of members that we ask in turn when a catalog's original source is too slow.
 pub const FALLBACK_PEERS: usize = 3;
-/// New pulls wait while this many bytes of entries are in flight in total.
+/// Maximum number of entry bytes in flight from all peers together. Further requests wait.
 pub const PULL_BYTES_IN_FLIGHT: u64 = 32 * 1024 * 1024;
 /// Maximum number of cached gossip verdicts.
 pub const VERDICTS_MAX: usize = 8_192;
 /// Maximum number of peer sessions, including those of disconnected peers.
 pub const PEERS_MAX: usize = 1_024;
-/// Burst size for gossiped heads, per publisher and epoch. After the burst, one head per minute is
-/// accepted.
+/// Number of announcements that a publisher may make in quick succession. After that, one
+/// announcement per minute is accepted.
+///
+/// The limit starts afresh when the publisher changes its signing key.
 pub const HEADS_BURST: u32 = 10;
-/// Refill interval of a publisher's token bucket for gossiped heads.
+/// Time after which a rate-limited publisher may make one more announcement.
 pub const HEADS_REFILL_MS: u64 = 60_000;
 /// Per-peer rate limit on `hello` requests.
 pub const HELLOS_PER_MINUTE: u32 = 10;
-/// Per-peer rate limit on full or partial frontier requests.
+/// Maximum number of requests for our version vector that one peer may send in ten seconds.
 pub const LISTS_PER_TEN_SECONDS: u32 = 10;
-/// Per-peer rate limit on inception requests. An initial sync sends one per publisher.
+/// Maximum number of identity requests that one peer may send in ten seconds. The limit is high
+/// because a new node requests every publisher's identity.
 pub const IDENTITIES_PER_TEN_SECONDS: u32 = 500;
-/// Per-peer rate limit on delta requests. An initial sync sends one per publisher. Their cost is
-/// bounded by the limit on requests in flight.
+/// Maximum number of catalog requests that one peer may send in ten seconds. The limit is high
+/// because a new node requests every catalog.
 pub const DELTAS_PER_TEN_SECONDS: u32 = 500;
-/// A peer that exceeds its quota normally just gets BUSY. If it exceeds the quota by this factor,
-/// its requests count as an offence.
+/// Threshold for penalising a peer that ignores its rate limit, as a multiple of its quota.
+///
+/// A peer over its quota first gets `Busy` responses. It is penalised once the number of
+/// consecutive refusals exceeds this threshold.
 pub const QUOTA_OFFENCE_FACTOR: u32 = 10;
 /// Total timeout of a request.
 pub const REQUEST_MS_MAX: u64 = 120_000;
 /// Idle timeout of a request: the maximum time without a frame.
 pub const IDLE_MS_MAX: u64 = 15_000;
-/// Maximum time that we wait at startup for a newer version of our own catalog. The wait is bounded
-/// because any peer can claim to have one.
+/// Maximum time that a starting node waits for a newer version of its own catalog. Without a limit,
+/// any peer could stall the node by claiming to have such a version.
 pub const CAUGHT_UP_MS_MAX: u64 = 60_000;
-/// Maximum number of times per day that a publisher gets fresh quotas by starting a new epoch.
-/// Without this limit, the holder of the root keys could bypass all quotas.
+/// Maximum number of times per day that changing its signing key gives a publisher fresh quotas.
+/// Without this limit, a publisher could bypass its quotas by changing keys repeatedly.
 pub const QUOTA_RENEWALS_PER_DAY: u32 = 4;
-/// Initial interval for repeating the offer of a catalog that lost a fork. Doubles each time, up to
-/// a day.
+/// Initial interval at which a catalog that lost a fork is offered to its publisher. The interval
+/// doubles each time, up to one day.
 pub const OFFER_MS_MIN: u64 = 5_000;
-/// We stop dialling a publisher to offer it a catalog once it has acknowledged the offer this many
-/// times.
+/// Number of times that a publisher must acknowledge the offer of a forked catalog before we stop
+/// dialling it for that offer.
 pub const OFFER_DIALS_MAX: u32 = 2;
-/// Maximum number of queued pulls per peer for our own catalogs that lost a fork.
+/// Maximum number of forked versions of our own catalog that one peer can have queued for download.
 pub const LOSERS_QUEUED_PER_PEER: usize = 4;
 /// Default interval between reconciliation rounds.
 pub const RECONCILE_EVERY_MS: u64 = 5 * 60 * 1_000;
-/// Maximum number of concurrent reconciliations. Further ones would mostly find the same
-/// differences.
+/// Maximum number of concurrent reconciliations. Running more would mostly find the same
+/// differences again.
 pub const COMPARISONS_MAX: usize = 8;
 /// Number of random peers per reconciliation round.
 pub const RECONCILE_PEERS: usize = 3;
-/// Maximum number of followed publishers that are contacted per round. The rest are contacted in
-/// later rounds.
+/// Maximum number of publishers that are contacted directly in one reconciliation round because we
+/// use their entries. The others are contacted in later rounds.
 pub const FOLLOWED_PER_ROUND_MAX: usize = 32;
-/// Minimum interval between our frontier requests to a peer whose greetings exceed the rate limit.
+/// Minimum interval at which we request the version vector of a peer that sends too many
+/// handshakes.
 pub const REVERSE_SYNC_MS_MIN: u64 = 5_000;
-/// Maximum number of parked requests. An inbound request is parked while we are still pulling the
-/// catalog that it asks for.
+/// Maximum number of inbound requests that may wait for a catalog that we are still fetching.
 pub const PARKED_MAX: usize = 512;
-/// Maximum time a request stays parked before it gets an `Absent` response.
+/// Maximum time that an inbound request waits for a catalog that we are still fetching.
 pub const PARKED_MS_MAX: u64 = 1_500;
 /// Initial back-off after a failed pull. Doubles each time.
 pub const RETRY_MS_MIN: u64 = 200;
 /// Maximum back-off after a failed pull.
 pub const RETRY_MS_MAX: u64 = 20_000;
-/// Maximum number of attempts for a wanted catalog. After that, it is left to the next
+/// Maximum number of attempts to fetch a catalog. After that, the node gives up until the next
 /// reconciliation.
 pub const TRIES_MAX: u32 = 12;
 /// Initial back-off after a failed reconciliation. Doubles each time.
@@ -213,29 +229,32 @@ pub const BACKOFF_MS_MAX: u64 = 600_000;
 pub const BROKEN_MS: u64 = 2_000;
 /// Upper bound on the delay that a peer can request with BUSY.
 pub const BUSY_MS_MAX: u64 = 300_000;
-/// Maximum size of a request on a file stream. 512 bytes suffice today; the rest is reserved for
-/// later versions.
+/// Maximum size of a request on a file stream. Current requests need only 512 bytes, and the rest
+/// is reserved for later versions.
 pub const TRANSFER_REQUEST_BYTES_MAX: usize = 4 * 1024;
-/// Maximum number of 16 KiB groups per request, giving a response of 1 MiB plus hashes.
+/// Maximum number of 16 KiB groups (file pieces) in one request. A response thus carries up to 1
+/// MiB of file data.
 pub const GROUPS_PER_REQUEST: u64 = 64;
-/// Maximum number of group requests in flight per holder.
+/// Maximum number of requests for file data that a download has in flight to one peer.
 pub const REQUESTS_PER_HOLDER: usize = 8;
-/// Further requests to a holder wait while this many groups are outstanding there. Limits how much
-/// work a slow holder can block.
+/// Number of outstanding 16 KiB groups at which a download stops sending further requests to a
+/// peer. This limits how much of the download one slow peer can hold up.
 pub const GROUPS_PER_HOLDER: u64 = 4 * GROUPS_PER_REQUEST;
-/// Maximum number of holders per download. Holders that were dropped or have no data do not count.
+/// Maximum number of peers that one download uses. Peers that were dropped or have none of the
+/// files do not count.
 pub const HOLDERS_MAX: usize = 16;
 /// Maximum size of a `Have` response.
 pub const HAVE_BYTES_MAX: usize = 64 * 1024;
-/// If a holder makes no progress for this long, its requests move to another holder that has the
+/// Time without progress after which a download moves its requests to another peer that has the
 /// data.
 pub const TRANSFER_STALLED_MS: u64 = 5_000;
-/// An idle holder may take over another holder's requests once they have been pending this long.
+/// Time after which an idle peer may take over file requests that are pending at another peer.
+///
 /// The time doubles with each takeover, so that requests do not move back and forth forever.
 pub const TRANSFER_STEAL_MS: u64 = 2_000;
-/// Initial back-off for a failed holder. Doubles each time.
+/// Initial back-off after a peer has failed during a file download. It doubles with each failure.
 pub const TRANSFER_BACKOFF_MS: u64 = 1_000;
-/// Number of consecutive failures after which a holder is dropped.
+/// Number of consecutive failures after which a file download stops using a peer.
 pub const TRANSFER_FAILURES_MAX: u32 = 5;
 /// Minimum rate of a file or catalog transfer, in bytes per second.
 pub const TRANSFER_RATE_MIN: u64 = 8 * 1024;
@@ -302,14 +321,14 @@ const _: () = assert!(
 pub const CHARTER_DIGESTS_MAX: usize = 128;
 /// Maximum number of charter versions in a response.
 pub const CHARTERS_PER_FRAME: usize = 64;
-/// Pause in charter requests to all members' nodes after one of them has sent unusable versions.
+/// Time for which no member is asked for charter versions after one member has sent unusable ones.
 pub const CHARTER_MEMBER_PAUSE_MS: u64 = 2_000;
-/// Pause in charter requests to all guests after one of them has sent unusable versions. Verifying
-/// a response can take a few hundred milliseconds.
+/// Time for which no non-member is asked for charter versions after one non-member has sent
+/// unusable ones. The pause is long because verifying a response is expensive.
 pub const CHARTER_GUEST_PAUSE_MS: u64 = 20_000;
 
 /// Maximum number of peers that take part in a sync.
 pub const SYNC_PEERS_MAX: usize = 16;
-/// A sync marks a peer as failed if a catalog that the peer offers has failed to download this many
-/// times.
+/// Number of failed attempts to fetch a catalog after which a sync gives up on the peer that
+/// offered it.
 pub const SYNC_TRIES_MAX: u32 = 3;

@@ -9,8 +9,8 @@ use kreisnetz_identity::{Digest, PublisherId, Signed, Verified};
 use crate::backoff::exponential;
 use crate::limits::{DAY_MS, LOSERS_QUEUED_PER_PEER, OFFER_DIALS_MAX, OFFER_MS_MIN};
 
-/// Schedules offers of catalogs that lost a fork. Each catalog is offered to its publisher
-/// repeatedly, until the store deletes it.
+/// The schedule for offering catalogs that lost a fork to their publishers. Each offer is repeated
+/// until the catalog is deleted from the store.
 #[derive(Debug, Default)]
 pub(crate) struct Offers(BTreeMap<(PublisherId, Digest), Offer>);
 
@@ -57,7 +57,7 @@ impl Offers {
             .is_some_and(|offer| offer.acknowledgements < OFFER_DIALS_MAX)
     }
 
-    /// Restarts the schedule for a publisher whose node has connected.
+    /// Makes all offers to `publisher` due immediately. Called when one of its nodes connects.
     pub(crate) fn restart(&mut self, publisher: PublisherId, now: u64) {
         let range = (publisher, Digest::default())..=(publisher, Digest::from_bytes([u8::MAX; 32]));
         for (_, offer) in self.0.range_mut(range) {
@@ -84,12 +84,14 @@ impl Offers {
     }
 }
 
-/// Queue of our own catalogs that lost a fork. They are pulled and merged one at a time. A failed
-/// pull is not retried, because the peer will repeat its offer.
+/// A queue of forked versions of our own catalog that peers have offered. The versions are fetched
+/// and merged one at a time.
+///
+/// A failed fetch is not retried, because the peer will repeat its offer.
 #[derive(Debug)]
 pub(crate) struct LoserPulls<P> {
     queue: VecDeque<(P, Verified<Head>)>,
-    /// Sender, head and entry bytes of the catalog being merged.
+    /// The catalog that is being merged: the peer that sent it, its head, and its size in bytes.
     pub(crate) merging: Option<(P, Verified<Head>, u64)>,
 }
 
@@ -114,13 +116,14 @@ impl<P: Clone + Eq> LoserPulls<P> {
         self.queue.is_empty()
     }
 
-    /// Takes the next catalog to pull, unless one is being merged.
+    /// Removes and returns the next catalog to fetch. Returns `None` while another catalog is being
+    /// merged.
     pub(crate) fn next(&mut self) -> Option<(P, Verified<Head>)> {
         let is_idle = self.merging.is_none();
         is_idle.then(|| self.queue.pop_front()).flatten()
     }
 
-    /// Drops further offers of a catalog that has been merged.
+    /// Removes all queued offers of the catalog with this head, which has now been merged.
     pub(crate) fn merged(&mut self, head: Digest) {
         self.queue.retain(|(_, queued)| queued.digest() != head);
     }

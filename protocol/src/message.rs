@@ -35,7 +35,7 @@ use crate::small_delta::SmallDelta;
 /// Which peers may make a request. All other peers get [`Response::Absent`].
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Access {
-    /// Members' nodes and guests.
+    /// Any peer, whether or not it belongs to a member.
     Anyone,
     NodesOf(PublisherId),
 }
@@ -44,34 +44,34 @@ messages! {
     /// A sync protocol request.
     #[derive(Clone, Debug, Eq, PartialEq)]
     pub enum Request, bytes <= REQUEST_BYTES_MAX, policy: (RateClass, Access) {
-        /// Starts a reconciliation. The peer responds with a `Hello`, followed by its frontier or
-        /// bucket fingerprints if the frontiers differ.
+        /// A handshake that starts a reconciliation. The peer responds with its own `Hello`. If the
+        /// two version vectors differ, the peer then sends its vector or the hashes of its buckets.
         0 => Hello(hello: Hello),
             policy = (RateClass::Hello, Access::Anyone);
-        /// Requests the full frontier.
+        /// Requests the peer's whole version vector.
         1 => Frontier,
             policy = (RateClass::Frontier, Access::Anyone);
         /// Requests the changes to a catalog since a given head.
         2 => Delta {
             publisher: PublisherId,
-            /// The requester's current head, or `None` for the full catalog.
+            /// The catalog version that the requester has, or `None` to request the full catalog.
             since: Option<Rank>,
         },
             policy = (RateClass::Delta, Access::Anyone);
-        /// Requests a publisher's inception.
+        /// Requests a publisher's identity document.
         3 => Identity { publisher: PublisherId },
             policy = (RateClass::Identity, Access::Anyone);
-        /// Requests the fingerprint of each frontier bucket.
+        /// Requests the hash of each bucket of the peer's version vector.
         9 => Fingerprints,
             policy = (RateClass::Frontier, Access::Anyone);
-        /// Requests the frontier items in the given buckets.
+        /// Requests the given buckets of the peer's version vector.
         10 => Lists(buckets: Buckets),
             policy = (RateClass::Frontier, Access::Anyone);
-        /// Tells a publisher's node that the sender has one of its catalogs that lost a fork.
-        /// Carries the catalog's signed head.
+        /// Offers to send the receiver a version of its own catalog that lost a fork. The value is
+        /// the signed head of that version.
         11 => Offer(head: Vec<u8>), if head.len() <= HEAD_BYTES_MAX,
             policy = (RateClass::Inquiry, Access::Anyone);
-        /// Requests the conflict recorded for a publisher.
+        /// Requests the proof that a publisher has signed two conflicting catalog heads.
         12 => Conflict { publisher: PublisherId },
             policy = (RateClass::Inquiry, Access::Anyone);
         /// Requests a witness: signed evidence that the responder has seen this publisher's head.
@@ -80,26 +80,26 @@ messages! {
         /// Requests the peer's wall-clock time.
         14 => Clock,
             policy = (RateClass::Inquiry, Access::Anyone);
-        /// Requests a catalog that lost a fork. Only the publisher's nodes may request it, because
-        /// it may contain withdrawn entries.
+        /// Requests a catalog version that lost a fork. Only the nodes of its publisher may request
+        /// it, because it can contain entries that have since been withdrawn.
         15 => Loser {
             publisher: PublisherId,
-            /// Digest of the losing head.
+            /// Digest of the signed head of the requested version.
             head: Digest,
         },
             policy = (RateClass::Inquiry, Access::NodesOf(*publisher));
-        /// Asks the peer to dial the addresses in the requester's node entry.
+        /// Asks the peer to test our reachability by dialling the addresses that we have published.
         16 => DialBack,
             policy = (RateClass::Inquiry, Access::Anyone);
         /// Requests deltas for several catalogs.
         17 => Batch(wanted: Vec<(PublisherId, Option<Rank>)>),
             if (1..=BATCH_CATALOGS_MAX).contains(&wanted.len()),
             policy = (RateClass::Delta, Access::Anyone);
-        /// Requests newer charter versions. Lists the digests of the versions that the requester
-        /// has. An empty list requests all versions.
+        /// Requests the charter versions that the requester is missing. The value lists the digests
+        /// of the versions that it has. An empty list requests all versions.
         20 => Charter(known: Vec<Digest>), if known.len() <= CHARTER_DIGESTS_MAX,
             policy = (RateClass::Frontier, Access::Anyone);
-        /// Submits the inception of a publisher that asks for a vouch.
+        /// Submits the identity document of a publisher that wants to become a member.
         21 => Introduce(inception: Vec<u8>), if inception.len() <= HEAD_BYTES_MAX,
             policy = (RateClass::Inquiry, Access::Anyone);
     }
@@ -111,17 +111,17 @@ messages! {
     pub enum Response, bytes <= FRAME_BYTES_MAX {
         /// Response to `Hello`.
         0 => Hello(hello: Hello), bytes <= REQUEST_BYTES_MAX;
-        /// A chunk of the frontier. Items are sorted by publisher across all chunks.
+        /// A part of the peer's version vector. The items are sorted by publisher across all parts.
         1 => Frontier(items: Vec<FrontierItem>), if items.len() <= FRONTIER_ITEMS_PER_FRAME;
         /// The first frame of a delta.
         2 => Head {
             /// The signed head.
             head: Vec<u8>,
-            /// Base `seq` of the delta: only leaves with a higher `rev` follow. 0 for a full
-            /// catalog.
+            /// Sequence number that the delta starts from, or 0 for a full catalog. Only leaves
+            /// that changed later are sent.
             since: u64,
         };
-        /// A signed inception.
+        /// A publisher's signed identity document.
         3 => Inception(inception: Vec<u8>), if inception.len() <= STATEMENT_BYTES_MAX;
         /// A chunk of a delta's leaves, sorted by slug across all chunks.
         4 => Leaves(leaves: Vec<Leaf>), if leaves.len() <= LEAVES_PER_FRAME;
@@ -133,18 +133,18 @@ messages! {
         7 => Busy(millis: u64), bytes <= REQUEST_BYTES_MAX;
         /// Marks the end of a response. Without it, the response was truncated.
         8 => End, bytes <= REQUEST_BYTES_MAX;
-        /// The fingerprints of all 256 frontier buckets.
+        /// The hashes of all 256 buckets of the peer's version vector.
         9 => Fingerprints(fingerprints: Vec<Fingerprint>), if fingerprints.len() == BUCKETS;
-        /// An encoded conflict.
+        /// The encoded proof that a publisher has signed two conflicting catalog heads.
         12 => Conflict(conflict: Vec<u8>), if conflict.len() <= CONFLICT_BYTES_MAX;
-        /// An encoded witness.
+        /// The encoded evidence that the responder has seen a publisher's catalog.
         13 => Witness(witness: Vec<u8>), if witness.len() <= WITNESS_RECEIVED_BYTES_MAX;
         /// The responder's wall-clock time.
         14 => Clock(time: Timestamp), bytes <= REQUEST_BYTES_MAX;
-        /// The dial-back result for each address.
+        /// The outcome of dialling each of the requester's addresses.
         16 => DialBack(results: Vec<DialBackResult>), if results.len() <= DIAL_BACK_ADDRESSES_MAX;
-        /// The complete response to a batch. Contains one part per publisher, in request order, and
-        /// may be truncated.
+        /// The whole response to a batch request. It has one part per publisher, in the order of
+        /// the request. The last parts are omitted if they do not fit in the frame.
         17 => Batch(parts: Vec<BatchPart>), if parts.len() <= BATCH_CATALOGS_MAX;
         /// Signed versions of the charter.
         20 => Charters(versions: Vec<Vec<u8>>), if versions.len() <= CHARTERS_PER_FRAME;
@@ -164,15 +164,16 @@ impl Response {
     }
 }
 
-/// The greeting, encoded as `[network prefix, frontier fingerprint, count, charter]`.
+/// The handshake message, which summarises the sender's state. Encoded as `[network prefix,
+/// frontier fingerprint, count, charter]`.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(from = "HelloRow", into = "HelloRow")]
 pub struct Hello {
     /// First eight bytes of the network ID.
     pub network: [u8; 8],
-    /// Fingerprint of the sender's frontier, including its own head.
+    /// Hash of the sender's version vector, which includes the sender's own catalog.
     pub fingerprint: Fingerprint,
-    /// Number of publishers in the sender's frontier.
+    /// Number of publishers in the sender's version vector.
     pub count: u64,
     /// First eight bytes of the current charter's digest, big-endian. Clients may omit it.
     pub charter: Option<u64>,
@@ -218,12 +219,15 @@ impl Hello {
     }
 }
 
-/// One publisher's part of a batch response, encoded as `[[inception], [delta]]`. Omitted items
+/// The identity and catalog update of one publisher in a batch response. If either is missing, it
 /// must be requested separately.
+///
+/// Encoded as `[[inception], [delta]]`.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(from = "PartRow", into = "PartRow")]
 pub struct BatchPart {
-    /// The signed inception. Only sent if the requester has no head of this publisher.
+    /// The publisher's identity document. It is sent only if the requester has no catalog of this
+    /// publisher yet.
     pub inception: Option<Vec<u8>>,
     /// The delta, if it is small enough.
     pub delta: Option<SmallDelta>,
@@ -254,8 +258,8 @@ impl From<BatchPart> for PartRow {
 pub enum Announcement<'a> {
     /// A signed head, not yet parsed.
     Head(&'a [u8]),
-    /// A head with the changes since its predecessor. Compressed with DEFLATE (RFC 1951), because
-    /// gossip delivers it more than once.
+    /// A signed head together with the changes since the previous head. It is compressed with
+    /// DEFLATE (RFC 1951) on the wire.
     Change(SmallDelta),
 }
 
@@ -270,7 +274,8 @@ impl<'a> Announcement<'a> {
         }
     }
 
-    /// Whether a message is a bare head, judging by its first byte only.
+    /// Whether a gossip message contains only a signed head and no change. Only the first byte is
+    /// inspected.
     #[must_use]
     pub fn is_head(bytes: &[u8]) -> bool {
         bytes
@@ -278,8 +283,10 @@ impl<'a> Announcement<'a> {
             .is_none_or(|first| first >> 5 != MAJOR_TYPE_ARRAY)
     }
 
-    /// Decodes a gossip message. A change is limited to [`GOSSIP_MESSAGE_BYTES_MAX`] bytes
-    /// compressed and [`CHANGE_BYTES_MAX`] decompressed.
+    /// Decodes a gossip message.
+    ///
+    /// A message with a change may have up to [`GOSSIP_MESSAGE_BYTES_MAX`] bytes, and may
+    /// decompress to at most [`CHANGE_BYTES_MAX`] bytes.
     ///
     /// # Errors
     ///
@@ -325,11 +332,11 @@ fn inflate(bytes: &[u8]) -> Result<SmallDelta, MessageError> {
     }
 }
 
-/// Dial-back result for one address.
+/// The outcome of dialling one of the requester's addresses to test its reachability.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(from = "(String, String)", into = "(String, String)")]
 pub struct DialBackResult {
-    /// The address as listed in the node's entry.
+    /// The address, exactly as the requester has published it.
     pub address: String,
     /// One-word failure reason, or empty on success.
     pub failure: String,
@@ -347,7 +354,7 @@ impl From<DialBackResult> for (String, String) {
     }
 }
 
-/// RFC 8949 §3.1.
+/// The CBOR major type of an array (RFC 8949 §3.1).
 const MAJOR_TYPE_ARRAY: u8 = 4;
 
 /// Message type of [`Announcement::Change`].

@@ -18,14 +18,15 @@ pub(crate) struct Newcomers {
 
 #[derive(Clone, Copy, Debug)]
 struct Arrival {
-    /// Address block of the peer that sent the identity.
+    /// IP address block of the peer that sent the identity.
     block: u64,
     number: u64,
 }
 
 impl Newcomers {
-    /// Adds a newcomer. If the table is full, evicts another newcomer and returns it. The evicted
-    /// newcomer is the oldest one from the address block with the most newcomers.
+    /// Adds a newcomer. If the table is full, an older newcomer is evicted and returned.
+    ///
+    /// The oldest newcomer from the IP address block with the most newcomers is evicted.
     pub(crate) fn arrived(&mut self, publisher: PublisherId, block: u64) -> Option<PublisherId> {
         if self.pinned.contains(&publisher) {
             return None;
@@ -87,7 +88,7 @@ mod tests {
     }
 
     #[test]
-    fn evicts_oldest_newcomer_of_fullest_block() {
+    fn evicts_oldest_newcomer_from_busiest_address_block() {
         let (mut newcomers, most) = (Newcomers::default(), STRANGERS_KNOWN_MAX as u64);
         assert_eq!(newcomers.arrived(stranger(0), 1), None);
         for number in 1..most {

@@ -10,39 +10,42 @@ use crate::{RequestId, StreamToken};
 /// Data to read from the store for a peer.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum StoreRead {
-    /// Several small deltas, as [`ResponseFrames::batch`](crate::ResponseFrames::batch).
+    /// Several small deltas, to be encoded with
+    /// [`ResponseFrames::batch`](crate::ResponseFrames::batch).
     Batch(Vec<BatchRead>),
     /// A delta, streamed as [`DeltaFrames`](crate::DeltaFrames).
     Delta {
         publisher: PublisherId,
-        /// Base of the delta. Respond with `Absent` if the stored catalog is older than this base.
+        /// The catalog version that the delta starts from. If the stored catalog is older than
+        /// this, respond with `Absent`.
         since: Since,
     },
-    /// A losing catalog, streamed in full as [`DeltaFrames`](crate::DeltaFrames).
+    /// A catalog version that lost a fork, to be sent in full with
+    /// [`DeltaFrames`](crate::DeltaFrames).
     Loser {
         publisher: PublisherId,
-        /// Digest of the losing head.
+        /// Digest of the signed head of that catalog version.
         head: Digest,
     },
-    /// Our newest witness for this publisher, encoded by
+    /// Our newest evidence that we have seen this publisher's catalog, to be encoded with
     /// [`ResponseFrames::witness`](crate::ResponseFrames::witness).
     Witness { publisher: PublisherId },
 }
 
-/// One publisher's part of a batch to be served.
+/// The data to send for one publisher in a batch response.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct BatchRead {
     pub(crate) publisher: PublisherId,
     pub(crate) inception: Option<Vec<u8>>,
-    /// Base of the delta, or `None` if no delta is sent.
+    /// The catalog version that the delta starts from, or `None` if no delta is sent.
     pub(crate) since: Option<Since>,
 }
 
 /// An action for the caller. Actions must be performed in order.
 #[derive(Debug)]
 pub enum Output<P> {
-    /// Report the verdict on a gossip message. If the message contains a change, the verdict comes
-    /// only after the store has processed the change.
+    /// Tell the gossip layer whether to relay a message. If the message contains a catalog change,
+    /// this output comes only after the store has processed the change.
     Verdict {
         /// The token that came with the message.
         token: u64,
@@ -84,34 +87,38 @@ pub enum Output<P> {
     StoreIdentity { identity: Arc<Identity> },
     /// Delete the identity of a non-member to make room for another.
     ForgetIdentity { publisher: PublisherId },
-    /// Add this chain's versions to the stored charter, including any competing (rival) version.
-    /// Then report [`Input::CharterChanged`](crate::Input::CharterChanged).
+    /// Add the versions in `chain` to the stored charter, including any competing version from a
+    /// fork. Then report [`Input::CharterChanged`](crate::Input::CharterChanged).
     StoreCharter {
         /// The engine's chain, extended by versions from a peer.
         chain: Arc<Chain>,
     },
-    /// Store a conflict, replacing the publisher's previous one.
+    /// Store the proof that a publisher has signed two conflicting heads. It replaces any earlier
+    /// proof for that publisher.
     StoreConflict { conflict: Box<Conflict> },
-    /// Compare a head with the stored history, and report
-    /// [`Input::Examined`](crate::Input::Examined). Also record the head if another machine signed
-    /// it with this node's key.
+    /// Check a catalog head against the stored history for signs of a fork, then report
+    /// [`Input::Examined`](crate::Input::Examined).
+    ///
+    /// If another machine signed the head with this node's key, also record the head.
     Examine {
         /// The peer that sent the head.
         peer: P,
         head: Box<Verified<Head>>,
     },
-    /// A peer sent a witness. The caller must verify it.
+    /// A peer has sent evidence that it has seen a publisher's catalog. The caller must verify the
+    /// evidence.
     Witnessed {
         peer: P,
-        /// The publisher whose head is witnessed.
+        /// The publisher whose catalog the peer has seen.
         publisher: PublisherId,
-        /// The witness, of up to
-        /// [`WITNESS_RECEIVED_BYTES_MAX`](crate::limits::WITNESS_RECEIVED_BYTES_MAX) bytes.
+        /// The encoded evidence, at most
+        /// [`WITNESS_RECEIVED_BYTES_MAX`](crate::limits::WITNESS_RECEIVED_BYTES_MAX) bytes long.
         bytes: Vec<u8>,
     },
-    /// All peers that were asked for a witness have responded or disconnected.
+    /// Every peer that was asked whether it has seen a publisher's catalog has responded or
+    /// disconnected.
     WitnessesGathered {
-        /// The publisher whose head is witnessed.
+        /// The publisher whose catalog the peers were asked about.
         publisher: PublisherId,
     },
     /// Verify a pulled delta, store it, and report `Stored`. If the delta is for this node's own
@@ -123,12 +130,13 @@ pub enum Output<P> {
         /// The full catalog.
         delta: Box<Delta>,
     },
-    /// The first reconciliation has finished, and the node is no longer waiting for a newer version
-    /// of its own catalog. To avoid forks, automatic signing waits for this event.
+    /// The node has reconciled with a peer and is not waiting for a newer version of its own
+    /// catalog.
     ///
-    /// Emitted once, and only on nodes with a signing key.
+    /// The caller should not sign anything automatically before this event, because that could fork
+    /// the catalog. The event is emitted once, and only on nodes with a signing key.
     CaughtUp,
-    /// Penalise a peer. Offences never count against a publisher.
+    /// Lower the score of a peer. The publisher whose data the peer sent is not affected.
     Offence { peer: P, offence: Offence },
     /// An event for metrics and logs.
     Notice(Notice<P>),
@@ -158,17 +166,19 @@ pub enum Reason {
     WrongNetwork,
     /// The publisher is not a member.
     Unadmitted,
-    /// The head ranks below the stored one.
+    /// The catalog head is older than the stored one.
     Old,
     /// The head is already stored.
     Known,
-    /// The publisher's inception is not known yet, or its catalog is still being stored.
+    /// The publisher's identity document is not known yet, or its first catalog is still being
+    /// stored.
     NeedIdentity,
-    /// The signature of the head or of its delegation is invalid.
+    /// The signature on the catalog head is invalid, or the publisher has not authorised the
+    /// signing key.
     BadSignature,
     /// The catalog does not match its head.
     BadCatalog,
-    /// The inception is invalid, or belongs to another publisher.
+    /// The identity document is invalid or belongs to another publisher.
     BadIdentity,
     /// The response does not match the request.
     UnexpectedResponse,
@@ -245,8 +255,8 @@ pub enum Notice<P> {
         publisher: Option<PublisherId>,
         reason: Reason,
     },
-    /// A reconciliation finished. Either the frontiers match, or pulls for the missing catalogs
-    /// have been scheduled.
+    /// A reconciliation with a peer has finished. Any catalogs that we lack are now queued for
+    /// fetching.
     Reconciled {
         peer: P,
         /// Number of publishers for which the peer has a newer head.
@@ -262,7 +272,8 @@ pub enum Notice<P> {
         /// Epoch and sequence number of both heads.
         position: Position,
     },
-    /// A publisher exhausted its daily quota. Its further heads wait until the day ends.
+    /// A publisher has used up its daily download quota. Its further updates are fetched after the
+    /// quota resets.
     QuotaExhausted { publisher: PublisherId },
     /// A newer head arrived by gossip and is being relayed. Its catalog is not stored yet.
     HeadReceived {

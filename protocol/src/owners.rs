@@ -48,8 +48,8 @@ impl<P: Clone + Ord> NodeOwners<P> {
         named.map(|(peer, _)| peer)
     }
 
-    /// Matches peers to publishers one-to-one, so that each publisher and each peer gets at most
-    /// one vote.
+    /// Assigns each of `peers` to at most one publisher that lists it, with at most one peer per
+    /// publisher. Only publishers for which `counts` returns `true` are considered.
     pub(crate) fn voters<'a>(
         &self,
         peers: impl IntoIterator<Item = &'a P>,

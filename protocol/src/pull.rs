@@ -27,7 +27,7 @@ pub enum Progress {
 }
 
 impl Pull {
-    /// Starts a pull from a verified head and the base of the delta.
+    /// Starts receiving the delta that leads from the version `since` to the verified `head`.
     #[must_use]
     pub const fn begin(head: Verified<Head>, since: Since) -> Self {
         Self {
@@ -39,8 +39,10 @@ impl Pull {
         }
     }
 
-    /// Returns the bytes that this pull counts against the in-flight limits. A full catalog counts
-    /// with its declared size. A delta counts with the bytes received so far.
+    /// Returns the number of bytes to reserve for this download.
+    ///
+    /// For a full catalog, this is the size that its head declares. For an incremental update, it
+    /// is the number of bytes received so far.
     pub(crate) fn bytes_held(&self) -> u64 {
         if self.since == Since::Start {
             self.head.bytes

@@ -20,36 +20,36 @@ pub(crate) struct Reconciles<P> {
 /// Next step of a reconciliation.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) enum ReconcileStep {
-    /// Request these buckets, whose fingerprints differ.
+    /// Request the buckets of the peer's version vector that differ from ours.
     Lists(Buckets),
-    /// Request the full list.
+    /// Request the peer's whole version vector.
     FullList,
-    /// Request the peer's frontier without a greeting. For a large frontier, request its bucket
-    /// fingerprints instead.
+    /// Skip the handshake and request the peer's version vector. If the vector is large, request
+    /// only the hashes of its buckets.
     List,
-    /// Start with a greeting.
+    /// Start with a handshake.
     Greet,
 }
 
 /// The part of a reconciliation response received so far.
 #[derive(Debug)]
 pub(crate) struct Reconciliation {
-    /// The requested buckets, or `None` for the full list.
+    /// The requested buckets, or `None` if the whole version vector was requested.
     pub(crate) buckets: Option<Buckets>,
     pub(crate) is_greeted: bool,
     pub(crate) items: Vec<FrontierItem>,
-    /// Buckets whose fingerprints differ. Set once the peer's fingerprints arrive.
+    /// The buckets whose hashes differ from ours. `None` until the peer's hashes arrive.
     pub(crate) differing: Option<Buckets>,
 }
 
-/// Difference between a peer's list and our frontier.
+/// The differences between a peer's version vector and ours.
 #[derive(Debug, Default)]
 pub(crate) struct Difference {
-    /// Heads that are newer than ours, or that we lack.
+    /// The catalogs of which the peer has a newer version than we do.
     pub(crate) remote_newer: Vec<(PublisherId, Rank)>,
     /// Number of publishers for which the peer has an older head or none.
     pub(crate) local_newer: usize,
-    /// Publishers for which the peer has a different conflict.
+    /// Publishers for which the peer has a proof of conflicting heads that we do not have.
     pub(crate) conflicts: Vec<PublisherId>,
 }
 
@@ -61,7 +61,8 @@ impl<P: Ord + Clone> Reconciles<P> {
         }
     }
 
-    /// Schedules a reconciliation with a peer. A list request takes precedence over a greeting.
+    /// Schedules `step` with a peer. If a step is already scheduled for that peer, the one that is
+    /// further along in the reconciliation is kept.
     pub(crate) fn plan(&mut self, peer: &P, step: ReconcileStep) {
         let planned = self.due.entry(peer.clone()).or_insert(step);
         *planned = (*planned).min(step);
@@ -73,8 +74,8 @@ impl<P: Ord + Clone> Reconciles<P> {
 
     /// Removes and returns the reconciliations that can start now, at most one per peer.
     ///
-    /// Together with the `active` ones, they do not exceed [`COMPARISONS_MAX`]. Priority peers are
-    /// exempt from this limit.
+    /// No more than [`COMPARISONS_MAX`] may run at once, including the `active` ones. Peers for
+    /// which `has_priority` returns `true` may exceed this limit.
     pub(crate) fn take_due<'a>(
         &mut self,
         active: impl Iterator<Item = &'a P>,
@@ -128,8 +129,8 @@ impl Reconciliation {
         }
     }
 
-    /// Appends a chunk of the peer's frontier. Fails if the items are unsorted, outside the
-    /// requested buckets or too many.
+    /// Appends a part of the peer's version vector. Fails if the items are unsorted, are outside
+    /// the requested buckets, or are too numerous.
     pub(crate) fn add_items(&mut self, items: Vec<FrontierItem>) -> Result<(), Reason> {
         let is_requested = |item: &FrontierItem| {
             (self.buckets).is_none_or(|buckets| buckets.contains(bucket_of(&item.publisher)))
@@ -143,8 +144,8 @@ impl Reconciliation {
         is_valid.then_some(()).ok_or(Reason::Malformed)
     }
 
-    /// Records which of the peer's bucket fingerprints differ from ours. Fails if fingerprints are
-    /// not expected at this point of the response.
+    /// Compares the peer's bucket hashes with ours and records which buckets differ. Fails if the
+    /// response should not contain hashes at this point.
     pub(crate) fn set_fingerprints(
         &mut self,
         ours: &[Fingerprint],
@@ -163,8 +164,8 @@ impl Reconciliation {
 }
 
 impl ReconcileStep {
-    /// Returns the step that fetches the `differing` buckets. If more than half of all buckets
-    /// differ, the step fetches the entire frontier.
+    /// Returns the step that requests the `differing` buckets. If more than half of all buckets
+    /// differ, the step requests the whole version vector instead.
     pub(crate) fn after(differing: Buckets) -> Self {
         if differing.count() as usize * 2 > BUCKETS {
             Self::FullList
@@ -175,7 +176,7 @@ impl ReconcileStep {
 }
 
 impl Difference {
-    /// Compares a peer's full or partial list with our frontier.
+    /// Compares a peer's version vector, or a part of it, with ours.
     pub(crate) fn between(
         ours: &Frontier,
         counts: impl Fn(&PublisherId) -> bool,

@@ -10,11 +10,11 @@ use std::collections::BTreeMap;
 use kreisnetz_catalog::Head;
 use kreisnetz_identity::{Digest, PublisherId, Verified};
 
-/// Pending relays, at most one per publisher.
+/// Gossiped catalog changes that are waiting to be relayed, at most one per publisher.
 #[derive(Debug)]
 pub(crate) struct Relays<P>(BTreeMap<PublisherId, Relay<P>>);
 
-/// A gossip message awaiting its verdict.
+/// A gossiped catalog change that is waiting to be verified and relayed.
 #[derive(Debug)]
 pub(crate) struct Relay<P> {
     pub(crate) token: u64,
@@ -24,7 +24,7 @@ pub(crate) struct Relay<P> {
     pub(crate) is_stored: bool,
     /// Milliseconds between storing and relaying.
     pub(crate) delay: u64,
-    /// Time at which the verdict is emitted.
+    /// Time at which the engine reports whether to relay the message.
     pub(crate) due: u64,
 }
 
@@ -41,7 +41,8 @@ impl<P> Relays<P> {
         self.0.remove(publisher)
     }
 
-    /// Returns the head with this digest, if its change is pending.
+    /// Returns the catalog head with this digest, if it belongs to a change that is waiting to be
+    /// relayed.
     pub(crate) fn head(&self, digest: Digest) -> Option<&Verified<Head>> {
         self.0
             .values()
@@ -49,7 +50,7 @@ impl<P> Relays<P> {
             .find(|head| head.digest() == digest)
     }
 
-    /// Returns a publisher's pending change if it is not stored yet.
+    /// Returns the publisher's waiting change, unless the store has already verified it.
     pub(crate) fn storing(&mut self, publisher: &PublisherId) -> Option<&mut Relay<P>> {
         self.0.get_mut(publisher).filter(|relay| !relay.is_stored)
     }

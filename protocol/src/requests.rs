@@ -24,8 +24,8 @@ pub(crate) struct Sent<P> {
 }
 
 impl<P> Sent<P> {
-    /// Returns the time after which the first frame is late. A late frame counts as a congestion
-    /// signal.
+    /// Returns the time by which the response should have begun. A later start is treated as a sign
+    /// of congestion.
     pub(crate) const fn late_at(&self) -> u64 {
         self.at + LATE_MS
     }
@@ -34,8 +34,8 @@ impl<P> Sent<P> {
         self.at + IDLE_MS_MAX
     }
 
-    /// Returns the deadline for the next frame of a catalog. `progress` is the time of the last
-    /// progress.
+    /// Returns the deadline for the next frame of a catalog response. `progress` is the last time
+    /// at which the transfer made progress.
     pub(crate) fn next_frame_deadline(&self, progress: u64) -> u64 {
         (progress + IDLE_MS_MAX).min(self.at + REQUEST_MS_MAX)
     }
@@ -45,20 +45,21 @@ impl<P> Sent<P> {
 #[derive(Debug)]
 pub(crate) enum Purpose {
     Reconcile(Reconciliation),
-    /// The inception of a publisher whose catalog is wanted.
+    /// A request for a publisher's identity document, which is needed before its catalog can be
+    /// fetched.
     Identity(PublisherId),
     Delta(DeltaPull),
     Batch(Vec<PublisherId>),
-    /// One of our own catalogs that lost a fork.
+    /// A request for a version of our own catalog that lost a fork.
     Loser {
         head: Box<Verified<Head>>,
-        /// `None` until the first frame.
+        /// The part of the catalog received so far. `None` until the first frame arrives.
         pull: Option<Box<Pull>>,
     },
-    /// Newer charter versions. The value is the index of the queue that sent the request.
+    /// A request for newer charter versions. The value is the index of the queue that sent it.
     Charter(usize),
     Inquiry(Inquiry),
-    /// The inception of a non-member.
+    /// A request for the identity document of a non-member.
     UnknownIdentity(PublisherId),
     Clock,
 }
@@ -67,14 +68,14 @@ pub(crate) enum Purpose {
 #[derive(Debug)]
 pub(crate) struct DeltaPull {
     pub(crate) publisher: PublisherId,
-    /// `None` until the head arrives.
+    /// The part of the catalog received so far. `None` until the signed head arrives.
     pub(crate) pull: Option<Box<Pull>>,
     /// The time at which the transfer would fall below the minimum rate if no more bytes arrived.
     /// `None` until the first frame.
     pub(crate) credit_until: Option<u64>,
 }
 
-/// Requests that share a concurrency limit.
+/// A group of requests that share a concurrency limit.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) enum Pool {
     Reconcile,
@@ -82,7 +83,7 @@ pub(crate) enum Pool {
     Batch,
     Loser,
     Charter(usize),
-    /// Limited by [`SMALL_REQUESTS_PER_PEER`].
+    /// Requests with a one-frame response. They are limited by [`SMALL_REQUESTS_PER_PEER`].
     Small,
 }
 
@@ -119,7 +120,7 @@ pub(crate) struct Pending<P> {
     pub(crate) deadline: u64,
 }
 
-/// Outstanding requests by ID, indexed by deadline and by pool.
+/// The requests that await a response. They can be looked up by ID, deadline or pool.
 #[derive(Debug)]
 pub(crate) struct Requests<P> {
     last_id: u64,
@@ -159,7 +160,7 @@ impl<P: Clone + Eq> Requests<P> {
         self.pending.insert(id, pending);
     }
 
-    /// Returns `None` if the request has already ended.
+    /// Removes and returns a request. Returns `None` if the request has already ended.
     pub(crate) fn remove(&mut self, id: RequestId) -> Option<Pending<P>> {
         let pending = self.pending.remove(&id)?;
         self.by_deadline.remove(&(pending.deadline, id));
@@ -201,7 +202,8 @@ impl<P: Clone + Eq> Requests<P> {
         small.filter(|pending| pending.sent.peer == *peer).count() < SMALL_REQUESTS_PER_PEER
     }
 
-    /// Returns the inquiries in flight, with their peers.
+    /// Returns the small requests about a publisher (inquiries) that are in flight, each with its
+    /// peer.
     pub(crate) fn inquiries(&self) -> impl Iterator<Item = (&P, Inquiry)> {
         self.in_pool(Pool::Small)
             .filter_map(|pending| match pending.purpose {
@@ -210,7 +212,7 @@ impl<P: Clone + Eq> Requests<P> {
             })
     }
 
-    /// Returns the non-members whose inceptions are being requested.
+    /// Returns the non-members whose identity documents are being requested.
     pub(crate) fn unknown_identities(&self) -> BTreeSet<PublisherId> {
         self.in_pool(Pool::Small)
             .filter_map(|pending| match pending.purpose {

@@ -12,7 +12,7 @@ use crate::{BatchPart, BatchRead, Response, SmallDelta};
 pub enum ResponseFrames {}
 
 impl ResponseFrames {
-    /// Returns the frames of a frontier.
+    /// Encodes a version vector as response frames.
     #[must_use]
     pub fn frontier(items: &[FrontierItem]) -> Vec<Vec<u8>> {
         let parts = items
@@ -44,13 +44,14 @@ impl ResponseFrames {
         vec![Response::Batch(fitting.collect()).encode()]
     }
 
-    /// Returns the frame of a signed inception.
+    /// Encodes a publisher's identity document as a response.
     #[must_use]
     pub fn identity(inception: &[u8]) -> Vec<Vec<u8>> {
         vec![Response::Inception(inception.to_vec()).encode()]
     }
 
-    /// Returns the frame of a witness.
+    /// Encodes the evidence that we have seen a catalog as a response. `None` is encoded as
+    /// `Absent`.
     #[must_use]
     pub fn witness(witness: Option<Vec<u8>>) -> Vec<Vec<u8>> {
         witness.map_or_else(Self::absent, |witness| {
@@ -58,7 +59,7 @@ impl ResponseFrames {
         })
     }
 
-    /// Returns the frames for the bucket fingerprints.
+    /// Encodes the bucket hashes of a version vector as response frames.
     #[must_use]
     pub fn fingerprints(fingerprints: Vec<Fingerprint>) -> Vec<Vec<u8>> {
         vec![
@@ -88,7 +89,8 @@ pub struct DeltaFrames {
 }
 
 impl DeltaFrames {
-    /// Returns the frames that come before the entries: the head, and the leaves sorted by slug.
+    /// Returns the first frames of a delta, which carry the signed head and the leaves. `leaves`
+    /// must be sorted by slug.
     #[must_use]
     pub fn opening(head: &[u8], since: Since, leaves: &[Leaf]) -> Vec<Vec<u8>> {
         let since = since.seq();

@@ -19,7 +19,7 @@ pub(crate) enum RateClass {
     Inquiry,
 }
 
-/// Number of requests and period in milliseconds, indexed by [`RateClass`].
+/// The rate limit of each [`RateClass`], as a number of requests and a period in milliseconds.
 const RATES: [(u32, u64); 5] = [
     (HELLOS_PER_MINUTE, 60_000),
     (LISTS_PER_TEN_SECONDS, 10_000),
@@ -39,7 +39,8 @@ pub(crate) enum Allowance {
     Abuse(u64),
 }
 
-/// Sessions by peer. They outlive connections, so reconnecting does not reset quotas.
+/// The connection state and rate limits of each peer. The state is kept after a disconnect, so a
+/// peer cannot reset its limits by reconnecting.
 #[derive(Debug)]
 pub(crate) struct Sessions<P> {
     peers: BTreeMap<P, Session>,
@@ -48,16 +49,16 @@ pub(crate) struct Sessions<P> {
 #[derive(Debug)]
 struct Session {
     connected: bool,
-    /// Whether we dialled the peer and have not exchanged greetings yet.
+    /// Whether we have dialled the peer and the handshake is still outstanding.
     owes_greeting: bool,
-    /// The peer's address block, or 0 if unknown.
+    /// The peer's IP address block, or 0 if unknown.
     block: u64,
     requests: [Bucket; RATES.len()],
-    /// Limits fork checks on the peer's heads.
+    /// Rate limit on checking this peer's catalog heads for forks.
     examinations: Bucket,
-    /// Limits the peer's announcements of unknown non-members.
+    /// Rate limit on how many unknown non-members this peer may announce.
     self_announcements: Bucket,
-    /// Limits our frontier requests to a peer whose greetings exceed the rate limit.
+    /// Rate limit on requesting this peer's version vector when it sends too many handshakes.
     reverse_syncs: Bucket,
     last_seen: u64,
 }
@@ -140,17 +141,18 @@ impl<P: Ord + Clone> Sessions<P> {
         }
     }
 
-    /// Rate-limits fork checks, per peer.
+    /// Whether the rate limit allows checking another catalog head from `peer` for a fork.
     pub(crate) fn allow_examination(&mut self, peer: &P, now: u64) -> bool {
         self.session(peer, now).examinations.take(now) == Taken::Yes
     }
 
-    /// Rate-limits heads of unknown non-members, per peer.
+    /// Whether the rate limit allows `peer` to announce another unknown non-member.
     pub(crate) fn allow_self_announcement(&mut self, peer: &P, now: u64) -> bool {
         self.session(peer, now).self_announcements.take(now) == Taken::Yes
     }
 
-    /// Whether we may request the frontier of a peer whose greeting exceeded the rate limit.
+    /// Whether we may request the version vector of a peer whose handshake we refused because of
+    /// its rate limit.
     pub(crate) fn allow_reverse_sync(&mut self, peer: &P, now: u64) -> bool {
         self.session(peer, now).reverse_syncs.take(now) == Taken::Yes
     }

@@ -7,10 +7,11 @@ use serde_bytes::ByteBuf;
 
 use crate::limits::GOSSIP_MESSAGE_BYTES_MAX;
 
-/// An unverified delta that fits in one message, encoded as `[head, since, [leaf, …], [entry, …]]`.
+/// An unverified catalog update that fits in one message. Encoded as `[head, since, [leaf, …],
+/// [entry, …]]`.
 ///
-/// It contains the entry of every live leaf, in leaf order. Verification therefore does not depend
-/// on which entries a node already has. A delta with a blocked entry is never sent in this form.
+/// It includes the content of every added or changed entry, so any node with the previous version
+/// can verify it. An update that includes a blocked entry is never sent in this form.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(try_from = "Row", into = "Row")]
 pub struct SmallDelta {
@@ -23,10 +24,11 @@ pub struct SmallDelta {
 type Row = (ByteBuf, u64, Vec<Leaf>, Vec<ByteBuf>);
 
 impl SmallDelta {
-    /// Builds a delta, calling `entry` for each live leaf in order.
+    /// Builds a delta from `leaves`. `entry` is called to load the content of each entry that is
+    /// not withdrawn.
     ///
     /// Returns `None` if an entry is missing or the total size exceeds `bytes_max`. The size is
-    /// checked before any entry is read.
+    /// checked before any entry is loaded.
     pub fn collect(
         head: &Verified<Head>,
         since: Since,
@@ -50,8 +52,8 @@ impl SmallDelta {
         })
     }
 
-    /// Builds the delta from the head with sequence number `since` to `update`. Returns `None` if
-    /// the delta is too large for gossip.
+    /// Builds a delta from the changes in `update`. `since` is the sequence number before the
+    /// update. Returns `None` if the delta is too large for gossip.
     #[must_use]
     pub fn for_gossip(update: &VerifiedUpdate, since: u64) -> Option<Self> {
         Self::collect(
@@ -69,13 +71,13 @@ impl SmallDelta {
         &self.head
     }
 
-    /// Returns the base `seq`, or 0 for a full catalog.
+    /// Returns the sequence number that the delta starts from, or 0 for a full catalog.
     #[must_use]
     pub const fn since(&self) -> u64 {
         self.since
     }
 
-    /// Returns the entries of the live leaves.
+    /// Returns the encoded entries that the delta adds or changes.
     pub fn entries(&self) -> impl Iterator<Item = &[u8]> {
         self.entries.iter().map(|entry| entry.as_slice())
     }

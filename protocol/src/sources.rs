@@ -11,19 +11,20 @@ use crate::limits::{DELTAS_PER_PEER, PULL_BYTES_PER_PEER, RETRY_MS_MAX, SOURCES_
 #[derive(Debug)]
 pub(crate) struct Sources<P> {
     peers: BTreeMap<P, Peer>,
-    /// The sources of each publisher's catalog. Each source has the earliest time at which it may
-    /// be tried.
+    /// For each catalog, the peers that it can be fetched from, and the earliest time at which each
+    /// peer may be asked.
     publishers: BTreeMap<PublisherId, BTreeMap<P, u64>>,
 }
 
-/// Entry bytes reserved for a request.
+/// The download capacity, in bytes, that is reserved for a request.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Reservation {
-    /// No bytes are reserved, because the request is for a batch or an inception.
+    /// No bytes are reserved. This applies to batch requests and identity requests.
     Nothing,
-    /// The response for a full catalog has not started, so its size is unknown.
+    /// The size is not known yet, because the request is for a full catalog and the response has
+    /// not begun.
     Unknown,
-    /// Expected entry bytes, including those already received.
+    /// The expected size of the entries in bytes, including the part that has already arrived.
     Bytes(u64),
 }
 
@@ -34,15 +35,15 @@ struct Peer {
     in_flight: usize,
     /// Number of in-flight requests whose catalog size is still unknown.
     unknown: u64,
-    /// Expected entry bytes of the in-flight requests of known size.
+    /// Total expected size in bytes of the requests in flight whose size is known.
     reserved: u64,
     /// Size of the most recent catalog, used as an estimate for the next.
     estimate: u64,
 }
 
 impl Peer {
-    /// Starts with a large size estimate, so that only one catalog is pulled until its real size is
-    /// known.
+    /// Creates the state of a new peer. The initial size estimate is large, so that the first
+    /// catalog is fetched on its own.
     const fn new() -> Self {
         Self {
             queue: BTreeSet::new(),
@@ -73,8 +74,8 @@ impl<P: Ord + Clone> Sources<P> {
         }
     }
 
-    /// Adds a source for a catalog. If the source is already known, keeps the earlier of the two
-    /// `not_before` times.
+    /// Adds `peer` as a source for a catalog, to be asked no earlier than `not_before`. If the peer
+    /// is already a source, the earlier time applies.
     pub(crate) fn add(&mut self, publisher: PublisherId, peer: &P, not_before: u64) {
         let known = self.publishers.entry(publisher).or_default();
         match known.get(peer) {
@@ -118,14 +119,16 @@ impl<P: Ord + Clone> Sources<P> {
             .map(|(peer, _)| peer)
     }
 
-    /// Removes a source of a catalog. Call `suspend` for the publisher first.
+    /// Removes `peer` as a source for a catalog. The caller must call `suspend` for the publisher
+    /// first.
     pub(crate) fn remove(&mut self, publisher: &PublisherId, peer: &P) {
         if let Some(known) = self.publishers.get_mut(publisher) {
             known.remove(peer);
         }
     }
 
-    /// Delays requests for a catalog to `peer`, or to all sources if `peer` is `None`.
+    /// Prevents a catalog from being requested from `peer` before `not_before`. If `peer` is
+    /// `None`, this applies to all sources.
     pub(crate) fn defer(&mut self, publisher: &PublisherId, not_before: u64, peer: Option<&P>) {
         let known = self.publishers.get(publisher).into_iter().flatten();
         let later: Vec<P> = known
@@ -158,8 +161,8 @@ impl<P: Ord + Clone> Sources<P> {
             .flat_map(|peer| peer.queue.iter().copied())
     }
 
-    /// Takes an urgent catalog if it is due and the peer has a free slot. Ignores the queue order
-    /// and the byte limit.
+    /// Takes one of the `urgent` catalogs from a peer's queue, ahead of all others. The peer must
+    /// have a free request slot, but its byte limit is ignored.
     pub(crate) fn take_urgent(
         &mut self,
         urgent: &BTreeSet<PublisherId>,
@@ -184,7 +187,7 @@ impl<P: Ord + Clone> Sources<P> {
         Some(publisher)
     }
 
-    /// Records a request for a full catalog of unknown size.
+    /// Records that a full catalog of unknown size has been requested from `peer`.
     pub(crate) fn expect(&mut self, peer: &P) {
         if let Some(peer) = self.peers.get_mut(peer) {
             peer.unknown += 1;
@@ -200,7 +203,8 @@ impl<P: Ord + Clone> Sources<P> {
         }
     }
 
-    /// Updates the expected size of a response from `before` to `now` bytes.
+    /// Changes the expected size of a response from `peer`. `before` is the old size and `now` is
+    /// the new size, both in bytes.
     pub(crate) fn resize(&mut self, peer: &P, before: u64, now: u64) {
         if let Some(peer) = self.peers.get_mut(peer) {
             peer.reserved = (peer.reserved + now).saturating_sub(before);
@@ -219,7 +223,8 @@ impl<P: Ord + Clone> Sources<P> {
         }
     }
 
-    /// Removes a publisher from all queues while it is being fetched, but keeps its sources.
+    /// Takes a publisher's catalog out of all queues while it is being fetched. Its sources are
+    /// remembered.
     pub(crate) fn suspend(&mut self, publisher: &PublisherId) {
         for (peer, since) in self.publishers.get(publisher).into_iter().flatten() {
             if let Some(peer) = self.peers.get_mut(peer) {
@@ -228,7 +233,7 @@ impl<P: Ord + Clone> Sources<P> {
         }
     }
 
-    /// Requeues a publisher with all its sources.
+    /// Puts a publisher's catalog back into the queue of each of its sources.
     pub(crate) fn resume(&mut self, publisher: &PublisherId) {
         for (peer, since) in self.publishers.get(publisher).into_iter().flatten() {
             self.peers
@@ -264,7 +269,8 @@ impl<P: Ord + Clone> Sources<P> {
             .is_none_or(BTreeMap::is_empty)
     }
 
-    /// Returns when the next catalog becomes due at a peer with free capacity.
+    /// Returns the next time at which a queued catalog may be requested. Peers that are at their
+    /// limit are ignored.
     pub(crate) fn deadline(&self, now: u64) -> u64 {
         let free = self.peers.values().filter(|peer| peer.has_capacity());
         free.filter_map(|peer| peer.queue.first())
@@ -323,7 +329,7 @@ mod tests {
     }
 
     #[test]
-    fn pulls_first_catalog_alone() {
+    fn first_catalog_is_fetched_alone_until_size_is_known() {
         let mut sources = ten_queued();
         assert_eq!(start_requests(&mut sources), 1);
         sources.size_known(&"uelzen", MIB / 8);

@@ -9,18 +9,19 @@ use crate::limits::{
     SELF_ANNOUNCED_MAX, STRANGER_PEERS_MAX, STRANGERS_AT_ONCE, STRANGERS_WANTED_MAX,
 };
 
-/// Wanted non-member inceptions.
+/// The non-members whose identity documents this node wants to fetch.
 #[derive(Debug)]
 pub(crate) struct UnknownIdentities<P> {
     /// Publishers that have received a vouch. Each maps to the peers that we have already asked in
     /// this round.
     vouched: BTreeMap<PublisherId, BTreeSet<P>>,
-    /// Publishers that wait for a later round, because each round handles at most
-    /// [`STRANGERS_WANTED_MAX`].
+    /// Publishers that have to wait for a later round. A round handles at most
+    /// [`STRANGERS_WANTED_MAX`] publishers.
     backlog: VecDeque<PublisherId>,
-    /// Self-announced publishers, with the peer to query.
+    /// Publishers that have announced themselves, each with the peer to ask for its identity.
     self_announced: BTreeMap<PublisherId, P>,
-    /// Rotates the peer order, so that every peer is eventually tried.
+    /// Number of the current round. It rotates the order of the peers, so that every peer is
+    /// eventually asked.
     round: usize,
 }
 
@@ -34,7 +35,8 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
         }
     }
 
-    /// Replaces the set of wanted inceptions. Peers already tried in this round are not retried.
+    /// Sets the publishers whose identity documents are wanted. A peer that was already asked in
+    /// this round is not asked again.
     pub(crate) fn want(&mut self, publishers: impl IntoIterator<Item = PublisherId>) {
         let mut wanted: BTreeSet<PublisherId> = publishers.into_iter().collect();
         self.vouched.retain(|publisher, _| wanted.remove(publisher));
@@ -51,8 +53,8 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
         }
     }
 
-    /// Queues a non-member after a peer has announced its head. Returns `false` if the queue is
-    /// full.
+    /// Queues a request for the identity of a non-member that `peer` has announced. Returns `false`
+    /// if the queue is full.
     pub(crate) fn add_self_announced(&mut self, publisher: PublisherId, peer: &P) -> bool {
         let has_capacity = self.self_announced.len() < SELF_ANNOUNCED_MAX
             || self.self_announced.contains_key(&publisher);
@@ -64,7 +66,7 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
         has_capacity
     }
 
-    /// Whether no inception is wanted.
+    /// Whether there is no identity document to fetch.
     pub(crate) fn is_empty(&self) -> bool {
         self.vouched.is_empty() && self.self_announced.is_empty()
     }
@@ -78,7 +80,8 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
         self.refill();
     }
 
-    /// Takes the next request to send. `in_flight` lists the inceptions already being requested.
+    /// Returns the next identity to request and the peer to ask. `in_flight` lists the identities
+    /// that have already been requested.
     pub(crate) fn next(
         &mut self,
         peers: &[P],
@@ -116,7 +119,7 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
         None
     }
 
-    /// Stops requesting an inception that is now known.
+    /// Stops requesting the identity document of `publisher`, because it is now known.
     pub(crate) fn known(&mut self, publisher: &PublisherId) {
         if self.vouched.remove(publisher).is_none() {
             self.backlog.retain(|waiting| waiting != publisher);
@@ -202,7 +205,7 @@ mod tests {
     }
 
     #[test]
-    fn self_announcements_are_limited_and_their_sender_is_queried() {
+    fn announced_identities_are_capped_and_requested_from_sender() {
         let mut strangers = UnknownIdentities::new();
         let accepted = (0..=u8::MAX)
             .filter(|number| strangers.add_self_announced(stranger(*number), &"luechow-dannenberg"))
@@ -218,7 +221,7 @@ mod tests {
     }
 
     #[test]
-    fn invented_ids_do_not_starve_others() {
+    fn many_fake_ids_cannot_block_real_requests() {
         let id = |number: usize| {
             let mut bytes = [0; 32];
             bytes[..8].copy_from_slice(&(number as u64).to_be_bytes());

@@ -7,10 +7,10 @@ use kreisnetz_identity::Digest;
 use crate::limits::VERDICTS_MAX;
 use crate::{Reason, Verdict};
 
-/// FIFO cache of gossip verdicts, keyed by message digest.
+/// A FIFO cache of validation results for gossip messages, keyed by message digest.
 ///
-/// An `Ignore` verdict is cached only if the head is outdated. Other ignored messages may become
-/// acceptable later.
+/// An ignored message is cached only if it is outdated. A message that was ignored for another
+/// reason may become acceptable later.
 #[derive(Debug, Default)]
 pub(crate) struct VerdictCache {
     verdicts: BTreeMap<Digest, Verdict>,

@@ -12,19 +12,19 @@ use std::collections::BTreeSet;
 use crate::RequestId;
 use crate::limits::{LATE_MS, WINDOW_MAX, WINDOW_MIN, WINDOW_START};
 
-/// Fixed-point scale of the window size. Large enough that a window of [`WINDOW_MAX`] still has a
-/// non-zero increment.
+/// Number of fixed-point units per request in the window size. The resolution lets even a large
+/// window grow by a fraction of a request.
 const PARTS: u32 = 1_024;
 
-/// A node's window, shared by all peers.
+/// A congestion window that limits how many requests may be waiting for their response to begin.
+/// All peers share one window.
 #[derive(Debug)]
 pub(crate) struct Window {
     /// Window size in fixed-point units.
     size: u32,
     /// Whether the window is in slow start, i.e. no response has been late yet.
     is_starting: bool,
-    /// Requests that are waiting for their first frame. Ordered by the time at which they become
-    /// late.
+    /// The requests whose response has not begun, ordered by the time at which it becomes overdue.
     waiting: BTreeSet<(u64, RequestId)>,
 }
 
@@ -42,14 +42,15 @@ impl Window {
         self.waiting.len() < (self.size / PARTS) as usize
     }
 
-    /// Records a sent request and returns the time at which it becomes late.
+    /// Records a sent request. Returns the time at which its response becomes overdue.
     pub(crate) fn sent(&mut self, request: RequestId, now: u64) -> u64 {
         let late = now + LATE_MS;
         self.waiting.insert((late, request));
         late
     }
 
-    /// Records a request's first frame, and grows the window unless it was late.
+    /// Records that the response to a request has begun. The window grows unless the response was
+    /// overdue. `late` is the time that `sent` returned.
     pub(crate) fn responded(&mut self, request: RequestId, late: u64) {
         if self.waiting.remove(&(late, request)) {
             let more = if self.is_starting {
@@ -66,7 +67,8 @@ impl Window {
         self.waiting.remove(&(late, request));
     }
 
-    /// Removes late requests and shrinks the window for each.
+    /// Removes the requests whose response is overdue, and shrinks the window once for each of
+    /// them.
     pub(crate) fn expire(&mut self, now: u64) {
         while let Some(first) = self
             .waiting
@@ -80,7 +82,7 @@ impl Window {
         }
     }
 
-    /// Returns when the next request becomes late.
+    /// Returns the next time at which a response becomes overdue.
     pub(crate) fn deadline(&self) -> u64 {
         self.waiting.first().map_or(u64::MAX, |(late, _)| *late)
     }
@@ -90,7 +92,8 @@ impl Window {
 mod tests {
     use super::*;
 
-    /// Fills the window, answers the first `responded` requests in time and lets the rest expire.
+    /// Fills the window with requests, answers the first `responded` of them, and lets the rest
+    /// expire. Returns the number of requests sent.
     fn round(window: &mut Window, next: &mut u64, now: u64, responded: usize) -> usize {
         let mut sent = Vec::new();
         while window.has_capacity() {

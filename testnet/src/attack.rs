@@ -58,7 +58,7 @@ pub(crate) struct Arguments {
     /// Duration of the attack.
     #[arg(long, default_value_t = 30, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(1..=600))]
     seconds: u64,
-    /// Multiplier for the time limits, for a machine that is busy with other work.
+    /// Factor by which to extend the time limits, for use on a busy machine.
     #[arg(long, default_value_t = 1, value_name = "FACTOR", value_parser = clap::value_parser!(u32).range(1..=100))]
     slack: u32,
 }

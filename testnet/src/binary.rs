@@ -50,8 +50,10 @@ pub(crate) fn find_or_build(terminal: Terminal) -> Result<PathBuf, BuildError> {
     }
 }
 
-/// If `binary` is a release build, returns a development build to run `init` with. Release builds
-/// reject keys derived from a seed.
+/// Builds a development binary for running `init` if `binary` is a release build. Otherwise returns
+/// `None`.
+///
+/// The testnet derives its keys from a seed, which release builds refuse to do.
 ///
 /// # Errors
 ///
@@ -107,9 +109,10 @@ pub(crate) fn is_unoptimised() -> bool {
     cfg!(debug_assertions) && is_set("CARGO") && !is_set(OPTIMISED_VARIABLE)
 }
 
-/// Replaces this process with an optimized build of itself. Returns only on failure.
+/// Builds an optimized version of this program and replaces the current process with it. Returns
+/// only on failure.
 ///
-/// Only the simulator needs this build, so it is compiled on demand.
+/// Only the simulator needs the optimized build.
 pub(crate) fn run_optimised() -> BuildError {
     let mut cargo = cargo();
     cargo.args([
@@ -230,8 +233,8 @@ fn count_units() -> Option<u64> {
     Some(units.sum::<u64>() + 1)
 }
 
-/// Returns the node package and its transitive dependencies, excluding dev-dependencies and other
-/// platforms.
+/// Returns the `kreisnetz` package and all its transitive dependencies. Dev-dependencies and
+/// dependencies for other platforms are excluded.
 fn dependency_closure(resolve: &Value) -> Option<BTreeSet<&str>> {
     let nodes: BTreeMap<&str, &Value> = resolve["nodes"]
         .as_array()?
@@ -255,13 +258,14 @@ fn dependency_closure(resolve: &Value) -> Option<BTreeSet<&str>> {
     Some(seen)
 }
 
-/// Matches package ids ending in `#kreisnetz@VERSION`.
+/// Whether `id` is the package id of the `kreisnetz` package.
 fn is_root(id: &str) -> bool {
     id.rsplit_once('#')
         .is_some_and(|(_, name)| name.starts_with(&format!("{PACKAGE}@")))
 }
 
-/// Guesses from keywords whether a `cfg` condition applies here. Good enough for a progress bar.
+/// Guesses whether a `cfg` condition applies to this machine. The guess is rough, because it only
+/// affects the progress bar.
 fn applies_to_host(condition: &Value) -> bool {
     let foreign = [
         "windows", "macos", "apple", "wasm", "android", "hermit", "wasi", "redox", "ios",

@@ -21,11 +21,12 @@ pub(crate) struct Cli {
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
-    /// Start nodes on loopback with their pages, and publish the content of `testnet/content`.
+    /// Start nodes and their web pages on loopback, and publish the examples in `testnet/content`.
     Up(Up),
-    /// Watch a county find a solution, join and adopt it. The solution outlives its publisher.
+    /// Watch a county find a solution, join the network and adopt the solution. The solution stays
+    /// available after its publisher is gone.
     Demo(Demo),
-    /// Show the status and the page of each node.
+    /// Show the status of each node and the address of its web page.
     Status(Status),
     /// Print the log of one node, or of all nodes in chronological order.
     Logs(Logs),
@@ -35,7 +36,8 @@ pub(crate) enum Command {
     Kill(Kill),
     /// Restart a node, stopping it gracefully first if it is running.
     Restart(Restart),
-    /// Start the node of a further county. It is a member once three counties vouch for it.
+    /// Start a node for one more county. The county becomes a member once three counties vouch for
+    /// it.
     Add(Add),
     /// Cut counties off from the others: `partition uelzen coesfeld`. Restarts the running nodes.
     Partition(Partition),
@@ -60,14 +62,17 @@ pub(crate) enum Command {
 /// Arguments of the `up` command.
 #[derive(Args, Debug)]
 pub(crate) struct Up {
-    /// Number of nodes: the 8 demo counties first, then others ordered by AGS. The first 16 serve
-    /// their pages.
+    /// Number of nodes to start.
+    ///
+    /// The 8 demo counties come first, then the others in order of their municipality code (AGS).
+    /// The first 16 nodes serve web pages.
     #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u16).range(1..=401))]
     pub(crate) nodes: u16,
     /// Seed for keys and the network id. Testnets with the same seed are the same network.
     #[arg(long, default_value_t = 42)]
     pub(crate) seed: u64,
-    /// Run every second node from an earlier commit of this checkout, to test compatibility.
+    /// Build an earlier commit of this checkout and run every second node with it, to test
+    /// compatibility.
     #[arg(long, value_name = "COMMIT")]
     pub(crate) beside: Option<String>,
 }
@@ -78,8 +83,10 @@ pub(crate) struct Demo {
     /// Stop the network after the demo. The exit code is 0 only if all steps passed.
     #[arg(long)]
     pub(crate) exit: bool,
-    /// Continue with proofs, a recall, a transfer of 200 MB under faults, and the ten
-    /// characteristics of the Smarte.Land.Regionen programme.
+    /// Continue with a tour of more features.
+    ///
+    /// The tour shows proofs, a recall, a 200 MB transfer under faults, and the ten characteristics
+    /// of the Smarte.Land.Regionen programme.
     #[arg(long)]
     pub(crate) tour: bool,
 }
@@ -95,7 +102,7 @@ pub(crate) struct Status {
 /// Arguments of the `logs` command.
 #[derive(Args, Debug)]
 pub(crate) struct Logs {
-    /// Slug, AGS or name of the county.
+    /// Slug, municipality code (AGS) or name of the county.
     pub(crate) node: Option<String>,
     /// Keep printing new lines until Ctrl-C.
     #[arg(short, long)]
@@ -105,14 +112,15 @@ pub(crate) struct Logs {
 /// Arguments of the `add` command.
 #[derive(Args, Debug)]
 pub(crate) struct Add {
-    /// Slug, AGS or name of any German county.
+    /// Slug, municipality code (AGS) or name of any German county.
     pub(crate) county: String,
 }
 
 /// Arguments of the `partition` command.
 #[derive(Args, Debug)]
 pub(crate) struct Partition {
-    /// The counties that then reach only each other. Replaces an earlier partition.
+    /// The counties to cut off. They can then reach only each other. Replaces any earlier
+    /// partition.
     #[arg(required = true)]
     pub(crate) nodes: Vec<String>,
 }
@@ -133,7 +141,7 @@ fn parse_days(text: &str) -> Result<u16, &'static str> {
 /// Arguments of the `exec` command.
 #[derive(Args, Debug)]
 pub(crate) struct Exec {
-    /// Slug, AGS or name of the county.
+    /// Slug, municipality code (AGS) or name of the county.
     pub(crate) node: String,
     /// The kreisnetz command and its arguments, after `--`.
     #[arg(last = true, required = true)]
@@ -143,7 +151,7 @@ pub(crate) struct Exec {
 /// Arguments of the `kill` command.
 #[derive(Args, Debug)]
 pub(crate) struct Kill {
-    /// Slug, AGS or name of the county.
+    /// Slug, municipality code (AGS) or name of the county.
     pub(crate) node: String,
     /// Number of the signal to send.
     #[arg(long, default_value_t = 9)]
@@ -153,7 +161,7 @@ pub(crate) struct Kill {
 /// Arguments of the `restart` command.
 #[derive(Args, Debug)]
 pub(crate) struct Restart {
-    /// Slug, AGS or name of the county.
+    /// Slug, municipality code (AGS) or name of the county.
     #[arg(required_unless_present = "all", conflicts_with = "all")]
     pub(crate) node: Option<String>,
     /// Restart every node.

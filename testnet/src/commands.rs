@@ -137,7 +137,7 @@ pub(crate) fn logs(options: &cli::Logs) -> Result<(), Failure> {
     logs::print(&mut io::stdout().lock(), members, options.follow)
 }
 
-/// Starts the node of a further county, and prints the commands that admit it.
+/// Starts a node for one more county, and prints the commands that make the county a member.
 ///
 /// # Errors
 ///

@@ -2,10 +2,12 @@
 
 use std::collections::BTreeMap;
 
-/// Attribution and licence are stored next to the file.
+/// The official list of German counties, as CSV. Its attribution and licence are stored next to the
+/// file.
 const LIST: &str = include_str!("../../crates/entries/data/counties.csv");
 
-/// The seven model regions of Smarte.Land.Regionen and one county without funding.
+/// Municipality codes of the demo counties. Seven are model regions of the Smarte.Land.Regionen
+/// funding programme, and one is not.
 const DEMO: [&str; 8] = [
     "03360", "03354", "05558", "07231", "08336", "09374", "12069", "13075",
 ];
@@ -13,7 +15,7 @@ const DEMO: [&str; 8] = [
 /// A county or independent city.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(crate) struct County {
-    /// Official five-digit key.
+    /// The official five-digit municipality code.
     pub(crate) ags: String,
     /// Official name without "Landkreis" or "Stadt".
     pub(crate) name: String,
@@ -21,7 +23,8 @@ pub(crate) struct County {
     pub(crate) slug: String,
 }
 
-/// Returns `count` counties: the demo counties first, then the rest ordered by AGS.
+/// Returns `count` counties. The demo counties come first, then the others in order of their
+/// municipality code.
 pub(crate) fn first(count: usize) -> Vec<County> {
     let mut all = official();
     all.sort_by_key(|county| {

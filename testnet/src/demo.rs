@@ -22,7 +22,7 @@ use cast::READER;
 
 const COUNTIES: usize = 8;
 const SEED: u64 = 42;
-/// Maximum length of the demo without the tour, in rows of 100 columns.
+/// Maximum number of terminal rows that the demo may print, not counting the tour.
 const ROWS_MAX: usize = 100;
 const OPENING: [&str; 2] = [
     "With kreisnetz, German counties find and reuse each other's digital solutions, without a central\n\

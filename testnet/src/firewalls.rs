@@ -35,10 +35,11 @@ const HEAD_LATENCY_MAX: Duration = Duration::from_secs(5);
 const HEAD_SAMPLES: usize = 5;
 /// Time for the traffic to die down after the file transfers, before idle requests are counted.
 const SETTLE_TIME: Duration = Duration::from_secs(30);
-/// Length of the period in which idle requests are counted. Equals the duration of a long poll that
-/// returns no data.
+/// Length of the period during which the requests of an idle session are counted. It equals the
+/// timeout of one long poll.
 const IDLE_TIME: Duration = Duration::from_secs(25);
-/// Limit on the requests per minute of an idle session. Keep-alives need about 10.
+/// Maximum number of requests per minute that an idle session may make. Keep-alives account for
+/// about 10.
 const REQUESTS_PER_MINUTE_MAX: u64 = 60;
 
 /// Arguments of the `firewalls` command.
@@ -66,8 +67,8 @@ pub(crate) struct Obstacles {
     /// Restart the proxy during a 200 MB transfer.
     #[arg(long)]
     restart_proxy: bool,
-    /// Put a web application firewall (ModSecurity with the Core Rule Set) in front of the open
-    /// node.
+    /// Put a web application firewall (ModSecurity with the Core Rule Set) in front of the node
+    /// that is reachable through a web server.
     #[arg(long)]
     web_firewall: bool,
 }

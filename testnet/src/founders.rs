@@ -14,16 +14,16 @@ pub(crate) fn network_id(seed: u64) -> NetworkId {
     NetworkId::derive(NAME, &u128::from(seed).to_be_bytes())
 }
 
-/// Returns a placeholder charter without trustees. `init` needs a charter before the founders
-/// exist.
+/// Returns a placeholder charter without trustees. The `init` command needs a charter, but the real
+/// one can only be written after `init` has created the founders' identities.
 pub(crate) fn unfounded(seed: u64) -> Chain {
     Chain::unfounded(network_id(seed), NAME)
 }
 
-/// Returns the first charter.
+/// Returns the first charter of the testnet.
 ///
-/// `others` and any founders beyond [`TRUSTEES_MAX`] are listed as former trustees. That makes them
-/// members without an address.
+/// The first [`TRUSTEES_MAX`] founders become trustees. The remaining founders and `others` are
+/// listed as former trustees, so they are members too.
 ///
 /// # Errors
 ///

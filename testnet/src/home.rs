@@ -15,7 +15,7 @@ use crate::wait::STALL_MAX;
 /// The publisher and peer identity of a new home.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(crate) struct Identity {
-    /// 64 hex digits.
+    /// The publisher id, as 64 hex digits.
     pub(crate) publisher: String,
     pub(crate) peer_id: String,
     pub(crate) inception: std::sync::Arc<kreisnetz_identity::Identity>,
@@ -34,7 +34,8 @@ pub(crate) enum HomeError {
     Charter(#[from] CharterError),
 }
 
-/// Creates a county's home and recovery sheet, with keys derived from `seed`.
+/// Creates a county's home directory and its recovery sheet (the backup of its root keys). The keys
+/// are derived from `seed`.
 ///
 /// # Errors
 ///

@@ -8,7 +8,8 @@ use crate::state::Member;
 use crate::wait::STALL_MAX;
 use crate::{home, up};
 
-/// Number of counties that must vouch for a newcomer. They must be from two Länder.
+/// Number of counties that must vouch for a newcomer. They must come from at least two federal
+/// states.
 pub(crate) const VOUCHES: usize = 3;
 
 /// Runs `connect` and `init` for a county, starts its node and publishes its profile. The county is
@@ -56,7 +57,8 @@ pub(crate) fn invitation(network: &Network) -> Result<String, Failure> {
     })
 }
 
-/// Records a county in the state, without creating its home. Returns its index.
+/// Adds a county to the testnet's state file, without creating its home directory. Returns the
+/// county's index.
 ///
 /// # Errors
 ///
@@ -95,7 +97,8 @@ pub(crate) fn start(network: &mut Network, index: usize) -> Result<(), Failure> 
     network.start(&[index])
 }
 
-/// Returns running counties whose vouches would admit `newcomer`, if there are enough of them.
+/// Selects running counties whose vouches would admit `newcomer`. The list is too short if not
+/// enough counties are running.
 pub(crate) fn vouchers<'a>(network: &'a Network, newcomer: &Member) -> Vec<&'a Member> {
     let mut others: Vec<&Member> = reachable(network)
         .filter(|member| member.slug != newcomer.slug)
@@ -112,7 +115,7 @@ fn reachable(network: &Network) -> impl Iterator<Item = &Member> {
     (network.testnet.nodes.iter()).filter(|member| !member.cut_off && member.running().is_some())
 }
 
-/// Returns a free port that does not belong to a stopped node either.
+/// Returns a free port that is not assigned to any node, including stopped nodes.
 fn unused_port(network: &Network) -> Result<u16, Failure> {
     loop {
         let port = ReservedPort::any().map_err(Failure::NoFreePort)?.number();

@@ -17,8 +17,10 @@ use crate::terminal::Terminal;
 const DEPTH_MAX: usize = 2;
 const FOLLOW_INTERVAL: Duration = Duration::from_millis(200);
 
-/// Writes the logs of `members` in chronological order, each line after its county's slug. With
-/// `follow`, continues until Ctrl-C or until `output` is closed.
+/// Writes the logs of `members` to `output` in chronological order. Each line is prefixed with its
+/// county's slug.
+///
+/// If `follow` is set, this continues until Ctrl-C or until `output` is closed.
 ///
 /// # Errors
 ///
@@ -52,7 +54,7 @@ pub(crate) fn print(
     }
 }
 
-/// Reads the complete lines after `offset`, and advances it.
+/// Reads the complete lines that follow `offset` in the file, and moves `offset` past them.
 fn read_lines(log: &Path, offset: &mut u64) -> io::Result<String> {
     let mut file = File::open(log)?;
     file.seek(SeekFrom::Start(*offset))?;
@@ -105,7 +107,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn logs_outlive_their_folder() {
+    fn saved_logs_survive_removal_of_the_testnet() {
         let folder = tempfile::tempdir().unwrap();
         let home = folder.path().join("nodes/uelzen");
         fs::create_dir_all(&home).unwrap();

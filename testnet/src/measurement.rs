@@ -20,12 +20,14 @@ enum Outcome {
     Succeeded(usize, usize),
     /// Count and limit.
     AtMost(u64, u64),
-    /// Count of attacker actions. Must be nonzero to show that the attack took place.
+    /// Number of actions that the attacker performed. It must not be zero, because that would mean
+    /// that the attack did not take place.
     NonZero(u64),
 }
 
 impl Measurement {
-    /// A memory or disk usage, measured in KiB, with `limit` in MiB.
+    /// Creates a measurement of memory or disk usage. The usage is given in KiB, but `limit` is in
+    /// MiB.
     pub(crate) const fn memory(label: &'static str, kibibytes: u64, limit: u64) -> Self {
         Self {
             label,

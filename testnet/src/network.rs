@@ -19,15 +19,15 @@ use crate::{binary, conditions, parallel, ports};
 
 /// Timeout for one publication.
 pub(crate) const PUBLISH_TIMEOUT: Duration = Duration::from_secs(120);
-/// Extra time for publishing and convergence, added once for each node in the network.
+/// Time per node by which the timeouts for publishing and convergence are extended.
 const TIMEOUT_PER_NODE: Duration = Duration::from_secs(2);
 /// Extra time that lets a command report its own timeout before the launcher kills it.
 pub(crate) const TIMEOUT_MARGIN: Duration = Duration::from_secs(10);
 /// Timeout for a graceful shutdown. The node's own limit is 30 s.
 const STOP_TIMEOUT: Duration = Duration::from_secs(40);
 
-/// Marker written to a node's log at each start, followed by the node's extra environment
-/// variables.
+/// Text that is written to a node's log at each start. The node's extra environment variables
+/// follow it.
 const START_MARKER: &str = "testnet: start";
 
 /// A running testnet and its directory.
@@ -111,7 +111,8 @@ impl Network {
         self.for_each(indices, wait_until_ready).map(|_| ())
     }
 
-    /// Stops all nodes, applies `change`, and starts those that were running.
+    /// Stops all nodes, applies `change` to the testnet's state, and restarts the nodes that were
+    /// running.
     fn restart_with(&mut self, change: impl FnOnce(&mut Testnet)) -> Result<(), Failure> {
         let running = self.running();
         self.stop(&running)?;
@@ -370,8 +371,8 @@ fn log_tail(log: &Path) -> String {
     lines[lines.len().saturating_sub(5)..].join("\n  ")
 }
 
-/// Checks that `status` reports `total` entries, whether it counts the node's own entries
-/// separately or not.
+/// Checks that the node with this `status` has `total` entries. The node's own entries may be
+/// reported separately from the replicated ones.
 fn check_entry_count(status: &Value, total: u64) -> Result<(), String> {
     let replica = status["replica"]["entries"].as_u64().unwrap_or_default();
     let own = status["catalog"]["entries"].as_u64().unwrap_or_default();
@@ -389,7 +390,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn own_entries_may_be_counted_separately() {
+    fn entry_count_accepts_own_entries_listed_separately() {
         let status =
             |replica: u64| json!({"catalog": {"entries": 3}, "replica": {"entries": replica}});
         assert_eq!(check_entry_count(&status(10), 10), Ok(()));

@@ -15,8 +15,8 @@ use serde_json::Value;
 use crate::interrupt;
 use crate::wait::{Deadline, STALL_MAX, retry};
 
-/// Minimum and maximum interval for polling a running command. Polling backs off because hundreds
-/// of commands may run at once.
+/// Shortest interval for polling a running command. The interval then grows, because hundreds of
+/// commands may run at once.
 const POLL_MIN: Duration = Duration::from_millis(3);
 const POLL_MAX: Duration = Duration::from_millis(500);
 const BACKOFF_DIVISOR: u32 = 20;
@@ -161,11 +161,12 @@ impl Node {
         })
     }
 
-    /// Repeats a query until `accept` returns `Ok`. Each new error message counts as progress.
+    /// Repeats a query until `accept` returns `Ok`. The timeout restarts whenever the error message
+    /// changes to a new one.
     ///
     /// # Errors
     ///
-    /// Returns the last error after `timeout` elapses without progress.
+    /// Returns the last error once `timeout` has passed without a new error message.
     pub(crate) fn poll_until<T>(
         &self,
         arguments: &[&str],
@@ -423,7 +424,7 @@ mod tests {
     }
 
     #[test]
-    fn error_includes_slug() {
+    fn command_error_includes_its_error_code() {
         let (_folder, node) = scripted_node(
             r#"echo '{"schema":"kreisnetz.error/1","error":{"slug":"not_found","message":"no such entry"}}'; exit 4"#,
         );

@@ -18,7 +18,7 @@ use rustix::termios::{Winsize, tcsetwinsize};
 use crate::node::{CallError, Node, Output};
 use crate::terminal::Terminal;
 
-/// Terminal width: 100 columns minus the demo's indentation.
+/// Width of the pseudo-terminal. With the demo's indentation, the output fills 100 columns.
 const COLUMNS: u16 = 96;
 
 /// Runs a command on a pseudo-terminal and returns its output. Stderr is captured separately.

@@ -20,7 +20,8 @@ const FILE: &str = "state.json";
 const SCHEMA: &str = "kreisnetz-testnet.state/1";
 /// Maximum path length in `sockaddr_un`, excluding the terminator. See unix(7).
 const SOCKET_PATH_BYTES_MAX: usize = 107;
-/// The longest socket path within a home.
+/// Path of the control socket, relative to a home directory. It is the longest socket path that a
+/// node uses.
 const SOCKET: &str = "run/control.sock";
 
 /// Persistent state of a local network.
@@ -53,13 +54,13 @@ pub(crate) struct Member {
     pub(crate) name: String,
     pub(crate) home: PathBuf,
     pub(crate) port: u16,
-    /// Port of the staff pages, if the node serves them.
+    /// Port of the node's web interface, if it is enabled.
     #[serde(default)]
     pub(crate) page_port: Option<u16>,
-    /// Whether the node is on the far side of a partition.
+    /// Whether a partition has cut this node off from the rest of the network.
     #[serde(default)]
     pub(crate) cut_off: bool,
-    /// Empty as long as the county is only a reader.
+    /// The county's publisher id. Empty until the county has created its keys.
     pub(crate) publisher: String,
     pub(crate) peer_id: String,
     /// The most recently started process, which may have exited.
@@ -136,7 +137,7 @@ impl Member {
         self.process.filter(|process| process.is_running())
     }
 
-    /// Returns the URL of the staff pages.
+    /// Returns the URL of the node's web interface, if it is enabled.
     pub(crate) fn page(&self) -> Option<String> {
         self.page_port
             .map(|port| format!("http://127.0.0.1:{port}/"))
@@ -178,13 +179,13 @@ impl Folder {
         self.0.join(slug)
     }
 
-    /// Returns the path of a county's recovery sheet, next to its home.
+    /// Returns the path of a county's recovery sheet (the backup of its root keys).
     pub(crate) fn sheet(&self, slug: &str) -> PathBuf {
         self.0.join(format!("{slug}.sheet.txt"))
     }
 
-    /// Returns the path of the placeholder charter, which exists only while the homes are being
-    /// created.
+    /// Returns the path of the placeholder charter. The file exists only while the home directories
+    /// are being created.
     pub(crate) fn charter(&self) -> PathBuf {
         self.0.join("charter.cbor")
     }
@@ -386,7 +387,7 @@ mod tests {
     }
 
     #[test]
-    fn leaves_foreign_folder_alone() {
+    fn unrelated_directory_is_not_used_or_deleted() {
         let dir = tempfile::tempdir().unwrap();
         let folder = Folder(dir.path().to_owned());
         fs::write(dir.path().join("letter.txt"), "mine").unwrap();

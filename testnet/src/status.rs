@@ -16,7 +16,7 @@ const HEADING: [&str; 7] = [
     "Node", "Process", "State", "Peers", "Catalog", "Holds", "Page",
 ];
 
-/// The fields from `admitted` on are `None` if the node does not respond.
+/// The status of one node. Fields that the node itself reports are `None` if it does not respond.
 #[derive(Debug, Serialize)]
 struct NodeStatus {
     slug: String,
@@ -26,7 +26,7 @@ struct NodeStatus {
     pid: Option<i32>,
     page: Option<String>,
     cut_off: bool,
-    /// The state that the node reports, `ended` or `no answer`.
+    /// The state that the node reports. If it cannot report one, this is `ended` or `no answer`.
     state: String,
     admitted: Option<bool>,
     peers: Option<u64>,
@@ -75,7 +75,7 @@ fn query(network: &Network) -> Result<Vec<NodeStatus>, Failure> {
     })
 }
 
-/// Reads from the output of `kreisnetz status` whether the county considers itself a member.
+/// Whether the county considers itself a member, according to the output of `kreisnetz status`.
 pub(crate) fn is_admitted(status: &Value) -> Option<bool> {
     let objects = |check: &Value| check["id"] == "not_admitted" && check["level"] != "ok";
     Some(!status["checks"].as_array()?.iter().any(objects))
@@ -135,7 +135,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn stopped_node_has_row_without_page() {
+    fn stopped_node_is_listed_without_web_address() {
         let member = Member {
             slug: "uelzen".into(),
             page_port: Some(48001),

@@ -55,7 +55,7 @@ impl Story {
         }
     }
 
-    /// Selects the text in the demo's language.
+    /// Returns `english` or `german`, depending on the demo's language.
     pub(crate) fn text<T>(&self, english: T, german: T) -> T {
         self.terminal.text(english, german)
     }
@@ -171,7 +171,7 @@ pub(crate) fn rows(text: &str) -> usize {
     text.split('\n').map(rows).sum()
 }
 
-/// Removes SGR sequences.
+/// Removes ANSI colour codes from a line.
 fn plain(line: &str) -> String {
     let mut parts = line.split('\x1b');
     let first = parts.next();
@@ -179,7 +179,7 @@ fn plain(line: &str) -> String {
     first.into_iter().chain(rest).collect()
 }
 
-/// Returns whether the result of a command has ended, and advice on further commands begins.
+/// Whether `line` starts the hints about further commands that follow a command's result.
 fn starts_hints(line: &str) -> bool {
     let line = plain(line);
     line.is_empty() || (line.starts_with(char::is_alphabetic) && line.contains(": kreisnetz "))

@@ -26,7 +26,7 @@ pub(crate) enum Tone {
 }
 
 impl Tone {
-    /// SGR parameter, ECMA-48 §8.3.117.
+    /// Returns the ANSI code for this style (an SGR parameter, ECMA-48 §8.3.117).
     fn code(self) -> &'static str {
         match self {
             Self::Good => "32",
@@ -64,7 +64,7 @@ impl Terminal {
         }
     }
 
-    /// Selects the text in the terminal's language.
+    /// Returns `english` or `german`, depending on the terminal's language.
     pub(crate) fn text<T>(self, english: T, german: T) -> T {
         if self.german { german } else { english }
     }

@@ -20,10 +20,10 @@ use crate::progress::Progress;
 use crate::state::{Folder, Member, StateError, Testnet};
 use crate::terminal::Terminal;
 
-/// Maximum network size for which the charter lists all addresses. In larger networks, each node
-/// gets three bootstrap peers.
+/// Maximum number of nodes for which the charter lists every node's address. In a larger network,
+/// each node gets three bootstrap peers instead.
 const FULL_MESH_NODES_MAX: usize = 16;
-/// Number of founders that serve their pages. Measurements of large networks leave the pages out.
+/// Maximum number of nodes that serve a web interface.
 const PAGES_MAX: usize = 16;
 
 /// Starts the nodes of `counties` on loopback without publishing anything. Returns the network and
@@ -102,8 +102,8 @@ fn bring_up(network: &mut Network, terminal: Terminal, counties: &[County]) -> R
     Ok(())
 }
 
-/// Creates the counties' homes and founds a network that also has `others` as members. Does not
-/// start any node.
+/// Creates the home directories of `counties` and a charter for their network. The publishers in
+/// `others` also become members. No node is started.
 ///
 /// # Errors
 ///
@@ -196,8 +196,10 @@ pub(crate) fn create_homes(
     Ok(identities)
 }
 
-/// Returns the addresses of up to three bootstrap peers: the next node, which keeps the network
-/// connected, and two pseudorandom ones.
+/// Returns the addresses of up to three bootstrap peers for `node`.
+///
+/// One is the next node in the list, which guarantees that the network is connected. The other two
+/// are pseudorandom.
 fn bootstrap(node: usize, addresses: &[Vec<String>], seed: u64) -> Vec<String> {
     let count = addresses.len();
     let pick = |salt: u64| {

@@ -8,14 +8,13 @@ use std::time::{Duration, Instant};
 
 use crate::interrupt;
 
-/// Maximum time without progress. Longer than the five-minute reconciliation interval, so that a
-/// node can recover from a missed announcement.
+/// Maximum time to wait without progress. It is longer than the five-minute reconciliation
+/// interval, so that a node can recover from a missed announcement.
 pub(crate) const STALL_MAX: Duration = Duration::from_secs(6 * 60);
-/// Overall timeout, as a multiple of the stall limit. Applies even if the observed state keeps
-/// changing.
+/// Overall timeout, as a multiple of the time allowed without progress. It applies even if progress
+/// continues.
 const STALLS_MAX: u32 = 10;
-/// Minimum and maximum polling interval. The interval grows over time because each poll spawns a
-/// process.
+/// Shortest polling interval. The interval grows over time, because each poll spawns a process.
 const POLL_MIN: Duration = Duration::from_millis(50);
 const POLL_MAX: Duration = Duration::from_secs(5);
 const BACKOFF_DIVISOR: u32 = 20;
@@ -39,8 +38,8 @@ impl Deadline {
         }
     }
 
-    /// Records an observed state. A changed state counts as progress, but the first observation
-    /// does not.
+    /// Records an observed state. A state that has not been seen before extends the deadline,
+    /// except for the very first one.
     pub(crate) fn observe(&mut self, state: String, now: Instant) {
         if self.seen.insert(state) && self.seen.len() > 1 {
             self.last_progress = now;
@@ -53,8 +52,10 @@ impl Deadline {
     }
 }
 
-/// Repeats `attempt` while it fails with a transient error. A new error message counts as progress,
-/// so messages should include a progress count.
+/// Repeats `attempt` as long as it fails with a transient error.
+///
+/// Each new error message counts as progress. Error messages should therefore say how far the
+/// operation has come.
 ///
 /// # Errors
 ///
@@ -84,8 +85,8 @@ pub(crate) fn retry<T, E: Display>(
 mod tests {
     use super::*;
 
-    /// Observes one state per second with a 10 s stall limit, and returns the second at which the
-    /// deadline expires.
+    /// Simulates a wait that allows 10 seconds without progress, and observes `state` once per
+    /// second. Returns the second at which the wait times out.
     fn fails_after(state: impl Fn(u64) -> u64) -> Option<u64> {
         let start = Instant::now();
         let mut deadline = Deadline::new(Duration::from_secs(10), start);
@@ -113,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn flapping_is_not_progress() {
+    fn alternating_states_do_not_count_as_progress() {
         assert_eq!(fails_after(|second| second % 2), Some(11));
     }
 

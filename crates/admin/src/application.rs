@@ -19,8 +19,8 @@ use kreisnetz_query::{StoppedNode, Voucher};
 const MAIL_FILE: &str = "buergschaft.txt";
 /// Prefix that marks an argument of `vouch` as an encoded identity.
 const PREFIX: &str = "kreisnetz-antrag:";
-/// Bytes of the encoded identity per line of the e-mail. Mail programs wrap lines at about 72
-/// characters.
+/// Number of bytes of the encoded identity on each line of the e-mail. Mail programs wrap lines at
+/// about 72 characters.
 const LINE_BYTES: usize = 32;
 /// Timeout for contacting all members' nodes. A member that is not reached in time still gets the
 /// e-mail.
@@ -28,8 +28,9 @@ const SUBMIT_TIMEOUT: Duration = Duration::from_secs(8);
 /// Maximum number of nodes tried for one member.
 const NODES_MAX: usize = 2;
 
-/// Prepares the local publisher's request for vouches. Returns `None` if the publisher is already a
-/// member.
+/// Asks existing members to vouch for the local publisher. Writes the request e-mail to a file and
+/// sends the publisher's identity to the members' nodes. Returns `None` if the publisher is already
+/// a member.
 ///
 /// # Errors
 ///
@@ -54,10 +55,10 @@ pub fn prepare(
     }))
 }
 
-/// Decodes an identity that was copied from the request e-mail into an argument of `vouch`. Returns
-/// `None` if the argument is something else.
+/// Decodes the identity of an applicant from an argument of the `vouch` command. Returns `None` if
+/// the argument is not an encoded identity.
 ///
-/// Line breaks and e-mail quote markers are ignored.
+/// Users copy the argument from an e-mail, so line breaks and quote markers are ignored.
 ///
 /// # Errors
 ///

@@ -41,7 +41,7 @@ pub enum BackupRequest {
         target: PathBuf,
         now: Moment,
     },
-    /// Verify a backup, and rehearse restoring it.
+    /// Verifies a backup and restores it into a temporary directory as a test.
     Verify { file: PathBuf },
     Restore {
         file: PathBuf,
@@ -49,7 +49,7 @@ pub enum BackupRequest {
         replace: bool,
         /// Whether to accept a backup without a valid signature.
         unsigned: bool,
-        /// Run the checks without writing anything.
+        /// Whether to only run the checks, without writing anything.
         dry_run: bool,
         now: Moment,
     },
@@ -96,9 +96,9 @@ pub fn run(loaded: &LoadedConfig, request: BackupRequest) -> Result<BackupData, 
     }
 }
 
-/// Archive member with the backup's metadata.
+/// Name of the archive file that contains the backup's metadata.
 const METADATA: &str = "backup.json";
-/// Archive member with the county's own catalog, as a bundle.
+/// Name of the archive file that contains the county's own catalog as a bundle.
 const CATALOG: &str = "catalog.bundle";
 /// Archive file that lists the SHA-256 and path of every file before it.
 const SUMS: &str = "SHA256SUMS";

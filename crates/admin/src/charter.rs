@@ -20,14 +20,14 @@ pub fn describe(chain: &Chain) -> CharterData {
     NameResolver::new(&Derived::default(), &membership, &[]).describe(chain)
 }
 
-/// Checks that a trustee can see everything that signing `chain` would approve. `description` must
-/// describe `chain`.
+/// Checks that `chain` is safe to sign, which means that a trustee can review every change that the
+/// signature would approve. `description` must describe `chain`.
 ///
 /// # Errors
 ///
 /// - `usage` for the first version of a charter
-/// - `import_invalid` if a predecessor is missing or some content cannot be displayed
-/// - `expectation_failed` if the file forks the node's charter
+/// - `import_invalid` if a preceding version is missing or some content cannot be displayed
+/// - `expectation_failed` if `chain` conflicts with the node's charter
 pub fn require_signable(chain: &Chain, description: &CharterData) -> Result<(), Failure> {
     let refuse = |code, detail: &str| Err(Failure::new(code).detail(detail).hint(detail));
     if chain.predecessors().is_empty() {

@@ -29,24 +29,25 @@ pub enum Origin {
     Page,
 }
 
-/// A charter, and the means to reach its network.
+/// A network's charter, and the addresses of nodes in that network.
 #[derive(Debug)]
 pub struct Network {
     pub charter: Chain,
     /// The nodes that sent the charter.
     pub contacts: Vec<Contact>,
-    /// Private IPs among `contacts` that the settings do not allow yet.
+    /// The private IP addresses in `contacts` that the settings do not yet allow the node to dial.
     pub private_ranges: Vec<String>,
 }
 
-/// Whether `text` is meant as an invitation, even if it is damaged.
+/// Whether `text` looks like an invitation, even a damaged one.
 #[must_use]
 pub fn is_invitation(text: &str) -> bool {
     let text: String = text.split_whitespace().collect();
     text.to_ascii_lowercase().contains(invitation::PREFIX) || Invitation::parse(&text).is_some()
 }
 
-/// Returns an invitation with the trustees' addresses, if there are any.
+/// Returns an invitation that lists the addresses of the charter's trustees, or `None` if they have
+/// no addresses.
 #[must_use]
 pub fn invitation_of(charter: &Chain) -> Option<String> {
     let nodes = AddressBook::charter_contacts(charter).into_iter();
@@ -98,11 +99,12 @@ impl Network {
         })
     }
 
-    /// Fetches the invitation of the public page at `url`, and then its charter.
+    /// Downloads an invitation from the public page at `url`, then fetches the charter that the
+    /// invitation names.
     ///
     /// # Errors
     ///
-    /// `import_invalid` if the page has no invitation, or as [`Self::from_invitation`].
+    /// `import_invalid` if the page has no invitation, and the errors of [`Self::from_invitation`].
     pub async fn from_page(loaded: &LoadedConfig, url: &str) -> Result<Self, Failure> {
         let base = url.split(['?', '#']).next().unwrap_or(url);
         let base = base.trim_end_matches('/');
@@ -164,12 +166,12 @@ impl Network {
         loaded
     }
 
-    /// Adds the contacts and their private ranges to the home's settings. A contact replaces an
-    /// earlier one at the same address.
+    /// Saves the contact addresses in the home's settings, and allows the node to dial the private
+    /// ones. Each contact replaces any saved contact with the same address.
     ///
     /// # Errors
     ///
-    /// As [`LoadedConfig::set`].
+    /// Same as [`LoadedConfig::set`].
     pub fn save(&self, loaded: &LoadedConfig) -> Result<(), Failure> {
         let set = |key: &str, items: &[String]| {
             let list: toml_edit::Array = items.iter().map(String::as_str).collect();
@@ -204,11 +206,12 @@ pub struct NewHome {
 }
 
 impl NewHome {
-    /// Creates the home. Files that were there before, such as the settings, are never removed.
+    /// Creates a read-only home for `charter`. The returned guard never removes files that already
+    /// existed, such as the settings.
     ///
     /// # Errors
     ///
-    /// As [`reader::create`].
+    /// Same as [`reader::create`].
     pub fn create(home: &Home, charter: &Chain) -> Result<Self, Failure> {
         let created = reader::absent_paths(home);
         let marks = created.iter().map(|path| Scratch::mark(path)).collect();

@@ -65,7 +65,8 @@ impl Founder {
         Ok(founder)
     }
 
-    /// Returns the contents of the founder's file.
+    /// Returns the text of the file that this founder sends to the other founders. It contains the
+    /// identity and the addresses.
     pub(crate) fn file(&self, identity: &Identity, peer: &str) -> String {
         let (name, inception) = (identity.name(), hex::encode(identity.bytes()));
         let mut text = format!("# kreisnetz charter found: {name}\nidentity {inception}\n");
@@ -145,7 +146,7 @@ pub fn private_ips<'a>(
     addresses.into_iter().filter_map(private).collect()
 }
 
-/// Returns the path of the home's own founder file.
+/// Returns the path of the file that the local founder sends to the other founders.
 pub(crate) fn file_path(home: &Home, identity: &Identity) -> PathBuf {
     let claim = Claim {
         class: identity.class(),
@@ -264,7 +265,7 @@ mod tests {
     }
 
     #[test]
-    fn rejects_hosts_that_no_node_dials() {
+    fn rejects_invalid_or_unusable_hosts() {
         for host in [
             "84.200.69.80:80",
             "0.0.0.0",

@@ -88,7 +88,8 @@ pub fn init(
     init_with(request, clock, Entropy::from_env, presenter)
 }
 
-/// Like [`init`], but with a custom entropy source. `source` is called with the county's AGS.
+/// Like [`init`], but with a custom entropy source. `source` is called with the county's official
+/// key (AGS).
 ///
 /// # Errors
 ///
@@ -189,8 +190,8 @@ fn create(
     })
 }
 
-/// Saves `identity` as the node's own. Reuses the store of a reader home, and otherwise creates
-/// one.
+/// Saves `identity` in the store as the node's own identity. Creates the store unless the home
+/// already has one from read-only use.
 fn store_identity(home: &Home, identity: &Identity) -> Result<(), Failure> {
     if !home.is_reader() {
         return store::create(home, identity).map(drop);
@@ -308,7 +309,8 @@ fn canonicalise_prefix(path: &Path) -> Result<PathBuf, Failure> {
     Ok(resolved.unwrap_or(path))
 }
 
-/// Handles an already initialised home, failing if its identity differs from the request.
+/// Runs `init` on a home that is already initialised. Fails if the home's identity differs from the
+/// requested one.
 fn check_existing(plan: &Plan, home: &Home, request: &InitRequest) -> Result<InitOutcome, Failure> {
     let identity = store::own_identity(home)?;
     let differs = |field: &str| {

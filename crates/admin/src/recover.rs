@@ -44,17 +44,20 @@ pub struct RecoverRequest {
     pub sheets: Vec<Sheet>,
     /// Backup or bundle to restore the catalog from.
     pub from: Option<PathBuf>,
-    /// Charter file that overrides the one in the home or on the sheet.
+    /// Charter file to use instead of the charter in the home or on the recovery sheet.
     pub network: Option<PathBuf>,
-    /// Slugs to omit. A trailing `*` matches any suffix.
+    /// Slugs of the entries to leave out of the recovered catalog. A trailing `*` matches any
+    /// suffix.
     pub drop: Vec<String>,
-    /// Slugs to take from the newest catalog, with the same syntax as `drop`.
+    /// Slugs of the entries to take from the newest known catalog, even if the recovery starts from
+    /// an older one. A trailing `*` matches any suffix.
     pub keep: Vec<String>,
-    /// Do not contact any peers.
+    /// Whether to recover without contacting any peers.
     pub offline: bool,
-    /// Sign the county's final head. The new signing key is never saved and the old one is deleted.
+    /// Whether the county stops publishing after this recovery. If so, the new signing key is never
+    /// saved and the old one is deleted.
     pub retire: bool,
-    /// Only return the preview.
+    /// Whether to only return the preview, without writing anything.
     pub dry_run: bool,
     /// Language of the titles in the preview.
     pub language: Language,
@@ -80,8 +83,8 @@ pub trait Operator {
 /// A catalog with the bytes of its entries.
 #[derive(Debug)]
 struct Catalog {
-    /// The catalog's head. It may not match `leaves`, because changes signed by another machine can
-    /// be left out of them.
+    /// The catalog's signed head. It may not match `leaves`, because `leaves` can omit changes that
+    /// another machine signed.
     head: Verified<Head>,
     leaves: Vec<Leaf>,
     entries: BTreeMap<Digest, Vec<u8>>,
@@ -290,7 +293,8 @@ fn find_identity(
     })
 }
 
-/// Verifies the keys on the sheets and prompts for more until the threshold is reached.
+/// Returns enough root keys to sign for `identity`. Takes the keys from `sheets` and calls `prompt`
+/// for any that are still missing. Fails if a key belongs to another identity.
 pub(crate) fn root_keys<'a>(
     identity: &Identity,
     sheets: impl IntoIterator<Item = &'a Sheet>,

@@ -12,12 +12,12 @@ use crate::uri;
 /// A request of the control API, paired with its route and its response.
 pub trait Endpoint: Serialize + DeserializeOwned + Send + Sync + 'static {
     const ROUTE: Route;
-    /// The doc comment of the endpoint's row in the table.
+    /// Summary of the endpoint, taken from its doc comment in the `endpoints!` table.
     const SUMMARY: &'static str;
 
     /// The body of a successful response.
     type Response: Send + 'static;
-    /// One of the markers in [`kind`].
+    /// The marker type from [`kind`] that selects how the node handles this endpoint.
     type Kind;
 
     /// Returns a command that the user can run to see whether this request took effect, in case the
@@ -83,29 +83,29 @@ pub trait Endpoint: Serialize + DeserializeOwned + Send + Sync + 'static {
     }
 }
 
-/// Markers that select the trait through which the node handles an endpoint.
+/// Marker types that specify how the node handles an endpoint.
 pub mod kind {
-    /// Handled by `kreisnetz_query::Query`. Such an endpoint also works while the node is stopped.
+    /// Marks an endpoint that `kreisnetz_query::Query` handles. These endpoints work even while the
+    /// node is stopped.
     #[derive(Debug)]
     pub enum Query {}
 
-    /// Handled by a `Handler` in `node/src/service`.
+    /// Marks an endpoint that a `Handler` in `node/src/service` handles.
     #[derive(Debug)]
     pub enum Operation {}
 
-    /// The request or the response is a stream. Such an endpoint has its own function in the server
-    /// and in the client.
+    /// Marks an endpoint whose request or response is a stream. The server and the client have a
+    /// dedicated function for each of these endpoints.
     #[derive(Debug)]
     pub enum Stream {}
 }
 
-/// An operation on endpoints, applied to all of them by
-/// [`visit_endpoints`](crate::visit_endpoints).
+/// A visitor that [`visit_endpoints`](crate::visit_endpoints) calls once for each endpoint.
 pub trait Visit<E: Endpoint> {
     fn visit(&mut self);
 }
 
-/// The HTTP method, which also determines access.
+/// The HTTP method of a route. The method determines which sockets serve the route.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Method {
     /// Served on every socket.
@@ -120,7 +120,7 @@ pub enum Method {
 pub enum Body {
     None,
     Json,
-    /// A bundle of catalogs.
+    /// A bundle, which is a file that contains several catalogs.
     Bundle,
 }
 
@@ -137,9 +137,10 @@ pub struct Route {
     pub body: Body,
     /// Whether `Idempotency-Key` and `Accept: application/jsonl` are supported.
     pub idempotent: bool,
-    /// Whether `If-Match` is supported. It overrides the field `expect`.
+    /// Whether the route supports the `If-Match` header. The header overrides the request's
+    /// `expect` field.
     pub conditional: bool,
-    /// Whether the client can keep the request open for a long time. Such requests may use at most
+    /// Whether the client can keep the request open for a long time. Long requests may use at most
     /// half of a socket's request slots.
     pub long: bool,
 }
@@ -191,7 +192,7 @@ impl Route {
     }
 }
 
-/// A JSON response without the usual envelope, already serialised.
+/// An already serialised JSON response that is not wrapped in an `ApiResponse`.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Json(pub Vec<u8>);
 
@@ -209,7 +210,7 @@ pub struct Rdf {
     pub bytes: Vec<u8>,
     /// Media type of the requested format.
     pub media_type: String,
-    /// Number of files omitted because their publisher's `node` entry has no `export_url`.
+    /// Number of files that were left out because their publisher has no public export URL.
     pub left_out: usize,
 }
 
@@ -221,7 +222,7 @@ pub enum Bundle {}
 #[derive(Debug)]
 pub enum Download {}
 
-/// Implements [`Endpoint`] for each row of the table, and defines `visit_endpoints`.
+/// Implements [`Endpoint`] for each listed request type, and defines `visit_endpoints`.
 macro_rules! endpoints {
     ($($kind:ident { $(
         $(#[doc = $summary:literal])+

@@ -6,41 +6,45 @@ use serde::{Deserialize, Serialize};
 
 use super::{Day, Moment, UntrustedText};
 
-/// Text between a slug and its id suffix. The suffix is added if two members claim the same AGS.
+/// Separator between a publisher's slug and the id suffix that is appended if two members claim the
+/// same municipality code (AGS).
 pub const DISPUTED_INFIX: &str = "-umstritten-";
 
-/// A publisher: an identity with a catalog.
+/// A county, municipality or partner organisation that publishes a catalog.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Publisher {
     /// The `PublisherId`, 64 hex digits.
     pub id: String,
-    /// Official key: 5 digits for a county, 8 for a municipality, `null` for a partner.
+    /// Official municipality code (AGS). It has 5 digits for a county and 8 for a municipality, and
+    /// is `null` for a partner.
     pub ags: Option<String>,
     /// Short name used in references and commands.
     pub slug: String,
-    /// Display name. A county has its official name. The name of any other publisher includes its
-    /// class, and that of a municipality also includes its county.
+    /// Display name. For a county, this is the official name. Other names start with `Gemeinde` or
+    /// `Partner`, and a municipality's name includes its county.
     pub name: UntrustedText,
-    /// Two-digit Land code; `null` for a partner without one.
+    /// Two-digit code of the federal state; `null` for a partner that has no state.
     pub land: Option<String>,
     pub kind: PublisherKind,
     pub admission: Admission,
-    /// Whether another member has the same AGS. `name` and `slug` then end with part of the id.
+    /// Whether another member claims the same municipality code (AGS). If so, part of the
+    /// publisher's id is appended to `name` and `slug`.
     #[serde(default)]
     pub disputed: bool,
 }
 
 impl Publisher {
-    /// Returns the key under which the publisher is counted: the AGS of its county, or the id of a
-    /// partner.
+    /// Returns a key that groups publishers by county, so that each county is counted once.
+    ///
+    /// The key is the county's five-digit code. For a partner organisation, it is the publisher id.
     #[must_use]
     pub fn voice(&self) -> &str {
         let county = self.ags.as_ref().and_then(|ags| ags.get(..5));
         county.unwrap_or(&self.id)
     }
 
-    /// Returns the slug without the suffix added for disputed members. Used in facets and file
-    /// names.
+    /// Returns the slug without the id suffix that is appended when two members claim the same
+    /// municipality code. Facets and file names use this form.
     #[must_use]
     pub fn stable_slug(&self) -> &str {
         match self.slug.rsplit_once(DISPUTED_INFIX) {
@@ -59,11 +63,11 @@ pub enum PublisherKind {
     County,
     /// A municipality (Gemeinde).
     Municipality,
-    /// For example a research institute or an association.
+    /// A partner organisation, such as a research institute or an association.
     Partner,
 }
 
-/// The membership of a publisher in this node's view.
+/// The membership status of a publisher, as seen by this node.
 #[derive(
     Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Ord, PartialEq, PartialOrd, Serialize,
 )]
@@ -72,11 +76,12 @@ pub enum Admission {
     /// The node's own publisher.
     #[serde(rename = "self")]
     Own,
-    /// A trustee or former trustee of the charter.
+    /// The publisher is a member because the network's charter lists it as a current or former
+    /// trustee.
     Founding,
-    /// Members vouch for it.
+    /// The publisher is a member because other members vouch for it.
     Admitted,
-    /// Does not have enough vouches.
+    /// Too few members vouch for the publisher.
     Pending,
     /// Blocked by the charter or the local policy.
     Blocked,
@@ -103,13 +108,15 @@ pub enum Freshness {
 /// Number of counties that use an entry, according to their signed adoptions.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct AdoptionCounts {
-    /// In operation, confirmed within 12 months.
+    /// Number of counties that operate the solution and have confirmed this in the last 12 months.
     pub confirmed: u64,
-    /// In operation, last confirmed more than 12 months ago.
+    /// Number of counties that operate the solution but have not confirmed this in the last 12
+    /// months.
     pub unconfirmed: u64,
-    /// Adoption in progress, at any stage from first interest to rollout.
+    /// Number of counties that are still adopting the solution, at any stage from first interest to
+    /// rollout.
     pub on_the_way: u64,
-    /// No longer in use.
+    /// Number of counties that no longer use the solution.
     pub ended: u64,
 }
 
@@ -131,10 +138,11 @@ pub struct FileCounts {
     pub held_bytes: u64,
 }
 
-/// The result of this node's last audit of an asset's files.
+/// The result of the last check of how many members store an asset's files.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct Copies {
-    /// Number of members that proved they have the files, including this node's publisher.
+    /// Number of members that proved that they store the files. This node's own publisher is
+    /// included.
     pub confirmed: u64,
     /// Time of the audit.
     pub checked: Moment,
@@ -156,7 +164,8 @@ pub struct Entry {
     pub lang: String,
     /// The publisher's version string.
     pub version: Option<UntrustedText>,
-    /// Sequence number of the head in which the entry last changed; 1 after a recovery.
+    /// Sequence number of the catalog version in which the entry last changed. It restarts at 1
+    /// when the publisher replaces its signing key.
     pub seq: u64,
     /// SHA-256 of the entry's bytes, 64 hex digits.
     pub digest: String,
@@ -164,18 +173,21 @@ pub struct Entry {
     /// Kind-specific state or stage, if the kind has one.
     pub state: Option<String>,
     pub freshness: Freshness,
-    /// Date of the publisher's last head, if that head is older than 30 days. Otherwise `null`.
+    /// Time at which the publisher last signed its catalog; `null` unless that was more than 30
+    /// days ago.
     #[serde(default)]
     pub silent_since: Option<Moment>,
     /// Whether the publisher recalled the version shown, meaning that it should no longer be used.
     #[serde(default)]
     pub recalled: bool,
-    /// Origin of the entry if it is mirrored, otherwise `null`. A mirrored entry is not signed by
-    /// its maker.
+    /// The public directory that the entry was copied from; `null` if the entry is not a copy. A
+    /// copied entry is not signed by the software's maker.
     #[serde(default)]
     pub mirror: Option<Mirror>,
-    /// Set if the entry is the use of a product that has no entry. `title` is then the name of the
-    /// product, `adopters` counts all its users, and `publisher` is one of them.
+    /// The product that this entry stands for, if the product has no entry of its own.
+    ///
+    /// In that case, `title` is the name of the product, `adopters` counts all counties that use
+    /// it, and `publisher` is one of these counties.
     #[serde(default)]
     pub product: Option<Product>,
     /// Time of the last signed change.
@@ -198,14 +210,14 @@ impl Entry {
         self.product.is_some() || schema::by_name(&self.kind).is_some_and(|schema| schema.solution)
     }
 
-    /// Whether the entry, or the product that it names, can be adopted.
+    /// Whether a county can adopt this entry or the product that the entry describes.
     #[must_use]
     pub fn is_adoptable(&self) -> bool {
         self.product.is_some() || schema::by_name(&self.kind).is_some_and(|schema| schema.adoptable)
     }
 
-    /// Whether to suggest adopting the entry: it must belong to another publisher and still be
-    /// available.
+    /// Whether the entry is on offer to this county. It must be adoptable, still be available and
+    /// belong to another publisher.
     #[must_use]
     pub fn is_offered(&self) -> bool {
         self.is_adoptable()
@@ -216,25 +228,26 @@ impl Entry {
     }
 }
 
-/// The maker and address of a product, as one of its users states them.
+/// The maker and URL of a product, as stated by one county that uses it.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Product {
     pub vendor: Option<UntrustedText>,
-    /// `null` if this user states none, or if `addresses` is not empty.
+    /// URL of the product; `null` if the county states no URL or if `addresses` is not empty.
     pub url: Option<UntrustedText>,
-    /// The addresses that the users state, if the other users do not confirm this user's domain.
+    /// The product URLs that the different counties state. The list is empty unless the counties
+    /// disagree about the product's domain.
     #[serde(default)]
     pub addresses: Vec<StatedAddress>,
-    /// What this user says the product is for.
+    /// Keywords with which the county describes the product.
     #[serde(default)]
     pub keywords: Vec<UntrustedText>,
 }
 
-/// An address of a product, and who states it.
+/// A product's URL, together with the counties that state it.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct StatedAddress {
     pub url: UntrustedText,
-    /// Names of the users that state an address in this domain.
+    /// Names of the counties that state a product URL with the same domain as `url`.
     pub stated_by: Vec<UntrustedText>,
 }
 
@@ -245,12 +258,14 @@ pub struct Mirror {
     pub source: UntrustedText,
     /// Address of the maker's repository.
     pub repository: UntrustedText,
-    /// The day on which the entry was compared with the directory.
+    /// The day on which the entry was last compared with the public directory that it was copied
+    /// from.
     pub as_of: Option<Day>,
-    /// Whether the directory no longer lists the software. Searches then leave the entry out.
+    /// Whether the public directory no longer lists the software. Delisted entries do not appear in
+    /// search results.
     pub delisted: bool,
-    /// Reference of an entry for the same software that a member publishes in its own name. Nothing
-    /// proves that the member is the maker, so the mirror stays visible.
+    /// Reference to an entry in which a member publishes the same software as its own. The mirrored
+    /// entry stays visible, because nothing proves that the member is the maker.
     pub superseded_by: Option<String>,
 }
 

@@ -22,8 +22,8 @@ pub const FAMILIES: [Family; 5] = [
     Family::NotOpen,
 ];
 
-/// The facet used by `--min-adopters`. It is cumulative: the count for value `n` is the number of
-/// entries with at least `n` confirmed adopters.
+/// Name of the facet behind `--min-adopters`. For each value `n`, the facet counts the entries that
+/// have at least `n` confirmed adopters.
 pub const MIN_ADOPTERS: &str = "min_adopters";
 
 /// A search facet, which can be filtered with `--where`.
@@ -37,7 +37,7 @@ pub struct Facet {
 #[derive(Debug)]
 enum Values {
     Kinds,
-    /// Two-digit Land codes.
+    /// Two-digit codes of the federal states.
     Laender,
     Terms(Vec<&'static Vocabulary>),
     Families,
@@ -48,13 +48,13 @@ enum Values {
 
 use Values::{Codes, Families, Kinds, Laender, Open, Terms};
 
-/// The value of the facet `kind` for all kinds that this version does not know.
+/// The `kind` facet value for entries whose kind is unknown to this version of the program.
 pub const OTHER_KINDS: &str = "other";
 
-/// An additional value of the facet `kind` for adoptions that name a product.
+/// The `kind` facet value for third-party products that counties report using.
 pub const PRODUCTS: &str = "product";
 
-/// Whether `word` means [`PRODUCTS`] in either language.
+/// Whether `word` is the German or English word for [`PRODUCTS`].
 pub fn names_products(word: &str) -> bool {
     matches!(
         &*slugify(word),
@@ -62,8 +62,8 @@ pub fn names_products(word: &str) -> bool {
     )
 }
 
-/// All facets. The facets that the index derives for every kind come first, followed by those
-/// declared in the schemas.
+/// All search facets. The facets that apply to every entry kind come first, followed by the
+/// kind-specific ones.
 pub static FACETS: LazyLock<Vec<Facet>> = LazyLock::new(|| {
     let common = [
         ("kind", Kinds),
@@ -92,8 +92,8 @@ pub static FACETS: LazyLock<Vec<Facet>> = LazyLock::new(|| {
     facets
 });
 
-/// Adds a facet. If several kinds use the same facet with different vocabularies, the facet accepts
-/// the terms of all of them.
+/// Adds a facet to `facets`. If a facet with this name already exists, merges the new vocabulary
+/// into it.
 fn add(facets: &mut Vec<Facet>, name: &'static str, values: FacetValues) {
     if let Some(known) = facets.iter_mut().find(|facet| facet.name == name) {
         if let (Terms(vocabularies), FacetValues::Terms(terms)) = (&mut known.values, values)
@@ -175,7 +175,8 @@ impl Facet {
         wanted == code || labels.any(|label| slugify(&label) == wanted)
     }
 
-    /// Rejoins labels that were split at a comma, such as *sehr ländlich, gute Lage*.
+    /// Rejoins consecutive `words` that together form one label, such as *sehr ländlich, gute
+    /// Lage*. This repairs labels that were split at their comma.
     pub fn rejoin(&self, words: &[String]) -> Vec<String> {
         let mut joined: Vec<String> = Vec::new();
         for word in words {
@@ -190,8 +191,8 @@ impl Facet {
         joined
     }
 
-    /// Returns the error for an invalid `word`, listing the allowed values. Returns `None` if the
-    /// facet is not backed by a single vocabulary.
+    /// Returns an error that lists the allowed values if `word` is invalid. Always returns `None`
+    /// for a facet whose values do not come from exactly one vocabulary.
     pub fn invalid_value_error(&self, flag: &str, word: &str) -> Option<Failure> {
         match &self.values {
             Kinds => choice::kind(flag, word).err(),
@@ -221,8 +222,8 @@ impl Facet {
         }
     }
 
-    /// Returns the label of `value`, in German for `de` and in English otherwise. `None` means that
-    /// the value is displayed as is.
+    /// Returns the German label of `value` if `language` is `de`, and the English label otherwise.
+    /// Returns `None` if the value has no label.
     pub fn label(&self, language: &str, value: &str) -> Option<&'static str> {
         match &self.values {
             Kinds if value == PRODUCTS && language == "de" => Some("Produkt"),
@@ -242,8 +243,8 @@ impl Facet {
     }
 }
 
-/// Returns the only term whose label contains `word`. For example, *Verkehr* matches *Mobilität und
-/// Verkehr*.
+/// Returns the term whose label contains `word`, or `None` unless exactly one term matches. For
+/// example, *Verkehr* matches *Mobilität und Verkehr*.
 fn find_by_word(vocabularies: &[&Vocabulary], word: &str) -> Option<&'static Term> {
     let word = slugify(word);
     let contains_word = |label: &str| slugify(label).split('-').any(|part| part == word);
@@ -298,7 +299,7 @@ mod tests {
     }
 
     #[test]
-    fn labels_survive_comma_splitting() {
+    fn label_split_at_comma_is_rejoined() {
         for facet in FACETS.iter() {
             for value in facet.values() {
                 for label in ["de", "en"]

@@ -23,7 +23,7 @@ const DETAIL: &str = "detail";
 const HINT: &str = "hint";
 /// Context key for corrected command lines, one per line.
 const COMMANDS: &str = "commands";
-/// Context key for the original message of an unknown error code.
+/// Context key for the message text that came with an error code that this version does not know.
 const MESSAGE: &str = "message";
 
 /// A user-facing error.
@@ -61,10 +61,10 @@ impl Failure {
         self
     }
 
-    /// Selects the message `error-<slug>-<detail>`.
+    /// Selects the message variant `error-<slug>-<detail>`.
     ///
-    /// If no detail is set, the message is `error-<slug>-<key>` for the first context key that has
-    /// such a message. The final fallback is `error-<slug>`.
+    /// If this method is not called, the failure uses `error-<slug>-<key>` for the first context
+    /// key for which that message exists. If there is no such key, it uses `error-<slug>`.
     #[must_use]
     pub fn detail(self, detail: &str) -> Self {
         self.with(DETAIL, detail)
@@ -76,7 +76,7 @@ impl Failure {
         self.with(HINT, hint)
     }
 
-    /// Replaces the hints with up to three corrected command lines.
+    /// Replaces the hints with up to three command lines that the user can run instead.
     #[must_use]
     pub fn with_commands(self, lines: impl Iterator<Item = String>) -> Self {
         self.with(COMMANDS, lines.take(3).collect::<Vec<_>>().join("\n"))

@@ -51,17 +51,19 @@ checks! {
     FilesLost "files_lost" Error;
     /// The signing key is missing, for example after a restore.
     KeyMissing "key_missing" Error;
-    /// The county has moved to another machine, so this one no longer signs.
+    /// The county has moved its node to another machine, so this machine no longer signs.
     Moved "moved" Error;
-    /// Another machine signed with this county's key, and nobody has acknowledged it.
+    /// Another machine signed a catalog with this county's key, and the operator has not
+    /// acknowledged the alarm.
     ForeignHead "foreign_head" Warning;
-    /// The newest local head is older than 30 days, so peers show the publisher as silent.
+    /// The local catalog was last signed more than 30 days ago, so peers show this publisher as
+    /// inactive.
     Silent "silent" Warning;
     /// The machine's clock is more than a minute off.
     ClockOff "clock_off" Warning;
     /// Fewer peers are connected than the configured minimum.
     NoPeers "no_peers" Warning;
-    /// The last reconciliation with a peer was too long ago.
+    /// The node has not compared its catalogs with a peer for too long.
     Lag "lag" Warning;
     /// Blocked or erased entries could not be removed from the disk.
     ErasureOverdue "erasure_overdue" Warning;
@@ -81,10 +83,10 @@ checks! {
     SettingsRefused "settings_refused" Warning;
     /// Changed settings require a restart.
     RestartNeeded "restart_needed" Warning;
-    /// The local publisher is not a member.
+    /// The local publisher is not a member of the network.
     NotAdmitted "not_admitted" Warning;
-    /// Two members claim the same AGS. Only reported if the AGS belongs to the local publisher or
-    /// to a publisher it vouches for.
+    /// Two members claim the same municipality code (AGS). This is reported only if the code
+    /// belongs to the local publisher or to a publisher that it vouches for.
     Disputed "disputed" Warning;
     /// Some statements or entries from members are ignored because they require a newer version of
     /// the program.
@@ -95,10 +97,10 @@ checks! {
     EntryBlocked "entry_blocked" Warning;
     /// This county uses a recalled entry.
     Recalled "recalled" Warning;
-    /// This county uses files that may be forged: their publisher replaced its key and has not
-    /// republished them since.
+    /// This county uses files that may be forged. Their publisher replaced its signing key and has
+    /// not republished the files since.
     FilesUnconfirmed "files_unconfirmed" Warning;
-    /// Files of local or adopted assets have fewer than three confirmed copies.
+    /// Fewer than three members are confirmed to store the files of a local or adopted asset.
     FewCopies "few_copies" Warning;
     /// There is an unread notice that an adopted entry is losing support.
     SupportEnding "support_ending" Warning;
@@ -107,8 +109,7 @@ checks! {
 }
 
 impl CheckId {
-    /// Whether the check concerns the local publisher. Such a check does not apply to a node
-    /// without an identity.
+    /// Whether the check applies only to nodes that have a publisher identity.
     #[must_use]
     pub const fn needs_identity(self) -> bool {
         matches!(
@@ -133,7 +134,7 @@ impl CheckId {
 /// A node component that can fail independently.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Component {
-    /// The storage and signing thread. Counts as failed while it is unresponsive.
+    /// The thread that stores and signs catalogs. It counts as failed while it does not respond.
     Storage,
     /// The search index.
     Index,
@@ -147,11 +148,11 @@ pub enum Component {
     OwnAddresses,
     /// Stores asset files.
     Files,
-    /// Renews the local head.
+    /// Periodically signs the local catalog again, to show that the publisher is active.
     Renewal,
     /// Persists known peers across restarts.
     PeerMemory,
-    /// Maintains the disk space reserve.
+    /// Keeps a reserve of disk space.
     Disk,
     /// Reloads the settings.
     Settings,
@@ -234,8 +235,7 @@ impl Checks {
         self.failed.insert(id, check);
     }
 
-    /// Returns the failed checks. Passing checks are included only if `is_running`, because they
-    /// cannot be evaluated on a stopped node.
+    /// Returns the failed checks, plus the passed checks if `is_running` is true.
     #[must_use]
     pub fn finish(mut self, is_running: bool) -> Vec<Check> {
         let ok_message = self.language.say("check-fine");

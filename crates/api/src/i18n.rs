@@ -29,7 +29,7 @@ pub enum Language {
     German,
 }
 
-/// Error parsing a language tag other than `de` or `en`.
+/// Error returned for a language tag other than `de` or `en`.
 #[derive(Clone, Copy, Debug, Eq, Error, PartialEq)]
 #[error("the languages are de and en")]
 pub struct UnknownLanguage;
@@ -56,13 +56,15 @@ impl Language {
         }
     }
 
-    /// Formats the message `key`, falling back to the key itself if the message does not exist.
+    /// Formats the message with the given `key`. Returns the key itself if there is no such
+    /// message.
     #[must_use]
     pub fn text(self, key: &str, args: &Args) -> String {
         bundles::format(self, key, args).map_or_else(|| key.to_owned(), |formatted| formatted.text)
     }
 
-    /// Returns the message `key`, or `None` if there is none or an argument is missing.
+    /// Formats the message with the given `key`. Returns `None` if there is no such message or if
+    /// an argument is missing.
     #[must_use]
     pub fn try_text(self, key: &str, args: &Args) -> Option<String> {
         bundles::format(self, key, args)
@@ -70,7 +72,7 @@ impl Language {
             .map(|formatted| formatted.text)
     }
 
-    /// Returns the message `key`, which takes no arguments.
+    /// Returns the message with the given `key`, for messages without arguments.
     #[must_use]
     pub fn say(self, key: &str) -> String {
         self.text(key, &Args::default())

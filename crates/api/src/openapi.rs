@@ -28,7 +28,7 @@ and enumerated values within a version.";
 
 const OCTET_STREAM: &str = "application/octet-stream";
 
-/// Returns the document for a socket that serves `methods`.
+/// Returns the OpenAPI document for the endpoints that use one of the given HTTP `methods`.
 #[must_use]
 pub fn json(methods: &[Method]) -> Json {
     Json(document(methods).to_string().into_bytes())
@@ -83,8 +83,8 @@ fn document(methods: &[Method]) -> Value {
 struct Builder<'a> {
     methods: &'a [Method],
     paths: BTreeMap<String, Map<String, Value>>,
-    /// Separate generator for request schemas. A field with a default is optional in a request, but
-    /// always present in a response.
+    /// Generator for the request schemas. Requests need their own generator, because a field with a
+    /// default is optional in a request but always present in a response.
     requests: SchemaGenerator,
     responses: SchemaGenerator,
 }
@@ -151,7 +151,8 @@ impl Builder<'_> {
     }
 }
 
-/// Describes the placeholders of `path`, and removes their fields from the request's schema.
+/// Returns an OpenAPI parameter for each placeholder in `path`, and removes the corresponding
+/// fields from the `request` schema.
 fn take_path_parameters(path: &str, request: &mut Value) -> Vec<Value> {
     let placeholders = path.split('/').filter(|segment| segment.starts_with('{'));
     let describe = |placeholder: &str| {
@@ -289,8 +290,7 @@ fn limit_integer(schema: &mut Schema) {
     }
 }
 
-/// Removes rustdoc's link syntax. Also removes empty defaults, since they only mean that a field is
-/// absent.
+/// Removes rustdoc link syntax and empty default values from `schema`.
 fn tidy(schema: &mut Schema) {
     if let Some(Value::String(text)) = schema.get_mut("description") {
         *text = text.replace("[`", "`").replace("`]", "`");
@@ -305,7 +305,7 @@ fn tidy(schema: &mut Schema) {
 
 /// The response type of an endpoint.
 trait Success {
-    /// Returns the successful responses by status.
+    /// Returns the OpenAPI descriptions of the successful responses, keyed by HTTP status.
     fn responses(generator: &mut SchemaGenerator) -> Value;
 }
 

@@ -28,18 +28,19 @@ pub struct Problem {
     pub level: ProblemLevel,
     /// Display path, relative to the home directory if the file is inside it.
     pub file: String,
-    /// Line number, starting at 1; `null` if the problem is a missing item.
+    /// Line number, starting at 1; `null` if the problem is that something is missing from the
+    /// file.
     pub line: Option<u32>,
     /// Column in characters, starting at 1.
     pub column: Option<u32>,
     /// The field, such as `costs[0].eur`.
     pub key: Option<String>,
-    /// The violated rule. Identifies the Fluent message `problem-<slug>`.
+    /// Identifier of the violated rule. The localised message has the Fluent key `problem-<slug>`.
     pub slug: String,
     /// Message arguments.
     #[serde(default)]
     pub args: BTreeMap<String, String>,
-    /// The English message. Also the fallback if the slug is unknown.
+    /// The English message. It is shown in any language if `slug` has no translation.
     pub message: String,
 }
 
@@ -91,7 +92,7 @@ impl Problem {
         self
     }
 
-    /// Sets the field, which is also available to the message as `key`.
+    /// Sets the name of the affected field. Messages can use the name as the argument `key`.
     #[must_use]
     pub fn with_key(mut self, key: impl Into<String>) -> Self {
         self.key = Some(key.into());

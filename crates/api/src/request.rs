@@ -31,7 +31,7 @@ endpoints! {
     Query {
         /// Reports the state of the node and its health checks.
         StatusRequest => ApiResponse<StatusData>, Route::get("/v1/status");
-        /// Lists the members and the news.
+        /// Lists the network's members and recent messages for this county.
         OverviewRequest => ApiResponse<OverviewData>, Route::get("/v1/overview");
         /// Searches all catalogs.
         SearchRequest => ApiResponse<SearchData>, Route::get("/v1/search");
@@ -39,24 +39,24 @@ endpoints! {
         ShowRequest => ApiResponse<ShowData>, Route::get("/v1/entries/{county}/{slug}");
         /// Lists the counties that use an entry.
         AdoptersRequest => ApiResponse<AdoptersData>, Route::get("/v1/entries/{county}/{slug}/adopters");
-        /// Returns an asset's publiccode.yml: the imported original if it is still current, or else
-        /// a file generated from the entry.
+        /// Returns an asset's publiccode.yml. This is the imported file if it still matches the
+        /// entry. Otherwise the file is generated from the entry.
         PubliccodeRequest => Yaml, Route::get("/v1/entries/{county}/{slug}/publiccode");
         /// Compares entries field by field.
         CompareRequest => ApiResponse<CompareData>, Route::get("/v1/compare");
-        /// Returns the facts for a council paper.
+        /// Returns the data for a council paper, which proposes solutions to the county council.
         PaperRequest => ApiResponse<PaperData>, Route::get("/v1/paper");
         /// Lists this county's adoptions.
         AdoptionsRequest => ApiResponse<AdoptionsData>, Route::get("/v1/adoptions");
         /// Lists the unread messages.
         InboxRequest => ApiResponse<InboxData>, Route::get("/v1/inbox");
-        /// Lists the entries that this county mirrors.
+        /// Lists the entries that this county has copied from public software directories.
         MirrorsRequest => ApiResponse<MirrorsData>, Route::get("/v1/mirrors");
         /// Lists the known solutions that match a product.
         KnownRequest => ApiResponse<crate::KnownData>, Route::get("/v1/known");
         /// Lists the known peers.
         PeersRequest => ApiResponse<PeersData>, Route::get("/v1/peers");
-        /// Lists this county's vouches.
+        /// Lists the publishers that this county vouches for.
         VouchesRequest => ApiResponse<VouchData>, Route::get("/v1/vouch");
         /// Lists the publishers that wait for admission.
         PendingRequest => ApiResponse<PendingData>, Route::get("/v1/pending");
@@ -66,17 +66,18 @@ endpoints! {
         InvitationRequest => ApiResponse<crate::InvitationData>, Route::get("/v1/invitation");
         /// Describes the current charter.
         CharterRequest => ApiResponse<CharterData>, Route::get("/v1/charter");
-        /// Describes a publisher and its heads.
+        /// Describes a publisher and the signed versions (heads) of its catalog.
         PublisherRequest => ApiResponse<PublisherData>, Route::get("/v1/publishers/{county}");
-        /// Returns a publisher's signed head.
+        /// Returns the signed head of a publisher's catalog.
         HeadRequest => Cbor, Route::get("/v1/publishers/{county}/head");
         /// Returns the Merkle leaves of a publisher's catalog.
         LeavesRequest => Cbor, Route::get("/v1/publishers/{county}/leaves");
-        /// Returns a publisher's signed inception.
+        /// Returns a publisher's signed identity document (inception).
         InceptionRequest => Cbor, Route::get("/v1/publishers/{county}/inception");
-        /// Returns two heads that a publisher signed with the same number, or `not_found`.
+        /// Returns two different catalog heads that a publisher signed with the same sequence
+        /// number. Fails with `not_found` if there are none.
         ConflictRequest => Cbor, Route::get("/v1/publishers/{county}/conflict");
-        /// Returns an entry exactly as it was hashed.
+        /// Returns the encoded entry that has the given digest.
         EntryBytesRequest => Cbor, Route::get("/v1/bytes/{digest}");
         /// Exports catalogs as RDF.
         CatalogueRequest => Rdf, Route::get("/v1/export/dcat").long();
@@ -90,24 +91,26 @@ endpoints! {
         EventsRequest => ApiResponse<EventsData>, Route::get("/v1/events").long();
         /// Returns a proof file for `kreisnetz verify`.
         ProofRequest => Cbor, Route::get("/v1/entries/{county}/{slug}/proof");
-        /// Returns the list of an asset's files, exactly as it was hashed.
+        /// Returns the encoded list of an asset's files.
         ManifestRequest => Cbor, Route::get("/v1/entries/{county}/{slug}/manifest");
         /// Signs and publishes drafts.
         PublishRequest => ApiResponse<PublishData>, Route::post("/v1/publish").idempotent().conditional(),
             check: |request| unless_dry_run(request.dry_run, &["draft", "list"]);
-        /// Withdraws an entry, or all entries of a mirror.
+        /// Withdraws one entry, or all entries that were copied from one software directory.
         WithdrawRequest => ApiResponse<PublishData>, Route::post("/v1/withdraw").idempotent().conditional(),
             check: WithdrawRequest::check;
-        /// Recalls versions of a local entry, or gives the all-clear.
+        /// Recalls versions of a local entry, or lifts an earlier recall.
         RecallRequest => ApiResponse<PublishData>, Route::post("/v1/recall").idempotent(),
             check: RecallRequest::check;
-        /// Declares or updates an adoption, after fetching the entry's files.
+        /// Fetches an entry's files, and then publishes or updates this county's adoption of the
+        /// entry.
         AdoptRequest => ApiResponse<AdoptData>, Route::post("/v1/adopt").idempotent(),
             check: |request| unless_dry_run(request.dry_run, &["adoptions"]);
         /// Vouches for a publisher.
         VouchRequest => ApiResponse<VouchData>, Route::post("/v1/vouch").idempotent().conditional(),
             check: |request| unless_dry_run(request.dry_run, &["vouch"]);
-        /// Clears the alarm that is raised when another machine signs a head for this county.
+        /// Clears the alarm that is raised when another machine signs a catalog with this county's
+        /// key.
         AcknowledgeRequest => ApiResponse<AcknowledgeData>, Route::post("/v1/acknowledge"),
             check: |request| unless_dry_run(request.dry_run, &["status"]);
         /// Sets the local policy for a publisher.
@@ -129,18 +132,20 @@ endpoints! {
         /// Offers the local catalog and its files to other members, and reports which members have
         /// them so far.
         HandoverRequest => ApiResponse<HandoverData>, Route::post("/v1/handover").body(Body::None);
-        /// Compares catalogs with peers, fetches what is missing and indexes it. Fails if no peer
-        /// responds, or after 30 seconds without progress.
+        /// Compares catalogs with peers, then fetches and indexes the missing data. Fails if no
+        /// peer responds, or after 30 seconds without progress.
         SyncRequest => ApiResponse<SyncData>, Route::post("/v1/sync").body(Body::None).long();
         /// Reports the progress of the current sync, or the result of the last one.
         SyncProgressRequest => ApiResponse<SyncData>, Route::get("/v1/sync");
-        /// Returns a one-time link to the editing pages on loopback, and ends any earlier session.
+        /// Returns a one-time link to the web editor on the loopback interface, and ends any
+        /// earlier editing session.
         EditRequest => ApiResponse<crate::WebData>, Route::post("/v1/edit").body(Body::None);
         /// Shuts the node down gracefully.
         StopRequest => (), Route::post("/v1/stop").body(Body::None);
     }
     Stream {
-        /// Downloads a stored file of an asset. Fails with 409 if it must be fetched first.
+        /// Downloads one file of an asset. Fails with status 409 if the node has not fetched the
+        /// file yet.
         FileRequest => Download, Route::get("/v1/entries/{county}/{slug}/files/{*path}").long();
         /// Exports catalogs as a bundle.
         ExportRequest => Bundle, Route::get("/v1/export").long();
@@ -175,7 +180,7 @@ pub struct SearchRequest {
     /// Matches any of these topics.
     #[schemars(transform = one_of(vocabulary::TOPIC.values()))]
     pub topic: Vec<String>,
-    /// Matches any of these two-digit Land codes.
+    /// Matches any of these federal states, given as two-digit codes.
     #[schemars(transform = like("03"))]
     pub land: Vec<String>,
     /// Matches any of these licences or licence families.
@@ -185,26 +190,26 @@ pub struct SearchRequest {
     pub publisher: Vec<String>,
     /// Only entries adopted by the given county.
     pub adopted_by: Option<String>,
-    /// Only what the members most similar to this county use, the most widespread first. Accepts
-    /// any county of the official list, or `self`.
+    /// Restricts the search to solutions that similar counties use, and lists the most widely used
+    /// first. The value is the county to compare with, or `self` for this node's county.
     #[schemars(transform = like("uelzen"))]
     pub like: Option<String>,
     /// Minimum number of confirmed adopters.
     #[schemars(range(max = 100))]
     pub min_adopters: Option<u64>,
-    /// Required properties: `files`, `cost` or `evaluation`.
+    /// Only entries that have all of these: `files`, `cost` or `evaluation`.
     #[schemars(transform = one_of(["files", "cost", "evaluation"]))]
     pub has: Vec<String>,
     /// `facet=value` filters, combined with OR within a facet and AND across facets.
     #[serde(rename = "where")]
     #[schemars(transform = like("state=operation"))]
     pub facet: Vec<String>,
-    /// Changed within this time, such as `1y`, or since a date.
+    /// Only entries that changed within this period, such as `1y`, or since this date.
     #[schemars(transform = like("1y"))]
     pub since: Option<String>,
     /// Whether to include expired offers, requests and calls.
     pub all: bool,
-    /// `relevance`, `fresh`, `adopters` or `similar`.
+    /// Sort order: `relevance`, `fresh`, `adopters` or `similar`.
     #[schemars(transform = one_of(["relevance", "fresh", "adopters", "similar"]))]
     pub sort: Option<String>,
     /// Maximum number of hits. Defaults to 20.
@@ -233,11 +238,11 @@ pub struct ShowRequest {
 #[serde(default, deny_unknown_fields)]
 #[schemars(extend("required" = ["ref"]))]
 pub struct CompareRequest {
-    /// `[county/]slug` of 2 to 6 entries of the same kind.
+    /// References (`[county/]slug`) to 2 to 6 entries of the same kind.
     #[serde(rename = "ref")]
     #[schemars(length(min = 2, max = 6), transform = entry_ref)]
     pub references: Vec<String>,
-    /// Only rows whose cells differ.
+    /// Whether to return only the rows in which the entries differ.
     pub only_diff: bool,
     /// Language for titles, `de` or `en`.
     pub lang: Option<String>,
@@ -247,7 +252,7 @@ pub struct CompareRequest {
 #[serde(default, deny_unknown_fields)]
 #[schemars(extend("required" = ["ref"]))]
 pub struct PaperRequest {
-    /// `[county/]slug` of 1 to 4 solutions.
+    /// References (`[county/]slug`) to 1 to 4 solutions.
     #[serde(rename = "ref")]
     #[schemars(length(min = 1, max = 4), transform = entry_ref)]
     pub references: Vec<String>,
@@ -283,7 +288,8 @@ pub struct ReadRequest {
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct EventsRequest {
-    /// Returns changes after this change number. If absent, only future changes are returned.
+    /// Number of the last change that the caller has seen. Only later changes are returned. If
+    /// absent, only future changes are returned.
     pub after: Option<u64>,
     /// Long-poll timeout in seconds, up to 60.
     pub wait: u64,
@@ -329,7 +335,7 @@ pub struct InvitationRequest {}
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct AdoptionsRequest {
-    /// Only adoptions for which the publisher has a newer version.
+    /// Whether to list only adopted entries that have a newer version.
     pub newer: bool,
     /// Only adoptions at this stage.
     #[schemars(transform = one_of(vocabulary::STAGE.values()))]
@@ -344,7 +350,7 @@ pub struct AdoptersRequest {
     pub reference: String,
     /// Whether ended adoptions are included.
     pub all: bool,
-    /// Language for lessons and offices, `de` (the default) or `en`.
+    /// Language for the adopters' reports and contact details, `de` (the default) or `en`.
     pub lang: Option<String>,
 }
 
@@ -354,42 +360,43 @@ pub struct PubliccodeRequest {
     /// The entry, `[county/]slug`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// Generates the file from the entry even if the imported original is still current.
+    /// Whether to always generate the publiccode.yml from the entry, instead of returning the
+    /// imported file.
     pub native: bool,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct PublisherRequest {
-    /// Slug, AGS, name or id; `self` for the local publisher.
+    /// The publisher's slug, municipality code (AGS), name or id. `self` means the local publisher.
     pub county: String,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct HeadRequest {
-    /// Slug, AGS, name or id; `self` for the local publisher.
+    /// The publisher's slug, municipality code (AGS), name or id. `self` means the local publisher.
     pub county: String,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct LeavesRequest {
-    /// Slug, AGS, name or id; `self` for the local publisher.
+    /// The publisher's slug, municipality code (AGS), name or id. `self` means the local publisher.
     pub county: String,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct InceptionRequest {
-    /// Slug, AGS, name or id; `self` for the local publisher.
+    /// The publisher's slug, municipality code (AGS), name or id. `self` means the local publisher.
     pub county: String,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ConflictRequest {
-    /// Slug, AGS, name or id; `self` for the local publisher.
+    /// The publisher's slug, municipality code (AGS), name or id. `self` means the local publisher.
     pub county: String,
 }
 
@@ -435,18 +442,18 @@ pub struct FileRequest {
 pub struct ExportRequest {
     /// Publishers to export. If empty, all searchable catalogs are exported.
     pub publisher: Vec<String>,
-    /// Exports an earlier state of the catalog, for use with `recover`. The state is the one just
-    /// before the first erasure on or after this day. Requires exactly one `publisher`.
+    /// If set, exports the catalog as it was just before the first erasure of entries on or after
+    /// this day. The `recover` command can read the export. Requires exactly one `publisher`.
     pub before_erasure: Option<String>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct CatalogueRequest {
-    /// `ttl`, `jsonld` or `rdfxml`; Turtle if absent.
+    /// RDF format: `ttl` (the default), `jsonld` or `rdfxml`.
     #[schemars(transform = one_of(["ttl", "jsonld", "rdfxml"]))]
     pub format: Option<String>,
-    /// `de3`, `cpsv`, `adms` or `full`; `de3` if absent.
+    /// Export profile: `de3` (the default), `cpsv`, `adms` or `full`.
     #[schemars(transform = one_of(["de3", "cpsv", "adms", "full"]))]
     pub profile: Option<String>,
     /// Publishers to export. If empty, all searchable catalogs are exported.
@@ -459,26 +466,28 @@ pub struct CatalogueRequest {
     pub programme: Option<String>,
     /// Only the entry with this slug.
     pub slug: Option<String>,
-    /// Pagination cursor for a single publisher: returns the page after this slug, or the first
-    /// page for an empty string.
+    /// Pagination cursor. The returned page starts after this slug, and an empty string selects the
+    /// first page. Pagination applies to the export of a single publisher.
     pub after: Option<String>,
 }
 
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ImportRequest {
-    /// Checks the bundle without importing it.
+    /// Whether to only check the bundle, without importing it.
     pub check: bool,
 }
 
-/// The local head that a request expects. Written as `SEQ` or `EPOCH.SEQ` in text, and as a number
-/// or an object in JSON.
+/// The version that a request expects the local catalog to have.
+///
+/// In text, it is written as `SEQ` or `EPOCH.SEQ`. In JSON, it is a number or an object.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(untagged)]
 pub enum ExpectedHead {
-    /// A sequence number in any epoch. Sequence numbers restart after a recovery.
+    /// A sequence number, regardless of the signing key. Sequence numbers restart when the key is
+    /// replaced.
     Seq(u64),
-    /// A sequence number in a specific epoch.
+    /// A sequence number within one signing key period (epoch).
     Position { epoch: u64, seq: u64 },
 }
 
@@ -508,22 +517,24 @@ impl std::fmt::Display for ExpectedHead {
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct PublishRequest {
-    /// All drafts. The command line reads them, so the node needs no read access.
+    /// The contents of all draft files. The client reads the files, so the node does not need
+    /// access to them.
     pub drafts: Vec<DraftText>,
     /// Slugs to publish. If empty, all changed drafts are published.
     pub slugs: Vec<String>,
-    /// A predecessor county or an earlier identity whose entries are republished. If set, `drafts`
-    /// is not used, and `slugs` selects among those entries.
+    /// A predecessor county, or a former identity of this county, whose entries are to be
+    /// republished. If this is set, `drafts` is ignored and `slugs` selects the entries to
+    /// republish.
     pub from: Option<String>,
-    /// If set, the request fails unless the local head is at this position.
+    /// The expected version of the local catalog. The request fails if the actual version differs.
     pub expect: Option<ExpectedHead>,
-    /// Number of peers that must have the new head before the request returns.
+    /// Number of peers that must have the new catalog version before the request returns.
     ///
-    /// With 0, the request still waits briefly for one peer if any is connected. If absent,
-    /// `held_by` in the response is empty.
+    /// If the value is 0 and a peer is connected, the request still waits briefly for one peer. If
+    /// the value is absent, `held_by` in the response is empty.
     pub wait: Option<u64>,
-    /// Digest of the changes that the operator confirmed. If the actual changes differ, nothing is
-    /// signed.
+    /// Digest of the changes that were shown to the operator for confirmation. If the actual
+    /// changes differ, nothing is signed.
     pub shown: Option<String>,
     pub dry_run: bool,
 }
@@ -532,24 +543,26 @@ pub struct PublishRequest {
 #[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct DraftText {
-    /// Path, relative to the home directory if the file is inside it. An asset's files are in a
-    /// sibling directory named after the slug.
+    /// Path of the draft file. It is relative to the home directory if the file is inside that
+    /// directory. An asset's files are next to the draft, in a directory named after the slug.
     pub path: String,
     /// The file name without `.toml`.
     pub slug: String,
     /// Content of the file, in TOML.
     pub text: String,
-    /// Whether the draft is unmodified since it was last published. To let such a draft overwrite a
-    /// later `adopt` or `withdraw`, list it in `slugs`.
+    /// Whether the draft is unmodified since it was last published.
+    ///
+    /// An unmodified draft does not overwrite later changes by `adopt` or `withdraw`, unless the
+    /// request lists the draft in `slugs`.
     #[serde(default)]
     pub published: bool,
     /// Digest of the entry that was last published from this draft, if known.
     ///
-    /// This protects changes made to the entry by other means. To overwrite such changes, list the
+    /// If the entry has changed since then, the draft overwrites it only if the request lists the
     /// draft in `slugs`.
     ///
-    /// An empty string marks a draft that was never published. Such a draft cannot replace an
-    /// entry.
+    /// An empty string means that the draft was never published. In that case, the draft cannot
+    /// replace an existing entry.
     #[serde(default)]
     pub entry: Option<String>,
 }
@@ -560,28 +573,32 @@ pub struct DraftText {
 pub struct WithdrawRequest {
     /// Slug of a local entry, optionally prefixed with the county.
     pub slug: String,
-    /// Alternative to `slug`: withdraws all entries mirrored from this source.
+    /// A software directory, given instead of `slug`. All entries that were copied from this
+    /// directory are withdrawn.
     pub source: Option<String>,
     /// Reason code.
     #[schemars(transform = one_of(vocabulary::WITHDRAW_REASON.values()))]
     pub reason: String,
     /// See [`PublishRequest::shown`].
     pub shown: Option<String>,
-    /// If set, the request fails unless the local head is at this position.
+    /// The expected version of the local catalog. The request fails if the actual version differs.
     pub expect: Option<ExpectedHead>,
     pub dry_run: bool,
 }
 
-/// Exactly one of `reason` and `all_clear` is required.
+/// Request to recall versions of an entry, or to lift a recall. Exactly one of `reason` and
+/// `all_clear` must be set.
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 #[schemars(extend("required" = ["slug"]))]
 pub struct RecallRequest {
-    /// Slug of a local entry, optionally prefixed with the county. The entry may be withdrawn.
+    /// Slug of a local entry, optionally prefixed with the county. Withdrawn entries are accepted
+    /// too.
     pub slug: String,
     /// What is wrong, and what users should do.
     pub reason: Option<String>,
-    /// The affected versions; empty for all. With `all_clear`, selects the recalls that name them.
+    /// The versions to recall. An empty list means all versions. If `all_clear` is set, the recalls
+    /// of these versions are lifted instead.
     pub versions: Vec<String>,
     /// Why the recall is lifted.
     pub all_clear: Option<String>,
@@ -610,25 +627,26 @@ impl WithdrawRequest {
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct AcknowledgeRequest {
-    /// Number of heads signed by another machine, as shown to the operator. The request has no
-    /// effect if the actual number differs.
+    /// Number of catalog heads from another machine that the operator has reviewed. If the node
+    /// knows a different number of such heads, the request has no effect.
     pub count: Option<u64>,
-    /// Whether the heads are only listed.
+    /// Whether to only list the catalog heads that another machine signed, without clearing the
+    /// alarm.
     pub dry_run: bool,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct AdoptRequest {
-    /// The entry, `county/slug[@version or @seq]`, or the URL of a product. Can be omitted if
-    /// `title` and `vendor` name the product.
+    /// The entry to adopt (`county/slug[@version or @seq]`), or the URL of a product. It can be
+    /// omitted if `title` and `vendor` identify the product.
     #[serde(rename = "ref")]
     pub reference: String,
     /// Name of the product.
     pub title: Option<String>,
     /// Maker of the product.
     pub vendor: Option<String>,
-    /// One sentence about the purpose.
+    /// One sentence that describes what the product is for.
     pub summary: Option<String>,
     #[schemars(transform = one_of(vocabulary::TOPIC.values()))]
     pub topics: Vec<String>,
@@ -639,15 +657,18 @@ pub struct AdoptRequest {
     /// Last day of the contract, as an unparsed date.
     #[schemars(transform = like("2028-12-31"))]
     pub contract_until: Option<String>,
-    /// Slugs of own assets that contain papers such as the tender. They replace the earlier list.
+    /// Slugs of this county's assets that contain related documents, such as the tender. The list
+    /// replaces the adoption's previous list.
     pub documents: Vec<String>,
-    /// A new adoption defaults to `interest`, or to `operation` for a product that is named by URL
-    /// or title. An existing one keeps its stage.
+    /// Stage of the adoption.
+    ///
+    /// If absent, an existing adoption keeps its stage. A new adoption starts at `interest` for an
+    /// entry, and at `operation` for a product that has no entry.
     #[schemars(transform = one_of(vocabulary::STAGE.values()))]
     pub stage: Option<String>,
     #[schemars(transform = one_of(vocabulary::OPERATING_MODEL.values()))]
     pub operating_model: Option<String>,
-    /// Reason for the stage `ended`.
+    /// Reason why the adoption ended. Only used with the stage `ended`.
     #[schemars(transform = one_of(vocabulary::ENDED_REASON.values()))]
     pub ended_reason: Option<String>,
     /// A public note.
@@ -661,17 +682,17 @@ pub struct AdoptRequest {
     /// Rollout effort in person-days.
     #[schemars(range(max = 5000))]
     pub effort_days: Option<u64>,
-    /// Records the publisher's current version as the one in use.
+    /// Whether to record that this county now uses the entry's current version.
     pub update: bool,
-    /// Whether the adoption states the version in use. By default a new one does not, and an
-    /// existing one stays as it is.
+    /// Whether to publish which version this county uses. If absent, an existing adoption keeps its
+    /// setting, and a new adoption does not publish the version.
     pub publish_version: Option<bool>,
-    /// Allows adopting or continuing to use a recalled entry.
+    /// Whether to allow the adoption even if the entry was recalled.
     pub despite_recall: bool,
-    /// Do not fetch the files.
+    /// Whether to skip fetching the entry's files.
     pub no_files: bool,
-    /// Digest of the adoption that the operator confirmed. If the actual adoption differs, nothing
-    /// is signed.
+    /// Digest of the adoption that was shown to the operator for confirmation. If the actual
+    /// adoption differs, nothing is signed.
     pub shown: Option<String>,
     /// Language of entry text in the response.
     pub lang: Option<String>,
@@ -686,15 +707,16 @@ pub struct VouchesRequest {}
 #[serde(default, deny_unknown_fields)]
 #[schemars(extend("required" = ["county"]))]
 pub struct VouchRequest {
-    /// Slug, AGS, name or id of the publisher to vouch for.
+    /// Slug, municipality code (AGS), name or id of the publisher to vouch for.
     pub county: String,
-    /// The publisher's signed inception, in hex. The node stores it first, even in a dry run.
+    /// The publisher's signed identity document, in hex. The node stores the document even in a dry
+    /// run.
     pub identity: Option<String>,
-    /// How the check digits were compared: any of `phone`, `letter` and `meeting`. Defaults to
-    /// `phone`.
+    /// How the operator verified the publisher's check digits: any of `phone`, `letter` and
+    /// `meeting`. Defaults to `phone`.
     #[schemars(transform = one_of(vocabulary::VOUCH_METHOD.values()))]
     pub method: Vec<String>,
-    /// If set, the request fails unless the local head is at this position.
+    /// The expected version of the local catalog. The request fails if the actual version differs.
     pub expect: Option<ExpectedHead>,
     pub dry_run: bool,
 }
@@ -702,14 +724,15 @@ pub struct VouchRequest {
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct PendingRequest {
-    /// Whether to include postponed, ignored and long-unanswered requests.
+    /// Whether to include membership requests that were postponed, ignored or left unanswered for a
+    /// long time.
     pub all: bool,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct TrustRequest {
-    /// Slug, AGS, name or id; `self` for the local publisher.
+    /// The publisher's slug, municipality code (AGS), name or id. `self` means the local publisher.
     pub county: String,
 }
 
@@ -717,9 +740,10 @@ pub struct TrustRequest {
 #[serde(default, deny_unknown_fields)]
 #[schemars(extend("required" = ["county", "rule"]))]
 pub struct SetTrustRequest {
-    /// Slug, AGS, name or id.
+    /// The publisher's slug, municipality code (AGS), name or id.
     pub county: String,
-    /// `allow`, `block`, `confirm`, `ignore`, `later` or `forget`.
+    /// The decision about the publisher: `allow`, `block`, `confirm`, `ignore`, `later` or
+    /// `forget`.
     #[schemars(with = "String", transform = one_of(["allow", "block", "confirm", "ignore", "later", "forget"]))]
     pub rule: Option<String>,
     pub dry_run: bool,
@@ -737,7 +761,7 @@ pub struct FetchRequest {
     pub entry: Option<String>,
     /// Path of a single file to fetch. If absent, all files are fetched.
     pub path: Option<String>,
-    /// A dry run still fetches the list of files.
+    /// Whether to fetch only the list of files, without their contents.
     pub dry_run: bool,
 }
 
@@ -773,26 +797,26 @@ pub struct VersionRequest {}
 #[serde(default, deny_unknown_fields)]
 pub struct OpenApiRequest {}
 
-/// `draft new`.
+/// Arguments of the `draft new` command.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct DraftNewRequest {
     /// Kind of the entry, such as `asset`.
     pub kind: String,
     /// Slug of the new draft.
     pub slug: String,
-    /// The title or, for a support request, the help wanted.
+    /// Title of the new entry. For a support request, the title describes the help that is needed.
     pub title: Option<String>,
     /// Topics, by value or label.
     pub topics: Vec<String>,
-    /// For a support request, `county/slug` of the request that it joins.
+    /// Reference (`county/slug`) to another county's support request that this new request joins.
     pub joins: Option<String>,
     pub dry_run: bool,
 }
 
-/// `draft lint`.
+/// Arguments of the `draft lint` command.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct LintRequest {
-    /// Files or folders; all drafts of the home if empty.
+    /// Files or folders to check. If empty, all drafts in the home directory are checked.
     pub paths: Vec<PathBuf>,
 }
 
@@ -800,7 +824,7 @@ pub struct LintRequest {
 #[serde(default, deny_unknown_fields)]
 pub struct MirrorsRequest {}
 
-/// A product as a county's inventory names it.
+/// Request to look up a product from a county's software inventory in the catalogs.
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct KnownRequest {
@@ -810,7 +834,7 @@ pub struct KnownRequest {
     pub vendor: Option<String>,
 }
 
-/// `draft import`.
+/// Arguments of the `draft import` command.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct DraftImportRequest {
     /// The file's name as typed, `-` for standard input.

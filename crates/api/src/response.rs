@@ -78,7 +78,7 @@ pub enum Source {
 /// A warning attached to a response.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Warning {
-    /// Identifies the Fluent message `warning-<slug>`.
+    /// Identifier of the warning. The localised message has the Fluent key `warning-<slug>`.
     pub slug: String,
     /// The English message.
     pub message: String,
@@ -90,7 +90,8 @@ pub struct Warning {
     pub problem: Option<Problem>,
 }
 
-/// The response envelope.
+/// Wrapper around the data of a JSON response. It adds a schema name, a timestamp, the data source
+/// and warnings.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 #[schemars(rename = "{T}Document", bound = "T: Document + JsonSchema")]
 pub struct ApiResponse<T> {
@@ -179,7 +180,7 @@ impl<T: Document> ApiResponse<T> {
 }
 
 impl<T> ApiResponse<T> {
-    /// Returns name and version of the schema.
+    /// Returns the name and version of the schema.
     #[must_use]
     pub fn schema(&self) -> &str {
         &self.schema

@@ -6,9 +6,9 @@
 use schemars::Schema;
 use serde_json::Value;
 
-/// `slug[@version][#part]`.
+/// Regular expression for `slug[@version][#part]`.
 pub(crate) const SLUG_PATTERN: &str = "^[a-z0-9]+(-[a-z0-9]+)*([@#].+)?$";
-/// `[county/]slug[@version][#part]`.
+/// Regular expression for `[county/]slug[@version][#part]`.
 const REFERENCE_PATTERN: &str = "^([^/@#]+/)?[a-z0-9]+(-[a-z0-9]+)*([@#].+)?$";
 
 /// Restricts a field to `values`.
@@ -23,7 +23,7 @@ pub(crate) fn one_of(values: impl IntoIterator<Item = &'static str>) -> impl FnM
     }
 }
 
-/// Gives an example for a field with an open set of values.
+/// Returns a schema transform that adds `example` as an example value.
 pub(crate) fn like(example: &'static str) -> impl FnMut(&mut Schema) {
     move |schema| set(schema, "examples", vec![example].into())
 }
@@ -34,7 +34,8 @@ pub(crate) fn entry_ref(schema: &mut Schema) {
     like("uelzen/kuubu")(schema);
 }
 
-/// Sets a keyword on the items of a list, or else on the schema itself.
+/// Sets a JSON Schema `keyword` to `value`. If the schema describes a list, the keyword is set on
+/// the list's items.
 fn set(schema: &mut Schema, keyword: &str, value: Value) {
     match schema.get_mut("items").and_then(Value::as_object_mut) {
         Some(items) => items.insert(keyword.to_owned(), value),

@@ -34,10 +34,8 @@ pub fn is_blank(text: &str) -> bool {
     !text.contains(|character: char| is_safe(character) && !character.is_whitespace())
 }
 
-/// Writes a `\uXXXX` escape for each character that [`block`] would remove. The JSON value stays
-/// the same.
-///
-/// JSON is pure ASCII outside of strings, so only string contents are affected.
+/// Replaces each character in `json` that [`block`] would remove with a `\uXXXX` escape. The result
+/// parses to the same JSON value.
 #[must_use]
 pub fn escape_json(json: &str) -> String {
     let mut escaped = String::with_capacity(json.len());
@@ -79,7 +77,7 @@ fn sanitise(text: &str, line_break: char) -> String {
     sanitised
 }
 
-/// Variation selectors are invisible combining marks.
+/// Whether `character` is a variation selector, which is an invisible combining mark.
 fn is_variation_selector(character: char) -> bool {
     matches!(character, '\u{180b}'..='\u{180f}' | '\u{fe00}'..='\u{fe0e}' | '\u{e0100}'..='\u{e01ef}')
 }
@@ -93,7 +91,7 @@ fn is_safe(character: char) -> bool {
 }
 
 /// Whether `character` has a glyph. Control, format, separator, private-use and unassigned
-/// characters have none, and `escape_debug` escapes exactly those.
+/// characters have no glyph.
 fn is_printable(character: char) -> bool {
     character.escape_debug().len() == 1
 }

@@ -10,7 +10,7 @@ use crate::failure::{ErrorCode, Failure};
 const QUERY_BYTES_MAX: usize = 8 * 1024;
 /// Path alias for the node's own county.
 const SELF: &str = "self";
-/// Everything but the unreserved characters of RFC 3986 and `@`.
+/// The characters to percent-encode: all except `@` and the unreserved characters of RFC 3986.
 const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'-')
     .remove(b'.')
@@ -33,7 +33,7 @@ pub(crate) fn fields(request: &impl Serialize) -> Fields {
     }
 }
 
-/// Returns the fields of an empty request.
+/// Returns the default value of each field of the request type `R`.
 pub(crate) fn defaults<R: Serialize + DeserializeOwned>() -> Fields {
     serde_html_form::from_str::<R>("").map_or_else(|_| Fields::new(), |request| fields(&request))
 }
@@ -79,8 +79,9 @@ pub(crate) fn path_fields(parameters: &[(String, String)]) -> Vec<(String, Strin
     }
 }
 
-/// Appends the fields that differ from `defaults` as a query string. Omitting defaults keeps
-/// requests compatible with older nodes, which reject unknown fields.
+/// Appends the `fields` that differ from `defaults` to `uri` as a query string.
+///
+/// Default values are omitted because older nodes reject fields that they do not know.
 pub(crate) fn with_query(mut uri: String, fields: Fields, defaults: &Fields) -> String {
     let mut separator = '?';
     for (name, value) in fields {

@@ -11,11 +11,12 @@ use kreisnetz_home::{Home, HomeLock, store};
 use kreisnetz_query::foreign_heads;
 
 impl<N: Announce> Authoring<N> {
-    /// Acknowledges the foreign heads and returns them.
+    /// Clears the alarm about catalog heads that another machine signed with our key. Returns those
+    /// heads.
     ///
     /// # Errors
     ///
-    /// `expectation_failed` if another foreign head has arrived since the user saw the list.
+    /// `expectation_failed` if another head of that kind has arrived since the user saw the list.
     pub async fn acknowledge(
         &self,
         request: AcknowledgeRequest,
@@ -35,7 +36,7 @@ impl<N: Announce> Authoring<N> {
 ///
 /// # Errors
 ///
-/// Additionally `not_initialised`, `home_in_use` and disk errors.
+/// The errors of that method, and `not_initialised`, `home_in_use` and disk errors.
 pub fn acknowledge_stopped(
     home: &Home,
     request: AcknowledgeRequest,

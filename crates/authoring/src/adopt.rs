@@ -39,12 +39,13 @@ const LANGUAGE: &str = "de";
 #[derive(Clone, Debug, Default)]
 struct PlannedAdoption {
     reference: String,
-    /// Name of the product, if no entry is adopted.
+    /// Name of the adopted product, if the adoption is about a product that has no catalog entry.
     product: Option<String>,
     adoption_ref: String,
     version: Option<String>,
     version_public: bool,
-    /// Arguments for the private record: our slug, the adopted entry and the version.
+    /// The version in use, to be stored locally without publishing it. The tuple contains the slug
+    /// of our adoption, the adopted entry and the version name.
     record: Option<(Slug, EntryRef, Option<String>)>,
     offered: Option<String>,
     digest: String,
@@ -57,23 +58,28 @@ struct PlannedAdoption {
     recalled: bool,
     discontinued: bool,
     files_unconfirmed: bool,
-    /// Whether our adoption referred to another entry of the solution.
+    /// Whether an existing adoption is moved here from another entry that describes the same
+    /// software.
     is_moved: bool,
     warnings: Vec<Warning>,
 }
 
 impl<N: Announce> Authoring<N> {
-    /// Plans or declares an adoption.
+    /// Publishes an adoption, which states that this county uses an entry or a product. A dry run
+    /// only returns the plan.
     ///
-    /// The stage of a new adoption defaults to `interest`, or to `operation` for a product that is
-    /// named by URL or title. For an existing adoption, only the fields set in the request change;
-    /// in the `operation` stage, the confirmation date is also renewed.
+    /// A new adoption starts in the `interest` stage by default. If the request names a product by
+    /// URL or title, the default is `operation`.
+    ///
+    /// For an existing adoption, only the fields set in the request change. An adoption in the
+    /// `operation` stage also gets a new confirmation date.
     ///
     /// # Errors
     ///
-    /// `not_found`, `withdrawn`, `recalled`, `ambiguous`, `not_admitted`, and the errors of
-    /// [`publish`](Self::publish). `usage` if a value or stage is invalid or the entry is our own.
-    /// `missing_input` if a field required by the stage is missing.
+    /// - `usage` if a value or stage is invalid or the entry is our own
+    /// - `missing_input` if a field required by the stage is missing
+    /// - `not_found`, `withdrawn`, `recalled`, `ambiguous`, `not_admitted`, and the errors of
+    ///   [`publish`](Self::publish)
     pub async fn adopt(&self, request: AdoptRequest) -> Result<ApiResponse<AdoptData>, Failure> {
         let options = std::sync::Arc::new(AdoptOptions::from_request(&request)?);
         let (input, shown, dry_run) = (
@@ -179,16 +185,16 @@ impl<N: Announce> Authoring<N> {
     }
 }
 
-/// The adopted entry and our adoption of it.
+/// The entry that a request wants to adopt, and our existing adoption of that entry, if any.
 pub(super) struct Selection {
     /// Reference of the adopted entry, `county/slug`.
     pub(super) name: String,
     pub(super) slug: Slug,
     pub(super) before: Option<Entry>,
     pub(super) adopted: AdoptionTarget,
-    /// Whether `before` refers to another entry of the solution.
+    /// Whether our existing adoption refers to a different entry that describes the same software.
     pub(super) is_moved: bool,
-    /// Whether the reference names a version.
+    /// Whether the user asked for a specific version.
     is_pinned: bool,
 }
 
@@ -349,7 +355,7 @@ fn plan(
     Ok((plan, planned))
 }
 
-/// Returns the options with their documents resolved to our own assets.
+/// Returns a copy of `options` in which each document name is resolved to an asset in our catalog.
 fn resolve_documents(
     sources: &PlanSources,
     options: &AdoptOptions,
@@ -377,8 +383,9 @@ fn resolve_documents(
     Ok(resolved)
 }
 
-/// Returns our current adoption of a mirror or product in the solution of `subject`. Adopting
-/// `subject` moves it there, so that we do not state the same use twice.
+/// Returns the slug of our existing adoption of the same software as `subject`, if that adoption
+/// refers to a mirrored entry or a product. The caller points that adoption at `subject` instead of
+/// creating a duplicate.
 fn movable(view: &View, subject: &Subject) -> Option<Slug> {
     let solutions = &view.derived.solutions;
     let entries = solutions.entries(subject).into_iter();
@@ -389,8 +396,8 @@ fn movable(view: &View, subject: &Subject) -> Option<Slug> {
         .next()
 }
 
-/// Whether the change starts or restarts an adoption, or advances its stage. Confirming and ending
-/// do not count.
+/// Whether the change from `before` to `after` starts an adoption, restarts it or advances it to a
+/// later stage. Returns `false` if the change only confirms or ends the adoption.
 pub(super) fn starts_or_advances(before: Option<&Entry>, after: &Entry) -> bool {
     let stage_index = |entry: &Entry| {
         STAGE
@@ -437,7 +444,8 @@ fn resolve_provider<'v>(
     }
 }
 
-/// Returns the entry and the version that an existing adoption stands for.
+/// Returns the entry that the existing adoption `before` refers to, and the name of the version in
+/// use.
 fn existing_version(
     sources: &PlanSources,
     view: &View,
@@ -464,8 +472,8 @@ fn states_version(entry: &Entry) -> bool {
     })
 }
 
-/// Selects the entry version to adopt. An existing adoption keeps its version unless the request
-/// pins a version or asks for an update.
+/// Selects which version of an entry to adopt. An existing adoption keeps its version unless the
+/// request names a version or asks for an update.
 fn select_version(
     sources: &PlanSources,
     view: &View,
@@ -599,17 +607,17 @@ fn only_confirms(before: &Entry, after: &Entry) -> bool {
     undated(before) == undated(after)
 }
 
-/// Resolves `pin` to a version name.
+/// Returns the name of the version that `pin` selects.
 ///
-/// Returns `offered` if the pin selects the current version. Otherwise returns the pin's text as
-/// the name of another version.
+/// That is `offered` if `pin` selects the entry's current version. Otherwise the text of `pin` is
+/// taken as the name of another version.
 ///
 /// # Errors
 ///
-/// Returns the pin's text if it cannot name another version:
+/// Fails with the text of `pin` if that text cannot be a version name. This happens in two cases:
 ///
-/// - The entry has no version name.
-/// - The pin is a number, but `offered` is not.
+/// - The entry does not name its versions.
+/// - `pin` is a number, but `offered` is not.
 fn resolve_pin<'a>(
     pin: &'a Pin,
     offered: Option<&'a str>,
@@ -624,7 +632,8 @@ fn resolve_pin<'a>(
     }
 }
 
-/// Loads the referenced entry, or returns `None` if it is not pinned or not stored locally.
+/// Loads the entry version that `about` refers to. Returns `None` if `about` names no specific
+/// version or that version is not stored locally.
 fn load_entry(sources: &PlanSources, about: &EntryRef) -> Result<Option<Entry>, Failure> {
     let Some((_, digest)) = about.pin() else {
         return Ok(None);
@@ -638,7 +647,8 @@ fn load_entry(sources: &PlanSources, about: &EntryRef) -> Result<Option<Entry>, 
         .map_err(|_| Failure::new(ErrorCode::StoreDamaged).with("ref", about.slug()))
 }
 
-/// Returns `nachnutzung-<slug>`, or a variant with the provider's name if that slug is taken.
+/// Returns an unused slug for a new adoption. The slug is `nachnutzung-<subject>`. If that is
+/// taken, the name of the adopted entry's publisher is inserted.
 fn free_slug(
     sources: &PlanSources,
     view: &View,
@@ -663,8 +673,8 @@ fn truncate_slug(name: &str) -> &str {
     name[..name.len().min(SLUG_BYTES_MAX)].trim_end_matches('-')
 }
 
-/// Validates the entry with the same rules that readers apply. If the stage requires a missing
-/// field, the error names the flag that sets it.
+/// Validates an adoption entry with the same rules that other nodes apply. If a required field is
+/// missing, the error names the command-line flag that sets it.
 pub(super) fn validate(entry: &Entry, own: &KnownPublisher, name: &str) -> Result<(), Failure> {
     let writer = own.writer();
     let Conformance::Nonconforming(violations) =

@@ -25,18 +25,18 @@ const EFFORT_DAYS_MAX: u64 = 5000;
 
 /// The entry to adopt.
 pub(super) struct AdoptionTarget {
-    /// Pinned if the adopted entry is known.
+    /// Reference to the adopted entry. It names a specific version if that version is known.
     pub(super) about: EntryRef,
-    /// Whether the adoption states the version.
+    /// Whether the published adoption reveals which version is in use.
     pub(super) is_public: bool,
-    /// Whether the pinned entry describes the version in use.
+    /// Whether `about` refers to exactly the version that is in use.
     pub(super) is_exact: bool,
     /// Adopted version, if known.
     pub(super) version: Option<String>,
     /// Version that the publisher currently offers.
     pub(super) offered: Option<String>,
     pub(super) files: Option<ManifestSummary>,
-    /// Only set for assets.
+    /// Licence of the adopted entry. Only assets have a licence.
     pub(super) licence: Option<String>,
     /// Requirements that an adopter must meet.
     pub(super) needs: Option<String>,
@@ -46,8 +46,8 @@ pub(super) struct AdoptionTarget {
 }
 
 impl AdoptionTarget {
-    /// Returns the reference as it is signed. It is pinned only if the version is public and is
-    /// that of the pinned entry.
+    /// Returns the reference to put into the published adoption. The reference names a specific
+    /// version only if that version is in use and may be made public.
     pub(super) fn signed_reference(&self) -> EntryRef {
         let pin = self.about.pin().filter(|_| self.is_public && self.is_exact);
         self.about.clone().with_pin(pin)
@@ -61,13 +61,14 @@ pub(super) struct AdoptOptions {
     operating_model: Option<String>,
     ended_reason: Option<String>,
     note: Option<String>,
-    /// An empty text removes the field, also for `provider` and `contract_until`.
+    /// The new summary. An empty string removes the summary. The same applies to `provider` and
+    /// `contract_until`.
     summary: Option<String>,
     topics: Vec<&'static str>,
     provider: Option<String>,
     procurement: Option<String>,
     contract_until: Option<String>,
-    /// Names of own assets, as the user wrote them.
+    /// Names of the assets in our catalog to attach as documents, as the user typed them.
     pub(super) documents: Vec<String>,
     /// The assets that `documents` resolve to.
     pub(super) document_refs: Vec<EntryRef>,
@@ -159,8 +160,9 @@ pub(super) fn reject_personal_data(flag: &str, note: &str) -> Result<(), Failure
     }
 }
 
-/// Rejects personal mailboxes in the texts of a request, and versions unless the request publishes
-/// the version. A version in the title is cut off later.
+/// Fails if a text in `request` contains a personal e-mail address or a version number. Version
+/// numbers are allowed if the request asks to publish the version. They are also allowed in the
+/// title, because the caller removes them there.
 fn reject_private_data(request: &AdoptRequest) -> Result<(), Failure> {
     let title = request.title.as_deref().unwrap_or_default();
     if let Some(found) = privacy::personal_data(title) {
@@ -237,7 +239,7 @@ fn invalid_value(flag: &str, value: &str, allowed: &str) -> Failure {
         .with("allowed", allowed)
 }
 
-/// Builds the tree of the new or updated adoption. The caller validates it.
+/// Builds a new or updated adoption entry as a tree of values. The caller must validate the result.
 pub(super) fn build_entry(
     slug: &Slug,
     adopted: &AdoptionTarget,
@@ -255,7 +257,8 @@ pub(super) fn build_entry(
     apply_options(slug, body, before, options, today)
 }
 
-/// Completes an adoption whose `body` already names the entry or product.
+/// Builds an adoption entry by applying `options` to `body`. `body` must already name the adopted
+/// entry or product.
 pub(super) fn apply_options(
     slug: &Slug,
     mut body: TreeMap,
@@ -338,7 +341,9 @@ fn new_root(slug: &Slug, today: Date) -> TreeMap {
     .collect()
 }
 
-/// Sets the stage and its date. Moving back clears the dates of later stages; restarting an ended
+/// Sets the stage of an adoption and the date on which it was reached.
+///
+/// Going back to an earlier stage clears the dates of the later stages. Restarting an ended
 /// adoption clears all dates.
 fn set_stage(
     body: &mut TreeMap,
@@ -395,8 +400,8 @@ fn set_stage(
     Ok(())
 }
 
-/// Returns the stage to which `after` must be reset to undo the change. Returns `None` if resetting
-/// the stage would not restore `before` exactly.
+/// Returns the stage of `before` if setting that stage again would fully undo the change from
+/// `before` to `after`. Otherwise returns `None`.
 pub(super) fn previous_stage<'a>(before: &'a Entry, after: &Entry, today: Date) -> Option<&'a str> {
     let stage = before.state()?;
     let mut body = after.body()?.clone();
@@ -419,12 +424,13 @@ fn set_end(body: &mut TreeMap, stage: &str, options: &AdoptOptions) -> Result<()
     Ok(())
 }
 
-/// Sets the current year's cost for `basis`, keeping other years. If the list is full, drops the
-/// oldest cost with the same basis.
+/// Sets this year's cost of the type `basis`, such as `one-off` or `per-year`. Costs of other years
+/// are kept. If the list of costs is full, the oldest cost of the same type is dropped.
 ///
 /// # Errors
 ///
-/// `usage` if a draft has itemised this year's costs, since a single amount cannot replace them.
+/// `usage` if this year's costs were itemised in a draft, since a single amount cannot replace
+/// them.
 fn set_cost(
     body: &mut TreeMap,
     basis: &str,

@@ -10,8 +10,8 @@ pub trait Announce: Clone + Send + Sync + 'static {
     /// Announces a head that has been persisted. Does not block.
     fn announce(&self, signed: &PublishedHead);
 
-    /// Sends a greeting to every peer, so that delivery of the last announcement does not rely on
-    /// gossip alone.
+    /// Contacts every peer directly, so that the peers learn about our latest catalog head even if
+    /// gossip does not reach them.
     fn greet_peers(&self);
 
     /// Returns the number of other nodes known to have our latest head. Sends no requests.

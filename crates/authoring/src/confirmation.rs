@@ -34,8 +34,8 @@ pub(super) fn digest(own: PublisherId, leaves: &[Leaf], changes: &[Change]) -> S
     Digest::of(lines.collect::<String>().as_bytes()).to_string()
 }
 
-/// Mixes the text of the `node` draft into `digest`. The plan's digest does not otherwise cover the
-/// `node` entry.
+/// Returns a new digest that covers both the plan's `digest` and the `text` of the `node` draft. A
+/// plan's digest alone does not cover the `node` entry.
 pub(super) fn with_node_draft(digest: &str, text: &str) -> String {
     Digest::of(format!("{digest}{text}").as_bytes()).to_string()
 }

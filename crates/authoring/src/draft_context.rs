@@ -29,7 +29,8 @@ pub(crate) struct DraftContext {
     predecessors: BTreeSet<Ags>,
     /// Sequence number of the head that this run will sign.
     next_seq: u64,
-    /// The publishing node, if its entry is maintained automatically.
+    /// Current peer ID and addresses of this node. `None` if the `node` entry is not updated
+    /// automatically.
     node: Option<LocalNode>,
     /// Entries resolved so far in this run.
     resolved: RefCell<BTreeMap<Slug, Entry>>,
@@ -60,12 +61,13 @@ impl DraftContext {
         }
     }
 
-    /// Fills in the `node` entry from the current state of the publishing node.
+    /// Sets the peer ID and addresses that are written into the `node` entry.
     pub(crate) fn with_node(self, node: Option<LocalNode>) -> Self {
         Self { node, ..self }
     }
 
-    /// Lists the files of `proposal`, if any, instead of those in the drafts folder.
+    /// Makes the context take asset files from `proposal` instead of the drafts folder. `None`
+    /// selects the drafts folder.
     pub(crate) fn with_proposal(mut self, proposal: Option<ProposalFiles>) -> Self {
         self.files.proposal = proposal;
         self
@@ -115,8 +117,8 @@ impl DraftContext {
         }
     }
 
-    /// Resolves `pin` to an older version that one of our published entries already references.
-    /// This keeps the draft of an adoption or evaluation valid after the referenced entry has been
+    /// Looks for the version `pin` among the entry versions that our published entries already
+    /// refer to. This keeps our drafts valid when they refer to an entry that has since been
     /// updated.
     fn find_referenced_version(
         &self,
@@ -142,7 +144,8 @@ impl DraftContext {
         self.view.derived.publisher(publisher)?.identity.ags()
     }
 
-    /// Returns a live entry with the `rev` of its leaf.
+    /// Returns the sequence number at which an entry last changed, together with the entry. Fails
+    /// if the entry is unknown or withdrawn.
     fn live_entry(&self, publisher: &PublisherId, slug: &Slug) -> Result<(u64, Entry), RefError> {
         let leaf = self
             .reader

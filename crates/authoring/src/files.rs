@@ -15,7 +15,8 @@ use kreisnetz_interop::publiccode::{self, BYTES_MAX};
 /// Number of bytes at the start of each file that are scanned for secrets.
 const SECRET_SCAN_BYTES: u64 = 64 * 1024;
 
-/// The files that a proposal can name. An upload replaces the published file of the same name.
+/// The asset files that are available to a proposal: its uploads and the files that are already
+/// published. An upload replaces the published file of the same name.
 #[derive(Clone, Debug)]
 pub(crate) struct ProposalFiles {
     pub(crate) uploads: PathBuf,
@@ -100,8 +101,8 @@ impl FileLister {
         })
     }
 
-    /// Returns the files and non-empty folders of an entry that are not covered by any path in
-    /// `named`.
+    /// Returns the files and non-empty folders in the folder of `slug` that no path in `named`
+    /// covers.
     pub fn unlisted(&self, slug: &Slug, named: &[&str]) -> Vec<String> {
         let folder = self.folder(slug);
         let named: Vec<&Path> = named.iter().map(Path::new).collect();

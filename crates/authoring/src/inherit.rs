@@ -26,23 +26,24 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_query::naming_failure;
 use kreisnetz_replica::derived::{KnownPublisher, NamingError};
 
-/// Results of planning the copies, other than the plan itself.
+/// Extra results of planning to copy another publisher's entries.
 #[derive(Default)]
 struct Outcome {
     /// Our copies of the old entries, including those from earlier runs.
     entries: Vec<Entry>,
     /// Old entries that were not copied, because the copy would be invalid or no slug is free.
     skipped: Vec<String>,
-    /// Whether our predecessors or successors differ from those of the earlier identity.
+    /// Whether the county's previous identity declared different predecessor or successor counties
+    /// than we do.
     lost_lineage: bool,
 }
 
 impl<N: Announce> Authoring<N> {
-    /// Copies the entries of the publisher `from` into our catalog, or only plans this in a dry
-    /// run.
+    /// Copies the entries of the publisher `from` into our catalog. A dry run only returns the
+    /// plan.
     ///
-    /// Also returns the copied entries, including those from earlier runs. The caller can use them
-    /// to fetch files that are still missing.
+    /// Returns the response and all copied entries, including those that previous calls copied. The
+    /// caller can use the entries to fetch files that are still missing.
     pub async fn inherit(
         &self,
         from: String,
@@ -132,7 +133,8 @@ fn plan(
     Ok((Plan::new(sources, view.clone(), next, change_set)?, outcome))
 }
 
-/// Resolves the publisher to copy from. Our own name resolves to our county's earlier identity.
+/// Returns the publisher called `name`, whose entries are to be copied. If `name` is our own name,
+/// returns the previous identity of our county.
 fn resolve_source<'v>(
     view: &'v View,
     own: &KnownPublisher,
@@ -205,7 +207,8 @@ struct Copier<'a> {
 }
 
 impl Copier<'_> {
-    /// Returns the old entries that still need copying, and records those already copied.
+    /// Returns the entries of the old publisher that we have not copied yet. Remembers the entries
+    /// that we have already copied.
     fn select(&mut self, named: &[String]) -> Result<BTreeMap<Slug, (EntryRef, Entry)>, Failure> {
         let (old, copies) = (self.old.identity.publisher(), self.existing_copies()?);
         let mut selected = BTreeMap::new();
@@ -233,10 +236,10 @@ impl Copier<'_> {
         }
     }
 
-    /// Maps old slugs to the slugs of our existing copies.
+    /// Maps the slugs of the old publisher's entries to the slugs of our existing copies.
     ///
-    /// If we are a new identity of the same county, every slug in our catalog counts as a copy.
-    /// This includes withdrawn entries, so that they are not copied again.
+    /// If the old publisher is a previous identity of our own county, every entry in our catalog
+    /// counts as a copy. Withdrawn entries count too, so that they are not copied again.
     fn existing_copies(&self) -> Result<BTreeMap<Slug, Slug>, Failure> {
         let (own, succession) = (self.view.own(), &self.view.derived.succession);
         let leaves = self.reader.leaves(&own).map_err(read_failure)?;
@@ -347,8 +350,8 @@ impl Copier<'_> {
         Tree::Map(root)
     }
 
-    /// Rewrites references to old entries so that they point to our copies. `about` references to
-    /// an older version are left unchanged.
+    /// Returns a copy of `map` in which references to the old publisher's entries point to our
+    /// copies. An `about` reference to an outdated version is left unchanged.
     fn repin(&self, map: &TreeMap) -> TreeMap {
         let mut copy = TreeMap::default();
         for (key, value) in map.iter() {

@@ -86,12 +86,14 @@ pub(crate) struct PlanSources {
     pub clock: Clock,
     /// Current values for the `node` entry. If `None`, the draft supplies them.
     node: Option<watch::Receiver<LocalNode>>,
-    /// The files of a proposal, which replace those in the drafts folder.
+    /// The files of the proposal that is being planned, if any. They are used instead of the files
+    /// in the drafts folder.
     proposal: Option<files::ProposalFiles>,
 }
 
 impl<N: Announce> Authoring<N> {
-    /// `drafts` is the folder that contains the drafts and their files.
+    /// Creates a writer for the county's catalog. `drafts` is the folder that contains the drafts
+    /// and their files.
     pub fn new(
         drafts: PathBuf,
         store_view: StoreView,
@@ -113,7 +115,7 @@ impl<N: Announce> Authoring<N> {
         }
     }
 
-    /// Copies asset files into `files` when they are published.
+    /// Sets the store into which asset files are copied when they are published.
     #[must_use]
     pub fn with_files(self, files: OwnFiles) -> Self {
         Self {
@@ -122,15 +124,16 @@ impl<N: Announce> Authoring<N> {
         }
     }
 
-    /// Fills in the `node` entry from `node`, overriding its draft. If `None`, the draft is used as
-    /// is.
+    /// Sets the source of the peer ID and addresses in the `node` entry. If `node` is `None`, they
+    /// are taken from the entry's draft.
     #[must_use]
     pub fn with_node(mut self, node: Option<watch::Receiver<LocalNode>>) -> Self {
         self.sources.node = node;
         self
     }
 
-    /// Signs a new head without changing any entries. `based_on` is the rank of the head to renew.
+    /// Signs a new catalog head without changing any entries. `based_on` identifies the head that
+    /// is being renewed.
     ///
     /// # Errors
     ///
@@ -223,7 +226,8 @@ impl View {
         self.derived.head(&self.own()).map(Ranked::rank)
     }
 
-    /// Whether our head's timestamp is at least `age_seconds` in the past or in the future.
+    /// Whether our catalog head should be signed again because its timestamp differs from `now` by
+    /// at least `age_seconds`.
     fn is_renewal_due(&self, now: Timestamp, age_seconds: u64) -> bool {
         self.derived
             .head(&self.own())
@@ -238,8 +242,8 @@ impl View {
         Ok(self.membership.publisher(known))
     }
 
-    /// Fails if our head differs from `expected`. If we have no head yet, only the sequence number
-    /// is compared, and it counts as 0.
+    /// Fails if our current catalog head is not the `expected` one. If we have not published yet,
+    /// our sequence number counts as 0.
     fn check_expected(&self, expected: Option<ExpectedHead>) -> Result<(), Failure> {
         let Some(expected) = expected else {
             return Ok(());

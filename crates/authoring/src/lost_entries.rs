@@ -26,11 +26,12 @@ const NAME_DIGITS: usize = 8;
 /// Enough bytes to read the first line of a draft, which contains the entry's digest.
 const FIRST_LINE_BYTES: u64 = 128;
 
-/// Saves each entry that lost a merge as the draft `conflicts/SLUG.DIGEST8.toml`. The entry's
-/// locally stored files go into a folder of the same name.
+/// Saves the entries that were overwritten when two conflicting versions of our catalog were
+/// merged. Each entry becomes the draft `conflicts/SLUG.DIGEST8.toml`, and its files go into a
+/// folder of the same name.
 ///
-/// The writes are durable and blocking, and never overwrite a file. Returns the leaves that the
-/// store may now drop.
+/// Blocks until the data is on disk, and never overwrites a file. Returns the leaves of the saved
+/// entries, which the store may now drop.
 ///
 /// # Errors
 ///
@@ -183,8 +184,9 @@ impl Converter<'_> {
         }
     }
 
-    /// Formats a reference with its pin. Only `about` can be published again with the pin of a
-    /// superseded version, so other references lose such a pin.
+    /// Formats the reference `to` for the draft field `key`. A reference to an outdated version
+    /// loses its version number, because it could not be published again. Only the `about` field
+    /// may keep an outdated version.
     fn reference(&self, key: &str, to: &EntryRef) -> String {
         let publisher = to.publisher();
         let name = match self.reader.identity(&publisher) {

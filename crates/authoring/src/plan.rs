@@ -27,7 +27,7 @@ pub(super) struct Plan {
     pub(super) next: Position,
     pub(super) changes: Vec<Change>,
     pub(super) descriptions: Vec<kreisnetz_api::Change>,
-    /// See [`confirmation`].
+    /// Digest that identifies this plan when the user confirms it. See [`confirmation`].
     pub(super) digest: String,
     pub(super) problems: Vec<Problem>,
     /// File manifests of the drafts.
@@ -85,7 +85,7 @@ impl Plan {
         Ok(plan)
     }
 
-    /// Plans `change_set` on top of the stored catalog.
+    /// Creates the plan for applying `change_set` to the stored catalog.
     pub(super) fn new(
         sources: &PlanSources,
         view: View,
@@ -147,10 +147,10 @@ pub(super) fn vouches_after(view: &View, changes: &[Change]) -> Vec<Vouch> {
     vouches.into_values().collect()
 }
 
-/// Returns the members that would lose their membership after `changes`.
+/// Returns the publishers that would lose their membership if `changes` were published.
 ///
-/// Adding a vouch can also cause this. Only a limited number of vouches count, in slug order, so a
-/// new vouch can displace an existing one.
+/// Even a new vouch can end a membership. Only a limited number of our vouches count, so a new
+/// vouch can displace an existing one.
 fn lapsing(view: &View, changes: &[Change]) -> Vec<Publisher> {
     let after = vouches_after(view, changes);
     if after == vouches_after(view, &[]) {

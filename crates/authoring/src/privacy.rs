@@ -8,15 +8,17 @@ use kreisnetz_entries::text::slugify;
 
 /// Last labels of host names that are not on the internet.
 const INTERNAL_DOMAINS: &str = "local lan intern internal intra intranet home corp localhost loc";
-/// Pages that only an installation has.
+/// Names of login pages. A URL that contains one points to an installation and not to a product
+/// page.
 const LOGIN_PAGES: &str = "login signin logon";
 /// Query parameters that select a page.
 const PAGE_PARAMETERS: &str = "id p page_id title q type";
-/// Words that make the next number a version.
+/// Words which show that the following number is a version number.
 const VERSION_WORDS: &str = "version versionsstand release ver build patch patchlevel";
-/// Prefixes that make a number a version, as in `v5` and `CU23`.
+/// Prefixes which show that a number is a version number, as in `v5` and `CU23`.
 const VERSION_PREFIXES: &str = "v cu sp";
-/// Words in a sentence that make a following `7.13` a version.
+/// Words after which a number such as `7.13` counts as a version number, as in "still running
+/// 7.13".
 const RUNNING_WORDS: &str = "auf noch ist stand aktuell derzeit installiert on is still running";
 /// Minimum length of a token in an address.
 const TOKEN_MIN: usize = 20;
@@ -34,10 +36,11 @@ pub(crate) fn personal_data(text: &str) -> Option<String> {
 
 /// A number in a text, such as `5` or `7.13.2`.
 struct Number<'a> {
-    /// Includes a word or prefix that marks the number as a version.
+    /// Position of the number in the text, including any preceding word or prefix that marks it as
+    /// a version.
     range: Range<usize>,
     is_marked: bool,
-    /// Number of dotted parts. Dates, amounts and the slogan `4.0` count as one.
+    /// Number of dot-separated parts. It is 1 for dates, amounts and the marketing term `4.0`.
     parts: usize,
     word_before: &'a str,
 }
@@ -83,9 +86,10 @@ fn is_date_or_amount(digits: &str) -> bool {
     }
 }
 
-/// Cuts a product name before a version such as `5.2.1`, `v5` or `Version 5`.
+/// Returns a product name without its version, such as `5.2.1`, `v5` or `Version 5`. Any text after
+/// the version is removed too.
 ///
-/// A whole number stays, as in `Windows 11`. So does `4.0`, which is a slogan.
+/// A plain integer is kept, as in `Windows 11`. The marketing term `4.0` is also kept.
 pub(crate) fn without_version(name: &str) -> &str {
     numbers(name)
         .filter(|number| number.is_marked || number.parts > 1)
@@ -95,10 +99,10 @@ pub(crate) fn without_version(name: &str) -> &str {
         .unwrap_or(name)
 }
 
-/// Returns the first version in a text about `product`.
+/// Returns the first version number in `text`, which is a text about `product`.
 ///
-/// A bare `2.1` may belong to a standard or a department. It only counts after the product's name
-/// or after a word such as "auf".
+/// A number such as `2.1` could also denote a standard or a department. It therefore counts as a
+/// version only after the product's name or after a word such as "running".
 pub(crate) fn stated_version<'a>(text: &'a str, product: &str) -> Option<&'a str> {
     let is_introduced =
         |word: &str| !word.is_empty() && (is_in(RUNNING_WORDS, word) || is_in(product, word));
@@ -114,8 +118,8 @@ fn split_origin(url: &str) -> (&str, &str) {
     url.split_at(rest.map_or(url.len(), |at| host + at))
 }
 
-/// Whether `url` leads to an installation rather than to a product page. That includes every host
-/// whose name contains the slug `own_domain`.
+/// Whether `url` points to an internal installation rather than a public product page. Any host
+/// whose name contains `own_domain` counts as internal.
 pub(crate) fn is_internal(url: &str, own_domain: Option<&str>) -> bool {
     let (origin, rest) = split_origin(url);
     let host = origin.rsplit('/').next().unwrap_or_default();
@@ -133,8 +137,8 @@ pub(crate) fn contains_slug(text: &str, slug: &str) -> bool {
     format!("-{}-", slugify(text)).contains(&format!("-{slug}-"))
 }
 
-/// Cuts `url` before a version, a token or an e-mail address. Keeps only the parameters that select
-/// a page.
+/// Shortens `url` so that it is safe to publish. The path is cut off at the first version number,
+/// token or e-mail address. Query parameters are kept only if they select a page.
 #[must_use]
 pub fn public_url(url: &str) -> String {
     let (origin, rest) = split_origin(url);
@@ -205,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn finds_versions_in_sentences() {
+    fn detects_version_numbers_in_free_text() {
         for (text, expected) in [
             ("läuft noch auf 7.13.2 (Update folgt)", Some("7.13.2")),
             ("läuft noch auf 7.13.", Some("7.13")),
@@ -221,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn shortens_addresses() {
+    fn removes_private_parts_from_urls() {
         for (rest, expected) in [
             ("/?token=SECRET123&user=max@kreis.de", "/"),
             ("/wiki/download/7.13.2?id=5", "/wiki/download/"),

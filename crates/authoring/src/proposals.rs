@@ -34,7 +34,8 @@ use crate::{Announce, Authoring};
 /// Maximum length of a comment in characters.
 const COMMENT_CHARS_MAX: usize = 4_000;
 
-/// Serves one request of one user. Must be used on a blocking thread.
+/// Performs the operations on proposals for a single web request. Must be used on a thread that may
+/// block.
 pub struct ProposalDesk<'a, N> {
     pub proposals: &'a Proposals,
     pub authoring: &'a Authoring<N>,
@@ -230,7 +231,9 @@ impl<N: Announce> ProposalDesk<'_, N> {
         Ok((record, target))
     }
 
-    /// Reads a proposal and merges it with its entry. It stays readable if the entry is gone.
+    /// Reads a proposal and merges the currently published values of its entry into it. Returns the
+    /// proposal and the result of looking up the entry. The proposal is returned even if that
+    /// lookup fails.
     fn read(&self, id: &str) -> Result<(Record, Result<Target, Failure>), Failure> {
         let mut record = self.proposals.read(id)?.ok_or_else(not_found)?;
         let (action, created) = (&record.summary.action, record.created.as_deref());

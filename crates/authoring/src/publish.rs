@@ -50,8 +50,8 @@ impl<N: Announce> Authoring<N> {
         self.report(plan, signed, dry_run, wait).await
     }
 
-    /// Computes a plan and signs it. If the catalog changes in between, starts over, or fails if
-    /// `expect` is set.
+    /// Computes a plan with `make_plan` and signs it. Starts over if the catalog changes between
+    /// planning and signing. If `expect` is set, fails instead of starting over.
     pub(super) async fn plan_and_sign(
         &self,
         expect: Option<ExpectedHead>,

@@ -21,18 +21,19 @@ use super::{Announce, Authoring, PlanSources, View};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{is_version_range, may_cover};
 
-/// Bytes of the recalled entry's slug that fit into the slug of a recall.
+/// Maximum number of bytes of the recalled entry's slug that are reused in the slug of the recall.
 const STEM_BYTES_MAX: usize = 46;
 /// Link types that identify a product.
 const ADDRESS_LINKS: [&str; 2] = ["repository", "homepage"];
 
 impl<N: Announce> Authoring<N> {
-    /// Plans or publishes a recall, or the all-clear for existing ones.
+    /// Publishes a recall for one of our entries, or an all-clear that lifts its existing recalls.
+    /// A dry run only returns the plan.
     ///
     /// # Errors
     ///
-    /// `usage` unless exactly one text is given, `not_found`, and the errors of
-    /// [`publish`](Self::publish).
+    /// - `usage` unless the request has either a reason or an all-clear text, but not both
+    /// - `not_found`, and the errors of [`publish`](Self::publish)
     pub async fn recall(
         &self,
         request: RecallRequest,
@@ -51,7 +52,9 @@ impl<N: Announce> Authoring<N> {
     }
 }
 
-/// Warns if the named versions may not be the intended ones. Only the current version is known.
+/// Returns warnings about likely mistakes in the versions that a recall names. There is a warning
+/// for each version in an unclear notation, and one if the recall does not cover the entry's
+/// current version.
 pub(super) fn version_warnings(
     sources: &PlanSources,
     request: &RecallRequest,
@@ -149,7 +152,8 @@ pub(super) fn plan(
     Plan::new(sources, view.clone(), next, change_set)
 }
 
-/// The title and addresses by which counties may list recalled software as a product.
+/// The title and URLs of recalled software. They identify the software for counties that adopted it
+/// as a product, without referring to our entry.
 struct Product {
     title: String,
     addresses: Vec<String>,
@@ -163,7 +167,8 @@ impl Product {
         Self::new(title, asset.asset_type(), asset.repository(), linked)
     }
 
-    /// Reads the draft, which is all that remains of a withdrawn entry.
+    /// Reads the product from the draft of `slug`. The draft is the only source left after the
+    /// entry was withdrawn.
     fn of_draft(sources: &PlanSources, slug: &Slug) -> Option<Self> {
         let file = format!("{slug}.toml");
         let text = read_draft(&sources.drafts.join(&file)).ok()?;
@@ -204,8 +209,10 @@ impl Product {
     }
 }
 
-/// Builds a recall. Its slug depends on its content, so that a second run changes nothing, and two
-/// copies of a home cannot overwrite each other's recalls.
+/// Builds a recall entry.
+///
+/// The slug is derived from the recall's content. Repeating the command therefore changes nothing,
+/// and different recalls never overwrite each other.
 fn new_recall(about: &EntryRef, versions: &[&str], reason: &str, today: &Tree) -> TreeMap {
     let mut body = TreeMap::default();
     body.insert("about", about.to_tree());
@@ -231,8 +238,8 @@ fn new_recall(about: &EntryRef, versions: &[&str], reason: &str, today: &Tree) -
     .collect()
 }
 
-/// Returns our recalls of `slug` with the all-clear added. If `versions` is not empty, selects the
-/// recalls that name no other version.
+/// Returns our active recalls of `slug`, each with `text` added as its all-clear. If `versions` is
+/// not empty, only recalls that are limited to those versions are returned.
 fn cleared(
     sources: &PlanSources,
     view: &View,

@@ -23,11 +23,11 @@ pub const WITHDRAWN: &str = "draft_withdrawn";
 pub const OVERTAKEN: &str = "draft_overtaken";
 /// Problem code for an edited draft that is based on an outdated version of its entry.
 pub const BEHIND: &str = "draft_behind";
-/// Warning code for a draft that overwrites a version published from elsewhere. Applies only to
-/// drafts named on the command line.
+/// Warning code for a draft that overwrites a newer version of its entry. It applies only to drafts
+/// named on the command line.
 pub const REPLACES: &str = "draft_replaces";
-/// Warning code for an explicitly named draft whose entry was withdrawn for `recall`, `legal` or
-/// `personal-data`.
+/// Warning code for a draft that brings back an entry that was withdrawn with the reason `recall`,
+/// `legal` or `personal-data`. It applies only to drafts named on the command line.
 pub const RECALLED: &str = "draft_recalled";
 
 /// Decides which drafts to skip in one `publish` run.
@@ -39,7 +39,8 @@ pub(super) struct SkippedDrafts<'a> {
     base_digests: BTreeMap<&'a str, &'a str>,
     /// Whether drafts may be skipped. `false` if the user named specific drafts.
     may_skip: bool,
-    /// Whether a purge or `recover` may have removed entries without leaving tombstones.
+    /// Whether entries may have disappeared from the catalog without a tombstone. That happens when
+    /// old tombstones are purged, or after `recover`.
     may_lack_tombstones: bool,
 }
 
@@ -136,8 +137,8 @@ impl SkippedDrafts<'_> {
         })
     }
 
-    /// Whether `published` differs from the entry that this draft last produced. Always `false` for
-    /// the `node` entry, which is updated automatically.
+    /// Whether the entry `published` has changed since it was last published from `draft`. Always
+    /// `false` for the `node` entry, which is updated automatically.
     fn is_behind(&self, draft: &Draft, published: &Entry) -> bool {
         let base = self.base_digests.get(draft.slug().as_str());
         draft.kind() != Some(Kind::Node)

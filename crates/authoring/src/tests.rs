@@ -757,7 +757,7 @@ async fn restoring_files_does_not_revert_the_entry() {
 }
 
 #[tokio::test]
-async fn signs_only_confirmed_plan() {
+async fn signing_fails_if_plan_changed_after_confirmation() {
     let [uelzen] = network(["uelzen"]);
     uelzen.write("buergerbus", SERVICE);
     let plan = uelzen
@@ -978,7 +978,7 @@ async fn shutdown_flushes_index() {
 }
 
 #[tokio::test]
-async fn own_entry_is_indexed_even_when_index_has_a_backlog() {
+async fn own_entry_is_searchable_despite_index_backlog() {
     let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
@@ -1054,7 +1054,8 @@ async fn rejects_catalog_that_does_not_match_its_head() {
     assert!(coesfeld.store_view.derived().head(&view.own()).is_none());
 }
 
-/// Uelzen publishes its bus service, and Lüchow-Dannenberg has a copy.
+/// Returns two nodes. The first has published a bus service, and the second has a copy of that
+/// catalog.
 async fn with_bus() -> [TestNode; 2] {
     let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
     uelzen.write("buergerbus", SERVICE);
@@ -1152,7 +1153,7 @@ async fn note_must_not_name_a_person() {
 }
 
 #[tokio::test]
-async fn confirmation_survives_a_node_entry_update() {
+async fn confirmed_plan_stays_valid_after_address_change() {
     let [uelzen] = network(["uelzen"]);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
     let entry = changes::published_entry(
@@ -1438,7 +1439,7 @@ async fn adopts_older_version_by_name() {
 }
 
 #[tokio::test]
-async fn update_on_a_later_day_signs_nothing() {
+async fn updating_the_private_version_signs_nothing() {
     let [uelzen, mut luechow] = network(["uelzen", "luechow-dannenberg"]);
     for (version, now) in [
         ("2.1.0", "2026-11-23T13:00:00Z"),
@@ -1542,7 +1543,7 @@ async fn recall_prevents_adoption_unless_overridden() {
 }
 
 #[tokio::test]
-async fn draft_can_be_republished_after_its_subject_changes() {
+async fn draft_stays_valid_when_referenced_entry_changes() {
     let [uelzen, luechow] = with_bus().await;
     let opinion = |text: &str| {
         format!(

@@ -31,8 +31,9 @@ const DEFAULT_METHOD: &str = "phone";
 const SLUG_ID_DIGITS: usize = 16;
 
 impl<N: Announce> Authoring<N> {
-    /// Plans or publishes a vouch. If we already vouch for another identity with the same AGS, that
-    /// vouch is replaced.
+    /// Publishes a vouch, which states that another publisher's identity is genuine. A dry run only
+    /// returns the plan. The vouch replaces any vouch of ours for another identity of the same
+    /// county or municipality.
     ///
     /// # Errors
     ///
@@ -152,8 +153,8 @@ fn unique_name(view: &View, known: &KnownPublisher) -> String {
     }
 }
 
-/// Resolves the identity to vouch for. If several identities have the same AGS, `county` must be
-/// the exact id or slug of one of them.
+/// Returns the identity that `county` names. If several identities claim the same county, `county`
+/// must be the exact id or slug of one of them.
 pub(super) fn resolve<'v>(view: &'v View, county: &str) -> Result<&'v KnownPublisher, Failure> {
     let (id, known) = (view.membership.resolve(&view.derived, county)).map_err(|error| {
         let failure = naming_failure(county, error);
@@ -204,13 +205,13 @@ fn check_eligible(
     Ok(())
 }
 
-/// Whether two vouches are for the same AGS or partner. An author has only one vouch per subject.
+/// Whether two vouches are for the same county, municipality or partner organisation.
 fn has_same_subject(one: &Vouch, other: &Vouch) -> bool {
     one.ags() == other.ags() && (one.ags().is_some() || one.publisher() == other.publisher())
 }
 
-/// Returns the slug of our existing vouch for this subject, or `vouch-<AGS or id>` if there is
-/// none.
+/// Returns the slug under which to publish `vouch`. Reuses the slug of our existing vouch for the
+/// same organisation, if there is one.
 fn slug_for(view: &View, vouch: &Vouch) -> Result<Slug, Failure> {
     let own = view.own();
     let mut existing = view.derived.vouches.by_author(&own);
@@ -220,8 +221,11 @@ fn slug_for(view: &View, vouch: &Vouch) -> Result<Slug, Failure> {
     }
 }
 
-/// Returns the AGS of the vouched-for publisher, or a prefix of its ID. Its name is not used,
-/// because it could not erase that name from our catalog.
+/// Returns a label for the publisher that `vouch` is for: its official key (AGS), or else a prefix
+/// of its ID.
+///
+/// The publisher's name is not used, because the publisher could not have it erased from our
+/// catalog later.
 fn subject(vouch: &Vouch) -> String {
     vouch.ags().map_or_else(
         || (vouch.publisher().to_string().chars().take(SLUG_ID_DIGITS)).collect(),
@@ -265,7 +269,8 @@ fn build_entry(
     Entry::parse(&Tree::Map(root).encode()).map_err(Failure::internal)
 }
 
-/// Rejects a vouch that exceeds the limit, or that would push another vouch over the limit.
+/// Fails if `vouch` would not count because we have too many vouches, or if it would displace one
+/// of our other vouches.
 fn require_capacity(view: &View, vouch: &Vouch, changes: &[Change]) -> Result<(), Failure> {
     let own = view.own();
     let mut register = view.membership.current_register(&view.derived);

@@ -91,10 +91,11 @@ impl<N: Announce> Authoring<N> {
         Ok(response)
     }
 
-    /// Warns if the erased entry is still live in another catalog. Two places are checked:
+    /// Returns a warning if a copy of the erased entry `slug` is still published in another
+    /// catalog. Two catalogs can have a copy:
     ///
-    /// - The predecessor's catalog, if our entry was copied from there.
-    /// - The same slug in the catalog of any other member with our AGS.
+    /// - The catalog of a predecessor county from which we copied the entry.
+    /// - The catalog of another identity of our own county, under the same slug.
     fn originals_warning(&self, slug: &str) -> Result<Option<Warning>, Failure> {
         let (view, Ok(slug)) = (self.sources.view(), slug.parse::<Slug>()) else {
             return Ok(None);
@@ -117,7 +118,8 @@ impl<N: Announce> Authoring<N> {
         Ok((!names.is_empty()).then(|| Warning::new("original_remains", Some(names.join(", ")))))
     }
 
-    /// Warns if an entry is withdrawn as recalled and no recall tells its users why.
+    /// Returns a warning if an entry is withdrawn with the reason `recall`, but we have published
+    /// no recall notice that explains the problem to its users.
     fn unexplained_warning(&self, slug: &str, reason: &str) -> Option<Warning> {
         let view = self.sources.view();
         let subject = (view.own(), slug.parse().ok()?);
@@ -126,7 +128,8 @@ impl<N: Announce> Authoring<N> {
             .then(|| Warning::new("recall_unexplained", Some(slug.to_owned())))
     }
 
-    /// Warns if withdrawing this entry makes the predecessor's original visible again.
+    /// Returns a warning if the entry `slug` was copied from a predecessor county, whose original
+    /// becomes visible again after the withdrawal.
     fn predecessor_warning(&self, slug: &str) -> Option<Warning> {
         let view = self.sources.view();
         let own = (view.own(), slug.parse().ok()?);
@@ -137,7 +140,8 @@ impl<N: Announce> Authoring<N> {
             .then(|| Warning::new("predecessor_returns", Some(name)))
     }
 
-    /// Moves the drafts aside and returns a warning with their new location, if there were any.
+    /// Moves the drafts of `slugs` out of the way. Returns a warning that names their new location,
+    /// or `None` if there were no drafts.
     async fn set_drafts_aside(&self, slugs: BTreeSet<Slug>) -> Result<Option<Warning>, Failure> {
         let (drafts, now) = (self.sources.drafts.clone(), self.sources.clock.now());
         blocking(move || {

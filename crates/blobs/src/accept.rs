@@ -6,7 +6,7 @@ use kreisnetz_entries::manifest::{Manifest, ManifestDecodeError, ManifestError};
 use kreisnetz_entries::path::SafePathError;
 use kreisnetz_identity::Digest;
 
-/// Manifest digest and totals from the signed entry.
+/// What a signed catalog entry states about its manifest, which is the list of the entry's files.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct ManifestSummary {
     /// SHA-256 of the manifest.
@@ -20,7 +20,7 @@ pub struct ManifestSummary {
 /// Error validating a received manifest.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum InvalidManifest {
-    /// The manifest does not match the signed digest. Blame the sender, not the publisher.
+    /// The manifest does not match the signed digest. The peer that sent the manifest is at fault.
     #[error("manifest does not match the signed digest")]
     Digest,
     /// The manifest is malformed.
@@ -32,8 +32,8 @@ pub enum InvalidManifest {
     /// The number of files differs from the signed entry.
     #[error("manifest lists {listed} files, but the entry declares {signed}")]
     Files { listed: u64, signed: u64 },
-    /// A size is inconsistent with its hash. Either the same hash is listed with two sizes, or
-    /// non-empty content is listed with size zero.
+    /// The size of a file contradicts its hash. For example, the manifest lists the same hash with
+    /// two different sizes.
     #[error("{path}: size is inconsistent with the hash")]
     Size {
         /// Path of the file in the manifest.

@@ -7,7 +7,7 @@ use bao_tree::{BaoTree, BlockSize, ChunkNum, ChunkRanges};
 use kreisnetz_catalog::groups::{GROUP_BYTES, Groups, group_count};
 use kreisnetz_entries::manifest::ManifestFile;
 
-/// log₂ of the number of 1 KiB chunks per group.
+/// Base-2 logarithm of the number of 1 KiB BLAKE3 chunks in a chunk group.
 const GROUP_CHUNKS_LOG: u8 = 4;
 /// Number of BLAKE3 chunks per group.
 pub(crate) const GROUP_CHUNKS: u64 = 1 << GROUP_CHUNKS_LOG;
@@ -41,13 +41,14 @@ impl Blob {
         self.size
     }
 
-    /// Returns all groups of the file.
+    /// Returns the set of all 16 KiB chunk groups of the file.
     #[must_use]
     pub fn groups(&self) -> Groups {
         Groups::all(self.size)
     }
 
-    /// Returns the encoded size of a slice of `groups`: the data plus 64 bytes per parent node.
+    /// Returns the number of bytes needed to transfer the chunk groups in `groups`. This includes
+    /// the hashes that verify them.
     #[must_use]
     pub fn slice_bytes(&self, groups: &Groups) -> u64 {
         if groups.is_empty() {
@@ -69,7 +70,8 @@ impl Blob {
             .sum()
     }
 
-    /// Whether `slice` is a valid encoding of `groups` of this file.
+    /// Whether `slice` contains the chunk groups in `groups`, with hashes that prove that they
+    /// belong to this file.
     #[must_use]
     pub fn is_valid_slice(&self, groups: &Groups, slice: &[u8]) -> bool {
         let ranges = chunk_ranges(groups);
@@ -78,7 +80,8 @@ impl Blob {
                 .all(|item| item.is_ok())
     }
 
-    /// Verifies a slice of all groups and returns the content of the file.
+    /// Decodes a `slice` that covers the whole file, and returns the file's content. Returns `None`
+    /// if verification fails.
     #[must_use]
     pub fn decode(&self, slice: &[u8]) -> Option<Vec<u8>> {
         let (ranges, mut content) = (chunk_ranges(&self.groups()), Vec::new());
@@ -103,8 +106,10 @@ impl Blob {
         groups.end() <= group_count(self.size)
     }
 
-    /// Returns the blob's file name. It includes the size, so that a peer cannot overwrite a file
-    /// by claiming a wrong size for its hash.
+    /// Returns the name under which the blob is stored on disk.
+    ///
+    /// The name contains both the hash and the size. Otherwise a peer could overwrite a stored file
+    /// by announcing the same hash with a wrong size.
     pub(crate) fn file_name(&self) -> String {
         format!("{}-{}", hex::encode(self.root), self.size)
     }

@@ -21,7 +21,7 @@ use crate::hash;
 
 /// Name of the checksum file, which is in `sha256sum` format.
 pub const CHECKSUM_FILE: &str = "SHA256SUMS";
-/// Fallback name, used if the asset itself contains a `SHA256SUMS`.
+/// Name of the checksum file if one of the exported files is already called `SHA256SUMS`.
 const FALLBACK_CHECKSUM_FILE: &str = "SHA256SUMS.kreisnetz";
 
 const TEMP_FILE: &str = ".kreisnetz-unfinished";
@@ -310,7 +310,8 @@ fn open_subfolder(folder: &OwnedFd, part: &str) -> Result<OwnedFd, Errno> {
     )
 }
 
-/// Copies up to `size + 1` bytes and returns their SHA-256.
+/// Copies `source` to `target` and returns the SHA-256 of the copied bytes. Stops after `size + 1`
+/// bytes.
 fn copy_and_hash(source: impl Read, mut target: File, size: u64) -> io::Result<[u8; 32]> {
     let mut source = source.take(size.saturating_add(1));
     let mut buffer = vec![0; BUFFER_BYTES];

@@ -48,7 +48,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn matches_published_vectors() {
+    fn hashes_match_published_test_vectors() {
         let digests = hash(&b"abc"[..], 3, |_| {}).unwrap();
         assert_eq!(
             hex::encode(digests.sha256),
@@ -61,7 +61,7 @@ mod tests {
     }
 
     #[test]
-    fn stops_one_byte_past_limit() {
+    fn hashing_stops_one_byte_past_the_limit() {
         let mut steps = 0;
         let digests = hash(io::repeat(7), 1_000_000, |bytes| steps += bytes).unwrap();
         assert_eq!((digests.bytes, steps), (1_000_001, 1_000_001));

@@ -8,7 +8,7 @@ use rustix::fs::Dir;
 use crate::safe_open::{self, FileKind};
 use crate::{ASSET_BYTES_MAX, FILE_BYTES_MAX, FILES_MAX, ScanError};
 
-/// Sizes of the files found, sorted bytewise by path.
+/// The paths and sizes of the files found so far, sorted bytewise by path.
 #[derive(Debug, Default)]
 pub(crate) struct Listing {
     files: BTreeMap<String, u64>,
@@ -56,7 +56,7 @@ impl Listing {
         }
     }
 
-    /// Recursion is bounded by the path depth limit.
+    /// Adds the contents of `folder` recursively. The limit on path depth bounds the recursion.
     fn add_folder(
         &mut self,
         folder: &OwnedFd,

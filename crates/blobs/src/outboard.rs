@@ -13,7 +13,8 @@ use crate::Blob;
 /// Size of a parent node's two child hashes.
 const PAIR_BYTES: usize = 64;
 
-/// The outboard of one file. A file with a single group has no outboard file.
+/// The file that stores a blob's BLAKE3 hash tree, separately from the data. A blob of at most 16
+/// KiB needs no such file.
 pub(crate) struct OutboardFile<'f> {
     root: Hash,
     tree: BaoTree,

@@ -16,14 +16,13 @@ use crate::blob::{GROUP_CHUNKS, chunk_ranges};
 use crate::outboard::OutboardFile;
 use crate::{Blob, WriteError};
 
-/// Maximum number of groups per write. Groups are batched because most of the file system's cost is
-/// per call.
+/// Maximum number of chunk groups that are written in one system call.
 const BATCH_GROUPS: usize = 16;
 
 /// State shared by all open handles to a partial file.
 #[derive(Debug, Default)]
 pub(crate) struct SharedState {
-    /// The stored groups. `None` until the file has been scanned.
+    /// The chunk groups that are on disk. `None` until the file has been scanned.
     stored_groups: Mutex<Option<Groups>>,
 }
 
@@ -36,7 +35,8 @@ impl SharedState {
     }
 }
 
-/// An open partial file. Several threads may write different groups concurrently.
+/// An open file that is still being downloaded. Several threads may write different parts of it
+/// concurrently.
 #[derive(Debug)]
 pub struct PartialFile {
     blob: Blob,
@@ -46,13 +46,13 @@ pub struct PartialFile {
     state: Arc<SharedState>,
 }
 
-/// Error receiving a slice. Groups verified before the error remain stored.
+/// Error receiving a part of a file. The data that was verified before the error stays stored.
 #[derive(Debug, thiserror::Error)]
 pub enum ReceiveError {
-    /// The slice failed verification. The sender is to blame.
+    /// A chunk group does not match its hash. The sender is at fault.
     #[error("group {group} failed verification")]
     InvalidGroup {
-        /// The first invalid group.
+        /// Index of the first invalid chunk group.
         group: u64,
     },
     /// The slice was truncated or could not be read.
@@ -64,8 +64,7 @@ pub enum ReceiveError {
 }
 
 impl PartialFile {
-    /// Opens or creates the data and outboard files. They are sparse, so disk space is allocated on
-    /// write.
+    /// Opens or creates the data file and the file with its hash tree. Both are sparse files.
     pub(crate) fn open(
         folder: &Path,
         blob: Blob,
@@ -103,21 +102,21 @@ impl PartialFile {
         &self.blob
     }
 
-    /// Returns the stored groups.
+    /// Returns the chunk groups that have been verified and written.
     #[must_use]
     pub fn stored_groups(&self) -> Groups {
         lock(&self.state.stored_groups).clone().unwrap_or_default()
     }
 
-    /// Decodes a slice produced by [`BlobStore::slice`](crate::BlobStore::slice) and writes each
-    /// group once it is verified. Calls `on_group` with the index of each written group.
+    /// Reads the chunk groups in `groups` from `source`, verifies each group and writes it to the
+    /// file. Calls `on_group` with the index of each written group.
     ///
-    /// Parent hashes are written before their group. No sync is needed: after a crash, reopening
-    /// the file rehashes it to find the valid groups.
+    /// `source` must yield the output of [`BlobStore::slice`](crate::BlobStore::slice). The file is
+    /// not synced. After a crash, it is hashed again to find the valid groups.
     ///
     /// # Errors
     ///
-    /// Fails if the slice is invalid or truncated, or if writing fails.
+    /// Fails if the data is invalid or truncated, or if writing fails.
     pub fn receive(
         &self,
         groups: &Groups,
@@ -157,7 +156,7 @@ impl PartialFile {
         Ok(self.write_batch(&mut batch, on_group)?)
     }
 
-    /// Writes a run of consecutive verified groups and clears `batch`.
+    /// Writes the consecutive, verified chunk groups in `batch` to the file, and clears `batch`.
     fn write_batch(
         &self,
         batch: &mut Vec<Leaf>,
@@ -217,7 +216,7 @@ impl PartialFile {
         Ok(is_match)
     }
 
-    /// Syncs the data and outboard files to disk.
+    /// Syncs the data and its hash tree to disk.
     pub(crate) fn sync(&self) -> Result<(), WriteError> {
         if let Some(outboard) = &self.outboard {
             outboard
@@ -233,7 +232,7 @@ impl PartialFile {
         (&self.data, self.outboard.as_ref())
     }
 
-    /// Scans the file for valid groups, once per process.
+    /// Determines which chunk groups on disk are valid, unless this process has already done so.
     fn scan_once(&self) -> Result<(), WriteError> {
         let mut stored_groups = lock(&self.state.stored_groups);
         if stored_groups.is_none() {
@@ -246,7 +245,7 @@ impl PartialFile {
     }
 }
 
-/// Returns the groups that verify against the root.
+/// Returns the chunk groups in `data` that match the blob's hash.
 fn valid_groups(blob: &Blob, data: &File, outboard: Option<&File>) -> io::Result<Groups> {
     let mut groups = Groups::none();
     add_valid_groups(
@@ -289,7 +288,7 @@ fn add_valid_groups(
     Ok(())
 }
 
-/// Returns the path of the outboard file.
+/// Returns the path of the file that stores the hash tree for the data at `path`.
 pub(crate) fn outboard_path(path: &Path) -> PathBuf {
     path.with_extension("tree")
 }

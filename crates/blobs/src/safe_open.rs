@@ -62,8 +62,8 @@ pub(crate) fn normalise(name: &str) -> String {
     name.nfc().collect()
 }
 
-/// Returns the on-disk spelling of a name. Files from macOS may have decomposed names (`ü` as `u`
-/// plus a combining mark).
+/// Returns `name` as it is spelled on disk, where its Unicode normalisation may differ. For
+/// example, macOS may store `ü` as `u` plus a combining mark.
 pub(crate) fn on_disk_name(folder: &OwnedFd, name: &str) -> String {
     let exists = !matches!(
         statat(folder, name, AtFlags::SYMLINK_NOFOLLOW),

@@ -101,8 +101,7 @@ fn scan_file(
 }
 
 impl ScannedFile {
-    /// Returns the relative, `/`-separated path. It has not been checked against the manifest
-    /// rules.
+    /// Returns the relative, `/`-separated path. The path is not necessarily valid in a manifest.
     #[must_use]
     pub fn path(&self) -> &str {
         &self.path
@@ -114,7 +113,7 @@ impl ScannedFile {
         self.size
     }
 
-    /// Returns the SHA-256 digest (FIPS 180-4), for users to check.
+    /// Returns the SHA-256 digest (FIPS 180-4), with which users can verify the file.
     #[must_use]
     pub const fn sha256(&self) -> &[u8; 32] {
         &self.sha256

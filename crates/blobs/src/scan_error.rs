@@ -36,9 +36,9 @@ pub enum ScanError {
     /// The total size exceeds the limit.
     #[error("{path}: asset too large ({size} bytes, limit {ASSET_BYTES_MAX})")]
     AssetTooLarge {
-        /// The first file that exceeds the limit.
+        /// Path of the file at which the total size first exceeded the limit.
         path: String,
-        /// Total size up to and including that file.
+        /// Total size in bytes of the files counted when the limit was exceeded.
         size: u64,
     },
     #[error("{path}: too many files in the asset (limit {FILES_MAX})")]

@@ -32,7 +32,8 @@ use crate::outboard::OutboardFile;
 use crate::partial::{SharedState, outboard_path};
 use crate::{Blob, PartialFile, WriteError};
 
-/// Maximum number of files to sync individually. Larger batches use `syncfs`.
+/// Maximum number of files that are synced one by one. For more files, the whole file system is
+/// synced.
 const INDIVIDUAL_SYNCS_MAX: usize = 8;
 
 /// Stores the files of assets. The caller must ensure that only one process uses the folder.
@@ -51,10 +52,11 @@ pub struct BlobStore {
 /// Error reading a slice.
 #[derive(Debug, thiserror::Error)]
 pub enum SliceError {
-    /// Some of the requested groups are not stored.
+    /// Some of the requested chunk groups are not stored.
     #[error("requested groups are not stored")]
     NotStored,
-    /// The file is corrupt on disk. It becomes a partial file and keeps its valid groups.
+    /// The file is corrupt on disk. The store now treats the file as incomplete and keeps its
+    /// intact parts.
     #[error("file is corrupt on disk")]
     Corrupt,
     #[error("failed to read file: {0}")]
@@ -71,11 +73,12 @@ pub enum ImportError {
     Write(#[from] WriteError),
 }
 
-/// Reads a small, complete file from a store's folder. The store need not be open.
+/// Reads a complete file into memory from the store in `folder`, without opening the store. Returns
+/// `None` if the file is missing or does not match both of its digests.
 ///
 /// # Errors
 ///
-/// I/O errors. A file that does not match both of its digests counts as absent.
+/// Fails on I/O errors.
 pub fn read_complete(folder: &Path, file: &ManifestFile) -> io::Result<Option<Vec<u8>>> {
     match fs::read(folder.join("files").join(Blob::from(file).file_name())) {
         Ok(bytes) => Ok(Some(bytes).filter(|bytes| {
@@ -116,8 +119,8 @@ impl BlobStore {
             .is_ok_and(|metadata| metadata.is_file() && metadata.len() == blob.size())
     }
 
-    /// Returns the stored groups of a file. A partial file is rehashed on first access after
-    /// startup.
+    /// Returns the chunk groups of a file that are on disk. For an incomplete file, the first call
+    /// after startup hashes the file.
     ///
     /// # Errors
     ///
@@ -133,8 +136,8 @@ impl BlobStore {
         }
     }
 
-    /// Opens a file for writing. A complete file is opened in place, which is safe because verified
-    /// writes cannot change its content.
+    /// Opens a file so that received data can be written to it. The file may already be complete,
+    /// because writing verified data cannot change its content.
     ///
     /// # Errors
     ///
@@ -174,8 +177,8 @@ impl BlobStore {
         }
     }
 
-    /// Syncs fully received files and marks them complete. Skips files that are already complete or
-    /// still lack groups.
+    /// Syncs the fully received files among `blobs` and marks them as complete. Skips files that
+    /// still lack data.
     ///
     /// # Errors
     ///
@@ -211,8 +214,8 @@ impl BlobStore {
         }
     }
 
-    /// Reads `groups` in bao-tree encoding, each preceded by its parent hashes. The data is
-    /// verified again while reading.
+    /// Reads the chunk groups in `groups` and encodes them for transfer, together with the hashes
+    /// that verify them. The data is verified while it is read.
     ///
     /// # Errors
     ///
@@ -280,8 +283,7 @@ impl BlobStore {
         }
     }
 
-    /// Turns a corrupt file back into a partial one, so that it is rehashed and can be repaired by
-    /// a fetch.
+    /// Marks a corrupt file as incomplete, so that a later download can repair it.
     fn demote(&self, blob: &Blob) -> io::Result<()> {
         let _guard = lock(&self.rename_lock);
         let (from, to) = (self.complete_path(blob), self.partial_path(blob));

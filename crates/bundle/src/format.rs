@@ -23,9 +23,9 @@
 
 use kreisnetz_protocol::limits::FRAME_BYTES_MAX;
 
-/// File signature shared by all versions.
+/// The magic bytes at the start of every bundle, regardless of its version.
 pub const MAGIC: &[u8] = b"kreisnetz bundle ";
-/// The supported version, which follows the file signature.
+/// The supported format version, as it appears after the magic bytes.
 pub const VERSION: &[u8] = b"1\n";
 /// Maximum record size, equal to the maximum frame size on the wire.
 pub const RECORD_BYTES_MAX: usize = FRAME_BYTES_MAX;

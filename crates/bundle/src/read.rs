@@ -15,7 +15,7 @@ use crate::frames::{self, Frame, RunningDigest};
 use crate::record::{self, Trailer, kind};
 use crate::{Refusal, RefusedCatalog};
 
-/// Maximum number of parts, including refused ones: one per possible publisher, plus the trailer.
+/// Maximum number of parts in a bundle: one catalog for each possible publisher, plus the trailer.
 const PARTS_MAX: usize = PUBLISHERS_MAX + 1;
 
 /// Streaming bundle reader.
@@ -45,7 +45,7 @@ enum State {
 pub enum Part {
     /// The start of a catalog. The caller may read or skip its body.
     Catalog(CatalogHeader),
-    /// A catalog with an unreadable inception or head.
+    /// A catalog that is rejected because its header is malformed or truncated.
     Refused(RefusedCatalog),
     End(Integrity),
 }
@@ -53,20 +53,21 @@ pub enum Part {
 /// The unverified start of a catalog.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct CatalogHeader {
-    /// Digest of the inception.
+    /// The publisher's ID, which is the digest of its identity document.
     pub publisher: PublisherId,
-    /// The signed inception.
+    /// The publisher's signed identity document.
     pub inception: Vec<u8>,
-    /// The newest head.
+    /// The signed head of the catalog, which states its version and Merkle root.
     pub head: Vec<u8>,
 }
 
-/// The leaves and entries of a catalog.
+/// Result of reading the contents of one catalog.
 #[derive(Debug)]
 pub enum Body {
-    /// Complete, but not yet verified against the head.
+    /// The contents were read completely. They are not yet verified against the publisher's
+    /// signature.
     Complete(Box<Delta>),
-    /// Truncated or malformed.
+    /// The contents are truncated or malformed.
     Refused(Refusal),
 }
 
@@ -94,7 +95,7 @@ pub enum OpenError {
     Source(#[from] io::Error),
 }
 
-/// A local I/O error, which does not imply that the bundle is invalid.
+/// An I/O error while reading a bundle. The bundle itself may be valid.
 #[derive(Debug, thiserror::Error)]
 #[error("failed to read bundle: {0}")]
 pub struct ReadError(#[from] pub io::Error);
@@ -151,8 +152,8 @@ impl<R: Read> Reader<R> {
         Ok(())
     }
 
-    /// Returns the exporter's charter, if the bundle has a readable one. It is untrusted: use it
-    /// only with [`Chain::extend`].
+    /// Returns the network charter that the bundle contains, if there is a readable one. The
+    /// charter is untrusted, so only pass it to [`Chain::extend`].
     #[must_use]
     pub fn charter(&self) -> Option<Chain> {
         Chain::parse(&self.charter).ok()
@@ -211,8 +212,8 @@ impl<R: Read> Reader<R> {
         }
     }
 
-    /// Reads the leaves and entries of the current catalog, bounded by the totals in its verified
-    /// head.
+    /// Reads the contents of the current catalog. Reads no more than the totals that `head`
+    /// declares.
     ///
     /// # Errors
     ///
@@ -240,7 +241,8 @@ impl<R: Read> Reader<R> {
         }
     }
 
-    /// Reads the head that follows an inception. A repeated or unsorted publisher is refused.
+    /// Reads the header of a catalog, whose first record is `first`. Rejects the catalog if its
+    /// publisher is repeated or out of order.
     fn read_header(&mut self, first: &[u8]) -> Result<Part, ReadError> {
         self.state = State::InCatalog;
         let refused = |publisher, refusal| Ok(Part::Refused(RefusedCatalog { publisher, refusal }));
@@ -264,7 +266,8 @@ impl<R: Read> Reader<R> {
         }
     }
 
-    /// Skips the rest of a catalog, still counting its entries for the trailer check.
+    /// Skips the rest of the current catalog. Its entries are counted, so that the totals in the
+    /// trailer can be checked.
     fn skip_catalog(&mut self) -> Result<(), ReadError> {
         while let Some(record) = self.next_record_until(kind::INCEPTION)? {
             match record::peek_kind(&record) {
@@ -300,8 +303,7 @@ impl<R: Read> Reader<R> {
         }
     }
 
-    /// Returns the next record of a known type. Adds every record but the trailer to the running
-    /// digest.
+    /// Returns the next record, skipping those of unknown types. Updates the running digest.
     fn next_record(&mut self) -> Result<Option<Vec<u8>>, ReadError> {
         if matches!(self.state, State::Ended(_)) {
             return Ok(None);

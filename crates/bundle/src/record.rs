@@ -94,7 +94,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn counts_entries_from_header() {
+    fn entry_count_is_read_without_decoding() {
         for count in [0, 1, 23, 24, 255, 256, 70_000] {
             let record = Response::Entries(vec![Vec::new(); count]).encode();
             assert_eq!(
@@ -106,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn reads_type_from_prefix() {
+    fn record_type_is_read_from_first_bytes() {
         assert_eq!(
             peek_kind(&Response::Inception(vec![1]).encode()),
             Some(kind::INCEPTION)

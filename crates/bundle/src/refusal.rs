@@ -6,25 +6,26 @@ use kreisnetz_identity::PublisherId;
 /// Reason for refusing a catalog. Other catalogs in the bundle are unaffected.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum Refusal {
-    /// The records or the head are malformed or out of order.
+    /// The catalog's records are malformed or out of order.
     #[error("the catalog is malformed")]
     Malformed,
-    /// The inception or the head has a later version.
+    /// The catalog uses a newer format version than this program supports.
     #[error("the catalog needs a newer kreisnetz")]
     UnknownVersion,
-    /// The inception or the head belongs to a different network than the bundle.
+    /// The catalog belongs to a different network than the bundle.
     #[error("the catalog belongs to another network")]
     WrongNetwork,
-    /// The publisher is not a member. Only an importing node checks this.
+    /// The publisher is not a member of the network. This is only checked when a node imports the
+    /// bundle.
     #[error("the publisher is not a member")]
     NotAdmitted,
-    /// The inception does not verify.
+    /// The publisher's identity document is invalid.
     #[error("the identity is invalid")]
     InvalidIdentity,
-    /// The publisher did not sign the head or its delegation.
+    /// The signature on the catalog is invalid, or the publisher did not authorise the signing key.
     #[error("the publisher did not sign the head")]
     InvalidSignature,
-    /// The leaves and entries do not match the head.
+    /// The contents of the catalog differ from what the publisher signed.
     #[error(transparent)]
     Catalog(#[from] CatalogError),
     /// The catalog is incomplete.
@@ -35,7 +36,7 @@ pub enum Refusal {
 /// A refused catalog.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct RefusedCatalog {
-    /// The claimed publisher, if it can be read.
+    /// The publisher that the catalog claims to be from, if that could be read.
     pub publisher: Option<PublisherId>,
     pub refusal: Refusal,
 }

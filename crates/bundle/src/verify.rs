@@ -34,7 +34,8 @@ pub struct BundleReport {
 pub struct CatalogReport {
     pub identity: Identity,
     pub head: Verified<Head>,
-    /// Number of live entries in the bundle. Entries that the exporter had blocked are absent.
+    /// Number of the catalog's entries that the bundle contains. Excludes withdrawn entries and
+    /// entries that the exporting node had blocked.
     pub entries: u64,
 }
 
@@ -56,8 +57,8 @@ pub enum FindError {
     /// The catalog is present but invalid.
     #[error(transparent)]
     Refused(#[from] Refusal),
-    /// The catalog was not found. It may have been lost, because the bundle is truncated or
-    /// altered.
+    /// The catalog was not found, and the bundle is truncated or altered. The catalog may have been
+    /// in the damaged part.
     #[error("the bundle is truncated or altered")]
     Damaged,
     #[error(transparent)]
@@ -71,7 +72,7 @@ impl BundleReport {
         self.integrity == Integrity::Intact && self.refused.is_empty()
     }
 
-    /// Returns the number of live entries in the valid catalogs.
+    /// Returns the total number of entries in the valid catalogs, excluding withdrawn entries.
     #[must_use]
     pub fn entries(&self) -> u64 {
         self.catalogs.iter().map(|catalog| catalog.entries).sum()
@@ -79,10 +80,10 @@ impl BundleReport {
 }
 
 impl Bundle {
-    /// Verifies every catalog in a bundle.
+    /// Verifies the signatures and contents of every catalog in a bundle.
     ///
-    /// Does not check membership, whether a higher head exists, or whether absent entries are
-    /// really blocked. An import checks all three.
+    /// Unlike an import, this does not check that the publishers are members, that the catalogs are
+    /// up to date, or that omitted entries are really blocked.
     ///
     /// # Errors
     ///
@@ -94,8 +95,8 @@ impl Bundle {
         Self::verify_with_progress(source, expected_network, |_| {})
     }
 
-    /// Like [`verify`](Self::verify), but calls `progress` with the running count after each
-    /// catalog.
+    /// Like [`verify`](Self::verify), but calls `progress` after each catalog with the number of
+    /// catalogs checked so far.
     ///
     /// # Errors
     ///
@@ -190,7 +191,7 @@ impl<R: Read> Reader<R> {
 }
 
 impl CatalogHeader {
-    /// Verifies the inception and the head's signature.
+    /// Verifies the publisher's identity document and the signature on the catalog.
     ///
     /// # Errors
     ///

@@ -23,7 +23,7 @@ pub struct Writer<W> {
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Totals {
     pub catalogs: u64,
-    /// Live entries.
+    /// Number of entries in all catalogs, excluding withdrawn entries.
     pub entries: u64,
     /// Size of the file.
     pub bytes: u64,
@@ -76,7 +76,8 @@ impl<W: Write> Writer<W> {
         record::encode_charter(&chain.encode()).try_for_each(|record| self.write_record(&record))
     }
 
-    /// Writes a catalog's inception, head and leaves, then streams its entries.
+    /// Appends one publisher's catalog to the bundle. Catalogs must be written in ascending order
+    /// of publisher ID.
     ///
     /// # Errors
     ///

@@ -58,7 +58,7 @@ pub fn decode<T: Serialize + DeserializeOwned>(
     }
 }
 
-/// A writer that compares the written bytes with the expected ones. Holds the bytes that are still
+/// A writer that compares its input with expected bytes. The field holds the bytes that are still
 /// expected, or `None` after a mismatch.
 struct ComparingWriter<'a>(Option<&'a [u8]>);
 
@@ -74,9 +74,10 @@ impl io::Write for ComparingWriter<'_> {
     }
 }
 
-/// Decodes only some fields of a map, so that the caller can choose how to decode the rest.
+/// Decodes only those fields of a CBOR map that `T` declares. The caller can use them to choose how
+/// to decode the whole map.
 ///
-/// This does not replace [`decode`]: fields that `T` lacks are skipped regardless of their content.
+/// Other fields are skipped, so the input must still be validated with [`decode`].
 ///
 /// # Errors
 ///
@@ -93,7 +94,8 @@ pub fn peek<T: DeserializeOwned>(bytes: &[u8], limit: usize) -> Result<T, Decode
         .map_err(|error| DecodeError::Type(error.to_string()))
 }
 
-/// Checks the form of a map and returns the encoded values for `keys`, without decoding or copying.
+/// Returns the encoded values that a CBOR map has for `keys`, without decoding or copying them.
+/// Checks that the whole map is deterministically encoded.
 ///
 /// # Errors
 ///
@@ -144,7 +146,7 @@ mod tests {
     }
 
     #[test]
-    fn reencoding_detects_ignored_field() {
+    fn rejects_field_that_the_type_ignores() {
         #[derive(serde::Serialize, serde::Deserialize, Debug, PartialEq)]
         struct Lenient {
             a: u8,
@@ -154,7 +156,7 @@ mod tests {
     }
 
     #[test]
-    fn fields_function_extracts_values_and_checks_form() {
+    fn extracts_fields_only_from_valid_maps() {
         let map: BTreeMap<&str, &str> = BTreeMap::from([
             ("kind", "service"),
             ("slug", "kuubu"),

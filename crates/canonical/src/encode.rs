@@ -2,17 +2,16 @@
 
 use serde::Serialize;
 
-/// Returns the deterministic encoding of a value.
+/// Returns the deterministic CBOR encoding of a value.
 ///
-/// Struct fields must be declared in the bytewise order of their encoded names: for names under 24
-/// bytes, by length and then alphabetically. They are not sorted at runtime, so encoding takes one
-/// pass and no copy.
+/// Struct fields are not sorted at runtime, so they must be declared in the bytewise order of their
+/// encoded names. For names shorter than 24 bytes, this means by length and then alphabetically.
 ///
 /// # Panics
 ///
-/// If the value has no deterministic encoding: fields out of order, a map of unknown length, a
-/// float, or a `None` that is not skipped. This is a bug in the type's declaration and shows up in
-/// its first test.
+/// Panics if the value has no deterministic encoding. The possible causes are fields in the wrong
+/// order, a map of unknown length, a float, or a `None` that is not skipped. Each of these is a bug
+/// in the type's declaration.
 #[must_use]
 pub fn encode<T: Serialize + ?Sized>(value: &T) -> Vec<u8> {
     // Large enough for leaves and frontier items, which are encoded by the thousand.

@@ -34,7 +34,8 @@ pub fn decode_extensible<T: DeserializeOwned>(
     T::deserialize(&mut Reader(bytes)).map_err(|error| DecodeError::Type(error.to_string()))
 }
 
-/// Returns the first element of an array if it is an unsigned integer. Nothing after it is read.
+/// Returns the first element of a CBOR array if that element is an unsigned integer. The rest of
+/// the array is not read.
 #[must_use]
 pub fn leading_number(bytes: &[u8]) -> Option<u64> {
     let (Header::Array(Some(1..)), elements) = form::read_header(bytes).ok()? else {
@@ -46,7 +47,7 @@ pub fn leading_number(bytes: &[u8]) -> Option<u64> {
     }
 }
 
-/// Splits a leading tag from the item that it encloses.
+/// Splits a tagged CBOR item into its tag and its content. Returns `None` if the item has no tag.
 #[must_use]
 pub fn split_tag(bytes: &[u8]) -> Option<(u64, &[u8])> {
     match form::read_header(bytes).ok()? {
@@ -55,7 +56,8 @@ pub fn split_tag(bytes: &[u8]) -> Option<(u64, &[u8])> {
     }
 }
 
-/// An uninterpreted, untagged value that re-encodes to the same bytes.
+/// An untagged CBOR value that is kept in encoded form, so that encoding it again gives the same
+/// bytes.
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub struct Opaque(Box<[u8]>);
 
@@ -84,7 +86,7 @@ impl Serialize for Opaque {
     }
 }
 
-/// The unread input, which has already passed [`form::check`].
+/// A deserializer over the remaining input. The input must already have passed [`form::check`].
 struct Reader<'de>(&'de [u8]);
 
 impl<'de> Reader<'de> {
@@ -118,8 +120,8 @@ impl<'de> Reader<'de> {
         form::read_header(self.0).is_ok_and(|(header, _)| predicate(header))
     }
 
-    /// Visits the next item if its header satisfies `predicate`. Serde's visitors alone would coerce
-    /// between text, bytes and arrays.
+    /// Passes the next item to `visitor` if the item's header satisfies `predicate`, and fails
+    /// otherwise. Without this check, Serde would convert silently between text, bytes and arrays.
     fn expect<V: Visitor<'de>>(
         &mut self,
         visitor: V,
@@ -312,7 +314,7 @@ mod tests {
     }
 
     #[test]
-    fn known_fields_keep_their_types() {
+    fn rejects_known_field_with_wrong_type() {
         assert!(from_hex::<String>("41 61").is_err());
         assert!(from_hex::<ByteBuf>("61 61").is_err());
         assert!(from_hex::<ByteBuf>("81 01").is_err());
@@ -332,7 +334,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn additions_do_not_change_the_value(extra in values()) {
+        fn ignores_unknown_keys_and_extra_elements(extra in values()) {
             let row = Value::Array(vec![1.into(), "x".into(), extra.clone()]);
             let map = Value::Map(vec![
                 (0.into(), extra.clone()),

@@ -5,7 +5,7 @@ use ciborium_ll::{Decoder, Header, simple};
 /// Maximum nesting depth of arrays, maps and tags.
 pub const DEPTH_MAX: usize = 16;
 
-/// A violation of the deterministic form.
+/// The way in which the input violates the rules of deterministic CBOR.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum FormError {
     /// The input is truncated or not CBOR.
@@ -51,7 +51,8 @@ pub fn check(bytes: &[u8]) -> Result<(), FormError> {
     }
 }
 
-/// Checks one item and returns the remaining input.
+/// Checks that the first CBOR item in `bytes` is deterministically encoded, and returns the bytes
+/// after it.
 pub(crate) fn check_item(bytes: &[u8], depth: usize) -> Result<&[u8], FormError> {
     let (header, rest) = read_header(bytes)?;
     match header {
@@ -82,7 +83,8 @@ pub(crate) fn read_header(bytes: &[u8]) -> Result<(Header, &[u8]), FormError> {
     common_header(bytes).map_or_else(|| any_header(bytes), Ok)
 }
 
-/// Fast path for the most common valid headers (RFC 8949 §3), bypassing the library's decoder.
+/// Parses the most common valid CBOR headers (RFC 8949 §3) faster than the library does. Returns
+/// `None` for any other header.
 #[inline]
 fn common_header(bytes: &[u8]) -> Option<(Header, &[u8])> {
     let (first, rest) = bytes.split_first()?;
@@ -143,7 +145,8 @@ const fn shortest_header_len(argument: u64) -> usize {
     }
 }
 
-/// Checks a map like [`check`] and returns the encoded values for `keys`.
+/// Returns the encoded values that a CBOR map has for `keys`, or `None` if the input is not a map.
+/// Validates the input in the same way as [`check`].
 pub(crate) fn find_values<'a, const N: usize>(
     bytes: &'a [u8],
     keys: [&str; N],
@@ -183,7 +186,8 @@ fn check_array(mut rest: &[u8], length: usize, depth: usize) -> Result<&[u8], Fo
     Ok(rest)
 }
 
-/// Checks the pairs of a map, calls `visit` on them and returns the remaining input.
+/// Checks the key-value pairs of a map and calls `visit` on each pair. Returns the bytes after the
+/// map.
 fn check_map<'a>(
     mut rest: &'a [u8],
     length: usize,
@@ -220,7 +224,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn fast_path_matches_library() {
+    fn fast_header_parser_agrees_with_library() {
         for start in 0..=u16::MAX {
             for last in [0, 24, 255] {
                 let [first, second] = start.to_be_bytes();
@@ -232,7 +236,6 @@ mod tests {
         }
     }
 
-    /// Non-deterministic encodings of `{"a": 1}` and other small values.
     #[test]
     fn rejects_non_deterministic_encodings() {
         let cases: [(&str, FormError); 13] = [

@@ -29,7 +29,8 @@ fn profile(number: usize) -> Profile {
     }
 }
 
-/// Each county vouches for its municipalities and for the next `vouches` counties.
+/// Builds a register in which each county vouches for its own municipalities and for `vouches`
+/// other counties.
 fn germany(vouches: usize) -> Register {
     let mut register = Register::starting_from((0..FOUNDERS).map(id));
     for number in 0..PUBLISHERS {

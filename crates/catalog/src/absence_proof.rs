@@ -7,8 +7,11 @@ use serde_bytes::ByteBuf;
 
 use crate::{Head, InclusionPath, LEAF_BYTES_MAX, Leaf};
 
-/// The leaves before and after an absent slug, encoded as CBOR `[[leaf, path], …]`. Contains one
-/// leaf if the slug sorts first or last, and none if the catalog is empty.
+/// A proof that a slug is absent from a catalog. It consists of the Merkle leaves directly before
+/// and after the slug.
+///
+/// The proof has one leaf if the slug would sort first or last, and no leaf if the catalog is
+/// empty. It is encoded as CBOR `[[leaf, path], …]`.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(transparent)]
 pub struct Neighbours(Vec<(ByteBuf, InclusionPath)>);
@@ -32,8 +35,10 @@ impl Neighbours {
         Some(Self(indices.filter_map(row).collect()))
     }
 
-    /// Whether this proves that `slug` is absent from the catalog of `head`. The leaves must be in
-    /// the catalog and adjacent, and `slug` must sort strictly between them.
+    /// Whether these neighbours prove that `slug` is absent from the catalog that `head` signs.
+    ///
+    /// The neighbours must be adjacent leaves of that catalog, and `slug` must sort strictly
+    /// between them.
     #[must_use]
     pub fn proves_absence(&self, slug: &Slug, head: &Head) -> bool {
         let Some(rows) = self
@@ -54,8 +59,7 @@ impl Neighbours {
     }
 }
 
-/// Verifies a leaf's inclusion and returns its slug and index. The head's signed `count`
-/// authenticates the index.
+/// Verifies that a leaf is in the catalog that `head` signs. Returns the leaf's slug and index.
 fn verify_leaf((bytes, path): &(ByteBuf, InclusionPath), head: &Head) -> Option<(Slug, u64)> {
     let leaf: Leaf = kreisnetz_canonical::decode(bytes, LEAF_BYTES_MAX).ok()?;
     let is_valid = path.size() == head.count && path.proves(&head.root, bytes);

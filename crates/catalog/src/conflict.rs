@@ -11,11 +11,14 @@ use serde_bytes::{ByteBuf, Bytes};
 
 use crate::{HEAD_BYTES_MAX, Head, HeadError, HeadVerifyError, Position, parse_head, verify_head};
 
-/// Maximum size of an encoded conflict. The limit also applies to later format versions.
+/// Maximum size of an encoded conflict. Future versions of the format must also stay within this
+/// limit.
 pub const CONFLICT_BYTES_MAX: usize = 2 * STATEMENT_BYTES_MAX + 1024;
 
-/// Two signed heads with the same position and different payloads. Encoded as CBOR `[head, head]`,
-/// sorted by digest.
+/// Proof that a publisher has signed two different catalog heads with the same epoch and sequence
+/// number.
+///
+/// Encoded as CBOR `[head, head]`, sorted by digest.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Conflict {
     heads: [Verified<Head>; 2],
@@ -24,13 +27,13 @@ pub struct Conflict {
 /// Error verifying a conflict.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum ConflictError {
-    /// Not a sorted pair of heads with the same position and different payloads.
+    /// The bytes are not a pair of conflicting heads, or the pair is not sorted by digest.
     #[error("not a pair of conflicting heads")]
     Malformed,
     /// A head is malformed.
     #[error(transparent)]
     Head(#[from] HeadError),
-    /// The publisher did not sign a head.
+    /// One of the heads does not have a valid signature of the publisher.
     #[error(transparent)]
     Refused(#[from] HeadVerifyError),
 }
@@ -68,8 +71,9 @@ impl Conflict {
             .ok_or(ConflictError::Malformed)
     }
 
-    /// Whether this conflict supersedes `other`. Nodes keep one conflict per publisher: the highest
-    /// position wins, then the lowest id.
+    /// Whether this conflict should replace `other`. A node keeps only one conflict per publisher.
+    ///
+    /// The conflict with the higher epoch and sequence number wins. In a tie, the lower id wins.
     #[must_use]
     pub fn supersedes(&self, other: &Self) -> bool {
         (self.position(), Reverse(self.id())) > (other.position(), Reverse(other.id()))
@@ -94,7 +98,7 @@ impl Conflict {
         self.heads[0].publisher
     }
 
-    /// Returns the position of both heads.
+    /// Returns the epoch and sequence number that both heads share.
     #[must_use]
     pub fn position(&self) -> Position {
         self.heads[0].position()

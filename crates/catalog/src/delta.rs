@@ -8,18 +8,18 @@ use kreisnetz_identity::{Digest, Verified};
 
 use crate::{ENTRIES_MAX, Head, LEAVES_MAX, Leaf, LeafTree};
 
-/// The base of a delta.
+/// The catalog version that a delta is relative to.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Since {
-    /// No base: the delta lists all leaves, and the stored leaves are ignored.
+    /// The delta contains the whole catalog. Any stored leaves are ignored.
     Start,
-    /// The base is the catalog with this sequence number. The delta lists only the leaves that
-    /// changed later.
+    /// The delta contains only the leaves that changed after this sequence number.
     Seq(u64),
 }
 
 impl Since {
-    /// Returns the `seq` of the base, or 0 if there is none.
+    /// Returns the sequence number that the delta starts from, or 0 if the delta contains the whole
+    /// catalog.
     #[must_use]
     pub const fn seq(self) -> u64 {
         match self {
@@ -29,15 +29,15 @@ impl Since {
     }
 }
 
-/// A catalog update from a peer. Only the head has been verified.
+/// A catalog update from a peer. Its signed head has been verified, but its content has not.
 #[derive(Clone, Debug)]
 pub struct Delta {
     pub head: Verified<Head>,
     pub since: Since,
-    /// The leaves that changed since the base.
+    /// The Merkle leaves of the entries that the update adds, changes or withdraws.
     pub leaves: Vec<Leaf>,
-    /// Encoded entries for these leaves, in any order. Entries that are already stored may be
-    /// omitted.
+    /// The encoded entries that the leaves refer to, in any order. The sender may omit entries that
+    /// the receiver already has.
     pub entries: Vec<Vec<u8>>,
 }
 
@@ -50,18 +50,20 @@ pub enum CatalogError {
     /// The catalog has too many leaves or live entries.
     #[error("too many leaves in the catalog")]
     TooManyLeaves,
-    /// A leaf's `rev` is out of range. It must be above the base's `seq` and at most the head's
-    /// `seq`.
+    /// The revision number of a leaf is out of range. It must be higher than the sequence number
+    /// that the delta starts from, and no higher than that of the signed head.
     #[error("entry {0} has a `rev` out of range")]
     InvalidRev(Slug),
-    /// The leaves do not match the head's root, count or size. Retry once with the full leaf list.
+    /// The resulting catalog does not match the Merkle root, leaf count or size in the signed head.
+    /// The caller should retry once with the full catalog.
     #[error("the leaves do not match the head's Merkle root")]
     RootMismatch,
-    /// The delta contains an entry that none of its leaves references.
+    /// The delta contains an entry that no leaf of the delta refers to.
     #[error("received an entry that the catalog does not list")]
     UnlistedEntry,
-    /// A leaf references an entry that is not in the delta and not in the store. This is not
-    /// misbehaviour, since the sender's charter may block the entry.
+    /// A leaf refers to an entry that is neither in the delta nor in the store.
+    ///
+    /// The sender is not at fault: it may have deleted the entry because its charter blocks it.
     #[error("content of entry {0} is missing")]
     MissingEntry(Slug),
     /// An entry is malformed, or its slug or kind differs from its leaf.
@@ -69,7 +71,8 @@ pub enum CatalogError {
     InvalidEntry(Slug),
 }
 
-/// A catalog verified against its head. The store accepts updates only in this form.
+/// A catalog update that has been verified against its signed head. The store accepts updates only
+/// in this form.
 #[derive(Clone, Debug)]
 pub struct VerifiedUpdate {
     head: Verified<Head>,
@@ -80,14 +83,16 @@ pub struct VerifiedUpdate {
 }
 
 impl Delta {
-    /// Applies the delta to the sorted leaves `stored` and verifies the result against the head.
+    /// Applies the delta to a stored catalog and verifies the result against the signed head.
     ///
-    /// `lookup_entry` looks up stored entries by digest. These are checked against their leaves too.
+    /// `stored` contains the catalog's leaves, sorted by slug. `lookup_entry` returns a stored
+    /// entry by its digest, in case the delta omits that entry.
     ///
     /// # Errors
     ///
-    /// If an incremental delta fails with [`CatalogError::RootMismatch`], the caller should request the full
-    /// leaf list once. All other errors except [`CatalogError::MissingEntry`] are the sender's fault.
+    /// If an incremental delta fails with [`CatalogError::RootMismatch`], the caller should request
+    /// the full catalog once. [`CatalogError::MissingEntry`] is not the sender's fault, but all
+    /// other errors are.
     pub fn verify(
         self,
         stored: &[Leaf],
@@ -109,8 +114,8 @@ impl Delta {
         self.verify_excluding(stored, &BTreeSet::new(), lookup_entry)
     }
 
-    /// Like [`Self::verify_with_tree`], but ignores the entries of `blocked` slugs. They may be
-    /// missing, and are discarded if present.
+    /// Like [`Self::verify_with_tree`], but does not require the entries whose slugs are in
+    /// `blocked`. If the delta contains any of these entries, they are discarded.
     ///
     /// # Errors
     ///
@@ -146,7 +151,7 @@ impl Delta {
         })
     }
 
-    /// Returns the slugs of live leaves whose entries are not in the delta.
+    /// Returns the slugs of the entries that the delta refers to but does not contain.
     #[must_use]
     pub fn absent_slugs(&self) -> BTreeSet<Slug> {
         let received: BTreeSet<Digest> =
@@ -185,7 +190,8 @@ impl Delta {
 }
 
 impl VerifiedUpdate {
-    /// Creates the update for a head that was just signed locally over `tree`.
+    /// Creates the update for a catalog that this node has just signed. `tree` contains the new
+    /// leaves.
     pub(crate) fn from_local(
         head: Verified<Head>,
         stored: &LeafTree,
@@ -224,7 +230,8 @@ impl VerifiedUpdate {
         self.tree.leaves()
     }
 
-    /// Returns the leaves with their cached hashes, for verifying the next update.
+    /// Returns the catalog's Merkle tree. Its cached hashes speed up the verification of the next
+    /// update.
     #[must_use]
     pub const fn tree(&self) -> &LeafTree {
         &self.tree
@@ -236,7 +243,7 @@ impl VerifiedUpdate {
         &self.changed
     }
 
-    /// Returns the slugs that are no longer listed.
+    /// Returns the slugs whose leaves the update removes from the catalog.
     #[must_use]
     pub fn removed(&self) -> &[Slug] {
         &self.removed
@@ -269,8 +276,8 @@ fn check_entry(leaf: &Leaf, length: u64, bytes: &[u8]) -> Result<(), CatalogErro
     }
 }
 
-/// Checks the entries of all unblocked leaves in `listed`. Returns the received entries, keyed by
-/// digest. Each entry is hashed once and is not copied.
+/// Checks that each leaf in `listed` has a matching entry, unless its slug is blocked. Returns the
+/// received entries, keyed by digest.
 fn check_entries(
     listed: &[Leaf],
     received: Vec<Vec<u8>>,
@@ -336,10 +343,10 @@ fn difference(stored: &LeafTree, tree: &LeafTree) -> (Vec<Leaf>, Vec<Slug>) {
     (changed, removed)
 }
 
-/// Checks that `tree` matches the head, then checks the limit on live entries.
+/// Checks that `tree` matches the signed head, and then that it does not have too many entries.
 ///
-/// The order matters: after a fork, an honest delta can exceed the limit, and must be reported as a
-/// root mismatch.
+/// The head is checked first, because after a fork even an honest delta can yield too many entries.
+/// That case must be reported as a root mismatch.
 fn check_summary(head: &Head, tree: &LeafTree) -> Result<(), CatalogError> {
     let summary = (tree.root(), tree.count() as u64, tree.bytes());
     // Stored leaves from another epoch may have a `rev` that peers would reject in a full list.

@@ -7,19 +7,23 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Head, Rank, Ranked, merkle_root};
 
-/// One publisher's position in a frontier, encoded as CBOR `[publisher, epoch, seq, head digest,
-/// []]`. The final array contains the id of the publisher's [`Conflict`](crate::Conflict), if any.
+/// One row of a node's version vector (frontier). It identifies the newest catalog head that the
+/// node has of one publisher.
+///
+/// Encoded as CBOR `[publisher, epoch, seq, head digest, []]`. The final array contains the id of
+/// the publisher's [`Conflict`](crate::Conflict), if any.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(from = "Row", into = "Row")]
 pub struct FrontierItem {
     pub publisher: PublisherId,
     pub rank: Rank,
-    /// Id of the publisher's conflict, if any. Always `None` when computing a head's `seen_root`.
+    /// Id of the recorded conflict, if the publisher has signed two heads with the same sequence
+    /// number. Must be `None` when the item is hashed into a `seen_root`.
     pub conflict: Option<Digest>,
 }
 
 impl FrontierItem {
-    /// Returns the item of a head, without a conflict.
+    /// Creates the item that identifies `head`. The item has no conflict.
     #[must_use]
     pub fn from_head(head: &Verified<Head>) -> Self {
         Self {
@@ -55,8 +59,8 @@ impl From<FrontierItem> for Row {
     }
 }
 
-/// A 16-byte digest of a frontier. Nodes compare fingerprints to check whether they have the same
-/// heads.
+/// A 16-byte digest of a node's version vector (frontier). Two nodes with the same fingerprint have
+/// the same catalogs.
 #[derive(Clone, Copy, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(try_from = "serde_bytes::ByteBuf", into = "serde_bytes::ByteBuf")]
 pub struct Fingerprint([u8; 16]);
@@ -89,8 +93,9 @@ impl fmt::Debug for Fingerprint {
     }
 }
 
-/// Returns the SHA-256 of the encoded items, truncated to 16 bytes. The items must be sorted by
-/// publisher and include the node's own.
+/// Returns the SHA-256 of the encoded items, truncated to 16 bytes.
+///
+/// The items must be sorted by publisher. They must include the item for the node's own catalog.
 #[must_use]
 pub fn fingerprint<'a>(items: impl IntoIterator<Item = &'a FrontierItem>) -> Fingerprint {
     let mut bytes = Vec::new();
@@ -100,8 +105,7 @@ pub fn fingerprint<'a>(items: impl IntoIterator<Item = &'a FrontierItem>) -> Fin
     truncated_hash(&bytes)
 }
 
-/// Combines the ordered fingerprints of a frontier's parts with SHA-256, truncated to 16 bytes.
-/// After a change, only the affected part needs rehashing.
+/// Hashes a list of fingerprints into one, using SHA-256 truncated to 16 bytes.
 #[must_use]
 pub fn combine_fingerprints(parts: &[Fingerprint]) -> Fingerprint {
     truncated_hash(&parts.iter().map(|part| part.0).collect::<Vec<_>>().concat())
@@ -113,8 +117,10 @@ fn truncated_hash(bytes: &[u8]) -> Fingerprint {
     Fingerprint(first)
 }
 
-/// Computes a head's `seen_root`: the Merkle root over the items of all other publishers, sorted by
-/// publisher.
+/// Returns the Merkle root over `items`. A publisher signs this value to show which catalog heads
+/// it has seen.
+///
+/// `items` must cover all other publishers, sorted by publisher.
 #[must_use]
 pub fn seen_root<'a>(items: impl IntoIterator<Item = &'a FrontierItem>) -> Digest {
     merkle_root(items.into_iter().map(kreisnetz_canonical::encode))

@@ -5,7 +5,8 @@
 
 use std::ops::Range;
 
-/// Size of a group: 16 BLAKE3 chunks.
+/// Size of a group, the unit in which files are transferred and verified. A group consists of 16
+/// BLAKE3 chunks.
 pub const GROUP_BYTES: u64 = 16 * 1024;
 
 /// Returns the number of groups in a file of `size` bytes. An empty file has none.
@@ -14,7 +15,7 @@ pub const fn group_count(size: u64) -> u64 {
     size.div_ceil(GROUP_BYTES)
 }
 
-/// A set of groups, stored as sorted, disjoint, non-adjacent ranges.
+/// A set of groups (16 KiB pieces) of a file, stored as sorted, disjoint, non-adjacent ranges.
 #[derive(Clone, Debug, Default, Eq, Hash, PartialEq)]
 pub struct Groups(Vec<Range<u64>>);
 
@@ -102,7 +103,7 @@ impl Groups {
         Self(rest)
     }
 
-    /// Returns up to `count` of the lowest groups.
+    /// Returns the first `count` groups of the set, or all groups if there are fewer.
     #[must_use]
     pub fn first(&self, count: u64) -> Self {
         let mut remaining = count;
@@ -136,7 +137,7 @@ impl Groups {
         self.0.iter().map(|range| range.end - range.start).sum()
     }
 
-    /// Returns the highest group plus one, or 0 if the set is empty.
+    /// Returns one more than the highest group index, or 0 if the set is empty.
     #[must_use]
     pub fn end(&self) -> u64 {
         self.0.last().map_or(0, |range| range.end)

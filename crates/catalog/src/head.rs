@@ -6,28 +6,32 @@ use kreisnetz_identity::{
 };
 use serde::{Deserialize, Serialize};
 
-/// Maximum size of a signed head. A head with one root key takes about 700 bytes. The rest is
-/// reserved for later versions, e.g. three post-quantum signatures.
+/// Maximum size of a signed catalog head.
+///
+/// A typical head takes about 700 bytes. The limit leaves room for future additions, such as
+/// post-quantum signatures.
 pub const HEAD_BYTES_MAX: usize = 16 * 1024;
 const VERSION: u64 = 1;
 
-/// Payload of a signed head. It commits to the publisher's catalog, and to the other publishers'
-/// heads that were known at signing time.
+/// The summary of a catalog that its publisher signs.
+///
+/// It contains the Merkle root of the catalog. A second root records which heads of other
+/// publishers were known at signing time.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Head {
     v: u64,
-    /// Sequence number, starting at 1 in each epoch.
+    /// Sequence number of the head. It restarts at 1 with each new signing key period (epoch).
     pub seq: u64,
     /// Digest of the previous head. `None` if and only if `seq` is 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub prev: Option<Digest>,
-    /// Merkle root over the leaves.
+    /// Merkle root of the catalog.
     pub root: Digest,
-    /// Sum of the lengths of the live entries.
+    /// Total size of the catalog's entries in bytes, excluding withdrawn entries.
     pub bytes: u64,
     /// Number of leaves, including tombstones.
     pub count: u64,
-    /// Epoch of the delegation.
+    /// Number of the signing key period in which this head was signed.
     pub epoch: u64,
     /// Time of signing, by the signer's clock. Used for display only, and may have any value.
     pub issued: Timestamp,
@@ -37,10 +41,12 @@ pub struct Head {
     pub publisher: PublisherId,
     /// Merkle root over the newest heads of all other publishers, as known at signing time.
     pub seen_root: Digest,
-    /// The delegation to this head's signing key. Embedded so that any head can be verified with
-    /// just the inception.
+    /// The statement in which the publisher's root keys authorise the key that signed this head.
+    ///
+    /// Because it is embedded, verifying the head only requires the publisher's identity document.
     pub delegation: Signed<Delegation>,
-    /// Tombstones with a `rev` up to this value are purged, unless they are permanent.
+    /// Revision up to which tombstones have been removed from the catalog. Permanent tombstones are
+    /// never removed.
     pub purge_floor: u64,
 }
 
@@ -49,22 +55,25 @@ impl cose::Payload for Head {
     const BYTES_MAX: usize = HEAD_BYTES_MAX;
 }
 
-/// Epoch and sequence number of a head. After a fork, two heads can have the same position.
+/// The place of a head in its publisher's history: an epoch and a sequence number. After a fork,
+/// two heads can have the same position.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Hash, Ord, PartialEq, PartialOrd, Serialize)]
 pub struct Position {
-    /// Epoch of the delegation; compared first.
+    /// Number of the signing key period. It takes precedence over the sequence number in
+    /// comparisons.
     pub epoch: u64,
     /// Sequence number within the epoch.
     pub seq: u64,
 }
 
-/// The total order of a publisher's heads, encoded as CBOR `[epoch, seq, digest]`.
+/// The sort key that decides which of a publisher's heads is newer. The valid head with the highest
+/// rank is the current one.
 ///
-/// The highest-ranked head with a valid signature and a valid catalog is the current one.
+/// Encoded as CBOR `[epoch, seq, digest]`.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Hash, PartialEq, Serialize)]
 #[serde(from = "(u64, u64, Digest)", into = "(u64, u64, Digest)")]
 pub struct Rank {
-    /// Epoch of the delegation.
+    /// Number of the signing key period in which the head was signed.
     pub epoch: u64,
     /// Sequence number within the epoch.
     pub seq: u64,
@@ -106,7 +115,7 @@ impl From<Rank> for (u64, u64, Digest) {
     }
 }
 
-/// A signed head, verified or not.
+/// Provides the rank of a signed head, whether or not the head has been verified.
 pub trait Ranked {
     fn rank(&self) -> Rank;
 }
@@ -126,10 +135,10 @@ impl Ranked for Signed<Head> {
 /// Error parsing a head.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum HeadError {
-    /// Not a `COSE_Sign1` with a head as its payload.
+    /// The bytes are not a head in a `COSE_Sign1` envelope.
     #[error(transparent)]
     Cose(#[from] cose::CoseError),
-    /// A later version of the format, which is not the sender's fault.
+    /// The head uses a newer format than this software supports. This is not the sender's fault.
     #[error("head with {0} needs a newer kreisnetz")]
     UnknownVersion(#[from] cose::Unsupported),
     /// The named field is invalid.
@@ -140,19 +149,19 @@ pub enum HeadError {
 /// Error verifying a well-formed head.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum HeadVerifyError {
-    /// The head's network differs from the one in the publisher's inception.
+    /// The head names a different network than the publisher's identity document.
     #[error("the head and its publisher belong to different networks")]
     WrongNetwork,
-    /// The publisher's root keys did not sign the delegation.
+    /// The publisher's root keys did not authorise the key that signed the head.
     #[error(transparent)]
     Delegation(#[from] DelegationError),
-    /// The delegated key did not sign the head.
+    /// The head's signature was not made with the authorised signing key.
     #[error("invalid head signature")]
     Signature,
 }
 
 impl Head {
-    /// Returns the unsigned first head of the signer's epoch, for an empty catalog.
+    /// Returns an unsigned head for an empty catalog, with sequence number 1.
     ///
     /// Most callers should use [`Revision::sign`](crate::Revision::sign) instead.
     #[must_use]
@@ -183,8 +192,9 @@ impl Head {
         }
     }
 
-    /// Whether the head embeds `delegation`. Signatures are not compared, because a key holder can
-    /// create several valid signatures for the same delegation.
+    /// Whether the head embeds `delegation`.
+    ///
+    /// Only the content is compared, because the same delegation can have several valid signatures.
     #[must_use]
     pub fn has_delegation(&self, delegation: &Signed<Delegation>) -> bool {
         self.delegation.claims() == delegation.claims()
@@ -239,8 +249,10 @@ fn unsupported_delegation(head: &[u8]) -> Option<cose::Unsupported> {
     cose::check_supported::<Delegation>(&delegation, VERSION).err()
 }
 
-/// Verifies that the publisher's root keys signed the delegation, and that the delegated key signed
-/// the head. Does not check whether a higher head exists.
+/// Verifies a head against its publisher's identity.
+///
+/// The publisher's root keys must have authorised a signing key, and that key must have signed the
+/// head. The function does not check whether a newer head exists.
 ///
 /// # Errors
 ///

@@ -9,10 +9,12 @@ use serde::{Deserialize, Serialize};
 
 use crate::merkle::{leaf_hash, node_hash};
 
-/// Maximum path length. A tree has fewer than 2⁶⁴ leaves.
+/// Maximum number of hashes in a path. This suffices for any tree with fewer than 2⁶⁴ leaves.
 const HASHES_MAX: usize = 64;
 
-/// The sibling hashes from a leaf up to the root, encoded as CBOR `[index, size, [hashes]]`.
+/// A Merkle inclusion proof: the sibling hashes on the way from a leaf up to the root.
+///
+/// Encoded as CBOR `[index, size, [hashes]]`.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(from = "Row", into = "Row")]
 pub struct InclusionPath {
@@ -150,7 +152,8 @@ mod tests {
         path
     }
 
-    /// Test vector leaves from the Certificate Transparency reference implementation.
+    /// Returns the leaves that the Certificate Transparency reference implementation uses as test
+    /// vectors.
     fn vectors() -> Vec<Vec<u8>> {
         let leaves: [&[u8]; 8] = [
             &[],

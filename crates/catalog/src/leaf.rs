@@ -13,31 +13,34 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::merkle::leaf_hash;
 
-/// Maximum size of an encoded leaf. The known elements take up to 153 bytes.
+/// Maximum size of an encoded leaf. The fields of the current format take up to 153 bytes.
 pub const LEAF_BYTES_MAX: usize = 256;
 
-/// Maximum number of unknown elements that a later version may append to a leaf. Each takes about
-/// 32 bytes of memory regardless of its encoded size.
+/// Maximum number of elements that a future format may append to an encoded leaf.
+///
+/// The number is limited because each element takes about 32 bytes of memory, even if its encoding
+/// is tiny.
 const UNKNOWN_ELEMENTS_MAX: usize = 4;
 
-/// Maximum length of a kind or reason, in bytes.
+/// Maximum length of an entry kind or a withdrawal reason, in bytes.
 const NAME_BYTES_MAX: usize = 32;
 
-/// Withdrawal reasons that make a tombstone permanent. Such a tombstone is never purged and wins
-/// every merge.
+/// Withdrawal reasons that make a tombstone permanent. A permanent tombstone never expires, and it
+/// wins when two catalogs are merged.
 const PERMANENT_REASONS: [&str; 3] = ["recall", "legal", "personal-data"];
 
-/// Withdrawal reasons that erase every version of the entry.
+/// Withdrawal reasons that require nodes to erase all versions of the entry.
 const ERASING_REASONS: [&str; 2] = ["legal", "personal-data"];
 
-/// When a catalog is read, each blocked entry is replaced by a tombstone with this reason.
+/// The withdrawal reason that readers of a catalog see for an entry that the charter blocks.
 pub const BLOCKED_REASON: &str = "blocked";
 
-/// A catalog leaf. A live entry is encoded as CBOR `[slug, kind, rev, digest, length]`, and a
-/// tombstone as `[slug, kind, rev, reason]`. Later versions may append elements, which are
-/// preserved because the root covers them.
+/// A leaf of a catalog's Merkle tree. It describes one published or withdrawn entry. Cheap to
+/// clone.
 ///
-/// Clones share the data and its cached hash, so an update only hashes the leaves that changed.
+/// A published entry is encoded as CBOR `[slug, kind, rev, digest, length]`, and a withdrawn one as
+/// `[slug, kind, rev, reason]`. Future formats may append elements. These are preserved, because
+/// they affect the Merkle root.
 #[derive(Clone)]
 pub struct Leaf(Arc<Inner>);
 
@@ -50,7 +53,7 @@ struct Inner {
     hash: OnceLock<Digest>,
 }
 
-/// The state of a leaf's entry.
+/// Whether the entry that a leaf describes is published or withdrawn.
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Content {
     /// A published entry.
@@ -68,7 +71,7 @@ pub enum Content {
 }
 
 impl Leaf {
-    /// Returns the leaf of a live entry.
+    /// Creates the leaf of a published entry.
     #[must_use]
     pub fn live(slug: Slug, kind: String, rev: u64, entry: &[u8]) -> Self {
         let content = Content::Live {
@@ -106,13 +109,13 @@ impl Leaf {
         &self.0.slug
     }
 
-    /// Returns the entry's kind, which may be unknown to this version.
+    /// Returns the entry's kind. It may be a kind that this software does not know.
     #[must_use]
     pub fn kind(&self) -> &str {
         &self.0.kind
     }
 
-    /// Returns the `seq` of the head that last changed the entry.
+    /// Returns the sequence number of the catalog version in which the entry last changed.
     #[must_use]
     pub fn rev(&self) -> u64 {
         self.0.rev
@@ -132,19 +135,22 @@ impl Leaf {
         }
     }
 
-    /// Whether this is a withdrawal for `recall`, `legal` or `personal-data`.
+    /// Whether the leaf is a tombstone that never expires. This applies to the withdrawal reasons
+    /// `recall`, `legal` and `personal-data`.
     #[must_use]
     pub fn is_permanent(&self) -> bool {
         matches!(self.content(), Content::Withdrawn { reason } if PERMANENT_REASONS.contains(&reason.as_str()))
     }
 
-    /// Whether this is a withdrawal for `legal` or `personal-data`.
+    /// Whether the leaf is a tombstone that requires all versions of the entry to be erased. This
+    /// applies to the withdrawal reasons `legal` and `personal-data`.
     #[must_use]
     pub fn is_erased(&self) -> bool {
         matches!(self.content(), Content::Withdrawn { reason } if ERASING_REASONS.contains(&reason.as_str()))
     }
 
-    /// Whether this is a non-permanent tombstone whose `rev` is at most `purge_floor`.
+    /// Whether the leaf is an expired tombstone. A tombstone has expired if it is not permanent and
+    /// its revision is at most `purge_floor`.
     #[must_use]
     pub fn is_purged(&self, purge_floor: u64) -> bool {
         self.rev() <= purge_floor && self.entry().is_none() && !self.is_permanent()
@@ -169,7 +175,7 @@ impl Leaf {
         )
     }
 
-    /// Returns the bytes that the root commits to.
+    /// Returns the encoded leaf, as it is hashed into the Merkle tree.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         kreisnetz_canonical::encode(self)
@@ -282,7 +288,8 @@ impl<'de> de::Visitor<'de> for LeafVisitor {
     }
 }
 
-/// The fourth element: bytes for a digest, text for a reason.
+/// The fourth element of an encoded leaf: either the entry's digest (bytes) or a withdrawal reason
+/// (text).
 enum DigestOrReason {
     Digest(Digest),
     Reason(String),
@@ -315,7 +322,8 @@ impl de::Visitor<'_> for DigestOrReasonVisitor {
     }
 }
 
-/// Validates a kind or reason: lowercase letters, digits and hyphens. Unknown names are accepted.
+/// Checks that an entry kind or a withdrawal reason has a valid length and contains only lowercase
+/// letters, digits and hyphens.
 fn validate_name<E: de::Error>(text: String) -> Result<String, E> {
     let is_allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
     if (1..=NAME_BYTES_MAX).contains(&text.len()) && text.bytes().all(is_allowed) {
@@ -344,7 +352,7 @@ mod tests {
     }
 
     #[test]
-    fn additional_elements_are_kept_and_hashed() {
+    fn unknown_leaf_elements_are_kept_and_hashed() {
         let bytes = kreisnetz_canonical::encode(&("kuubu", "asset", 3, "recall", 7, ["new"]));
         let leaf: Leaf = kreisnetz_canonical::decode_extensible(&bytes, 512).unwrap();
         assert_eq!((leaf.hash(), leaf.encode()), (leaf_hash(&bytes), bytes));
@@ -353,7 +361,7 @@ mod tests {
     }
 
     #[test]
-    fn additional_elements_are_limited() {
+    fn rejects_oversized_unknown_leaf_elements() {
         let long = kreisnetz_canonical::encode(&("kuubu", "asset", 3, "recall", "x".repeat(240)));
         let many = kreisnetz_canonical::encode(&("kuubu", "asset", 3, "recall", 1, 2, 3, 4, 5));
         for bytes in [long, many] {

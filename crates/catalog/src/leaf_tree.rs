@@ -11,10 +11,13 @@ use crate::merkle::root_of_hashes;
 /// (RFC 9162 §2.1.1).
 const BLOCK_LEAVES: usize = 64;
 
-/// Leaves sorted by slug. Clones and updated trees share unchanged blocks.
+/// The Merkle tree of a catalog, with its leaves sorted by slug.
+///
+/// The leaves are stored in blocks. An updated tree shares the unchanged blocks and their hashes
+/// with the original.
 #[derive(Clone, Debug, Default)]
 pub struct LeafTree {
-    /// All blocks are non-empty, and all but the last are full.
+    /// The blocks of leaves. No block is empty, and only the last one may be partly filled.
     blocks: Arc<[Arc<Block>]>,
     /// Contiguous copy of the leaves, built on demand.
     leaves: OnceLock<Arc<[Leaf]>>,
@@ -23,10 +26,10 @@ pub struct LeafTree {
 #[derive(Debug)]
 struct Block {
     leaves: Vec<Leaf>,
-    /// Number of live entries. `bytes` is their total size.
+    /// Number of entries in the block that are not withdrawn.
     live: usize,
     bytes: u64,
-    /// The `rev` of the oldest tombstone that can be purged.
+    /// Revision of the block's oldest tombstone, ignoring permanent tombstones.
     oldest_tombstone: Option<u64>,
     highest_rev: u64,
     root: OnceLock<Digest>,
@@ -62,7 +65,7 @@ impl LeafTree {
         self.blocks.iter().map(|block| block.leaves.len()).sum()
     }
 
-    /// Returns the `rev` of the oldest tombstone that can be purged.
+    /// Returns the revision of the oldest tombstone, ignoring permanent tombstones.
     #[must_use]
     pub fn oldest_tombstone(&self) -> Option<u64> {
         self.blocks
@@ -112,8 +115,9 @@ impl LeafTree {
             .flat_map(|(_, block)| &block.leaves)
     }
 
-    /// Applies the sorted `changed` leaves and purges tombstones up to `purge_floor`. Adding or
-    /// removing a leaf shifts all later leaves, so the blocks after it are rebuilt.
+    /// Returns a new tree that includes the `changed` leaves, which must be sorted by slug.
+    ///
+    /// Tombstones with a revision up to `purge_floor` are removed, unless they are permanent.
     pub(crate) fn merge<'a>(
         &self,
         changed: impl Iterator<Item = &'a Leaf>,

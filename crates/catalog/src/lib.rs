@@ -55,14 +55,14 @@ pub use revision::{Change, Revision, RevisionError};
 pub use stewards::{Candidate, SHORTLIST_LEN, STEWARD_WEIGHT_MAX, STEWARDS, shortlist, stewards};
 pub use witness::{HeadRelation, VerifiedWitness, WITNESS_BYTES_MAX, Witness, WitnessError};
 
-/// Maximum number of live entries in a catalog.
+/// Maximum number of entries in a catalog, excluding withdrawn ones.
 pub const ENTRIES_MAX: usize = 10_000;
 /// Maximum total size of a catalog's entries. Enough for 1,000 entries of maximum size, or 10,000
 /// entries of typical size.
 pub const CATALOG_BYTES_MAX: u64 = 32 * 1024 * 1024;
 /// Maximum number of leaves in a catalog, including tombstones.
 pub const LEAVES_MAX: usize = 20_000;
-/// A publisher counts as silent once its latest head is older than this: 30 days.
+/// Time without a newly signed catalog after which a publisher is considered inactive (30 days).
 pub const SILENT_AFTER_SECONDS: u64 = 30 * 24 * 60 * 60;
 /// Lifetime of a tombstone that is not [permanent](Leaf::is_permanent): 180 days.
 pub const TOMBSTONE_SECONDS: u64 = 180 * 24 * 60 * 60;

@@ -8,13 +8,16 @@ use kreisnetz_identity::Verified;
 
 use crate::{Content, Head, Leaf};
 
-/// The per-slug merge of two catalogs. Merging is commutative.
+/// The result of merging two versions of a catalog entry by entry. The order of the two versions
+/// does not matter.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Merge {
-    /// The winning leaves with their original `rev`, sorted by slug. They may exceed the catalog
-    /// limits.
+    /// The leaves of the merged catalog, sorted by slug. Each keeps its original revision.
+    ///
+    /// The merged catalog may exceed the size limits.
     pub leaves: Vec<Leaf>,
-    /// The higher of the two purge floors.
+    /// Revision up to which tombstones have been removed. This is the higher of the two catalogs'
+    /// values.
     pub purge_floor: u64,
 }
 
@@ -49,20 +52,21 @@ impl Merge {
     }
 }
 
-/// Sort key for leaves with the same slug. The higher one wins. `Content` sorts tombstones above
-/// live entries, and live entries by digest.
+/// Returns the key that decides between two leaves with the same slug in a merge. The leaf with the
+/// higher key wins.
+///
+/// At equal revisions, a tombstone beats a published entry, and the higher digest beats the lower
+/// one.
 fn precedence(leaf: &Leaf) -> (bool, u64, &Content, &str) {
     (leaf.is_permanent(), leaf.rev(), leaf.content(), leaf.kind())
 }
 
-/// Whether `winner` may lack a change from the lower-ranked catalog `loser`. Leaves must be sorted
-/// by slug.
+/// Whether two catalogs of one publisher have forked, which means that `winner` lacks a change from
+/// the lower-ranked `loser`. Both lists of leaves must be sorted by slug.
 ///
-/// This is a heuristic that compares leaves and needs no intermediate heads. A descendant contains
-/// each leaf of its ancestor, either unchanged or in a later revision.
-///
-/// Returns `true` if in doubt. A false positive is harmless, because the publisher's node
-/// recognises its own earlier heads.
+/// This is a heuristic that only compares the leaves, and it returns `true` if in doubt. A false
+/// positive is harmless, because the publisher's node recognises the catalogs that it has signed
+/// itself.
 #[must_use]
 pub fn is_fork(
     (loser, loser_leaves): (&Verified<Head>, &[Leaf]),
@@ -91,7 +95,7 @@ pub fn is_fork(
     !loser_leaves.iter().all(is_inherited)
 }
 
-/// Returns the leaf with the same slug.
+/// Returns the element of `leaves` that has the same slug as `leaf`.
 fn find<'a>(leaves: &'a [Leaf], leaf: &Leaf) -> Option<&'a Leaf> {
     leaves.get(leaves.binary_search_by_key(&leaf.slug(), Leaf::slug).ok()?)
 }

@@ -16,7 +16,7 @@ pub fn merkle_root<L: AsRef<[u8]>>(leaves: impl IntoIterator<Item = L>) -> Diges
     root_of_hashes(leaves.into_iter().map(|leaf| leaf_hash(leaf.as_ref())))
 }
 
-/// Returns the root over leaf hashes.
+/// Returns the Merkle root of a tree whose leaves are already hashed.
 pub(crate) fn root_of_hashes(hashes: impl Iterator<Item = Digest>) -> Digest {
     // A stack of perfect subtrees of decreasing height, like a binary counter. Needs no recursion
     // and O(log n) memory.
@@ -38,7 +38,8 @@ pub(crate) fn root_of_hashes(hashes: impl Iterator<Item = Digest>) -> Digest {
         .fold(last, |right, (_, left)| node_hash(left, right))
 }
 
-/// Hashes a leaf. The prefix provides domain separation from inner nodes.
+/// Returns the hash of a leaf. A prefix byte ensures that it differs from the hash of any inner
+/// node.
 pub(crate) fn leaf_hash(leaf: &[u8]) -> Digest {
     Digest::of_parts(&[LEAF_PREFIX, leaf])
 }

@@ -19,7 +19,8 @@ pub use report::{ProofReport, ProvenClaim, ProvenPublisher, ProvenWitness};
 
 /// Maximum size of a proof file.
 pub const PROOF_BYTES_MAX: usize = 3 * 1024 * 1024;
-/// Maximum number of witnesses in a proof.
+/// Maximum number of witnesses in a proof. A witness is evidence that another county has seen the
+/// catalog.
 pub const PROOF_WITNESSES_MAX: usize = 64;
 
 /// Input for building a proof.
@@ -28,14 +29,14 @@ pub struct ProofInput<'a> {
     pub head: &'a Verified<Head>,
     /// The publisher's identity.
     pub identity: &'a Identity,
-    /// All leaves of the head's catalog, sorted.
+    /// All Merkle leaves of the catalog, sorted by slug.
     pub leaves: &'a [Leaf],
     /// The slug whose presence or absence is to be proven.
     pub slug: &'a Slug,
-    /// The encoded entry, if it is live.
+    /// The encoded entry, or `None` if it is withdrawn or absent.
     pub entry: Option<&'a [u8]>,
-    /// Witnesses, each with its author's identity. Witnesses that are unrelated to the head are
-    /// ignored.
+    /// Evidence that other counties have seen the catalog, each with the identity of that county.
+    /// Evidence about an earlier or unrelated catalog head is ignored.
     pub witnesses: Vec<(VerifiedWitness, Identity)>,
 }
 
@@ -54,13 +55,13 @@ pub enum ProofError {
     /// The file is malformed.
     #[error("not a proof file: {0}")]
     Malformed(String),
-    /// A later version of the format.
+    /// The proof uses a format version that this software does not support.
     #[error("proof version {0} needs a newer kreisnetz")]
     UnknownVersion(u64),
     /// The proof belongs to a different network than expected.
     #[error("the proof belongs to another network")]
     WrongNetwork,
-    /// The inception of the publisher is invalid.
+    /// The publisher's identity document is invalid.
     #[error("invalid publisher identity: {0}")]
     Identity(IdentityError),
     /// The head is malformed.
@@ -69,7 +70,7 @@ pub enum ProofError {
     /// The head is not signed by the publisher's key.
     #[error("invalid head: {0}")]
     Refused(#[from] HeadVerifyError),
-    /// The leaf is malformed or has a different slug.
+    /// The Merkle leaf is malformed, or is not for the slug that the proof is about.
     #[error("the leaf does not match the slug")]
     Leaf,
     /// The inclusion path does not match the head's root.
@@ -78,35 +79,38 @@ pub enum ProofError {
     /// The entry does not match its leaf.
     #[error("the entry does not match its signed leaf")]
     Entry,
-    /// The neighbours do not prove that the slug is absent.
+    /// The neighbouring leaves do not prove that the slug is absent.
     #[error("the neighbouring leaves do not prove the slug's absence")]
     Neighbours,
-    /// A witness is invalid.
+    /// A witness (evidence that another county has seen the catalog) is invalid.
     #[error("invalid witness {index}: {error}")]
     Witness {
         /// One-based index of the witness.
         index: usize,
         error: WitnessError,
     },
-    /// The inception of a witness is invalid.
+    /// The identity document of a witnessing county is invalid.
     #[error("invalid identity of witness {index}: {error}")]
     WitnessIdentity {
         /// One-based index of the witness.
         index: usize,
         error: IdentityError,
     },
-    /// The witness at this one-based index is unrelated to the head or out of order.
+    /// A witness does not concern the proven catalog head, or the witnesses are not sorted. The
+    /// value is the one-based index of the witness.
     #[error("witness {0} is unrelated to this head or out of order")]
     UnexpectedWitness(usize),
 }
 
 impl Proof {
-    /// Builds a proof file. If there are too many witnesses, those that contradict the head are
-    /// selected first. The earliest witnesses fill the remaining slots.
+    /// Builds a proof file.
+    ///
+    /// If not all witnesses fit, the proof prefers those that contradict the catalog head, and then
+    /// the oldest ones.
     ///
     /// # Errors
     ///
-    /// [`ProofError::Entry`] or [`ProofError::Neighbours`] if the evidence is inconsistent.
+    /// [`ProofError::Entry`] or [`ProofError::Neighbours`] if the input is inconsistent.
     pub fn build(input: ProofInput<'_>) -> Result<Self, ProofError> {
         let bytes = ProofFile::build(input)?.encode();
         Ok(Self { bytes })
@@ -121,8 +125,8 @@ impl Proof {
     ///
     /// # Errors
     ///
-    /// Fails on the first invalid part. A witness that contradicts the head is not an error and
-    /// appears in the report.
+    /// Fails if any part of the proof is invalid. If another county has seen a conflicting catalog
+    /// head, this is stated in the report and is not an error.
     pub fn verify(bytes: &[u8], network: Option<NetworkId>) -> Result<ProofReport, ProofError> {
         let file = ProofFile::parse(bytes)?;
         let claimed = parse_head(&file.head)?;

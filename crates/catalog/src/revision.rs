@@ -20,8 +20,8 @@ pub enum Change {
         /// The encoded entry.
         entry: Vec<u8>,
     },
-    /// Withdraws an entry, or upgrades an earlier withdrawal to a [permanent](Leaf::is_permanent)
-    /// reason.
+    /// Withdraws an entry. If the entry is already withdrawn, its reason can be changed to a
+    /// [permanent](Leaf::is_permanent) one.
     Withdraw {
         slug: Slug,
         /// The reason code.
@@ -53,7 +53,8 @@ pub enum RevisionError {
     /// The entry to withdraw does not exist or is already withdrawn.
     #[error("there is no entry {0} to withdraw")]
     NotFound(Slug),
-    /// The sequence number would overflow. A new epoch is required.
+    /// The sequence number would overflow. The publisher must start a new signing key period
+    /// (epoch) to reset it.
     #[error("sequence numbers of this epoch are exhausted")]
     SeqExhausted,
     /// An entry is malformed, does not match its leaf, or is missing.
@@ -61,7 +62,7 @@ pub enum RevisionError {
     Catalog(#[from] CatalogError),
 }
 
-/// The next, unsigned state of the local catalog.
+/// The next version of the local catalog, before it is signed.
 #[derive(Clone, Debug)]
 pub struct Revision {
     seq: u64,
@@ -74,9 +75,13 @@ pub struct Revision {
 }
 
 impl Revision {
-    /// Applies `changes` to the catalog with head `prev` and leaves `stored`. If `prev` is `None`,
-    /// `stored` must be empty. `purge_floor` must be between the `purge_floor` and the `seq` of
-    /// `prev`, inclusive.
+    /// Creates the next version of a catalog by applying `changes`.
+    ///
+    /// `prev` is the catalog's current head, and `stored` contains its current leaves. For a new
+    /// catalog, pass `None` and an empty tree.
+    ///
+    /// Expiring tombstones up to the revision `purge_floor` are removed. This value must be at
+    /// least `prev.purge_floor` and at most `prev.seq`.
     ///
     /// # Errors
     ///
@@ -126,8 +131,10 @@ impl Revision {
         Self::new(prev, tree, purge_floor, entries)
     }
 
-    /// Creates a revision that contains the merged leaves. It follows `winner`, which is the higher
-    /// of the two merged heads. `entries` are the entries that arrived with the other catalog.
+    /// Creates the catalog version that resolves a fork, with the content of `merge`.
+    ///
+    /// The new version follows `winner`, which must be the higher of the two forked heads.
+    /// `entries` are the encoded entries that are not stored yet.
     ///
     /// # Errors
     ///
@@ -141,8 +148,10 @@ impl Revision {
         Self::new(Some(winner), tree, merge.purge_floor, entries)
     }
 
-    /// Starts an epoch with `leaves`, resetting each `rev` to 1. For duplicate slugs, the last leaf
-    /// wins. `entries` are the entries that are not stored yet.
+    /// Creates the first catalog version of a new signing key period (epoch).
+    ///
+    /// The catalog consists of `leaves`, with each revision reset to 1. If a slug occurs twice, its
+    /// last leaf is used. `entries` are the encoded entries that are not stored yet.
     ///
     /// # Errors
     ///
@@ -180,7 +189,8 @@ impl Revision {
         })
     }
 
-    /// Sets the blocked slugs. Their entries are not required, and are discarded if present.
+    /// Marks the entries with these slugs as blocked. The content of a blocked entry may be
+    /// missing, and is discarded if present.
     #[must_use]
     pub fn with_blocked(self, blocked: BTreeSet<Slug>) -> Self {
         Self { blocked, ..self }
@@ -198,9 +208,11 @@ impl Revision {
         self.tree.count()
     }
 
-    /// Signs the head and runs the same checks on the changed entries as a peer would.
+    /// Signs the revision and returns the update to store. The changed entries are validated as a
+    /// peer would validate them.
     ///
-    /// The update is relative to `stored`, the stored leaves. `lookup_entry` looks up stored entries.
+    /// `stored` contains the leaves before this revision. `lookup_entry` returns a stored entry by
+    /// its digest.
     ///
     /// # Errors
     ///

@@ -18,26 +18,28 @@ use std::collections::BTreeSet;
 
 use kreisnetz_identity::{Ags, Digest, PublisherId};
 
-/// Target number of stewards per asset.
+/// Number of counties (stewards) that should store a copy of each asset's files.
 pub const STEWARDS: usize = 5;
-/// Number of stewards plus substitutes.
+/// Number of counties that are shortlisted to store an asset. The extra ones step in if a first
+/// choice fails.
 pub const SHORTLIST_LEN: usize = 3 * STEWARDS;
-/// Cap on a member's weight in the selection. The weight is the member's pledged space in GiB.
+/// Maximum weight that a member can have when counties are chosen to store an asset. The weight is
+/// the disk space that the member offers, in GiB.
 pub const STEWARD_WEIGHT_MAX: u64 = 1_024;
 
-/// A member that may become a steward.
+/// A member that may be chosen to store copies of an asset's files.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Candidate {
     pub publisher: PublisherId,
-    /// Its AGS if it is a county. Other members are never chosen.
+    /// The member's municipality code, or `None` if it is not a county. Only counties are chosen.
     pub county: Option<Ags>,
-    /// Whether the member has stopped publishing heads. Such members are never chosen.
+    /// Whether the member has stopped publishing. Inactive members are never chosen.
     pub is_silent: bool,
-    /// Pledged space in GiB. Members that pledge none are never chosen.
+    /// Disk space that the member offers, in GiB. A member that offers none is never chosen.
     pub gib: u64,
-    /// Whether it publishes an address.
+    /// Whether the member publishes a network address.
     pub has_address: bool,
-    /// Whether it publishes an HTTPS address.
+    /// Whether the member publishes an HTTPS address.
     pub serves_https: bool,
 }
 
@@ -47,8 +49,8 @@ const DOMAIN: &[u8] = b"kreisnetz/steward/1";
 /// Selects up to [`STEWARDS`] counties to store copies of an asset. `manifest` is the digest of the
 /// asset's manifest.
 ///
-/// The asset's publisher is never selected, and no AGS is selected twice. If none of the selected
-/// counties serves HTTPS, the best-ranked county that does is added.
+/// The asset's publisher is never selected, and no county is selected twice. If none of the
+/// selected counties is reachable over HTTPS, one extra county with HTTPS is added.
 pub fn stewards(
     manifest: &Digest,
     publisher: &PublisherId,
@@ -58,8 +60,10 @@ pub fn stewards(
     chosen.iter().map(|steward| steward.publisher).collect()
 }
 
-/// Returns the [`stewards`] and their substitutes in order of preference. The list has up to
-/// [`SHORTLIST_LEN`] members. One more is added if none of them serves HTTPS.
+/// Returns up to [`SHORTLIST_LEN`] counties that could store an asset, in order of preference. The
+/// list contains the [`stewards`] and their substitutes.
+///
+/// If none of these counties is reachable over HTTPS, one extra county with HTTPS is added.
 pub fn shortlist(
     manifest: &Digest,
     publisher: &PublisherId,
@@ -104,7 +108,10 @@ fn choose(
         .collect()
 }
 
-/// Hashes the inputs to x in (0, 1) and returns −log₂(x) in units of 2⁻³², from 1 to 2³⁸.
+/// Returns a member's pseudorandom score for an asset. Lower scores are preferred.
+///
+/// The score is −log₂(x), where x in (0, 1) is a hash of both arguments. It is in units of 2⁻³² and
+/// ranges from 1 to 2³⁸.
 fn score(manifest: &Digest, member: &PublisherId) -> u64 {
     let digest = Digest::of_parts(&[DOMAIN, manifest.as_bytes(), member.as_bytes()]);
     let mut first = [0; 8];
@@ -143,7 +150,7 @@ mod tests {
         Digest::of(&number.to_be_bytes())
     }
 
-    /// A county of Lower Saxony with an address.
+    /// Returns a county in Lower Saxony that publishes a network address.
     fn reachable_county(number: u16, gib: u64) -> Candidate {
         Candidate {
             publisher: member(number),
@@ -188,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn adds_https_steward_without_displacing_others() {
+    fn https_county_is_added_to_the_usual_selection() {
         let mut members: Vec<_> = equal_members(7).collect();
         members[1].serves_https = true;
         let mut added = 0;
@@ -211,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn excludes_publisher_and_zero_pledges() {
+    fn skips_publisher_and_members_offering_no_space() {
         for number in 0..200 {
             let chosen = numbers(&stewards(
                 &asset(number),
@@ -225,7 +232,7 @@ mod tests {
     }
 
     #[test]
-    fn leaving_member_reassigns_only_its_own_share() {
+    fn other_counties_stay_selected_when_one_leaves() {
         for number in 0..100 {
             let before = stewards(&asset(number), &member(0), equal_members(60));
             let after = stewards(
@@ -264,7 +271,7 @@ mod tests {
     }
 
     #[test]
-    fn share_is_proportional_to_pledge() {
+    fn selection_is_proportional_to_offered_space() {
         let members =
             || (1..=8_u16).map(|number| reachable_county(number, if number == 1 { 3 } else { 1 }));
         let nearest = (0..4_000)
@@ -277,7 +284,7 @@ mod tests {
     }
 
     #[test]
-    fn picks_one_live_county_per_ags() {
+    fn skips_inactive_members_non_counties_and_duplicate_counties() {
         let mut members: Vec<_> = equal_members(6).collect();
         members[1].is_silent = true;
         members[2].county = None;
@@ -290,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn prefers_distinct_laender() {
+    fn prefers_counties_from_different_states() {
         // Land 03 has 96 counties; each other Land has one.
         let candidates = |others: u16| {
             (1..=100).map(move |number| {

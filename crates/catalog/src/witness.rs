@@ -15,7 +15,9 @@ use crate::{
 /// Maximum size of a witness in bytes. With 16,384 publishers, a witness takes about 1.3 KiB.
 pub const WITNESS_BYTES_MAX: usize = crate::HEAD_BYTES_MAX + 2 * 1024;
 
-/// An unverified witness, encoded as CBOR `[head, item, index, size, [hashes]]`.
+/// Unverified evidence that a county has seen another publisher's catalog head.
+///
+/// Encoded as CBOR `[head, item, index, size, [hashes]]`.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Witness {
     head: Signed<Head>,
@@ -37,28 +39,28 @@ pub enum WitnessError {
     /// The witness is malformed or too large.
     #[error("malformed witness")]
     Malformed,
-    /// The head is malformed.
+    /// The signed head of the witnessing county is malformed.
     #[error(transparent)]
     Head(#[from] HeadError),
-    /// The head does not verify against the given identity.
+    /// The head of the witnessing county was not signed by the given identity.
     #[error(transparent)]
     Refused(#[from] HeadVerifyError),
-    /// The author witnesses its own head.
+    /// The witnessing county claims to have seen its own head, which proves nothing.
     #[error("a county cannot witness its own head")]
     SelfWitness,
-    /// The inclusion path does not match the head's `seen_root`.
+    /// The Merkle path does not prove that the witnessing county has seen the head.
     #[error("the item is not included in the head's frontier")]
     Path,
 }
 
-/// The relation between a witnessed head and a given head.
+/// How the catalog head that a witness has seen relates to a given head.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum HeadRelation {
-    /// The same head.
+    /// The witness has seen the given head.
     Same,
-    /// A later head in the same epoch.
+    /// The witness has seen a later head from the same signing key period.
     Later,
-    /// A different head at the same position.
+    /// The witness has seen a different head with the same epoch and sequence number.
     Contradicts,
 }
 
@@ -95,19 +97,20 @@ impl Witness {
         Self::parse(bytes)?.verify_with(identity)
     }
 
-    /// Returns the claimed author, whose identity [`Self::verify`] needs.
+    /// Returns the county that claims to have signed the witness. Pass that county's identity to
+    /// [`Self::verify`].
     #[must_use]
     pub const fn author(&self) -> PublisherId {
         self.head.claims().publisher
     }
 
-    /// Returns the frontier item of the witnessed head.
+    /// Returns the publisher and rank of the catalog head that was seen.
     #[must_use]
     pub const fn item(&self) -> &FrontierItem {
         &self.item
     }
 
-    /// Returns the claimed epoch of the author's head.
+    /// Returns the signing key period (epoch) in which the witness claims to have been signed.
     #[must_use]
     pub const fn epoch(&self) -> u64 {
         self.head.claims().epoch
@@ -136,9 +139,10 @@ impl Witness {
 }
 
 impl VerifiedWitness {
-    /// Builds the witness for `subject` from a head and its frontier. The frontier must be sorted
-    /// by publisher. Returns `None` if the frontier does not match the head's `seen_root` or lacks
-    /// `subject`.
+    /// Builds evidence that the signer of `head` has seen the catalog of `subject`.
+    ///
+    /// `frontier` lists the heads that the signer knew at signing time, sorted by publisher.
+    /// Returns `None` if this list does not match `head.seen_root` or does not contain `subject`.
     #[must_use]
     pub fn from_frontier(
         head: Verified<Head>,
@@ -176,29 +180,31 @@ impl VerifiedWitness {
         self.head.publisher
     }
 
-    /// Returns when the author signed its own head. The author had seen the witnessed head by then.
+    /// Returns the time at which the witnessing county signed. It had seen the other publisher's
+    /// catalog by then.
     #[must_use]
     pub fn issued(&self) -> Timestamp {
         self.head.issued
     }
 
-    /// Returns the frontier item of the witnessed head.
+    /// Returns the publisher and rank of the catalog head that was seen.
     #[must_use]
     pub const fn item(&self) -> &FrontierItem {
         &self.item
     }
 
-    /// Returns the author's own head.
+    /// Returns the signed head of the witnessing county.
     #[must_use]
     pub const fn head(&self) -> &Verified<Head> {
         &self.head
     }
 
-    /// Compares the witnessed head with `head`. Returns `None` if the witnessed head is earlier, or
-    /// belongs to another publisher or epoch.
+    /// Compares `head` with the catalog head that the witness has seen. Returns `None` if the
+    /// witness has seen an earlier head, or a head of another publisher or signing key period
+    /// (epoch).
     ///
-    /// A later epoch does not confirm `head`, because the publisher may have recovered from a key
-    /// theft.
+    /// A head from a later epoch does not confirm `head`, because the publisher may have started
+    /// that epoch to recover from a key theft.
     #[must_use]
     pub fn relation_to(&self, head: &Verified<Head>) -> Option<HeadRelation> {
         let (item, position) = (&self.item, head.position());

@@ -39,12 +39,12 @@ pub(crate) struct Global {
 }
 
 impl Global {
-    /// Fails if `--dry-run` is set, which `command` cannot honour.
+    /// Fails if `--dry-run` is set. Called by commands that do not support this flag.
     pub(crate) fn reject_dry_run(&self, command: &str) -> Result<(), Failure> {
         reject(self.dry_run, "--dry-run", command)
     }
 
-    /// Fails if `--fields` is set, which `command` cannot honour.
+    /// Fails if `--fields` is set. Called by commands that do not support this flag.
     pub(crate) fn reject_fields(&self, command: &str) -> Result<(), Failure> {
         reject(!self.fields.is_empty(), "--fields", command)
     }
@@ -83,7 +83,8 @@ fn parse_timeout(text: &str) -> Result<Span, kreisnetz_home::config::UnitError> 
     }
 }
 
-/// Accepts a vocabulary value or its label, and returns the value.
+/// Parser for an argument that must be a term of a vocabulary. Accepts the term's value or its
+/// display label, and returns the value.
 #[derive(Clone)]
 pub(crate) struct Choice(pub(crate) &'static Vocabulary);
 

@@ -53,8 +53,7 @@ pub(crate) async fn fetch(
     fetched
 }
 
-/// Returns a warning if the entry was recalled. Counties that adopted the entry can still save its
-/// files.
+/// Returns a warning if the entry `reference` was recalled, and otherwise an empty list.
 pub(crate) async fn recall_warnings(
     session: &Session<'_>,
     client: &Client,

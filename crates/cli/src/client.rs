@@ -130,8 +130,10 @@ impl Client {
     }
 }
 
-/// A response type from the endpoint table. The entire response is read into memory.
+/// A response type that can be decoded from a complete HTTP response in memory.
 pub trait FromBody: Sized {
+    /// Decodes the response from its headers and body.
+    ///
     /// # Errors
     ///
     /// `internal` if the body is malformed.
@@ -198,8 +200,9 @@ async fn read_body(body: Incoming) -> Result<Bytes, Failure> {
     }
 }
 
-/// Maps a lost response to a write request to `outcome_unknown`. `check_command` is the command
-/// that shows whether the write took effect.
+/// Converts a timeout or lost connection into the error `outcome_unknown`, because the node may
+/// still have carried out the write. `check_command` is the command that the user can run to find
+/// out.
 pub(crate) fn map_lost_response<T>(
     response: Result<T, Failure>,
     dry_run: bool,

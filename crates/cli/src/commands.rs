@@ -122,14 +122,16 @@ struct Command {
 }
 
 impl Command {
-    /// A command that runs as the home's owner, with its settings, on an async runtime.
+    /// Creates a command with the standard startup, which drops root, loads the settings and starts
+    /// an async runtime.
     fn new<A: Parser>(
         run: impl AsyncFn(&mut Session<'_>, A) -> Result<u8, Failure> + Send + Sync + 'static,
     ) -> Self {
         Self::custom(move |invocation, args| invocation.run(&run, args))
     }
 
-    /// A command that controls its own startup, such as when to drop root or load the settings.
+    /// Creates a command that handles its own startup, such as dropping root and loading the
+    /// settings.
     fn custom<A: Parser>(
         main: impl Fn(Invocation<'_, '_>, A) -> Result<u8, Failure> + Send + Sync + 'static,
     ) -> Self {
@@ -222,7 +224,8 @@ pub(crate) fn positionals(words: &[String]) -> Vec<usize> {
     found
 }
 
-/// Returns the flag of `command` that is spelled `word`, if it takes a value.
+/// Returns the flag of `command` that `word` names. Returns `None` if there is no such flag or the
+/// flag takes no value.
 fn flag_with_value<'a>(command: &'a clap::Command, word: &str) -> Option<&'a clap::Arg> {
     command.get_arguments().find(|flag| {
         let aliases = flag.get_all_aliases().unwrap_or_default();

@@ -58,7 +58,8 @@ impl Node {
         self.embedded.map_or(Ok(()), |(node, _lock)| node.stop())
     }
 
-    /// Brings the catalogs up to date. The node applies its own time limit instead of `--timeout`.
+    /// Fetches the latest catalogs from peers, calling `on_progress` periodically. `--timeout` does
+    /// not apply, because the node has its own time limit.
     pub(super) async fn sync(&self, mut on_progress: impl FnMut(&SyncData)) -> ApiResult<SyncData> {
         let (client, request) = (self.client.clone().without_timeout(), SyncRequest {});
         let mut sync = pin!(client.call(&request));
@@ -77,8 +78,8 @@ impl Node {
         }
     }
 
-    /// Returns the embedded node's own error if `failure` occurred because that node has stopped.
-    /// Otherwise returns `failure`.
+    /// Returns the root cause of `failure`. If a request failed because the in-process node has
+    /// stopped, that is the error that stopped the node. Otherwise it is `failure` itself.
     fn cause_of(&self, failure: Failure) -> Failure {
         use ErrorCode::{NodeNotRunning, NodeStarting, OutcomeUnknown};
         match (&self.embedded, failure.code()) {
@@ -151,7 +152,8 @@ impl Backend {
         }
     }
 
-    /// Runs a query. Other requests need a running node; see [`require_node`].
+    /// Runs a read-only query against the node or the store. For other requests, use
+    /// [`require_node`].
     pub(super) async fn call<Q>(&self, request: &Q) -> Result<Q::Response, Failure>
     where
         Q: Query<Response: FromBody>,

@@ -45,7 +45,7 @@ mod tests {
     use super::{Failure, Language, add};
 
     #[test]
-    fn repeats_command_for_each_publisher() {
+    fn suggests_one_corrected_command_per_publisher() {
         let failure = Failure::new(ErrorCode::NotFound)
             .with("typed", "kuubu")
             .with("publishers", "uelzen, celle");

@@ -8,7 +8,7 @@ use kreisnetz_home::config::LoadedConfig;
 
 use crate::args::Global;
 
-/// Expands the draft paths in a response if the output is text.
+/// Makes the draft paths in a response absolute. This applies only to text output.
 pub(crate) struct DraftPaths<'a> {
     loaded: &'a LoadedConfig,
     is_text: bool,

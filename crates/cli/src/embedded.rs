@@ -22,8 +22,8 @@ impl Guard {
         Self(home.to_owned())
     }
 
-    /// Starts a node. The Ctrl-C cleanup waits until startup has finished, because startup creates
-    /// files.
+    /// Starts an in-process node. If the user presses Ctrl-C during startup, the cleanup waits
+    /// until startup has finished creating its files.
     pub(crate) fn start(loaded: &LoadedConfig, contacts: Vec<Contact>) -> Result<Self, Failure> {
         let (mut nodes, home) = (nodes(), loaded.home().to_owned());
         nodes.insert(home.clone(), Embedded::start(loaded.clone(), contacts)?);

@@ -32,8 +32,8 @@ pub(crate) fn rows(text: &str, width: usize) -> usize {
         .sum()
 }
 
-/// Like [`lines`], but for manually wrapped help text: paragraphs and descriptions that are too
-/// wide are reflowed.
+/// Like [`lines`], but for help text that already contains line breaks. Paragraphs that are too
+/// wide are joined and wrapped again.
 pub(crate) fn paragraphs(text: &str, width: usize) -> String {
     let all: Vec<&str> = text.split('\n').collect();
     let reflow = |paragraph: &[&str]| {
@@ -121,7 +121,8 @@ fn words(mut text: &str) -> Box<dyn Iterator<Item = Word<'_>> + '_> {
     }))
 }
 
-/// Finds the end of a command within a sentence: the first unquoted space that follows punctuation.
+/// Returns the offset at which the command at the start of `text` ends. That is the first unquoted
+/// space after a punctuation mark.
 fn command_end(text: &str) -> Option<usize> {
     let mut quote = None;
     for (index, c) in text.char_indices() {

@@ -22,25 +22,27 @@ use crate::session::Session;
 
 /// Delay before the user is told that the command is syncing with a peer.
 const NOTE_DELAY: Duration = Duration::from_secs(1);
-/// Default time after which a command goes on offline if no peer has responded. A dial times out
-/// only after 15 seconds if the network drops its packets.
+/// Default time after which a command continues offline if no peer has responded. It is shorter
+/// than the dial timeout of 15 seconds.
 const OFFLINE_AFTER: Duration = Duration::from_secs(6);
-/// First pause between two attempts. It doubles up to [`PAUSE_MAX`].
+/// Initial pause between two attempts to copy a change to peers. The pause doubles up to
+/// [`PAUSE_MAX`].
 const PAUSE_MIN: Duration = Duration::from_millis(200);
-/// Longest pause between two attempts. Peers allow one attempt per second.
+/// Longest pause between two attempts to copy a change to peers. Peers allow one attempt per
+/// second.
 const PAUSE_MAX: Duration = Duration::from_millis(1_200);
-/// Default time without progress after which the handover ends. It is long because a peer may be
-/// busy with other downloads.
+/// Default time without progress after which a command stops copying its changes to peers. It is
+/// long because a peer may be busy with other downloads.
 const STALL_TIMEOUT: Duration = Duration::from_secs(60);
-/// Time without progress after which the handover ends if everything already has one copy
-/// elsewhere. Other peers can fetch from that copy.
+/// Time to wait for progress from slow peers once all data has at least one copy on another node.
+/// The slow peers can fetch from that copy later.
 const STRAGGLER_TIMEOUT: Duration = Duration::from_secs(4);
-/// Time limit for the entire handover. Without it, a peer could prolong the handover forever by
-/// making slow progress.
+/// Total time limit for copying changes to peers. Without it, a peer could keep the command running
+/// forever by making slow progress.
 const DURATION_MAX: Duration = Duration::from_hours(1);
 
-/// Connects to the node for a command that signs. A temporary node syncs first, so that the change
-/// builds on the latest catalog.
+/// Connects to the node for a command that signs. Fails if the home has no identity. A temporary
+/// node syncs with peers first, so that the change is based on the latest catalog.
 pub(crate) async fn connect(session: &mut Session<'_>) -> Result<Node, Failure> {
     if Home::new(session.home()).is_reader() {
         return Err(reader::needs_identity());
@@ -48,7 +50,8 @@ pub(crate) async fn connect(session: &mut Session<'_>) -> Result<Node, Failure> 
     connect_synced(session).await
 }
 
-/// Connects to the node. A temporary node first tries to sync, unless this is a dry run.
+/// Connects to the running node, or starts a temporary one. A temporary node first tries to sync
+/// with peers, unless this is a dry run.
 pub(crate) async fn connect_synced(session: &mut Session<'_>) -> Result<Node, Failure> {
     let node = node_or_embedded(session).await?;
     if is_temporary(session, &node) && !session.global.dry_run {
@@ -95,8 +98,8 @@ pub(crate) async fn catch_up(session: &mut Session<'_>, node: &Node) {
     }
 }
 
-/// Returns whether the node runs only for the duration of a command. That may be this command or
-/// another one, such as `web`.
+/// Returns whether the node only runs as part of a command, rather than as a permanent service. The
+/// command may be another process, such as `kreisnetz web`.
 pub(crate) fn is_temporary(session: &Session<'_>, node: &Node) -> bool {
     node.is_embedded() || EmbeddedMark::is_set(&Home::new(session.home()))
 }
@@ -185,12 +188,12 @@ fn is_complete(data: &HandoverData) -> bool {
 }
 
 impl Handover {
-    /// Returns the sequence number of the head that was offered.
+    /// Returns the sequence number of the catalog head that was offered to peers.
     pub(crate) const fn seq(&self) -> u64 {
         self.data.seq
     }
 
-    /// Whether the head and all files have a confirmed copy elsewhere.
+    /// Whether other nodes have confirmed that they store our latest catalog and all its files.
     pub(crate) fn is_complete(&self) -> bool {
         is_complete(&self.data)
     }
@@ -215,7 +218,7 @@ impl Handover {
         }
     }
 
-    /// Renders the peers that confirmed a copy, and anything that has no copy yet.
+    /// Renders which peers confirmed a copy, and a warning if some data has no copy yet.
     pub(crate) fn render(&self, screen: &Screen) -> String {
         let HandoverData {
             held_by, assets, ..

@@ -84,8 +84,8 @@ pub(crate) fn install_handler(
     Ok(())
 }
 
-/// Blocks until the process ends if Ctrl-C was pressed. This keeps the command from reporting
-/// errors that the interruption caused.
+/// If Ctrl-C was pressed, blocks until the signal handler ends the process. This keeps the command
+/// from reporting errors that the interruption caused.
 pub(crate) fn yield_to_handler() {
     while IS_INTERRUPTED.load(Ordering::SeqCst) {
         std::thread::park();
@@ -98,8 +98,8 @@ pub(crate) fn set_home_new(is_new: bool) {
     IS_HOME_NEW.store(is_new, Ordering::SeqCst);
 }
 
-/// Records whether the alternate screen shows a secret. If so, Ctrl-C clears and leaves that
-/// screen.
+/// Records whether a secret is visible on the terminal's alternate screen. If so, Ctrl-C erases
+/// that screen and returns to the normal one.
 pub(crate) fn set_secret_visible(visible: bool) {
     SECRET_VISIBLE.store(visible, Ordering::SeqCst);
 }

@@ -39,7 +39,8 @@ impl OutputFormat {
     }
 }
 
-/// Data age, in seconds, from which responses in a read-only home mention that age.
+/// Age in seconds after which the data in a read-only home counts as old. The output then mentions
+/// the age.
 const OLD_AFTER_SECONDS: i64 = 24 * 60 * 60;
 
 pub(super) struct Output<'a> {
@@ -58,8 +59,7 @@ pub(super) struct Output<'a> {
     pub(super) accessible: bool,
     /// Whether progress bars may be drawn on stderr.
     pub(super) show_progress_bars: bool,
-    /// Whether the home is read-only, with no identity of its own. Such a home normally has no
-    /// running node.
+    /// Whether the home is read-only, which means that it has no identity and cannot publish.
     pub(super) is_reader: bool,
     pub(super) now: Moment,
 }
@@ -268,8 +268,8 @@ impl<'a> Output<'a> {
     }
 }
 
-/// Returns the value of `--home` for suggested commands. For a named instance, this is always the
-/// instance name, because `sudo` drops `KREISNETZ_HOME`.
+/// Returns the `--home` value to add to suggested commands, if any. A named instance always gets
+/// its name, even without `flag`, because `sudo` would drop `KREISNETZ_HOME`.
 pub(super) fn home_flag(flag: Option<&str>, home: &Path) -> Option<String> {
     let instance = Instance::of_home(home).map(|instance| instance.to_string());
     instance.as_deref().or(flag).map(shell_quote)

@@ -26,8 +26,11 @@ pub(crate) fn reference(text: &str) -> Result<Option<String>, Failure> {
     }
 }
 
-/// Returns the URL in `text` unless it leads to an entry. Other websites use `?ref=` for tracking,
-/// so that parameter counts only if it has the form `county/slug`.
+/// Returns the URL in `text` if it points to an external website, and `None` if it points to a
+/// catalog entry or is not a URL.
+///
+/// A `ref` query parameter marks an entry only if it has the form `county/slug`, because other
+/// websites use `ref` for tracking.
 pub(crate) fn outside(text: &str) -> Option<&str> {
     let url = without_brackets(text);
     let is_entry =
@@ -35,7 +38,7 @@ pub(crate) fn outside(text: &str) -> Option<&str> {
     (url.contains("://") && !is_entry).then_some(url)
 }
 
-/// Returns the publisher whose page is at `text`.
+/// Returns the publisher's name if `text` is the URL of a publisher's page.
 pub(crate) fn publisher(text: &str) -> Option<&str> {
     let url = without_brackets(text);
     let path = url.split(['?', '#']).next()?.trim_end_matches('/');
@@ -91,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn reads_comparisons_and_publishers() {
+    fn parses_comparison_and_publisher_urls() {
         let url = "https://x/kn/compare?ref=a%2Fb&ref=c%2Fd";
         assert_eq!(references(url).unwrap().unwrap(), ["a/b", "c/d"]);
         assert!(reference(url).is_err());
@@ -102,7 +105,7 @@ mod tests {
     }
 
     #[test]
-    fn tells_products_from_entries() {
+    fn distinguishes_product_urls_from_entry_urls() {
         let product = "https://vendor.example/product?ref=newsletter";
         assert_eq!(outside(&format!("<{product}>")), Some(product));
         for text in [
@@ -115,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn rejects_other_pages_and_keeps_references() {
+    fn rejects_other_urls_and_ignores_plain_references() {
         assert!(reference("https://x/entries?q=a/entries/b/c").is_err());
         for text in ["uelzen/kuubu@2.1#a/entries/b/c", "entries/kuubu", "3"] {
             assert_eq!(reference(text), Ok(None), "{text}");

@@ -66,7 +66,8 @@ fn usage(detail: &str) -> Failure {
     Failure::new(ErrorCode::Usage).detail(detail)
 }
 
-/// Error for a missing argument. Strips the brackets so that the translations can match the name.
+/// Returns the error for the missing argument `what`. The brackets around the name are removed so
+/// that it can be translated.
 fn missing(what: &str) -> Failure {
     usage("missing").with("missing", what.trim_matches(['<', '>', '[', ']', '.', ',']))
 }
@@ -88,8 +89,8 @@ fn unknown_command(name: &str, command: Option<&str>) -> Failure {
     }
 }
 
-/// Returns the intended command if the value of an unknown flag should have been a plain argument,
-/// as in `export --format csv` or `show --county uelzen`.
+/// Returns a corrected command if the user put an unknown flag before a positional argument. For
+/// example, `show --county uelzen` becomes `show uelzen`.
 fn without_flag(flag: &str, command: &str, words: &[String]) -> Option<String> {
     let mut words = words.iter().flat_map(|word| word.splitn(2, '='));
     words.find(|word| *word == flag && flag.starts_with('-'))?;

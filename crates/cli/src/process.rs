@@ -54,7 +54,7 @@ impl Terminals {
 }
 
 impl Process<'_> {
-    /// Returns the same process with another stdout.
+    /// Returns a `Process` that is like this one, but writes its output to `stdout`.
     pub(super) fn with_stdout<'b>(&'b mut self, stdout: &'b mut dyn Write) -> Process<'b> {
         Process {
             args: self.args.clone(),

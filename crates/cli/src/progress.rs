@@ -167,7 +167,8 @@ impl Progress {
         bar.set_message(format_snapshot(language, self.unit, snapshot));
     }
 
-    /// Prints a line at the start, then at most one per 10% of progress.
+    /// Prints a progress line if one is due. Lines appear at the start and then at most once per
+    /// 10% of progress.
     fn line(&mut self, output: &mut Output<'_>, snapshot: &Snapshot) {
         let decile = snapshot
             .total

@@ -16,7 +16,8 @@ impl Session<'_> {
         self.terminal.is_some()
     }
 
-    /// Returns `false` if `--yes` or `--dry-run` is set.
+    /// Whether to ask the user for confirmation. That is the case unless `--yes` or `--dry-run` is
+    /// set.
     pub(crate) const fn needs_confirmation(&self) -> bool {
         !self.global.yes && !self.global.dry_run
     }
@@ -35,8 +36,8 @@ impl Session<'_> {
         self.confirm_or(true, prompt_key)
     }
 
-    /// Shows the data to be signed and asks for confirmation. The data is omitted in
-    /// non-interactive use with JSON output.
+    /// Shows `plan`, which describes what will be signed, and asks for confirmation. The plan is
+    /// not shown in non-interactive use with JSON output.
     pub(crate) fn confirm_plan(&mut self, plan: &str, prompt_key: &str) -> Result<(), Failure> {
         let is_shown = self.is_interactive() || self.output.format == OutputFormat::Text;
         self.confirm_statement(if is_shown { plan } else { "" }, prompt_key)

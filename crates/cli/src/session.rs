@@ -89,8 +89,9 @@ impl<'a> Session<'a> {
             .write_response(response, &self.global.fields, || render(response, screen))
     }
 
-    /// Prints text that is meant to be used on another machine. The text is not wrapped, and
-    /// `--home` is not added to its commands. Only applies to text output.
+    /// Prints text that the user will pass on to someone else. The text is not wrapped, and
+    /// `--home` is not added to the commands in it. Prints nothing unless the output format is
+    /// text.
     pub(super) fn print_for_others(&mut self, text: &str) -> WriteResult {
         if self.output.format != OutputFormat::Text || !self.global.fields.is_empty() {
             return Ok(());

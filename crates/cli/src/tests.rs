@@ -246,7 +246,7 @@ fn import_asks_before_including_images() {
 }
 
 #[test]
-fn rejects_ineffective_flags() {
+fn rejects_flags_that_would_have_no_effect() {
     for line in [
         "search bus --offline",
         "search bus --no-pager",
@@ -459,7 +459,7 @@ fn unknown_publisher_is_not_found() {
 }
 
 #[test]
-fn no_hits_fails_only_with_fail_empty() {
+fn empty_search_fails_only_with_fail_empty() {
     let home = stopped_home();
     assert_eq!(piped_in(&home, &["search", "gibtesnicht"]).exit, 0);
     assert_eq!(

@@ -13,7 +13,8 @@ use unicode_security::confusable_detection::skeleton;
 use crate::county::{self, County};
 use crate::text::is_latin;
 
-/// Counties, indexed by the Unicode skeleton (UTS 39) of their slug, name and full name.
+/// Counties, indexed by the confusable skeleton (UTS 39) of their slug, name and full name. Strings
+/// that look alike have the same skeleton.
 static BY_SKELETON: LazyLock<HashMap<String, &'static County>> = LazyLock::new(|| {
     let mut by_skeleton = HashMap::new();
     for county in county::all() {
@@ -32,9 +33,10 @@ static BY_SKELETON: LazyLock<HashMap<String, &'static County>> = LazyLock::new(|
     by_skeleton
 });
 
-/// Returns the county that `name` could be mistaken for, if any.
+/// Returns the county whose name looks like `name`, if any.
 ///
-/// Compares skeletons, ignoring case, accents, spaces and punctuation. `ä` equals `ae`.
+/// The comparison treats look-alike characters as equal (UTS 39) and `ä` as `ae`. It ignores case,
+/// accents, spaces and punctuation.
 #[must_use]
 pub fn confusable_county(name: &str) -> Option<&'static County> {
     [folded_skeleton(name), folded_skeleton(&transliterate(name))]
@@ -59,7 +61,8 @@ pub fn escape_non_latin(name: &str) -> String {
     escaped
 }
 
-/// Returns the lowercase skeleton of `name`, keeping only letters and digits.
+/// Returns the confusable skeleton (UTS 39) of `name`, in lowercase and with only letters and
+/// digits.
 fn folded_skeleton(name: &str) -> String {
     // Two passes are needed. The skeleton of a lowercase letter can be an uppercase letter, and
     // lowercasing that letter can change the skeleton again.

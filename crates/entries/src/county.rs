@@ -18,7 +18,7 @@ const COUNTIES_CSV: &str = include_str!("../data/counties.csv");
 /// Date of the embedded list (see `data/SOURCE.md`).
 const EMBEDDED_DATE: &str = "2026-01-01";
 
-/// Attribution to show with any table or map of county names, keys or outlines.
+/// Attribution that must accompany any table or map of county names, codes or outlines.
 pub const SOURCE_BKG: &str = "© BKG (2025) dl-de/by-2-0 (Daten verändert)";
 /// Attribution to show with population and area figures.
 pub const SOURCE_DESTATIS: &str = "© Statistisches Bundesamt (Destatis), 2019";
@@ -26,9 +26,9 @@ pub const SOURCE_DESTATIS: &str = "© Statistisches Bundesamt (Destatis), 2019";
 /// Distinguishes rural counties from independent cities.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum CountyType {
-    /// Landkreis, Kreis.
+    /// A rural county (Landkreis or Kreis).
     County,
-    /// Kreisfreie Stadt, Stadtkreis.
+    /// An independent city (Kreisfreie Stadt or Stadtkreis).
     City,
 }
 
@@ -80,7 +80,7 @@ pub enum ListError {
         /// Description of the error.
         reason: String,
     },
-    /// The AGS appears in more than one row.
+    /// The same county code appears in more than one row.
     #[error("duplicate AGS {0}")]
     Duplicate(Ags),
     /// The list has no rows.
@@ -106,7 +106,7 @@ pub enum CountyError {
 }
 
 impl County {
-    /// Returns the five-digit AGS.
+    /// Returns the county's official five-digit code (AGS).
     #[must_use]
     pub const fn ags(&self) -> Ags {
         self.ags
@@ -118,7 +118,7 @@ impl County {
         &self.slug
     }
 
-    /// Returns the official name without designation: `Uelzen`.
+    /// Returns the official name without a prefix such as `Landkreis`. An example is `Uelzen`.
     #[must_use]
     pub fn name(&self) -> &str {
         &self.row.name
@@ -130,7 +130,7 @@ impl County {
         &self.row.designation
     }
 
-    /// Returns designation and name: `Landkreis Uelzen`.
+    /// Returns the name with its official prefix, such as `Landkreis Uelzen`.
     #[must_use]
     pub fn full_name(&self) -> String {
         format!("{} {}", self.row.designation, self.row.name)
@@ -145,13 +145,13 @@ impl County {
         }
     }
 
-    /// Returns the name of the Land: `Niedersachsen`.
+    /// Returns the name of the federal state, such as `Niedersachsen`.
     #[must_use]
     pub fn land(&self) -> &str {
         &self.row.state
     }
 
-    /// Returns the abbreviation of the Land: `NI`.
+    /// Returns the abbreviation of the federal state, such as `NI`.
     #[must_use]
     pub fn land_code(&self) -> &str {
         &self.row.state_code
@@ -211,10 +211,10 @@ impl County {
     }
 }
 
-/// Replaces the embedded list with a newer one.
+/// Replaces the embedded county list with a newer one. This has no effect after the first lookup.
 ///
-/// `text` has the same columns as the embedded list, preceded by a line such as `# 2026-07-01` with
-/// its date. Call this before any lookup: it has no effect once a list is in use.
+/// `text` must have the same columns as the embedded list. Its first line must give the date of the
+/// list, such as `# 2026-07-01`.
 ///
 /// # Errors
 ///
@@ -243,7 +243,7 @@ fn list() -> &'static List {
     })
 }
 
-/// Returns all counties, sorted by AGS.
+/// Returns all counties, sorted by their official code (AGS).
 #[must_use]
 pub fn all() -> &'static [County] {
     &list().counties
@@ -255,7 +255,8 @@ pub fn list_date() -> &'static str {
     &list().date
 }
 
-/// Looks up a county by AGS. A municipality's AGS yields the county that contains it.
+/// Looks up a county by its official code. For a municipality's code, returns the county that
+/// contains the municipality.
 #[must_use]
 pub fn by_ags(ags: Ags) -> Option<&'static County> {
     let wanted = ags.county();
@@ -270,9 +271,11 @@ pub fn by_slug(slug: &str) -> Option<&'static County> {
     all().iter().find(|county| county.slug == slug)
 }
 
-/// Parses an AGS leniently, as users and spreadsheets write it.
+/// Parses an official county or municipality code (AGS), accepting the variants that users and
+/// spreadsheets produce.
 ///
-/// `03360`, `03360000` and `3360` are the same county; `3360025` is one of its municipalities.
+/// For example, `03360`, `03360000` and `3360` all mean the same county. `3360025` is one of its
+/// municipalities.
 #[must_use]
 pub fn parse_ags(text: &str) -> Option<Ags> {
     let text = text.trim();
@@ -290,7 +293,8 @@ pub fn parse_ags(text: &str) -> Option<Ags> {
     county.unwrap_or(&padded).parse().ok()
 }
 
-/// Looks up a county by slug, AGS, name or full name. A municipality's AGS does not match.
+/// Looks up a county by slug, official code (AGS), name or full name. The code of a municipality
+/// matches nothing.
 ///
 /// # Errors
 ///
@@ -321,10 +325,11 @@ pub fn find(text: &str) -> Result<&'static County, CountyError> {
     expect_one(named, &wanted)
 }
 
-/// Like [`find`], but also reports a name as ambiguous if it is the short form of another name.
+/// Looks up a county like [`find`], but rejects a name that could also be short for another
+/// county's name.
 ///
-/// Intended for users who identify their own county. For example, `Oldenburg` is a rural county,
-/// but also short for the city of Oldenburg (Oldb).
+/// For example, `Oldenburg` is a rural county, but it is also short for the city of Oldenburg
+/// (Oldb). Use this function when users identify their own county.
 ///
 /// # Errors
 ///
@@ -339,7 +344,8 @@ pub fn find_strict(text: &str) -> Result<&'static County, CountyError> {
     }
 }
 
-/// Returns all counties whose short name, converted to a slug, equals `wanted`.
+/// Returns all counties whose name matches the slug `wanted` after qualifiers such as `(Saale)` are
+/// removed.
 fn by_short_name(wanted: &str) -> Vec<&'static County> {
     all()
         .iter()
@@ -347,8 +353,8 @@ fn by_short_name(wanted: &str) -> Vec<&'static County> {
         .collect()
 }
 
-/// Strips the qualifier from names such as `Region Hannover`, `Halle (Saale)` or `Frankfurt am
-/// Main`.
+/// Removes the qualifier from a county name. For example, `Region Hannover` becomes `Hannover`,
+/// `Halle (Saale)` becomes `Halle`, and `Frankfurt am Main` becomes `Frankfurt`.
 fn short_name(name: &str) -> &str {
     let name = ["Region ", "Städteregion ", "Regionalverband "]
         .iter()
@@ -363,8 +369,8 @@ fn short_name(name: &str) -> &str {
         .map_or(name, |end| &name[..end])
 }
 
-/// Looks up a county, also accepting a unique prefix of its slug or AGS. Intended for interactive
-/// use, not for scripts.
+/// Looks up a county, also accepting a unique prefix of its slug or official code. Intended for
+/// interactive use, not for scripts.
 ///
 /// # Errors
 ///
@@ -509,14 +515,14 @@ mod tests {
     }
 
     #[test]
-    fn hanau_is_independent() {
+    fn hanau_is_listed_as_independent_city() {
         let hanau = find("06415").unwrap();
         assert_eq!(hanau.full_name(), "Kreisfreie Stadt Hanau");
         assert_eq!(find("Hanau"), Ok(hanau));
     }
 
     #[test]
-    fn finds_by_slug_ags_and_name() {
+    fn finds_county_by_slug_code_or_name() {
         for text in [
             "uelzen",
             "03360",
@@ -539,7 +545,7 @@ mod tests {
     }
 
     #[test]
-    fn municipality_ags_does_not_match() {
+    fn municipality_code_finds_no_county() {
         for text in ["03360025", "3360025", "03360002", "99999"] {
             assert_eq!(
                 find(text),
@@ -550,7 +556,7 @@ mod tests {
     }
 
     #[test]
-    fn shared_name_is_ambiguous() {
+    fn name_of_both_city_and_county_is_ambiguous() {
         assert_eq!(
             find("München"),
             Err(CountyError::Ambiguous {
@@ -563,7 +569,7 @@ mod tests {
     }
 
     #[test]
-    fn parses_ags_spellings() {
+    fn parses_variants_of_official_codes() {
         for text in ["03360", "03360000", "3360", " 3360000 "] {
             assert_eq!(
                 parse_ags(text).map(|ags| ags.to_string()).as_deref(),
@@ -579,7 +585,7 @@ mod tests {
     }
 
     #[test]
-    fn strict_lookup_rejects_short_names() {
+    fn strict_lookup_rejects_ambiguous_short_names() {
         assert_eq!(find("Oldenburg").unwrap().ags().as_str(), "03458");
         assert_eq!(
             find_strict("Oldenburg"),

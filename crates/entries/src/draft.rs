@@ -33,7 +33,8 @@ use lower::{Lowered, Lowering};
 /// Maximum size of a draft in bytes.
 pub const DRAFT_BYTES_MAX: usize = 256 * 1024;
 
-/// Kinds whose references name what their author runs.
+/// Entry kinds that refer to solutions that the author uses. A version in such a reference reveals
+/// which version the author runs.
 const STATES_USE: [Kind; 3] = [Kind::Adoption, Kind::Service, Kind::Pilot];
 
 /// A diagnostic for a draft, with its location and message arguments.
@@ -62,7 +63,7 @@ pub struct Draft {
     source: Source,
 }
 
-/// The result of resolving a draft.
+/// The result of converting a draft into an entry.
 #[derive(Clone, Debug)]
 pub struct Resolved {
     entry: Entry,
@@ -98,7 +99,8 @@ impl Resolved {
     }
 }
 
-/// The result of checking a draft: the possibly incomplete entry tree and all problems found.
+/// The result of checking a draft: all problems that were found, and as much of the entry as could
+/// be built.
 struct Checked {
     root: TreeMap,
     manifest: Option<Manifest>,
@@ -172,16 +174,15 @@ impl Draft {
         found
     }
 
-    /// Returns all problems, sorted by line. References and files that `context` cannot check are
-    /// reported as notes.
+    /// Returns all problems in the draft, sorted by line. If `context` cannot check a reference or
+    /// a file, this is reported as a note.
     #[must_use]
     pub fn lint(&self, context: &dyn Context) -> Vec<Problem> {
         self.check(context, false).problems
     }
 
-    /// Converts the draft into an entry, with `modified` set to today.
-    ///
-    /// Sets `modified` to today. If nothing else changed, returns the previous version instead.
+    /// Converts the draft into an entry whose modification date is today. If the content is
+    /// unchanged, returns the previous version of the entry instead.
     ///
     /// # Errors
     ///
@@ -376,8 +377,8 @@ fn set_envelope(
     root.insert("modified", Tree::from(today.to_string()));
 }
 
-/// Writes the local node's current peer id and addresses into the entry. Returns a diagnostic if
-/// the draft lists different addresses.
+/// Writes the peer id and addresses of `node` into the entry. Returns a diagnostic if the draft
+/// lists different addresses.
 fn add_local_node(root: &mut TreeMap, node: &LocalNode) -> Option<Issue> {
     if root.get("body").is_none() {
         root.insert("body", Tree::Map(TreeMap::default()));

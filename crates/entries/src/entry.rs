@@ -60,12 +60,13 @@ pub enum EntryParseError {
     /// The top-level value is not a map.
     #[error("malformed entry: not a map")]
     NotAMap,
-    /// `v`, `kind` or `slug` is missing or malformed.
+    /// One of the fields `v`, `kind` and `slug` is missing or malformed. Contains the field's name.
     #[error("malformed entry: `{0}` is missing or invalid")]
     Envelope(&'static str),
 }
 
-/// The result of the strict check applied before publishing. Readers use [`Status`] instead.
+/// The result of the strict check that an entry must pass before it is published. Received entries
+/// get a more tolerant check, whose result is a [`Status`].
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Conformance {
     /// The entry satisfies all rules, possibly with warnings.
@@ -83,7 +84,8 @@ impl Entry {
     ///
     /// # Errors
     ///
-    /// Returns [`EntryParseError`] if the encoding or the envelope is invalid.
+    /// Returns [`EntryParseError`] if the encoding is invalid, or if the format version, kind or
+    /// slug is missing or malformed.
     pub fn parse(bytes: &[u8]) -> Result<Self, EntryParseError> {
         let Some(Tree::Map(root)) = Tree::decode_lossy(bytes, ENTRY_BYTES_MAX)? else {
             return Err(EntryParseError::NotAMap);
@@ -116,19 +118,22 @@ impl Entry {
         &self.bytes
     }
 
-    /// Returns the digest of the encoding, as stored in the entry's leaf.
+    /// Returns the digest of the encoded entry. The catalog identifies the entry's content by this
+    /// digest.
     #[must_use]
     pub fn digest(&self) -> Digest {
         Digest::of(&self.bytes)
     }
 
-    /// Checks the entry against its schema, skipping rules that need external context.
+    /// Checks the entry against its schema. Skips the rules that depend on the author or on other
+    /// catalogs.
     #[must_use]
     pub fn conformance(&self) -> Conformance {
         self.conformance_with(ValidationContext::default())
     }
 
-    /// Checks the entry against its schema, using the author and merged counties in `context`.
+    /// Checks the entry against its schema. `context` supplies the author and the list of former
+    /// counties.
     ///
     /// The result depends only on the entry and `context`, not on the current date.
     #[must_use]
@@ -175,13 +180,13 @@ impl Entry {
         &self.kind
     }
 
-    /// Returns the entry's key in its catalog.
+    /// Returns the slug, which identifies the entry within its catalog.
     #[must_use]
     pub const fn slug(&self) -> &Slug {
         &self.slug
     }
 
-    /// Returns the title. Adoptions have none.
+    /// Returns the title, or `None` for kinds that have no title, such as adoptions.
     #[must_use]
     pub fn title(&self) -> Option<LangMap<'_>> {
         if self.schema().is_some_and(|schema| !schema.has_title) {
@@ -239,13 +244,14 @@ impl Entry {
         self.root.items("links").iter().filter_map(Link::from_tree)
     }
 
-    /// Returns the origin of a mirrored entry.
+    /// Returns the public directory that the entry was copied from, if any.
     #[must_use]
     pub fn mirror(&self) -> Option<MirrorView<'_>> {
         self.body()?.map(schema::mirror::KEY).map(MirrorView)
     }
 
-    /// Returns the manifest summary, regardless of the entry's kind and format version.
+    /// Returns the digest, total size and number of the entry's files. This works even if the
+    /// entry's kind or format version is unknown.
     #[must_use]
     pub fn manifest(&self) -> Option<ManifestSummary> {
         ManifestSummary::from_body(self.body()?)
@@ -264,7 +270,7 @@ impl Entry {
             .filter_map(|item| EntryRef::from_map(item.as_map()?))
     }
 
-    /// Returns the entry of a predecessor county that this entry claims to continue.
+    /// Returns the entry of a former county that this entry claims to take over.
     #[must_use]
     pub fn continues(&self) -> Option<EntryRef> {
         EntryRef::from_map(self.root.map("continues")?)
@@ -288,7 +294,8 @@ impl Entry {
         self.root.text("modified").and_then(scalar::date)
     }
 
-    /// Returns the last day on which the entry is relevant to searches, if its kind expires.
+    /// Returns the last day on which the entry appears in search results, or `None` if it does not
+    /// expire.
     #[must_use]
     pub fn expiry_date(&self) -> Option<Date> {
         let expiry = self.schema()?.expiry?;
@@ -299,7 +306,8 @@ impl Entry {
         dates.filter_map(|date| scalar::date(date.as_text()?)).max()
     }
 
-    /// Iterates over the search facets of the entry's kind, with their values. Values can repeat.
+    /// Iterates over the search facets that are specific to the entry's kind. Yields each facet's
+    /// name and the entry's values, which may contain duplicates.
     pub fn facets(&self) -> impl Iterator<Item = (&'static str, Vec<String>)> {
         let context = self
             .kind()
@@ -310,7 +318,8 @@ impl Entry {
         })
     }
 
-    /// Returns references to the asset files that serve as this entry's documents.
+    /// Returns references to the documents that belong to this entry. Each document is a file in an
+    /// asset.
     #[must_use]
     pub fn documents(&self) -> Vec<EntryRef> {
         let field = self.schema().and_then(|schema| schema.documents);
@@ -325,11 +334,12 @@ impl Entry {
         references.filter(|to| to.part().is_some()).collect()
     }
 
-    /// Whether `part` is valid after the `#` in a reference to this entry. A valid part is one of:
+    /// Whether the entry has the given `part`, which is the text after `#` in a reference. A part
+    /// is one of:
     ///
-    /// - the `id` of a list item, such as a measure
-    /// - a listed path
-    /// - a path inside a listed folder
+    /// - the `id` of a list item, such as a measure in a strategy
+    /// - a file path that the entry lists
+    /// - a path inside a folder that the entry lists
     #[must_use]
     pub fn has_part(&self, part: &str) -> bool {
         let values = self.body().into_iter().flat_map(TreeMap::iter);

@@ -10,8 +10,8 @@ const PART_BYTES_MAX: usize = 800;
 
 /// A reference to an entry, encoded as `{publisher, ags?, slug, seq?, digest?, part?}`.
 ///
-/// `seq` and `digest` pin one version. They would reveal which version the author runs, so they are
-/// signed only if the author names a version.
+/// `seq` and `digest` select one version of the entry. They are included only if the author
+/// explicitly names a version, because they can reveal which version the author runs.
 #[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct EntryRef {
     publisher: PublisherId,
@@ -22,7 +22,8 @@ pub struct EntryRef {
 }
 
 impl EntryRef {
-    /// Creates a pinned reference. `seq` and `digest` are the `rev` and digest of the target's leaf.
+    /// Creates a reference to one version of an entry. `seq` is the sequence number of the catalog
+    /// in which that version was published, and `digest` is the digest of the version.
     #[must_use]
     pub const fn new(publisher: PublisherId, slug: Slug, seq: u64, digest: Digest) -> Self {
         Self {
@@ -34,7 +35,7 @@ impl EntryRef {
         }
     }
 
-    /// Creates a reference that names no version.
+    /// Creates a reference that does not select a particular version.
     #[must_use]
     pub const fn any_version(publisher: PublisherId, slug: Slug) -> Self {
         Self {
@@ -57,15 +58,17 @@ impl EntryRef {
         Self { part, ..self }
     }
 
-    /// Sets the AGS of the publisher. Partners have none.
+    /// Sets the municipality code of the referenced entry's publisher. Partner organisations have
+    /// no code.
     #[must_use]
     pub fn with_ags(self, ags: Option<Ags>) -> Self {
         Self { ags, ..self }
     }
 
-    /// The publisher's AGS, as claimed by the author of the reference.
+    /// Returns the municipality code of the referenced entry's publisher, as claimed by the author
+    /// of the reference.
     ///
-    /// A reader that does not know the publisher's id can use the AGS to find the county's current
+    /// A node that does not know the publisher's id can use this code to find the county's current
     /// identity.
     #[must_use]
     pub const fn ags(&self) -> Option<Ags> {
@@ -82,7 +85,8 @@ impl EntryRef {
         &self.slug
     }
 
-    /// Returns the `seq` of the head that published the pinned version, and the digest of its bytes.
+    /// Returns the catalog sequence number and the digest of the selected entry version, or `None`
+    /// if the reference selects no version.
     #[must_use]
     pub const fn pin(&self) -> Option<(u64, Digest)> {
         self.pin

@@ -25,7 +25,8 @@ pub fn file_name(kind: Kind) -> String {
     format!("{kind}.json")
 }
 
-/// Returns the `#:schema` line for a draft, including the newline. It must precede the first key.
+/// Returns the `#:schema` line that tells editors which schema applies to a draft. The line ends
+/// with a newline, and must be placed before the draft's first key.
 #[must_use]
 pub fn directive(kind: Kind) -> String {
     format!("#:schema ./{FOLDER}/{}\n", file_name(kind))
@@ -67,12 +68,14 @@ pub fn document(kind: Kind) -> Value {
     root
 }
 
-/// Relaxed rules that apply to a value.
+/// Options that relax the generated schema for a value.
 #[derive(Clone, Copy)]
 struct Rules {
-    /// The draft is a mirror, which may use more languages.
+    /// Whether the draft is a copy from a public directory. Such a draft may use additional
+    /// languages.
     mirrored: bool,
-    /// The value may be incomplete. Required fields and minimum lengths are not enforced inside it.
+    /// Whether the value may be incomplete. If so, required fields and minimum lengths are not
+    /// enforced inside it.
     partial: bool,
 }
 
@@ -198,7 +201,8 @@ impl Rules {
         })
     }
 
-    /// A German string, or a table of strings by language.
+    /// Returns the schema of a multilingual text, which is either a German string or a table of
+    /// strings by language.
     fn multilingual(self, min: usize, max: usize) -> Value {
         let text = self.text(min, max);
         let extra = if self.mirrored {
@@ -215,7 +219,7 @@ impl Rules {
     }
 }
 
-/// Returns the allowed values of a term or state.
+/// Returns the allowed values if `shape` is a vocabulary term or a lifecycle state.
 fn terms(shape: &Shape) -> Vec<&'static Term> {
     match shape {
         Shape::Term(vocabulary) => vocabulary.terms.iter().collect(),
@@ -227,8 +231,8 @@ fn terms(shape: &Shape) -> Vec<&'static Term> {
     }
 }
 
-/// Returns an `if`/`then` schema. It applies `then` to drafts in which `condition` evaluates to
-/// `outcome`.
+/// Returns a schema that applies the subschema `then` only to drafts in which `condition` evaluates
+/// to `outcome`.
 fn conditional(
     fields: &[Field],
     condition: Condition,
@@ -245,7 +249,8 @@ fn conditional(
     }))
 }
 
-/// A table whose keys are terms.
+/// Returns the schema of a table whose keys come from the vocabulary `keys` and whose values match
+/// `value`.
 fn keyed(keys: &'static Vocabulary, value: &Value) -> Value {
     let properties: Map<_, _> = keys
         .values()
@@ -272,8 +277,8 @@ fn term_pattern(shape: &Shape) -> String {
     )
 }
 
-/// Returns a regular expression that matches any spelling of one of `words`. Two spellings are
-/// equal if they have the same slug.
+/// Returns a regular expression that matches any of `words`, ignoring case and differences in
+/// punctuation.
 ///
 /// For simplicity, the expression also matches every non-ASCII string.
 fn pattern<'a>(words: impl IntoIterator<Item = &'a str>) -> String {

@@ -52,7 +52,8 @@ impl Kind {
             })
     }
 
-    /// Returns the fixed slug if a catalog can have only one entry of this kind.
+    /// Returns the slug that an entry of this kind must have, if a catalog can contain only one
+    /// such entry.
     #[must_use]
     pub const fn fixed_slug(self) -> Option<&'static str> {
         if schema::of(self).singleton {

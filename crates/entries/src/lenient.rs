@@ -71,10 +71,10 @@ pub fn integer(text: &str) -> Option<u64> {
     is_grouped.then(|| text.replace(separator, "").parse().ok())?
 }
 
-/// Parses an amount of up to ten billion euros into cents: `3500.5`, `3.500,00 €`, `3,500 EUR` or
-/// `3.500,-`.
+/// Parses an amount in euros and returns it in cents. Accepts forms such as `3500.5`, `3.500,00 €`,
+/// `3,500 EUR` and `3.500,-`, up to ten billion euros.
 ///
-/// A point or comma followed by three digits is a thousands separator.
+/// A point or comma that is followed by three digits is read as a thousands separator.
 #[must_use]
 pub fn cents(text: &str) -> Option<u64> {
     let text = text.trim().to_lowercase();
@@ -126,7 +126,7 @@ pub fn boolean(text: &str) -> Option<bool> {
     }
 }
 
-/// Parses a Land given as `03`, `NI` or `Niedersachsen`, and returns its two-digit code.
+/// Parses a federal state given as `03`, `NI` or `Niedersachsen`, and returns its two-digit code.
 #[must_use]
 pub fn land(text: &str) -> Option<String> {
     let wanted = text::slugify(text);

@@ -5,7 +5,7 @@
 
 use crate::vocabulary::{STAGE, STATE, Vocabulary};
 
-/// The state machine of a kind.
+/// The states that one kind of entry can have, and the allowed transitions between them.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Lifecycle {
     /// Name of the field that stores the state: `state`, or `stage` for adoptions.
@@ -19,8 +19,7 @@ pub struct Lifecycle {
 }
 
 impl Lifecycle {
-    /// Returns the vocabulary with the labels of the states. All kinds share one vocabulary, except
-    /// for adoptions.
+    /// Returns the vocabulary that contains the labels of this lifecycle's states.
     pub(crate) fn labels(&self) -> &'static Vocabulary {
         if self.key == "stage" { &STAGE } else { &STATE }
     }
@@ -60,7 +59,8 @@ impl Lifecycle {
     }
 }
 
-/// planned → trial → operation ⇄ suspended, any → discontinued.
+/// Lifecycle of a service: planned → trial → operation ⇄ suspended. Any state can change to
+/// discontinued.
 pub const SERVICE: Lifecycle = Lifecycle {
     key: "state",
     forward: &["planned", "trial", "operation", "suspended"],
@@ -68,7 +68,8 @@ pub const SERVICE: Lifecycle = Lifecycle {
     from_any: &["discontinued"],
 };
 
-/// idea → development ⇄ piloted ⇄ operation, any → discontinued.
+/// Lifecycle of an asset: idea → development ⇄ piloted ⇄ operation. Any state can change to
+/// discontinued.
 pub const ASSET: Lifecycle = Lifecycle {
     key: "state",
     forward: &["idea", "development", "piloted", "operation"],
@@ -76,7 +77,7 @@ pub const ASSET: Lifecycle = Lifecycle {
     from_any: &["discontinued"],
 };
 
-/// planned → running → completed, any → aborted.
+/// Lifecycle of a pilot: planned → running → completed. Any state can change to aborted.
 pub const PILOT: Lifecycle = Lifecycle {
     key: "state",
     forward: &["planned", "running", "completed"],
@@ -84,7 +85,7 @@ pub const PILOT: Lifecycle = Lifecycle {
     from_any: &["aborted"],
 };
 
-/// interim → final → superseded.
+/// Lifecycle of an evaluation: interim → final → superseded.
 pub const EVALUATION: Lifecycle = Lifecycle {
     key: "state",
     forward: &["interim", "final", "superseded"],
@@ -92,7 +93,8 @@ pub const EVALUATION: Lifecycle = Lifecycle {
     from_any: &[],
 };
 
-/// interest → alignment → agreed → rollout ⇄ operation, any → ended → interest.
+/// Lifecycle of an adoption: interest → alignment → agreed → rollout ⇄ operation. Any stage can
+/// change to ended, and an ended adoption can restart at interest.
 pub const ADOPTION: Lifecycle = Lifecycle {
     key: "stage",
     forward: &["interest", "alignment", "agreed", "rollout", "operation"],
@@ -100,7 +102,7 @@ pub const ADOPTION: Lifecycle = Lifecycle {
     from_any: &["ended"],
 };
 
-/// draft → approved → updated → updated, any → expired.
+/// Lifecycle of a strategy: draft → approved → updated. Any state can change to expired.
 pub const STRATEGY: Lifecycle = Lifecycle {
     key: "state",
     forward: &["draft", "approved", "updated"],
@@ -108,7 +110,8 @@ pub const STRATEGY: Lifecycle = Lifecycle {
     from_any: &["expired"],
 };
 
-/// planned → open → held → planned, any → archived.
+/// Lifecycle of a training: planned → open → held, and then back to planned. Any state can change
+/// to archived.
 pub const TRAINING: Lifecycle = Lifecycle {
     key: "state",
     forward: &["planned", "open", "held"],
@@ -116,7 +119,7 @@ pub const TRAINING: Lifecycle = Lifecycle {
     from_any: &["archived"],
 };
 
-/// invited → active → left.
+/// Lifecycle of an organisation (`actor`): invited → active → left.
 pub const ACTOR: Lifecycle = Lifecycle {
     key: "state",
     forward: &["invited", "active", "left"],
@@ -124,7 +127,8 @@ pub const ACTOR: Lifecycle = Lifecycle {
     from_any: &[],
 };
 
-/// planned → open → closed → answered, any → cancelled.
+/// Lifecycle of a public consultation: planned → open → closed → answered. Any state can change to
+/// cancelled.
 pub const PARTICIPATION: Lifecycle = Lifecycle {
     key: "state",
     forward: &["planned", "open", "closed", "answered"],
@@ -132,7 +136,7 @@ pub const PARTICIPATION: Lifecycle = Lifecycle {
     from_any: &["cancelled"],
 };
 
-/// open ⇄ paused, any → closed.
+/// Lifecycle of a support offer: open ⇄ paused. Any state can change to closed.
 pub const SUPPORT_OFFER: Lifecycle = Lifecycle {
     key: "state",
     forward: &["open", "paused"],
@@ -140,7 +144,7 @@ pub const SUPPORT_OFFER: Lifecycle = Lifecycle {
     from_any: &["closed"],
 };
 
-/// open → agreed → fulfilled, any → closed.
+/// Lifecycle of a support request: open → agreed → fulfilled. Any state can change to closed.
 pub const SUPPORT_REQUEST: Lifecycle = Lifecycle {
     key: "state",
     forward: &["open", "agreed", "fulfilled"],
@@ -148,7 +152,7 @@ pub const SUPPORT_REQUEST: Lifecycle = Lifecycle {
     from_any: &["closed"],
 };
 
-/// announced → open ⇄ closed → ended.
+/// Lifecycle of a funding programme: announced → open ⇄ closed → ended.
 pub const PROGRAMME: Lifecycle = Lifecycle {
     key: "state",
     forward: &["announced", "open", "closed", "ended"],

@@ -16,8 +16,8 @@ pub struct LocalNode {
     /// Addresses at which peers can reach the node, up to [`Self::ADDRESSES_MAX`]. Empty if it only
     /// makes outbound connections.
     pub addresses: Vec<String>,
-    /// Signature over [`Self::statement`] by the node's key. Prevents a publisher from claiming
-    /// another publisher's node.
+    /// The node's signature over [`Self::statement`]. It prevents a publisher from listing another
+    /// publisher's node as its own.
     pub proof: Option<Signature>,
 }
 
@@ -31,7 +31,8 @@ impl LocalNode {
         kreisnetz_canonical::encode(&("kreisnetz/node/1", publisher))
     }
 
-    /// Returns the first node listed in a `node` entry, which is taken to be the signing node.
+    /// Reads the first node that a `node` entry lists. That node is assumed to be the one that
+    /// signs the catalog.
     #[must_use]
     pub fn from_entry(entry: &Entry) -> Option<Self> {
         let view = entry.node()?;
@@ -44,9 +45,10 @@ impl LocalNode {
         })
     }
 
-    /// Returns a copy of a `node` entry, updated with this node's details and dated `today`.
+    /// Returns a copy of a `node` entry that contains this node's peer id and addresses, and has
+    /// `today` as its modification date.
     ///
-    /// Returns `None` if the entry is already up to date or is of another kind.
+    /// Returns `None` if the entry is already up to date or is not a `node` entry.
     #[must_use]
     pub fn update_entry(&self, entry: &Entry, today: Date) -> Option<Entry> {
         if entry.kind() != Some(Kind::Node) {
@@ -69,8 +71,8 @@ impl LocalNode {
 
     /// Writes this node's peer id, proof and addresses into the body of a `node` entry.
     ///
-    /// Overwrites the listed node that has the same peer id. If none matches, assumes that the id
-    /// has changed and overwrites the first one.
+    /// The listed node with the same peer id is overwritten. If there is no such node, the peer id
+    /// is assumed to have changed, and the first listed node is overwritten.
     pub(crate) fn write_to(&self, body: &mut TreeMap) {
         let index = self.index_in(body);
         if body.get("nodes").is_none() {
@@ -102,7 +104,7 @@ impl LocalNode {
         }
     }
 
-    /// Returns the index of this node in `nodes`, or 0 if it is not listed.
+    /// Returns the index of this node in the node list of `body`, or 0 if it is not listed.
     pub(crate) fn index_in(&self, body: &TreeMap) -> usize {
         let is_this = |node: &Tree| {
             node.as_map().and_then(|node| node.text("peer_id")) == Some(&self.peer_id)

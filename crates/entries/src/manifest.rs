@@ -37,7 +37,8 @@ pub struct ManifestFile {
 }
 
 impl ManifestFile {
-    /// Creates a file record. SHA-256 is for manual checks; transfers are verified with BLAKE3.
+    /// Creates the description of one file. The BLAKE3 hash is used to verify transfers, and the
+    /// SHA-256 hash lets users check the file manually.
     #[must_use]
     pub const fn new(path: SafePath, size: u64, sha256: [u8; 32], blake3: [u8; 32]) -> Self {
         Self {
@@ -77,8 +78,8 @@ impl ManifestFile {
 pub struct Manifest {
     files: Vec<ManifestFile>,
     bytes: u64,
-    /// The original encoding, if it has unknown fields. It must be kept because the digest covers
-    /// those fields too.
+    /// The original encoding of the manifest, kept only if it has unknown fields. The manifest's
+    /// digest covers those fields, so they must not be lost.
     extended: Option<Vec<u8>>,
 }
 

@@ -15,18 +15,20 @@ use crate::{confusable, text};
 
 /// Number of hex digits of a publisher id that appear in a slug.
 const ID_DIGITS: usize = 8;
-/// Maximum length of the part of a slug that comes from a chosen name.
+/// Maximum number of characters that a publisher's self-chosen name contributes to its slug.
 const SLUG_NAME_MAX: usize = 36;
-/// Characters that could be read as the end of a quoted name.
+/// Characters that look like quotation marks. They are replaced in self-chosen names, which are
+/// displayed in quotes.
 const QUOTES: &str = "\"„“”‟«»″‶〝〞〟＂ʺ˝ˮ❝❞";
 
-/// The class, AGS and name claimed in a publisher's inception.
+/// The class, municipality code and name that a publisher claims in its identity document.
 #[derive(Clone, Copy, Debug)]
 pub struct Claim<'a> {
     pub class: Class,
-    /// `None` for a partner.
+    /// Official municipality code, or `None` for a partner organisation.
     pub ags: Option<Ags>,
-    /// The chosen name. It is untrusted, and ignored for a county.
+    /// The name that the publisher chose for itself. It is untrusted text. It is ignored for a
+    /// county, whose name comes from the official list.
     pub name: &'a str,
 }
 
@@ -40,8 +42,11 @@ impl<'a> Claim<'a> {
         }
     }
 
-    /// Returns the display name: `Uelzen`, `Gemeinde „Bad Bevensen“ (Landkreis Uelzen)` or `Partner
-    /// „TU Ilmenau“`. The class comes first so that truncation cannot remove it.
+    /// Returns the display name, such as `Uelzen`, `Gemeinde „Bad Bevensen“ (Landkreis Uelzen)` or
+    /// `Partner „TU Ilmenau“`.
+    ///
+    /// `Gemeinde` or `Partner` comes first, so that a truncated name cannot be mistaken for a
+    /// county's name.
     #[must_use]
     pub fn name(&self) -> String {
         match (self.class, self.ags) {
@@ -56,7 +61,8 @@ impl<'a> Claim<'a> {
         }
     }
 
-    /// Like [`name`](Self::name), but includes a county's designation: `Landkreis Uelzen`.
+    /// Returns the same as [`name`](Self::name), except that a county has its official prefix, as
+    /// in `Landkreis Uelzen`.
     #[must_use]
     pub fn full_name(&self) -> String {
         match (self.class, self.ags) {
@@ -82,8 +88,10 @@ impl<'a> Claim<'a> {
         text::slugify(&format!("{class} {name} {suffix}"))
     }
 
-    /// Whether `input` may be used as a short form of this municipality's or partner's slug. Input
-    /// that resembles a county name or an AGS is rejected.
+    /// Whether `input` matches the self-chosen name of this municipality or partner, and may
+    /// therefore be used in place of its slug.
+    ///
+    /// Returns `false` if `input` resembles a county's name or an official code.
     #[must_use]
     pub fn is_short_name(&self, input: &str) -> bool {
         let slug = text::slugify(input);

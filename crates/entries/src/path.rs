@@ -34,7 +34,7 @@ pub enum SafePathError {
     /// A name that Windows reserves for a device, such as `con` or `com1.txt`.
     #[error("path contains a reserved Windows device name")]
     DeviceName,
-    /// Not in Unicode normalisation form C.
+    /// The path is not in Unicode normalisation form C.
     #[error("path must be in Unicode form NFC")]
     NotNormalised,
     /// The path exceeds [`PATH_BYTES_MAX`], [`PATH_PART_BYTES_MAX`] or [`PATH_PARTS_MAX`].

@@ -11,7 +11,8 @@ use crate::entry::Version;
 
 /// Maximum length of the publisher name in characters. Official county names have up to 40.
 pub const PUBLISHER_CHARS_MAX: usize = 100;
-/// Maximum length of the part after `#` in bytes, the same as for a file path.
+/// Maximum length in bytes of the text after `#` in a reference. It equals the limit for a file
+/// path.
 const PART_BYTES_MAX: usize = 800;
 
 /// An unresolved reference to an entry.
@@ -23,19 +24,20 @@ pub struct Reference {
     part: Option<String>,
 }
 
-/// The text after `@`: a version or the `seq` of a head.
+/// The text after `@` in a reference, which selects one version of the entry. It is either a
+/// version name or a catalog sequence number.
 #[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct Pin(Version);
 
 impl Pin {
-    /// Returns the pin as a version name. Callers try this before `seq`.
+    /// Returns the text as a version name. Callers should try this interpretation before `seq`.
     #[must_use]
     pub fn version(&self) -> &str {
         self.0.as_str()
     }
 
-    /// Returns the pin as a sequence number, if it is a positive integer. Callers use this only if
-    /// no version name matches.
+    /// Returns the text as a catalog sequence number, if it is a positive integer. Callers should
+    /// use this only if no version name matches.
     #[must_use]
     pub fn seq(&self) -> Option<u64> {
         let digits = self.0.as_str();
@@ -65,7 +67,8 @@ pub enum ReferenceError {
 }
 
 impl Reference {
-    /// Creates an unpinned reference. A `publisher` of `None` means the local catalog.
+    /// Creates a reference that selects no particular version. If `publisher` is `None`, the
+    /// reference points into the local catalog.
     #[must_use]
     pub const fn new(publisher: Option<String>, slug: Slug) -> Self {
         Self {
@@ -76,7 +79,8 @@ impl Reference {
         }
     }
 
-    /// Returns the publisher as typed (slug, AGS, name or id), or `None` for the local catalog.
+    /// Returns the publisher as the user typed it, or `None` for the local catalog. The text can be
+    /// a slug, a municipality code, a name or an id.
     #[must_use]
     pub fn publisher(&self) -> Option<&str> {
         self.publisher.as_deref()
@@ -87,7 +91,7 @@ impl Reference {
         &self.slug
     }
 
-    /// Returns the requested version or `seq`.
+    /// Returns the version name or sequence number that follows the `@`, if any.
     #[must_use]
     pub const fn pin(&self) -> Option<&Pin> {
         self.pin.as_ref()
@@ -100,8 +104,8 @@ impl Reference {
     }
 }
 
-/// Extracts `county/slug` from the URL of an entry's page, its files or its API resource. Scheme,
-/// host, sub-path, query and fragment are ignored.
+/// Extracts `county/slug` from a URL that points to an entry's web page, files or API resource. The
+/// scheme, host, path prefix, query and fragment are ignored.
 #[must_use]
 pub fn from_page_url(url: &str) -> Option<String> {
     let path = url.split(['?', '#']).next()?.trim_end_matches('/');
@@ -196,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn roundtrip() {
+    fn reference_survives_parsing_and_formatting() {
         for text in [
             "kuubu",
             "uelzen/kuubu",

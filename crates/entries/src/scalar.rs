@@ -123,7 +123,7 @@ pub(crate) fn is_nuts3(text: &str) -> bool {
     )
 }
 
-/// Returns whether `text` consists of exactly `count` digits. LeiKa keys have 14, OZG keys 5.
+/// Returns whether `text` consists of exactly `count` digits.
 pub(crate) fn is_digits(text: &str, count: usize) -> bool {
     text.len() == count && text.bytes().all(|b| b.is_ascii_digit())
 }
@@ -137,10 +137,10 @@ pub(crate) fn is_peer_id(text: &str) -> bool {
 /// Maximum length of a peer address in bytes.
 const ADDRESS_BYTES_MAX: usize = 128;
 
-/// Returns whether `text` is an accepted multiaddress.
+/// Returns whether `text` is a multiaddress that entries may contain. Two forms are accepted:
 ///
-/// It must either start with `/ip4/…` or `/ip6/…` followed by `/tcp/PORT` or `/udp/PORT`, or be
-/// `/dns/NAME/tcp/443/https` for a node behind a web server.
+/// - An address that starts with `/ip4/…` or `/ip6/…`, followed by `/tcp/PORT` or `/udp/PORT`.
+/// - `/dns/NAME/tcp/443/https`, for a node behind a web server.
 pub(crate) fn is_address(text: &str) -> bool {
     let web = text.strip_prefix("/dns/");
     if let Some(name) = web.and_then(|rest| rest.strip_suffix("/tcp/443/https")) {

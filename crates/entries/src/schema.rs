@@ -77,19 +77,19 @@ macro_rules! kinds {
 }
 
 kinds! {
-    /// The publisher's profile, and the first entry of every catalog.
+    /// The publisher's profile, which is the first entry of every catalog.
     County => county::COUNTY,
-    /// Addresses and storage pledges of the publisher's nodes.
+    /// The addresses of the publisher's nodes, and the storage that they offer to others.
     Node => node::NODE,
     /// A service available to residents or offices.
     Service => service::SERVICE,
     /// Software, a document or another resource that other counties can reuse.
     Asset => asset::ASSET,
-    /// Goals and measures, with their state.
+    /// A county's strategy, which consists of goals and the measures to reach them.
     Strategy => strategy::STRATEGY,
     /// A course and the material needed to repeat it.
     Training => training::TRAINING,
-    /// An organisation active in a county.
+    /// An organisation that is active in a county.
     Actor => actor::ACTOR,
     /// A public consultation with its results and outcome.
     Participation => participation::PARTICIPATION,
@@ -99,17 +99,17 @@ kinds! {
     Pilot => pilot::PILOT,
     /// Findings about one or more entries.
     Evaluation => evaluation::EVALUATION,
-    /// A publisher's statement that it uses another publisher's entry or an outside product.
+    /// A publisher's statement that it uses another publisher's entry or a third-party product.
     Adoption => adoption::ADOPTION,
-    /// Support offered by a county or partner.
+    /// An offer by a county or partner to support other counties.
     SupportOffer => support::OFFER,
-    /// Support sought by a county.
+    /// A county's request for support.
     SupportRequest => support::REQUEST,
     /// A funding scheme and its terms.
     Programme => programme::PROGRAMME,
     /// An attestation that another publisher's identity is genuine.
     Vouch => vouch::VOUCH,
-    /// A warning against versions of one of the publisher's own entries.
+    /// A publisher's warning not to use certain versions of one of its own entries.
     Recall => recall::RECALL,
 }
 
@@ -132,8 +132,7 @@ pub fn names(predicate: impl Fn(&Schema) -> bool) -> Vec<&'static str> {
     names
 }
 
-/// The definition of one kind of entry. Each kind overrides only the fields that differ from
-/// `Schema::DEFAULT`.
+/// The definition of one kind of entry: its names, fields, rules and presentation.
 #[derive(Debug)]
 pub struct Schema {
     /// Identifier used in drafts, encoded entries and JSON.
@@ -142,54 +141,58 @@ pub struct Schema {
     pub de: Label,
     /// English display name.
     pub en: Label,
-    /// Publisher classes allowed to write this kind.
+    /// The classes of publisher that may publish entries of this kind.
     pub writers: &'static [Class],
     pub origin: Origin,
-    /// Whether a catalog has only one such entry. Its slug is then the name of the kind.
+    /// Whether a catalog can contain only one entry of this kind. If so, the entry's slug is the
+    /// name of the kind.
     pub singleton: bool,
     /// The lifecycle, if the kind has states.
     pub lifecycle: Option<&'static Lifecycle>,
 
-    /// Whether the envelope has a `title`.
+    /// Whether entries of this kind have a `title` field.
     pub has_title: bool,
-    /// Whether the envelope has `continues`, which links to an entry of a predecessor county.
+    /// Whether entries of this kind can take over an entry of a former county, through the
+    /// `continues` field.
     pub continuable: bool,
-    /// Whether the envelope's `summary` is required.
+    /// Whether the `summary` field is required.
     pub summary: Presence,
-    /// Whether the envelope's `description` is required.
+    /// Whether the `description` field is required.
     pub description: Presence,
-    /// Whether the envelope's `topics` are required.
+    /// Whether the `topics` field is required.
     pub topics: Presence,
-    /// Whether the envelope's `contact` is required.
+    /// Whether the `contact` field is required.
     pub contact: Presence,
     /// Kind-specific fields in display order. They are encoded under `body`.
     pub body: &'static [Field],
-    /// Checks the cross-field rules.
+    /// Function that checks the rules that involve several fields.
     pub(crate) rules: fn(&mut check::Check<'_>),
-    /// Checks a new body (first argument) against the published body (second argument).
+    /// Function that checks whether a change is allowed. It receives the new body, followed by the
+    /// currently published body.
     pub(crate) change_rules: fn(&TreeMap, &TreeMap) -> Vec<Issue>,
 
-    /// Whether other publishers can adopt such an entry.
+    /// Whether other publishers can adopt entries of this kind.
     pub adoptable: bool,
-    /// Whether the entry is a reusable solution. Solutions are shown with their adopters, costs and
-    /// findings.
+    /// Whether entries of this kind are reusable solutions. Solutions are shown with their
+    /// adopters, costs and evaluations.
     pub solution: bool,
-    /// Whether the entry describes something that belongs to a third party. The publisher lists it
-    /// but does not offer it.
+    /// Whether entries of this kind describe something that belongs to a third party, rather than
+    /// something that the publisher offers.
     pub third_party: bool,
-    /// Whether the publisher gets a reminder after a year without confirming the entry.
+    /// Whether the publisher is reminded of an entry of this kind if it has not confirmed the entry
+    /// for a year.
     pub can_go_stale: bool,
     pub expiry: Option<Expiry>,
     pub listing: Listing,
     /// Search facets for this kind, in addition to the common ones.
     pub facets: &'static [Facet],
-    /// Body fields in the short view of an entry, in display order.
+    /// Names of the body fields that the short view of an entry shows, in display order.
     pub overview: &'static [&'static str],
-    /// Body fields that are omitted from the generic field list, because they have their own
-    /// presentation.
+    /// Names of the body fields that have a dedicated presentation. The generic list of fields
+    /// omits them.
     pub shown_elsewhere: &'static [&'static str],
-    /// Name of the body field that refers to the entry's documents, which are files of an asset.
-    /// Exports of the entry include these files.
+    /// Name of the body field that refers to the entry's documents. The documents are files in an
+    /// asset, and exports of the entry include them.
     pub documents: Option<&'static str>,
 }
 
@@ -235,8 +238,8 @@ impl Schema {
         self.body.iter().any(|field| field.name == "manifest")
     }
 
-    /// Returns the shape of the body field at a dotted path, such as `course.level`. For a list,
-    /// returns the shape of its items.
+    /// Returns the type of the body field at a dotted path, such as `course.level`. If the field is
+    /// a list, returns the type of its items.
     #[must_use]
     pub fn shape_at(&self, path: &str) -> Option<Shape> {
         path.split('.')
@@ -270,15 +273,16 @@ impl Label {
 /// How entries of a kind are normally created.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Origin {
-    /// An author writes a draft.
+    /// An author writes a draft and publishes it.
     Draft,
-    /// A command such as `adopt` creates the entry without a draft.
+    /// The entry is generated by a command such as `adopt`, so it needs no draft.
     Command,
-    /// The running node keeps the entry up to date, and fills in any fields missing from the draft.
+    /// The entry is maintained by the running node, which fills in any fields that the draft omits.
     Node,
 }
 
-/// Where the web pages list entries of a kind. Each level includes the ones before it.
+/// The web pages on which entries of a kind are listed. Each variant adds one place to those of the
+/// previous variants.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Listing {
     /// Nowhere.
@@ -291,25 +295,28 @@ pub enum Listing {
     Start,
 }
 
-/// The date after which an entry drops out of search results.
+/// Specifies the date field after which an entry no longer appears in search results.
 #[derive(Clone, Copy, Debug)]
 pub struct Expiry {
-    /// Dotted path of a date in the body. If it matches several dates, the latest applies.
+    /// Dotted path of the date field in the entry's body. If the path matches several dates, the
+    /// latest one is used.
     pub path: &'static str,
-    /// Whether the date applies only in the state `open`.
+    /// Whether the entry expires only while its state is `open`.
     pub only_if_open: bool,
 }
 
 /// Every class of publisher.
 const ALL_CLASSES: &[Class] = &[Class::County, Class::Municipality, Class::Partner];
-/// Publishers with an AGS.
+/// The classes of publisher that have an official municipality code.
 const WITH_AGS: &[Class] = &[Class::County, Class::Municipality];
 
-/// Optional context for validation. Rules that need missing context are skipped.
+/// Information from outside an entry that some validation rules need. A rule is skipped if its
+/// information is missing.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct ValidationContext<'a> {
     author: Option<&'a Writer>,
-    /// Accepts unknown terms, languages and licences, and skips the search for names of persons.
+    /// Whether the entry was received from a peer. If so, unknown terms, languages and licences are
+    /// accepted, and texts are not searched for personal names.
     is_reader: bool,
     predecessors: Option<&'a BTreeSet<Ags>>,
 }
@@ -324,8 +331,7 @@ impl<'a> ValidationContext<'a> {
         }
     }
 
-    /// Sets the five-digit AGS of each former county that a current county names as its
-    /// predecessor.
+    /// Sets the five-digit codes of former counties that have been merged into current counties.
     #[must_use]
     pub const fn with_predecessors(self, predecessors: &'a BTreeSet<Ags>) -> Self {
         Self {
@@ -340,7 +346,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn tables_have_names_and_labels() {
+    fn schemas_have_names_and_labels() {
         for schema in all() {
             assert!(schema.name.parse::<crate::Slug>().is_ok(), "{schema:?}");
             let words = [
@@ -354,7 +360,7 @@ mod tests {
     }
 
     #[test]
-    fn tables_refer_to_existing_fields() {
+    fn schemas_refer_only_to_existing_fields() {
         for schema in all() {
             let facets = schema.facets.iter().filter_map(Facet::path);
             let paths = (schema

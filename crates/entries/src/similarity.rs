@@ -7,9 +7,9 @@
 use crate::county::{County, CountyType};
 use crate::entry::CountyView;
 
-/// Distance added if the Länder differ.
+/// Distance that is added if two counties are in different federal states.
 const LAND_PENALTY: f64 = 0.25;
-/// Distance added if the rural types differ.
+/// Distance that is added if two counties are different types of rural area.
 const RURAL_TYPE_PENALTY: f64 = 0.5;
 
 /// The attributes by which counties are compared.
@@ -26,13 +26,14 @@ pub struct Profile {
 /// in that attribute.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Distance {
-    /// `|ln(p₁/p₂)|`.
+    /// Difference in population, as the absolute logarithm of the ratio: `|ln(p₁/p₂)|`.
     pub population: f64,
-    /// `|ln(ρ₁/ρ₂)|`.
+    /// Difference in population density, as the absolute logarithm of the ratio: `|ln(ρ₁/ρ₂)|`.
     pub density: f64,
-    /// 0.25 if the Länder differ.
+    /// 0.25 if the counties are in different federal states, and 0 otherwise.
     pub land: f64,
-    /// 0.5 if the rural types differ. `None` unless both counties use the same scheme.
+    /// 0.5 if the counties are different types of rural area, and 0 otherwise. It is `None` unless
+    /// both counties use the same classification scheme.
     pub rural_type: Option<f64>,
 }
 
@@ -50,7 +51,8 @@ impl Profile {
         Self::new(view.level()?.to_owned(), land, population, area, rural)
     }
 
-    /// Builds a profile from the official list, which has no rural types.
+    /// Builds a profile from the official county list. The profile has no rural type, because the
+    /// list does not provide one.
     #[must_use]
     pub fn from_county(county: &County) -> Option<Self> {
         let level = match county.county_type() {
@@ -100,7 +102,8 @@ impl Profile {
         self.population
     }
 
-    /// Returns the distance to `other`, or `None` if their levels differ.
+    /// Returns the distance to `other`, or `None` if the two have different administrative levels,
+    /// such as county and city.
     #[must_use]
     pub fn distance(&self, other: &Self) -> Option<Distance> {
         if self.level != other.level {
@@ -205,7 +208,7 @@ mod tests {
     }
 
     #[test]
-    fn rural_types_are_compared_only_within_one_scheme() {
+    fn different_rural_schemes_are_not_compared() {
         let profile = |scheme: &str, code: &str| Profile {
             rural: Some((scheme.to_owned(), code.to_owned())),
             ..Profile::from_county(county::by_slug("uelzen").unwrap()).unwrap()
@@ -228,7 +231,7 @@ mod tests {
     }
 
     #[test]
-    fn different_levels_are_incomparable() {
+    fn different_administrative_levels_are_not_compared() {
         let profile = |slug: &str| Profile::from_county(county::by_slug(slug).unwrap()).unwrap();
         assert_eq!(
             profile("muenchen-land").distance(&profile("muenchen-stadt")),

@@ -8,8 +8,8 @@ use serde::{Deserialize, Deserializer, Serialize, de};
 /// Maximum length of a slug in characters.
 const SLUG_LENGTH_MAX: usize = 64;
 
-/// An identifier such as `nachnutzung-kuubu`: 1 to 64 lowercase letters, digits and single inner
-/// hyphens.
+/// The name of an entry within its catalog, such as `digital-strategy`. It consists of 1 to 64
+/// lowercase letters, digits and hyphens. A hyphen must be between two letters or digits.
 #[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(transparent)]
 pub struct Slug(String);
@@ -20,7 +20,8 @@ pub enum SlugError {
     /// Empty, or longer than 64 characters.
     #[error("slug must have 1 to {SLUG_LENGTH_MAX} characters")]
     Length,
-    /// Contains a character other than a-z, 0-9 and single inner hyphens.
+    /// The text contains a character other than a-z, 0-9 and `-`, or has a leading, trailing or
+    /// doubled hyphen.
     #[error("slug may only contain a-z, 0-9 and single inner hyphens")]
     Character,
 }

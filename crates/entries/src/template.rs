@@ -12,7 +12,7 @@ use crate::schema::{self, Condition, Field, Presence, Shape};
 use crate::vocabulary::Vocabulary;
 use crate::{Slug, json_schema};
 
-/// Envelope fields that a template lists after the body.
+/// The common fields that a template lists at the end, after the kind-specific fields.
 const TRAILING_FIELDS: [&str; 5] = ["continues", "contact", "keywords", "links", "funding"];
 
 /// Builder for the text of a new draft.
@@ -89,7 +89,8 @@ impl Template {
     }
 }
 
-/// Returns the German labels that are accepted in place of a field's values.
+/// Returns the German labels of the values that a field of this type allows, or `None` if the type
+/// has no fixed set of values.
 fn german_labels(shape: &Shape) -> Option<Vec<&'static str>> {
     match shape {
         Shape::Term(vocabulary) => Some(vocabulary.terms.iter().map(|term| term.de).collect()),
@@ -137,7 +138,8 @@ fn placeholder(shape: &Shape) -> String {
     }
 }
 
-/// Describes the syntax of a value in language-neutral notation.
+/// Returns a short hint that shows the syntax of a value, such as `true | false`. The hint needs no
+/// translation.
 fn describe(shape: &Shape) -> String {
     match shape {
         Shape::Line { max } | Shape::Role { max } => format!("1..{max}"),

@@ -6,7 +6,8 @@ use unicode_normalization::{UnicodeNormalization, is_nfc};
 use unicode_security::mixed_script::AugmentedScriptSet;
 use unicode_segmentation::UnicodeSegmentation;
 
-/// Byte budget per grapheme cluster: a text limited to n clusters is also limited to 4·n bytes.
+/// Number of bytes allowed per grapheme cluster. A text that is limited to n clusters is also
+/// limited to 4·n bytes.
 pub const BYTES_PER_CLUSTER: usize = 4;
 
 /// Whether a text is one line or has paragraphs and lists.
@@ -27,7 +28,7 @@ pub enum TextError {
     /// Leading or trailing whitespace.
     #[error("leading or trailing whitespace")]
     NotTrimmed,
-    /// Not in Unicode normalisation form C.
+    /// The text is not in Unicode normalisation form C.
     #[error("not in Unicode form NFC")]
     NotNormalised,
     /// A control, bidirectional, zero-width or private-use character.
@@ -102,8 +103,8 @@ fn clean(text: &str) -> Cleaned {
     }
 }
 
-/// Truncates `text` to at most `n` grapheme clusters and `4 * n` bytes, including a trailing `…`.
-/// Prefers to cut at a space within the last fifth of the result.
+/// Shortens `text` to at most `n` grapheme clusters and `4 * n` bytes. A shortened text ends with
+/// `…`, which counts towards the limits. The cut is made at a space if there is one near the end.
 #[must_use]
 pub fn shorten(text: &str, n: usize) -> String {
     if fits(text, n) {
@@ -168,7 +169,8 @@ fn check_markdown(text: &str) -> Result<(), TextError> {
     }
 }
 
-/// Returns whether the text after a `<` is a URL or email autolink (CommonMark 0.31, section 6.5).
+/// Returns whether `after`, the text that follows a `<`, starts with a URL or email autolink
+/// (CommonMark 0.31, section 6.5).
 fn is_autolink(after: &str) -> bool {
     let Some((link, _)) = after.split_once('>') else {
         return false;
@@ -179,9 +181,9 @@ fn is_autolink(after: &str) -> bool {
 }
 
 /// Returns whether `c` is a control, bidirectional, zero-width or private-use character, or a
-/// noncharacter.
+/// Unicode noncharacter.
 ///
-/// This includes the newline, which [`check`] allows in Markdown.
+/// This function returns `true` for a newline, although [`check`] allows newlines in Markdown.
 #[must_use]
 pub fn is_forbidden(c: char) -> bool {
     if c.is_ascii() {
@@ -216,8 +218,8 @@ pub fn grapheme_count(text: &str) -> usize {
     }
 }
 
-/// Returns whether all characters are below U+0300, the first combining mark. Such text is always
-/// in NFC, and each character except CR is a grapheme cluster.
+/// Returns whether all characters in `text` come before U+0300, the first combining mark. If so,
+/// the text is already in NFC, and each character except CR is a grapheme cluster of its own.
 fn is_below_marks(text: &str) -> bool {
     // 0xCC is the first byte of U+0300 in UTF-8. `max` is vectorised, unlike `all`.
     text.bytes().fold(0, u8::max) < 0xCC
@@ -230,8 +232,7 @@ pub fn fits(text: &str, n: usize) -> bool {
     text.len() <= n.saturating_mul(BYTES_PER_CLUSTER) && grapheme_count(text) <= n
 }
 
-/// Returns whether `text` uses only the Latin script (Unicode Technical Standard 39). Names in
-/// other scripts are marked when displayed.
+/// Returns whether `text` uses only the Latin script (Unicode Technical Standard 39).
 #[must_use]
 pub fn is_latin(text: &str) -> bool {
     let mut scripts = AugmentedScriptSet::for_str(text);
@@ -270,7 +271,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn latin_shortcut_agrees_with_unicode_tables() {
+    fn latin_fast_path_agrees_with_unicode_tables() {
         for first in '\0'..='\u{301}' {
             for second in ['a', 'ä', '\n', '\u{ad}', '\u{2ff}', '\u{300}'] {
                 let text = String::from_iter([first, second, first]);
@@ -281,7 +282,7 @@ mod tests {
     }
 
     #[test]
-    fn umlaut_is_one_cluster() {
+    fn umlaut_is_one_grapheme_cluster() {
         assert_eq!((grapheme_count("ä"), grapheme_count("a\u{308}")), (1, 1));
         assert_eq!(normalise("  a\u{308}\r\nb "), "ä\nb");
         assert_eq!(
@@ -369,7 +370,7 @@ mod tests {
     }
 
     #[test]
-    fn slugs_follow_the_official_name() {
+    fn slugify_transliterates_and_hyphenates_names() {
         assert_eq!(slugify("Lüchow-Dannenberg"), "luechow-dannenberg");
         assert_eq!(
             slugify("Neustadt a.d.Aisch-Bad Windsheim"),

@@ -40,8 +40,8 @@ impl Tree {
         kreisnetz_canonical::decode(bytes, limit)
     }
 
-    /// Decodes a tree, dropping any values that a `Tree` cannot represent. A later version of the
-    /// format may use such values. Returns `None` if nothing is left.
+    /// Decodes a tree, and drops any values that a `Tree` cannot represent. Such values can come
+    /// from a newer version of the format. Returns `None` if no value remains.
     pub(crate) fn decode_lossy(bytes: &[u8], limit: usize) -> Result<Option<Self>, DecodeError> {
         kreisnetz_canonical::decode_extensible(bytes, limit).map(|Lossy(tree)| tree)
     }
@@ -184,7 +184,8 @@ impl TreeMap {
         self.search(key).ok().map(|index| self.0.remove(index).1)
     }
 
-    /// Returns all values at a dotted path, such as `dates.on`. Lists on the way are flattened.
+    /// Returns all values at a dotted path, such as `dates.on`. If the path passes through a list,
+    /// the values from all of its items are returned.
     #[must_use]
     pub fn select(&self, path: &str) -> Vec<&Tree> {
         let (key, rest) = path.split_once('.').unwrap_or((path, ""));
@@ -327,8 +328,8 @@ impl<'de> Visitor<'de> for TreeVisitor {
     }
 }
 
-/// A leniently decoded tree. Contains `None` if the value is empty, tagged, or an integer below
-/// `i64::MIN`.
+/// A tree that is decoded without failing on unsupported values. It contains `None` if the value is
+/// empty, has a CBOR tag, or is an integer below `i64::MIN`.
 struct Lossy(Option<Tree>);
 
 impl<'de> Deserialize<'de> for Lossy {
@@ -459,7 +460,7 @@ mod tests {
         }
 
         #[test]
-        fn decoded_bytes_are_canonical(bytes in proptest::collection::vec(any::<u8>(), 0..300)) {
+        fn decoded_tree_encodes_to_the_same_bytes(bytes in proptest::collection::vec(any::<u8>(), 0..300)) {
             if let Ok(tree) = Tree::decode(&bytes, 300) {
                 prop_assert_eq!(tree.encode(), bytes);
             }

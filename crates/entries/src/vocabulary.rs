@@ -37,7 +37,7 @@ impl Term {
     }
 }
 
-/// A closed list of values.
+/// A fixed list of the values that a field allows.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Vocabulary {
     /// Name of the vocabulary in the format specification.
@@ -63,11 +63,12 @@ impl Vocabulary {
     /// The input can be:
     ///
     /// - the term's value
-    /// - its German or English label
+    /// - the term's German or English label
     /// - a synonym
-    /// - one comma-separated part of a label, if that part is unique
+    /// - one comma-separated part of a label, if no other term has that part
     ///
-    /// A procurement procedure can be followed by details, as in "Direktauftrag nach § 14 UVgO".
+    /// In the vocabulary of procurement procedures, trailing details are ignored, as in
+    /// "Direktauftrag nach § 14 UVgO".
     #[must_use]
     pub fn by_label(&self, label: &str) -> Option<&'static Term> {
         let wanted = slugify(label);

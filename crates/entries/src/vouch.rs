@@ -5,7 +5,8 @@ use kreisnetz_identity::{Ags, Class, PublisherId};
 use crate::entry::Entry;
 use crate::kind::Kind;
 
-/// A statement by a catalog's owner that another publisher has the given class and AGS.
+/// A publisher's confirmation that another publisher really has the given class and municipality
+/// code.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Vouch {
     publisher: PublisherId,
@@ -14,7 +15,7 @@ pub struct Vouch {
 }
 
 impl Vouch {
-    /// Creates a vouch. A partner has no AGS.
+    /// Creates a vouch. `ags` is the municipality code, and is `None` for a partner organisation.
     #[must_use]
     pub const fn new(publisher: PublisherId, class: Class, ags: Option<Ags>) -> Self {
         Self {
@@ -24,10 +25,11 @@ impl Vouch {
         }
     }
 
-    /// Parses a `vouch` entry. Returns `None` if the publisher, class or AGS is malformed.
+    /// Parses a `vouch` entry. Returns `None` if the publisher, class or municipality code is
+    /// malformed.
     ///
-    /// All other fields are ignored, even `v` and `crit`, and the list of counties is not
-    /// consulted. This ensures that all versions of the program compute the same set of members.
+    /// All other fields are ignored, including the format version, and the official county list is
+    /// not consulted. This ensures that all versions of the program agree on who is a member.
     #[must_use]
     pub fn from_entry(entry: &Entry) -> Option<Self> {
         let body = entry.body().filter(|_| entry.kind() == Some(Kind::Vouch))?;
@@ -51,13 +53,14 @@ impl Vouch {
         self.publisher
     }
 
-    /// Returns the confirmed class. Independent cities count as counties.
+    /// Returns the class of publisher that the vouch confirms. An independent city has the class of
+    /// a county.
     #[must_use]
     pub const fn class(&self) -> Class {
         self.class
     }
 
-    /// Returns the confirmed AGS.
+    /// Returns the municipality code that the vouch confirms.
     #[must_use]
     pub const fn ags(&self) -> Option<Ags> {
         self.ags

@@ -2,7 +2,7 @@
 
 use kreisnetz_identity::{Ags, Class, PublisherId};
 
-/// The attributes of a publisher that validation needs: id, class and AGS.
+/// The author of an entry, described by its publisher id, class and municipality code.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Writer {
     id: PublisherId,
@@ -11,7 +11,7 @@ pub struct Writer {
 }
 
 impl Writer {
-    /// Creates a writer from the claims in a publisher's inception.
+    /// Creates a writer from the values in a publisher's identity document.
     #[must_use]
     pub const fn new(id: PublisherId, class: Class, ags: Option<Ags>) -> Self {
         Self { id, class, ags }
@@ -27,7 +27,7 @@ impl Writer {
         self.class
     }
 
-    /// Returns the AGS, or `None` for a partner.
+    /// Returns the official municipality code, or `None` for a partner organisation.
     #[must_use]
     pub const fn ags(&self) -> Option<Ags> {
         self.ags

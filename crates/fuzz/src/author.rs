@@ -12,7 +12,7 @@ use kreisnetz_entries::path::SafePath;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_identity::{Ags, Class, Digest, PublisherId};
 
-/// A draft author that acts as a county from the official list.
+/// A stub context in which drafts are resolved on behalf of a fixed county.
 #[derive(Debug, Default)]
 pub struct Author {
     predecessors: BTreeSet<Ags>,

@@ -95,7 +95,7 @@ impl Node {
         }
     }
 
-    /// Delivers `bytes` as a response frame to every recorded request.
+    /// Delivers `bytes` as a response frame for each request that the engine has sent.
     pub fn frame(&mut self, bytes: &[u8]) {
         for request in self.asked.clone() {
             self.take(Input::Received {

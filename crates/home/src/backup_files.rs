@@ -25,9 +25,7 @@ pub fn file_name(slug: &str, now: Moment) -> String {
     format!("{PREFIX}{slug}-{digits}{SUFFIX}")
 }
 
-/// Whether `name` was produced by [`file_name`] for `slug`.
-///
-/// A prefix check is not enough, because one slug can be a prefix of another.
+/// Whether `name` is a backup file name that [`file_name`] would produce for the county `slug`.
 pub fn belongs_to(name: &str, slug: &str) -> bool {
     parse_timestamp(name, slug).is_some()
 }
@@ -103,7 +101,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn distinguishes_slugs_with_common_prefix() {
+    fn backups_of_similarly_named_counties_are_distinguished() {
         let now = Moment::from_unix(1_795_000_000).unwrap();
         let name = file_name("oldenburg-oldb", now);
         assert!(belongs_to(&name, "oldenburg-oldb"), "{name}");

@@ -11,7 +11,8 @@ use kreisnetz_identity::{Digest, NetworkId};
 
 use crate::{Home, PLAIN_MODE, io_failure, read_file, replace};
 
-/// File name used in homes, backups and the system-wide config directory.
+/// File name of the charter in a node's home folder, in backups and in the system-wide config
+/// directory.
 pub const FILE_NAME: &str = "charter.cbor";
 
 /// Reads a charter from a user-supplied path.
@@ -40,7 +41,7 @@ pub fn parse(file: &str, bytes: &[u8]) -> Result<Chain, Failure> {
     })
 }
 
-/// Reads the home's current charter.
+/// Reads the current charter from the node's home folder.
 ///
 /// # Errors
 ///
@@ -62,7 +63,7 @@ pub fn load(home: &Home) -> Result<Arc<Chain>, Failure> {
     Ok(Arc::new(chain))
 }
 
-/// Whether the charter has any trustees. A new network has none until it is founded.
+/// Whether the network has been founded, which means that its charter names at least one trustee.
 #[must_use]
 pub fn is_founded(chain: &Chain) -> bool {
     !chain.trustees.is_empty()
@@ -82,10 +83,11 @@ pub fn require_network(chain: &Chain, network: NetworkId) -> Result<(), Failure>
 /// A change to the current charter.
 #[derive(Clone, Debug)]
 pub enum Update {
-    /// Appends versions approved by a majority of trustees. They may come from an untrusted source.
+    /// Appends the charter versions that a majority of trustees has signed. The given chain may
+    /// come from an untrusted source.
     Extend(Arc<Chain>),
-    /// Replaces the current charter with one that the administrator chose. `expected` is the digest
-    /// of the version to replace.
+    /// Replaces the current charter with `chain`, which the administrator has chosen. `expected`
+    /// must be the digest of the current charter.
     Replace { expected: Digest, chain: Arc<Chain> },
 }
 

@@ -15,12 +15,12 @@ use super::{Home, SECRET_MODE, io_failure, write_new};
 
 /// Name of the credential.
 const NAME: &str = "signing.key";
-/// Permission bits that a credential must not have. The group read bit is allowed, because it also
-/// reflects the ACL through which systemd grants access.
+/// Permission bits that the credential file must not have. The group read bit is allowed, because
+/// it appears as set when systemd grants access through an ACL.
 const FORBIDDEN_MODE: u32 = 0o037;
 
 impl Home {
-    /// Uses the credential, if the environment has one.
+    /// Makes the home read its signing key from a systemd credential, if `variables` point to one.
     #[must_use]
     pub fn with_credential(mut self, variables: &BTreeMap<String, String>) -> Self {
         self.credential = variables
@@ -30,7 +30,7 @@ impl Home {
         self
     }
 
-    /// Whether the node used a credential at its last start.
+    /// Whether the node got its signing key from a systemd credential when it last started.
     #[must_use]
     pub fn uses_credential(&self) -> bool {
         self.credential_marker().exists()
@@ -56,7 +56,8 @@ impl Home {
         })
     }
 
-    /// Updates the marker file for [`Self::uses_credential`]. Called at node startup.
+    /// Records on disk whether the signing key comes from a systemd credential. The node calls this
+    /// at startup, and [`Self::uses_credential`] reads the result.
     pub fn update_credential_marker(&self) {
         let marker = self.credential_marker();
         let result = match (self.credential.is_some(), self.uses_credential()) {

@@ -16,11 +16,11 @@ use crate::{Home, SECRET_MODE};
 
 /// Percentage of the disk that must be free to accept other counties' catalogs.
 const OTHERS_FREE_PERCENT: u64 = 5;
-/// Cap on the free space required by `OTHERS_FREE_PERCENT`. Without it, a disk full of asset files
-/// could block the much smaller catalogs.
+/// Number of free bytes that is always enough to accept other counties' catalogs, even if it is
+/// less than `OTHERS_FREE_PERCENT` of the disk.
 const OTHERS_FREE_MAX: u64 = 256 << 20;
-/// Free space required for a publication, and the step by which the reserve shrinks. A publication
-/// writes only a few hundred kilobytes each to the store and the index.
+/// Number of free bytes to provide before the county publishes a change. The reserved disk space is
+/// released in steps of this size.
 const RESERVE_STEP: u64 = 8 << 20;
 /// Minimum free space for starting a write. If the disk fills up during a transaction, the store
 /// must be reopened.
@@ -29,15 +29,16 @@ const FREE_MIN: u64 = 2 << 20;
 /// The amount of free space on the disk.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum SpaceLevel {
-    /// Enough for all writes.
+    /// There is enough space for all writes.
     Plenty,
-    /// Enough for own publications, but not for other counties' catalogs.
+    /// There is enough space to publish our own changes, but not to store other counties' catalogs.
     Low,
     /// The disk is full.
     Full,
 }
 
-/// Free space and reserve of a home's disk. Every call queries the file system.
+/// Monitors the free space on the node's disk, and manages a file that reserves space for
+/// emergencies. Every call queries the file system.
 #[derive(Clone, Debug)]
 pub struct DiskSpace {
     reserve: PathBuf,
@@ -67,8 +68,8 @@ impl DiskSpace {
         self.disk().is_none_or(|disk| disk.free >= FREE_MIN)
     }
 
-    /// Frees space for a publication, shrinking the reserve if necessary. Returns whether enough is
-    /// available.
+    /// Releases reserved disk space until there is room to publish a change. Returns whether there
+    /// is enough room.
     pub fn make_space(&self) -> bool {
         while self.disk().is_some_and(|disk| disk.free < RESERVE_STEP) {
             let reserved = self.reserved();
@@ -89,8 +90,8 @@ impl DiskSpace {
         true
     }
 
-    /// Resizes the reserve to `bytes`. The reserve grows only if that leaves enough space for other
-    /// counties' catalogs.
+    /// Resizes the file that reserves disk space to `bytes`. The file grows only if enough space
+    /// remains for other counties' catalogs.
     ///
     /// # Errors
     ///
@@ -179,7 +180,7 @@ impl Disk {
     }
 }
 
-/// Grows `file` from `reserved` to `bytes` bytes of allocated space.
+/// Allocates disk space for `file`, growing it from the size `reserved` to the size `bytes`.
 fn preallocate(mut file: File, reserved: u64, bytes: u64) -> io::Result<()> {
     match fallocate(&file, FallocateFlags::empty(), 0, bytes) {
         Err(Errno::OPNOTSUPP | Errno::NOSYS) => {}

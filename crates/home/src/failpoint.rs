@@ -30,7 +30,7 @@ static FILE: LazyLock<Option<PathBuf>> = LazyLock::new(|| {
 /// A write during which a test can kill the process.
 #[derive(Clone, Copy, Debug)]
 pub enum Failpoint {
-    /// The transaction that signs and stores one of our heads.
+    /// The transaction that signs and stores a new version of our own catalog.
     Publication,
     /// A transaction that stores other publishers' catalogs and identities.
     Replication,
@@ -41,7 +41,8 @@ pub enum Failpoint {
 }
 
 impl Failpoint {
-    /// Runs `write` under this failpoint. The process is never killed after this method returns.
+    /// Runs `write`. If a test has activated this failpoint, the write is delayed or the process is
+    /// killed during the write.
     pub fn during<T>(self, write: impl FnOnce() -> T) -> T {
         while self.is_paused() {
             std::thread::sleep(Duration::from_millis(10));
@@ -72,7 +73,7 @@ impl Failpoint {
         written
     }
 
-    /// Whether the action for this failpoint is `wait`.
+    /// Whether a test has asked writes to wait at this failpoint.
     pub fn is_paused(self) -> bool {
         self.action().is_some_and(|action| action == "wait")
     }

@@ -13,12 +13,14 @@ const HOME_PREFIX: &str = "/var/lib/kreisnetz@";
 /// Folder in the system-wide settings that has one subfolder per instance.
 const SETTINGS_FOLDER: &str = "instances";
 
-/// Name of an instance. Displayed as `@NAME`, the form that `--home` accepts.
+/// Name of an instance of `kreisnetz@.service`, which runs one of several nodes on a machine. It is
+/// displayed as `@NAME`, which `--home` accepts.
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub struct Instance(String);
 
 impl Instance {
-    /// Recognises `@NAME` and the path of an instance's home.
+    /// Returns the instance that `home` refers to, if any. `home` can be `@NAME` or the path of the
+    /// instance's home folder.
     #[must_use]
     pub fn of_home(home: &Path) -> Option<Self> {
         let text = home.to_str()?.trim_end_matches('/');
@@ -53,7 +55,8 @@ impl Instance {
         &self.0
     }
 
-    /// Returns the folder whose settings override those in `system` for this instance.
+    /// Returns the folder with this instance's own settings. They override the shared settings in
+    /// the folder `system`.
     #[must_use]
     pub fn settings_folder(&self, system: &Path) -> PathBuf {
         system.join(SETTINGS_FOLDER).join(&self.0)

@@ -55,7 +55,8 @@ pub const SECRET_MODE: u32 = 0o600;
 /// Mode of files without secrets.
 pub const PLAIN_MODE: u32 = 0o644;
 
-/// Subdirectory of the drafts and conflicts directories for files of erased entries.
+/// Name of the subdirectory to which the drafts of erased entries are moved. The drafts directory
+/// and the conflicts directory each have one.
 pub const WITHDRAWN_FOLDER: &str = ".withdrawn";
 
 /// File name of [`Home::versions_in_use`].
@@ -111,13 +112,15 @@ impl Home {
         self.root.join("counties.csv")
     }
 
-    /// Path of the private record of the versions that this county runs.
+    /// Path of the file that records which versions of adopted software this county runs. The file
+    /// is never published.
     #[must_use]
     pub fn versions_in_use(&self) -> PathBuf {
         self.root.join(VERSIONS_FILE)
     }
 
-    /// Path of the mail outbox and the record of reported events.
+    /// Path of the file that contains the unsent emails and lists the events that were already
+    /// reported.
     #[must_use]
     pub fn mail(&self) -> PathBuf {
         self.root.join("mail.json")
@@ -135,13 +138,13 @@ impl Home {
         self.root.join("keys")
     }
 
-    /// Path of the key that signs heads.
+    /// Path of the key that signs the county's catalog.
     #[must_use]
     pub fn signing_key(&self) -> PathBuf {
         self.keys().join("signing.key")
     }
 
-    /// Path of the delegation that authorises the signing key.
+    /// Path of the certificate with which the county's root keys authorise the signing key.
     #[must_use]
     pub fn delegation(&self) -> PathBuf {
         self.keys().join("delegation.cbor")
@@ -159,7 +162,8 @@ impl Home {
         self.root.join("drafts")
     }
 
-    /// Directory for entries that were overridden in a merge.
+    /// Directory for our own entries that were overwritten when two diverging versions of our
+    /// catalog were merged.
     pub fn conflicts(&self) -> PathBuf {
         self.root.join("conflicts")
     }
@@ -170,7 +174,7 @@ impl Home {
         self.root.join("store.redb")
     }
 
-    /// Path of the signed inception, which is public.
+    /// Path of the county's signed identity document, which is public.
     #[must_use]
     pub fn identity(&self) -> PathBuf {
         self.root.join("identity.cbor")
@@ -200,20 +204,21 @@ impl Home {
         self.root.join("run")
     }
 
-    /// Path of the empty file that marks a home without an identity.
+    /// Path of the empty file that marks the home as read-only, which means that it has no
+    /// publisher identity.
     #[must_use]
     pub fn reader_marker(&self) -> PathBuf {
         self.root.join("reader")
     }
 
-    /// Path of the empty file that a permanent node leaves behind.
+    /// Path of the empty file whose presence shows that a long-running node has used this home.
     #[must_use]
     pub fn service_marker(&self) -> PathBuf {
         self.run_dir().join("service")
     }
 
-    /// Whether a permanent node should be running: the home belongs to a system service, or one has
-    /// run on it before.
+    /// Whether this home is meant to have a long-running node. This is the case if the home belongs
+    /// to a system service, or if such a node has used it before.
     #[must_use]
     pub fn expects_service(&self) -> bool {
         self.root == Path::new(owner::SYSTEM_HOME)
@@ -227,17 +232,17 @@ impl Home {
         self.root.join("synced")
     }
 
-    /// Whether the home has a charter and a store, but no identity.
+    /// Whether this is a read-only home, which stores catalogs but has no identity to publish with.
     #[must_use]
     pub fn is_reader(&self) -> bool {
         self.reader_marker().exists() && self.store().exists()
     }
 
-    /// Checks that the home has an identity.
+    /// Checks that the home has an identity to publish with.
     ///
     /// # Errors
     ///
-    /// Fails if the home belongs to a reader. Otherwise the same as [`Self::require_initialised`].
+    /// Fails if the home is read-only. Otherwise the same as [`Self::require_initialised`].
     pub fn require_publisher(&self) -> Result<(), Failure> {
         if self.is_reader() {
             return Err(store::needs_identity());
@@ -245,14 +250,14 @@ impl Home {
         self.require_initialised()
     }
 
-    /// Whether the home has been set up, for a reader or for a publisher. Keys may still be
-    /// missing, as after `backup restore`.
+    /// Whether the home has been set up. Its keys may still be missing, for example after `backup
+    /// restore`.
     #[must_use]
     pub fn is_initialised(&self) -> bool {
         (self.signing_key().exists() || self.store().exists()) && !self.init_journal().exists()
     }
 
-    /// Checks that the home has been set up, for a reader or for a publisher.
+    /// Checks that the home has been set up, with or without a publisher identity.
     ///
     /// # Errors
     ///
@@ -269,7 +274,8 @@ impl Home {
         }
     }
 
-    /// Path of the journal that lists the files of an incomplete `init`.
+    /// Path of the journal in which `init` lists the files that it creates. The journal exists only
+    /// until `init` has finished.
     pub fn init_journal(&self) -> PathBuf {
         self.run_dir().join("init.unfinished")
     }

@@ -60,14 +60,13 @@ impl HomeLock {
         Ok(is_acquired(home, file.try_lock())?.then_some(Self { _file: file }))
     }
 
-    /// Takes a shared lock, for a reader that must repair the store first. Fails like
-    /// [`Self::acquire`].
+    /// Takes the lock in shared mode. A reader needs this to repair the store after a crash. Fails
+    /// like [`Self::acquire`].
     pub(crate) fn acquire_shared(home: &Home) -> Result<Self, Failure> {
         Self::try_lock_shared(home, open(home)?)
     }
 
-    /// Fails with `home_in_use` if a writer has the lock. The writer may be a node that is waiting
-    /// to open the store.
+    /// Fails with `home_in_use` if a process holds the lock for writing.
     pub fn require_no_writer(home: &Home) -> Result<(), Failure> {
         open_file(&home.lock_file())
             .map_or(Ok(()), |file| Self::try_lock_shared(home, file).map(drop))
@@ -82,8 +81,9 @@ impl HomeLock {
     }
 }
 
-/// Signals that the [`HomeLock`] is held by a temporary node, which exits when its command ends. A
-/// permanent node then waits for the lock instead of failing to start.
+/// A marker showing that the [`HomeLock`] is held by a temporary node, which runs for only one
+/// command. If a long-running node sees the marker at startup, it waits for the lock instead of
+/// failing.
 #[derive(Debug)]
 pub struct EmbeddedMark {
     /// Closing the file removes the mark.

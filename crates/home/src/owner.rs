@@ -17,7 +17,7 @@ use super::{FOLDER_MODE, Home, Instance, create_folder, io_failure};
 pub(crate) const SYSTEM_HOME: &str = "/var/lib/kreisnetz";
 /// User that runs the system-wide node.
 const SERVICE_USER: &str = "kreisnetz";
-/// Exists while systemd is the service manager (`sd_booted(3)`).
+/// A directory that exists only if systemd is the service manager (`sd_booted(3)`).
 const SYSTEMD: &str = "/run/systemd/system";
 
 /// Path of the running executable (proc(5)). Works even if the file was replaced or its directory
@@ -41,7 +41,8 @@ impl Owner {
 }
 
 impl Home {
-    /// Returns the service user, if it exists and this is the home of a system-wide node.
+    /// Returns the Unix user that runs the system service for this home. Returns `None` if the home
+    /// is not system-wide or the user does not exist.
     fn service_user(&self) -> Option<Owner> {
         let name = match Instance::of_home(self.root()) {
             Some(instance) => instance.user(),
@@ -63,8 +64,8 @@ impl Home {
         }
     }
 
-    /// If the home refers to a named instance, checks that the instance exists. This keeps a
-    /// mistyped name from creating a new home.
+    /// Fails if the home is given as `@NAME` and no service instance of that name exists. This
+    /// keeps a typo from creating a new home.
     ///
     /// # Errors
     ///
@@ -79,11 +80,10 @@ impl Home {
         }
     }
 
-    /// Makes the service user the owner of the system-wide home, if that home is still unused.
-    /// Creates the home if needed.
+    /// Creates the system-wide home folder if necessary, and makes the service user its owner.
+    /// Otherwise root would create files there that the service cannot read.
     ///
-    /// Otherwise root would create files there that the service cannot read. Does nothing for other
-    /// homes or non-root callers.
+    /// Does nothing unless the caller is root and the home is system-wide and still unused.
     ///
     /// # Errors
     ///
@@ -224,8 +224,8 @@ impl Home {
         )))
     }
 
-    /// Adds a hint to a file permission error. The hint explains that the command runs as the
-    /// home's owner, so that user needs access to the file.
+    /// If `failure` is a file permission error, adds a hint that the command runs as the user who
+    /// owns the home folder.
     pub fn add_permission_hint(&self, failure: Failure) -> Failure {
         let is_about_file =
             failure.code() == ErrorCode::PermissionDenied && failure.context().keys().eq(["path"]);

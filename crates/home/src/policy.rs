@@ -26,7 +26,7 @@ const HEADING: &str =
 const POLICY_BYTES_MAX: u64 = 1024 * 1024;
 
 impl Decision {
-    /// Applies the decision to `data` as a preview, without writing the file.
+    /// Updates `data` to show what the decision would change. Does not write the policy file.
     pub fn preview(self, data: &mut TrustData, today: Date) {
         match self {
             Self::Allow => data.local = LocalRule::Allowed,
@@ -46,21 +46,24 @@ impl Decision {
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq)]
 #[serde(deny_unknown_fields)]
 struct PolicyFile {
-    /// Number of vouches that a county or partner needs. Must be at least the network's quorum.
+    /// Number of members that must vouch for a publisher before this node admits it. Must not be
+    /// lower than the network's default.
     quorum: Option<usize>,
-    /// Publishers admitted without vouches. Ids are 64 hex digits.
+    /// IDs of the publishers that are admitted even if no member vouches for them. An ID has 64 hex
+    /// digits.
     #[serde(default)]
     allow: BTreeSet<String>,
     /// Publishers that are never admitted.
     #[serde(default)]
     block: BTreeSet<String>,
-    /// Publishers whose check digits were verified out of band.
+    /// Publishers whose ID the administrator has verified out of band, by comparing check digits.
     #[serde(default)]
     confirmed: BTreeSet<String>,
-    /// Publishers whose admission request is hidden.
+    /// Publishers that are left out of the list of pending membership requests.
     #[serde(default)]
     ignored: BTreeSet<String>,
-    /// Publishers whose admission request is hidden until the given date.
+    /// Publishers that are left out of the list of pending membership requests, each until the
+    /// given date.
     #[serde(default)]
     later: BTreeMap<String, String>,
 }
@@ -68,17 +71,17 @@ struct PolicyFile {
 /// An administrator's local decision about a publisher.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Decision {
-    /// Admit without vouches.
+    /// Admit the publisher even if no member vouches for it.
     Allow,
-    /// Never admit.
+    /// Never admit the publisher.
     Block,
-    /// Record that the check digits were verified.
+    /// Record that the administrator has verified the publisher's ID by comparing check digits.
     Confirm,
-    /// Hide the admission request.
+    /// Hide the publisher from the list of pending membership requests.
     Ignore,
-    /// Hide the admission request for 30 days.
+    /// Hide the publisher from the list of pending membership requests for 30 days.
     Later,
-    /// Remove all earlier decisions.
+    /// Remove all previous decisions about the publisher.
     Forget,
 }
 
@@ -88,17 +91,18 @@ pub fn path(home: &Home, config: &Config) -> PathBuf {
     home.resolve(&config.node.policy_file)
 }
 
-/// Reads a policy file. If it does not exist, the network's default rule applies.
+/// Reads the policy file. Returns the default policy if the file does not exist.
 ///
 /// # Errors
 ///
-/// `config_invalid` if the file is malformed or its quorum is below the network's;
+/// `config_invalid` if the file is malformed or requires fewer vouches than the network does;
 /// `permission_denied`.
 pub fn read(path: &Path) -> Result<Policy, Failure> {
     load(path).map(|(policy, _)| policy)
 }
 
-/// Reads the notes from a policy file.
+/// Reads the parts of the policy file that do not affect admission: verified publishers and hidden
+/// membership requests.
 ///
 /// # Errors
 ///
@@ -337,7 +341,7 @@ mod tests {
     }
 
     #[test]
-    fn decisions_preserve_other_contents() {
+    fn saving_a_decision_keeps_rest_of_file() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("policy.toml");
         let luechow: PublisherId = "ab".repeat(32).parse().unwrap();

@@ -13,11 +13,12 @@ use serde::de::DeserializeOwned;
 
 use super::{io_failure, is_absent, read_file};
 
-/// Name of the folder in the home.
+/// Name of the folder that contains the catalog changes proposed by staff. It is inside the home
+/// folder.
 pub const FOLDER: &str = "proposals";
 /// Subfolder for uploads in progress. Backups skip it.
 pub const INCOMING_FOLDER: &str = ".incoming";
-/// Maximum size of a proposal without its uploads.
+/// Maximum size of a proposal's JSON file. Uploaded files do not count.
 pub const BYTES_MAX: u64 = 1024 * 1024;
 /// Number of hexadecimal digits in an id.
 pub const ID_DIGITS: usize = 16;

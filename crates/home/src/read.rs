@@ -22,8 +22,8 @@ pub(crate) enum FileRejection {
     TooLong(u64),
 }
 
-/// Whether `error` means that an optional file or folder does not exist. A dangling link does not
-/// count as absent, because its target may be on an unmounted disk.
+/// Whether `error` means that nothing exists at `path`. Returns `false` for a dangling symlink,
+/// because its target may be on an unmounted disk.
 #[must_use]
 pub fn is_absent(path: &Path, error: &io::Error) -> bool {
     error.kind() == io::ErrorKind::NotFound && !path.is_symlink()

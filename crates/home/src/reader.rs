@@ -18,10 +18,10 @@ use crate::{
 /// Maximum size of the file with the time of the last sync.
 const SYNC_RECORD_BYTES_MAX: u64 = 32;
 
-/// Creates a home without an identity. The caller must have verified `charter`.
+/// Creates a read-only home, which has no publisher identity. The caller must have verified
+/// `charter`.
 ///
-/// An interrupted call can be repeated, because the home counts as initialised only after the last
-/// step.
+/// It is safe to call this again after an interruption.
 ///
 /// # Errors
 ///
@@ -56,8 +56,8 @@ pub fn create(home: &Home, charter: &Chain) -> Result<(), Failure> {
     sync_parent(&path)
 }
 
-/// Returns the paths that do not exist yet and that [`create`] or a sync would add. They are sorted
-/// in deletion order.
+/// Returns the paths that [`create`] and a first sync would newly create. They are in the order in
+/// which they can be deleted.
 #[must_use]
 pub fn absent_paths(home: &Home) -> Vec<PathBuf> {
     let mut paths = vec![
@@ -76,8 +76,8 @@ pub fn absent_paths(home: &Home) -> Vec<PathBuf> {
     paths
 }
 
-/// Undoes [`create`] by deleting the paths in `created`. Obtain them from [`absent_paths`]
-/// beforehand. Does nothing if the home does not belong to a reader.
+/// Undoes [`create`] by deleting the paths in `created`, which [`absent_paths`] must have returned
+/// before the home was created. Does nothing unless the home is read-only.
 ///
 /// # Errors
 ///
@@ -104,8 +104,8 @@ pub fn remove(home: &Home, created: &[PathBuf]) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Converts a reader's home into a publisher's home. The caller must hold the home lock, and must
-/// have written the identity and the keys.
+/// Converts a read-only home into one that can publish. The caller must hold the home lock, and
+/// must have written the identity and the keys.
 ///
 /// # Errors
 ///
@@ -166,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn remove_keeps_earlier_files() {
+    fn removing_a_home_keeps_preexisting_files() {
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
         let earlier = [
@@ -185,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn create_refuses_to_overwrite() {
+    fn creating_a_home_never_overwrites_files() {
         for name in ["charter.cbor", "reader", "synced", "reserve", "index/mine"] {
             let folder = tempfile::tempdir().unwrap();
             let path = folder.path().join(name);

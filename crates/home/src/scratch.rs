@@ -13,13 +13,13 @@ static PATHS: Mutex<Vec<PathBuf>> = Mutex::new(Vec::new());
 pub struct Scratch(PathBuf);
 
 impl Scratch {
-    /// Marks a path that this process has created.
+    /// Registers a temporary path that this process has created.
     pub fn mark(path: &Path) -> Self {
         paths().push(path.to_owned());
         Self(path.to_owned())
     }
 
-    /// Removes all marked paths, ignoring errors. The process must exit afterwards.
+    /// Deletes all registered temporary paths, ignoring errors. The process must exit afterwards.
     pub fn remove_all() {
         for path in paths().iter() {
             let _ = fs::remove_file(path).or_else(|_| fs::remove_dir_all(path));

@@ -9,7 +9,7 @@ use crate::read::{is_absent, read_text};
 use crate::write::{io_failure, replace};
 use crate::{Home, PLAIN_MODE};
 
-/// File name in the home.
+/// Name of the file in the home folder that lists the saved searches.
 pub const FILE_NAME: &str = "saved-searches.txt";
 const SEARCHES_MAX: usize = 30;
 /// Maximum length of a search, in characters.
@@ -35,7 +35,7 @@ pub fn read(home: &Home) -> Result<Vec<String>, Failure> {
     }
 }
 
-/// Adds or removes a search.
+/// Adds the search `words` to the saved searches if `is_saved` is true, and removes it otherwise.
 ///
 /// # Errors
 ///
@@ -66,7 +66,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn list_is_normalised_and_limited() {
+    fn saved_searches_are_normalised_and_limited() {
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
         for words in ["Rufbus\nApp", " Rufbus  App", "", "Kita"] {

@@ -9,7 +9,8 @@ use kreisnetz_identity::{DELEGATION_BYTES_MAX, Delegation, Identity, KeyRole, Si
 use super::{Home, SECRET_MODE, io_failure, read_prefix, replace, sync_parent, write_key};
 
 impl Home {
-    /// Reads the signing key and verifies its delegation.
+    /// Reads the signing key, and verifies the certificate (delegation) with which `identity`
+    /// authorises that key.
     ///
     /// # Errors
     ///
@@ -39,7 +40,7 @@ impl Home {
         })
     }
 
-    /// Reads only the delegation, since the key may be a credential that only the node can access.
+    /// Reads the certificate that authorises the signing key. Needs no access to the key itself.
     ///
     /// Returns `None` if the file is missing or malformed.
     ///
@@ -55,8 +56,8 @@ impl Home {
         }
     }
 
-    /// Replaces the signing key and its delegation. A crash between the two writes makes
-    /// [`Self::read_signer`] fail.
+    /// Writes the signing key and the certificate that authorises it. The two writes are not
+    /// atomic: after a crash between them, [`Self::read_signer`] fails.
     ///
     /// # Errors
     ///
@@ -66,7 +67,7 @@ impl Home {
         replace(&self.delegation(), SECRET_MODE, signer.delegation().bytes())
     }
 
-    /// Deletes the signing key and its delegation, if there are any.
+    /// Deletes the signing key and the certificate that authorises it, if they exist.
     pub fn remove_signer(&self) -> Result<(), Failure> {
         for path in [self.signing_key(), self.delegation()] {
             match std::fs::remove_file(&path) {

@@ -33,8 +33,7 @@ pub fn open(home: &Home) -> Result<Store, Failure> {
     })
 }
 
-/// Opens the store of a stopped node for reading. After a crash, it is first repaired under the
-/// home lock.
+/// Opens the store of a stopped node for reading. If the node crashed, repairs the store first.
 ///
 /// # Errors
 ///
@@ -82,7 +81,7 @@ pub fn own_identity(home: &Home) -> Result<Identity, Failure> {
     query_store(home, || read_own_identity(&open_reader(home)?))
 }
 
-/// Returns the error for a request that needs an identity, in a home that has none.
+/// Returns the error for an operation that needs a publisher identity but runs on a read-only node.
 #[must_use]
 pub fn needs_identity() -> Failure {
     Failure::new(ErrorCode::NotInitialised)

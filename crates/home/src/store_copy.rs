@@ -10,13 +10,16 @@ use kreisnetz_store::layout_version;
 use super::disk_space::free_bytes;
 use super::{AtomicFile, Home, SECRET_MODE, io_failure, open_file, read_text, replace};
 
-/// Hours of node uptime after which the copy is deleted.
+/// Number of hours that the node must run after a migration before the copy of the old store is
+/// deleted.
 const RETENTION_HOURS: u64 = 24;
 const MIB: u64 = 1 << 20;
-/// Free space required in addition to the copy, for the migration itself.
+/// Number of bytes that must stay free after the store has been copied, so that the migration can
+/// run.
 const SPARE_BYTES: u64 = 8 * MIB;
 
-/// Handle to the pre-migration copy. Modifying it requires the home lock.
+/// The backup copy of the store that is made before a migration. Modifying it requires the home
+/// lock.
 #[derive(Clone, Debug)]
 pub struct StoreCopy {
     store: PathBuf,
@@ -38,8 +41,8 @@ impl StoreCopy {
         &self.path
     }
 
-    /// Copies the closed store, whose layout version is `layout`. Fails with `disk_full` if the
-    /// copy does not fit.
+    /// Copies the store, which must be closed. `layout` is the store's format version. Fails with
+    /// `disk_full` if the copy does not fit.
     pub fn create(&self, layout: u64) -> Result<(), Failure> {
         // A copy from an interrupted attempt may be stale and takes up space.
         if layout_version(&self.path).is_ok_and(|copied| copied == layout) {

@@ -5,11 +5,11 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
-/// An official municipality code: five digits for a county or independent city (`03360`), eight for
-/// a municipality.
+/// An official German municipality code (Amtlicher Gemeindeschlüssel). It has five digits for a
+/// county or independent city, such as `03360`, and eight digits for a municipality.
 ///
-/// Only the syntax is validated, including the Land prefix (01 to 16). A valid code need not belong
-/// to a real place.
+/// Only the syntax is validated, including the prefix for the federal state (01 to 16). A valid
+/// code does not have to belong to a real place.
 #[derive(Clone, Copy, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct Ags {
     digits: [u8; 8],
@@ -24,7 +24,7 @@ pub enum AgsError {
     Length,
     #[error("an AGS must contain only digits")]
     NotADigit,
-    /// The first two digits are not a valid Land code.
+    /// The first two digits are not the code of a federal state.
     #[error("an AGS must start with a Land code from 01 to 16")]
     Land,
 }
@@ -35,7 +35,7 @@ impl Ags {
         std::str::from_utf8(&self.digits[..self.length]).unwrap_or_default()
     }
 
-    /// Returns the two-digit Land code.
+    /// Returns the two-digit code of the federal state.
     #[must_use]
     pub fn land(&self) -> &str {
         &self.as_str()[..2]

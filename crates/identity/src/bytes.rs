@@ -68,7 +68,7 @@ macro_rules! byte_newtype {
         impl std::str::FromStr for $name {
             type Err = hex::FromHexError;
 
-            /// Parses case-insensitive hex of the exact length.
+            /// Parses a hex string of exactly the required length, ignoring case.
             fn from_str(text: &str) -> Result<Self, Self::Err> {
                 let mut bytes = [0; $length];
                 hex::decode_to_slice(text, &mut bytes)?;

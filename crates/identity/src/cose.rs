@@ -63,11 +63,11 @@ pub enum CoseError {
 /// Maximum size of a signed statement in any format version, including future ones.
 pub const STATEMENT_BYTES_MAX: usize = 64 * 1024;
 
-/// Reason why a statement from a later format version cannot be parsed. This is not the sender's
-/// fault.
+/// The reason why this version of the program cannot parse a statement in a newer format. The
+/// sender is not at fault.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum Unsupported {
-    /// The value of `v`.
+    /// The statement has a newer format version. Contains that version.
     #[error("version {0}")]
     Version(u64),
     /// None of the signatures uses the supported algorithm and protected header.
@@ -81,10 +81,10 @@ pub enum Unsupported {
     Size(usize),
 }
 
-/// Checks that a statement's version (`v`) and signature algorithm are supported.
+/// Checks that a signed statement uses a supported format version and signature algorithm.
 ///
-/// Malformed input passes this check, and so does input larger than `limit` bytes. The parser
-/// rejects both later.
+/// This check does not reject input that is malformed or larger than `limit` bytes. Rejecting such
+/// input is left to the parser.
 ///
 /// # Errors
 ///
@@ -146,8 +146,8 @@ pub fn is_ed25519(protected: &[u8]) -> bool {
 
 /// A type that can be signed.
 pub trait Payload: Serialize + DeserializeOwned {
-    /// Domain separator, passed as `external_aad`, so that a signature for one type is invalid for
-    /// another.
+    /// Domain separator that is signed along with the payload, as COSE's `external_aad`. It makes a
+    /// signature for one payload type invalid for any other type.
     const DOMAIN: &'static str;
     /// Maximum size of the signed document, including the envelope.
     const BYTES_MAX: usize;
@@ -263,8 +263,10 @@ pub fn sign_payload(bytes: &[u8], limit: usize) -> Result<Vec<u8>, CoseError> {
     }
 }
 
-/// Verifies all Ed25519 signatures of a `COSE_Sign`. Fails early if `is_authorised` rejects the
-/// sorted list of signing keys.
+/// Verifies all Ed25519 signatures of a `COSE_Sign`.
+///
+/// First calls `is_authorised` with the sorted public keys of the signers, and fails if it returns
+/// `false`.
 pub(crate) fn verify_sign<T: Payload>(
     signed: &Signed<T>,
     is_authorised: impl FnOnce(&[PublicKey]) -> bool,
@@ -305,7 +307,7 @@ fn parse_cosigner(protected: &[u8], signature: &[u8]) -> Result<Cosigner, CoseEr
     })
 }
 
-/// The protected header `{1: -19, 4: public key}`.
+/// Returns the protected COSE header for a signature by `key`: `{1: -19, 4: public key}`.
 fn cosigner_protected(key: &PublicKey) -> Vec<u8> {
     #[derive(Serialize)]
     #[serde(untagged)]
@@ -373,8 +375,8 @@ pub fn cosign(bytes: &[u8], domain: &str, keys: &[&SecretKey]) -> Result<Vec<u8>
     Ok(kreisnetz_canonical::encode(&Required::<_, SIGN_TAG>(body)))
 }
 
-/// Returns the subset of `keys` that validly signed a `COSE_Sign`. Only the first signature by each
-/// key is verified.
+/// Returns those `keys` that have a valid signature in a `COSE_Sign`. If a key has several
+/// signatures, only the first one is verified.
 #[must_use]
 pub fn valid_signers(
     bytes: &[u8],

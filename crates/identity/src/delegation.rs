@@ -12,16 +12,19 @@ use crate::{Identity, PublicKey, PublisherId, SecretKey, Signed, Timestamp};
 /// Maximum size of a signed delegation. A delegation with one root key takes about 330 bytes. The
 /// rest is reserved for later versions.
 pub const DELEGATION_BYTES_MAX: usize = 12 * 1024;
-/// Epoch of a new publisher.
+/// The first signing key period (epoch) of a new publisher.
 pub const FIRST_EPOCH: u64 = 1;
 const VERSION: u64 = 1;
 
-/// Payload of a delegation. Signed as a `COSE_Sign` (RFC 9052 §4.1) by the signing key and exactly
+/// A statement by which a publisher's root keys authorise a signing key.
+///
+/// It is signed as a `COSE_Sign` (RFC 9052 §4.1) by the signing key itself and by exactly
 /// [`Identity::threshold`] root keys.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Delegation {
     v: u64,
-    /// Epoch of the heads that the key signs, at least 1.
+    /// Number of the period in which the key signs the catalog, at least 1. A higher epoch
+    /// supersedes all lower ones.
     pub epoch: u64,
     /// The signing key. Must not be a root key.
     pub signer: PublicKey,
@@ -39,13 +42,13 @@ pub enum DelegationError {
     /// Not a `COSE_Sign` with a delegation as its payload.
     #[error(transparent)]
     Cose(#[from] CoseError),
-    /// An unknown version, or epoch 0.
+    /// The format version is unknown, or the epoch is 0.
     #[error("the version or the epoch of the delegation is invalid")]
     InvalidField,
     /// The delegation belongs to a different publisher.
     #[error("the delegation belongs to another publisher")]
     WrongPublisher,
-    /// The signers are not exactly the required keys, or a signature is invalid.
+    /// A signature is invalid, a required signature is missing, or there is an extra signature.
     #[error("the delegation is not signed by the root keys and the signing key")]
     Signatures,
     /// The delegation is for a different signing key.
@@ -103,15 +106,18 @@ impl<'de> Deserialize<'de> for Signed<Delegation> {
     }
 }
 
-/// Returns the epoch for a new delegation. The epoch is derived from the current time, so that a
-/// machine can supersede earlier epochs without knowing their numbers.
+/// Returns the epoch number for a new signing key. It is the current Unix time or `highest_known +
+/// 1`, whichever is higher.
+///
+/// Using the time lets a machine supersede older keys without knowing their epoch numbers.
 #[must_use]
 pub fn next_epoch(now: Timestamp, highest_known: Option<u64>) -> u64 {
     let highest = highest_known.unwrap_or(FIRST_EPOCH);
     now.as_seconds().max(highest.saturating_add(1))
 }
 
-/// A signing key with its verified delegation: everything needed to sign heads.
+/// A key that can sign a publisher's catalog, together with the verified delegation that authorises
+/// it.
 #[derive(Debug)]
 pub struct Signer {
     identity: Arc<Identity>,
@@ -120,12 +126,13 @@ pub struct Signer {
 }
 
 impl Signer {
-    /// Signs a delegation to `key`. Root keys beyond the threshold are not used.
+    /// Authorises `key` to sign the publisher's catalog, by signing a delegation with `root_keys`.
+    /// Only as many root keys are used as the identity requires.
     ///
     /// # Errors
     ///
-    /// [`DelegationError::Signatures`] if too few of the keys are root keys of the identity;
-    /// [`DelegationError::InvalidField`] for epoch 0.
+    /// Returns [`DelegationError::Signatures`] if too few of the keys are root keys of the
+    /// identity, and [`DelegationError::InvalidField`] if `epoch` is 0.
     pub fn delegate(
         identity: Arc<Identity>,
         root_keys: &[&SecretKey],
@@ -181,7 +188,7 @@ impl Signer {
         self.delegation.claims().publisher
     }
 
-    /// Returns the epoch of the delegation.
+    /// Returns the signing key's period (epoch), as stated in the delegation.
     #[must_use]
     pub const fn epoch(&self) -> u64 {
         self.delegation.claims().epoch

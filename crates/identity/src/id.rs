@@ -7,7 +7,7 @@ use crate::Digest;
 use crate::bytes::byte_newtype;
 use crate::digest::compare;
 
-/// Identifies a publisher by the digest of its signed inception.
+/// Id of a publisher. It is the digest of the publisher's signed identity document.
 #[derive(Clone, Copy, Eq, Hash, PartialEq)]
 pub struct PublisherId([u8; 32]);
 
@@ -28,7 +28,7 @@ impl PartialOrd for PublisherId {
 byte_newtype!(PublisherId, 32);
 
 impl From<Digest> for PublisherId {
-    /// `digest` must be the digest of a signed inception.
+    /// Converts the digest of a signed identity document into the publisher's id.
     fn from(digest: Digest) -> Self {
         Self(*digest.as_bytes())
     }
@@ -63,19 +63,21 @@ impl NetworkId {
         Self(*Digest::of(&bytes).as_bytes())
     }
 
-    /// Returns the production network's id, derived from the name `kreisnetz` and an all-zero salt.
-    /// It is fixed so that independently founded networks can merge.
+    /// Returns the id of the production network, which is derived from the name `kreisnetz` and an
+    /// all-zero salt. The id is fixed so that independently founded networks can merge.
     #[must_use]
     pub fn production() -> Self {
         Self::derive("kreisnetz", &[0; 16])
     }
 }
 
-/// Thirty-two decimal digits in eight groups, such as `4821 0937 5520 1184 7702 3361 9048 2275`.
+/// A fingerprint of an id that people can compare by telephone. It has 32 decimal digits in eight
+/// groups, such as `4821 0937 5520 1184 7702 3361 9048 2275`.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct CheckDigits(u128);
 
-/// Returns the check digits of an id: its first 16 bytes, big endian, modulo 10³².
+/// Returns the check digits of an id. They are the id's first 16 bytes, read as a big-endian
+/// number, modulo 10³².
 #[must_use]
 pub fn check_digits(id: &[u8; 32]) -> CheckDigits {
     let mut first = [0; 16];

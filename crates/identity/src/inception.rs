@@ -7,28 +7,30 @@ use serde::{Deserialize, Serialize};
 use crate::cose::{self, CoseError, Unsupported};
 use crate::{Ags, NetworkId, PublicKey, PublisherId, SecretKey, Verified};
 
-/// Maximum size of a signed inception. Five root keys take 1 KiB. The rest is reserved for later
-/// versions.
+/// Maximum size of a signed identity document. A document with five root keys takes 1 KiB. The rest
+/// is reserved for later versions.
 pub const INCEPTION_BYTES_MAX: usize = 16 * 1024;
-/// Maximum number of root keys. Every head carries signatures of these keys.
+/// Maximum number of root keys. The limit is low because every catalog head includes signatures by
+/// the root keys.
 pub const ROOT_KEYS_MAX: usize = 5;
 const NAME_BYTES_MAX: usize = 200;
 const VERSION: u64 = 1;
 
-/// The kind of a publisher. It is self-declared, and confirmed by the members that vouch for the
-/// publisher.
+/// The kind of organisation that a publisher is. The publisher declares its own class, and members
+/// confirm the class when they vouch for the publisher.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Class {
-    /// A rural county or an independent city, with an AGS of five digits.
+    /// A rural county or an independent city. It has a five-digit municipality code (AGS).
     County,
-    /// A municipality, with an AGS of eight digits.
+    /// A municipality. It has an eight-digit municipality code (AGS).
     Municipality,
-    /// A research institute, association or company. Has no AGS.
+    /// A research institute, association or company. It has no municipality code.
     Partner,
 }
 
-/// Payload of an inception, which all root keys sign as a `COSE_Sign` (RFC 9052 §4.1).
+/// The identity document that creates a publisher and lists its root keys. All root keys sign it as
+/// a `COSE_Sign` (RFC 9052 §4.1).
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Inception {
     v: u64,
@@ -75,36 +77,37 @@ impl Inception {
 /// Error creating or verifying an [`Identity`].
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum IdentityError {
-    /// Not a `COSE_Sign` with an inception as its payload.
+    /// The input is not a `COSE_Sign` that contains an identity document.
     #[error(transparent)]
     Cose(#[from] CoseError),
-    /// A later version of the format, which is not the sender's fault.
+    /// The document uses a newer format than this program supports. The sender is not at fault.
     #[error("inception with {0} needs a newer kreisnetz")]
     UnknownVersion(#[from] Unsupported),
     /// The named field is invalid.
     #[error("invalid field `{0}`")]
     InvalidField(&'static str),
-    /// The inception belongs to a different network.
+    /// The identity belongs to a different network.
     #[error("the identity belongs to another network")]
     WrongNetwork,
-    /// The signers are not exactly the root keys, or a signature is invalid.
+    /// A signature is invalid, a root key has not signed, or a key that is not a root key has
+    /// signed.
     #[error("the inception is not signed by all of its root keys")]
     Signatures,
 }
 
-/// A publisher's verified inception. It never changes.
+/// A publisher's verified identity document. The document never changes.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Identity(Verified<Inception>);
 
 impl Identity {
-    /// Signs a new inception. A delegation will need signatures from `threshold` of the
-    /// `root_keys`.
+    /// Creates a new identity and signs it with `root_keys`. `threshold` is the number of root keys
+    /// that will be needed to authorise a signing key.
     ///
     /// # Errors
     ///
     /// Returns [`IdentityError::InvalidField`] if one of these conditions is not met:
     ///
-    /// - The AGS fits the class.
+    /// - The municipality code (`ags`) fits the class.
     /// - The name has 1 to 200 bytes and no control characters.
     /// - There are 1 to [`ROOT_KEYS_MAX`] distinct keys.
     /// - The threshold is a majority of the keys.
@@ -131,11 +134,11 @@ impl Identity {
         Self::verify(&cose::sign(&inception, root_keys), network)
     }
 
-    /// Verifies a signed inception and checks that it belongs to `network`.
+    /// Verifies a signed identity document and checks that it belongs to `network`.
     ///
     /// # Errors
     ///
-    /// Fails if the inception is invalid, has a later version or belongs to another network.
+    /// Fails if the document is invalid, has a newer format or belongs to another network.
     pub fn verify(bytes: &[u8], network: NetworkId) -> Result<Self, IdentityError> {
         let identity = Self::verify_in_any_network(bytes)?;
         if identity.network() == network {
@@ -145,7 +148,7 @@ impl Identity {
         }
     }
 
-    /// Verifies a signed inception, for callers that do not know the network yet.
+    /// Verifies a signed identity document without checking which network it belongs to.
     ///
     /// # Errors
     ///
@@ -169,13 +172,13 @@ impl Identity {
         Ok(Self(signed.assume_verified()))
     }
 
-    /// Returns the signed inception.
+    /// Returns the signed identity document in its encoded form.
     #[must_use]
     pub fn bytes(&self) -> &[u8] {
         self.0.bytes()
     }
 
-    /// Returns the digest of the signed inception.
+    /// Returns the publisher's id, which is the digest of the signed identity document.
     #[must_use]
     pub fn publisher(&self) -> PublisherId {
         self.0.digest().into()
@@ -193,7 +196,8 @@ impl Identity {
         self.0.class
     }
 
-    /// Returns the AGS that the publisher claims. A partner has none.
+    /// Returns the municipality code that the publisher claims, or `None` for a partner
+    /// organisation.
     #[must_use]
     pub fn ags(&self) -> Option<Ags> {
         self.0.ags
@@ -211,7 +215,7 @@ impl Identity {
         &self.0.keys
     }
 
-    /// Returns the number of root keys required to sign a delegation.
+    /// Returns the number of root keys that are needed to authorise a signing key.
     #[must_use]
     pub fn threshold(&self) -> usize {
         self.0.threshold

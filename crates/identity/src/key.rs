@@ -25,7 +25,7 @@ pub enum PublicKeyError {
     Weak,
 }
 
-/// A signature failed `verify_strict`.
+/// Error returned for an invalid signature.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 #[error("invalid signature")]
 pub struct BadSignature;
@@ -146,7 +146,8 @@ impl fmt::Debug for SecretKey {
 mod tests {
     use super::*;
 
-    /// The eight small-order points, from "Taming the many EdDSAs".
+    /// Encodings of the eight small-order curve points, taken from the paper "Taming the many
+    /// EdDSAs".
     const SMALL_ORDER: [&str; 8] = [
         "0100000000000000000000000000000000000000000000000000000000000000",
         "ecffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff7f",

@@ -15,13 +15,13 @@ use crate::SecretKey;
 pub const KEY_FILE_BYTES_MAX: usize = 4096;
 const FORMAT: &str = "kreisnetz-key/1";
 
-/// Purpose of a key. A key of one role is never accepted for another.
+/// The purpose of a key. A key file is accepted only for the purpose that it states.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq)]
 #[serde(rename_all = "lowercase")]
 pub enum KeyRole {
-    /// Signs heads.
+    /// The key signs the publisher's catalog.
     Signing,
-    /// Authenticates connections.
+    /// The key authenticates network connections.
     Transport,
 }
 
@@ -49,7 +49,7 @@ pub enum KeyFileError {
     /// Not a key file of this format.
     #[error("not a kreisnetz key file")]
     Format,
-    /// A key of another role.
+    /// The file contains a key for a different purpose.
     #[error("expected a {expected} key, found a {found} key")]
     Role { expected: KeyRole, found: KeyRole },
     /// The seed does not match the public key in the file.
@@ -113,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn rejects_another_role() {
+    fn rejects_key_with_wrong_role() {
         let decoded = decode(KeyRole::Transport, str::to_owned);
         assert!(matches!(decoded, Err(KeyFileError::Role { .. })));
     }

@@ -12,7 +12,7 @@ use zeroize::Zeroizing;
 
 use crate::SecretKey;
 
-/// <https://www.crockford.com/base32.html>
+/// Crockford's Base32 alphabet (<https://www.crockford.com/base32.html>).
 const ALPHABET: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 const DATA_PER_GROUP: usize = 4;
 const DOMAIN: &[u8] = b"kreisnetz/recovery-key/1";
@@ -23,16 +23,17 @@ pub struct RecoveryKey(Zeroizing<[[u8; DATA_PER_GROUP]; Self::GROUPS]>);
 /// Error parsing a recovery key. Messages never include the input.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum RecoveryKeyError {
-    /// The group with this one-based number is mistyped or out of order.
+    /// A group of characters is mistyped or in the wrong place. Contains the group's number,
+    /// starting at 1.
     #[error("group {0} is mistyped")]
     Group(usize),
-    /// The input has the wrong number of groups. The groups that were checked are valid.
+    /// The input has too few or too many groups of characters. Contains the number of groups found.
     #[error("expected {groups} groups, found {0}", groups = RecoveryKey::GROUPS)]
     Length(usize),
 }
 
 impl RecoveryKey {
-    /// Number of groups.
+    /// Number of character groups in a recovery key.
     pub const GROUPS: usize = 8;
 
     /// Generates a random key.
@@ -45,8 +46,8 @@ impl RecoveryKey {
         Self(groups)
     }
 
-    /// Derives the root key. Its seed is SHA-256 over `kreisnetz/recovery-key/1` and the 32 data
-    /// characters, each as a byte from 0 to 31.
+    /// Derives the root key. Its seed is the SHA-256 of `kreisnetz/recovery-key/1` followed by the
+    /// 32 data characters. Each character is encoded as one byte from 0 to 31.
     #[must_use]
     pub fn root_key(&self) -> SecretKey {
         let hasher = Sha256::new_with_prefix(DOMAIN).chain_update(self.0.as_flattened());
@@ -67,7 +68,8 @@ impl RecoveryKey {
         text
     }
 
-    /// Whether `typed` matches the group with this one-based number.
+    /// Whether `typed` matches the key's character group with the given `number`. Groups are
+    /// numbered from 1.
     #[must_use]
     pub fn matches_group(&self, number: usize, typed: &str) -> bool {
         let expected = number.checked_sub(1).and_then(|index| self.0.get(index));
@@ -79,7 +81,8 @@ impl RecoveryKey {
 impl FromStr for RecoveryKey {
     type Err = RecoveryKeyError;
 
-    /// Ignores case, white space and hyphens. Reads `O` as 0, and reads both `I` and `L` as 1.
+    /// Parses a recovery key, ignoring case, white space and hyphens. Reads `O` as 0, and reads
+    /// both `I` and `L` as 1.
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         let symbols = Zeroizing::new(symbols(text).collect::<Vec<_>>());
         let mut groups = Zeroizing::new([[0; DATA_PER_GROUP]; Self::GROUPS]);
@@ -114,7 +117,8 @@ fn is_separator(character: char) -> bool {
     character.is_whitespace() || character == '-'
 }
 
-/// Decodes characters to values in `0..32`, or `None` if invalid.
+/// Decodes each Base32 character of `text` to a value in `0..32`. Yields `None` for an invalid
+/// character.
 fn symbols(text: &str) -> impl Iterator<Item = Option<u8>> {
     let characters = text.chars().filter(|character| !is_separator(*character));
     characters.map(|character| {
@@ -136,7 +140,7 @@ fn parse_group(number: usize, typed: &[Option<u8>]) -> Option<[u8; DATA_PER_GROU
 /// Computes a group's check character, by evaluating the group as a polynomial over GF(32). The
 /// check detects one wrong character, two swapped characters, or a misplaced group.
 fn check_symbol(number: usize, data: [u8; DATA_PER_GROUP]) -> u8 {
-    /// x⁵ + x² + 1
+    /// The field's reduction polynomial, x⁵ + x² + 1.
     const MODULUS: u8 = 0b10_0101;
     let times_x = |value: u8| (value << 1) ^ if value >= 16 { MODULUS } else { 0 };
     let position = u8::try_from(number % 32).unwrap_or_default();
@@ -169,7 +173,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn accepts_any_spelling(key in key()) {
+        fn parsing_ignores_case_separators_and_lookalikes(key in key()) {
             let text = key.to_text();
             let sloppy = text.to_lowercase().replace('0', "o").replace('1', "l");
             for text in [text.to_string(), text.replace(' ', ""), sloppy.replace(' ', "-")] {

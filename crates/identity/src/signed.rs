@@ -41,7 +41,8 @@ impl<T> Signed<T> {
         Digest::of(&self.bytes)
     }
 
-    /// The only constructor of [`Verified`]. The caller must have verified the signature.
+    /// Converts the document to [`Verified`] without checking it. The caller must already have
+    /// verified the signature.
     pub(crate) fn assume_verified(self) -> Verified<T> {
         let digest = self.digest();
         Verified {
@@ -57,8 +58,8 @@ impl<T: fmt::Debug> fmt::Debug for Signed<T> {
     }
 }
 
-/// A document with a verified signature. There is no public constructor, so unverified data cannot
-/// be stored.
+/// A document whose signature has been verified. Code outside this crate can obtain one only by
+/// verifying a signature.
 #[derive(Clone, Eq, PartialEq)]
 pub struct Verified<T> {
     signed: Signed<T>,

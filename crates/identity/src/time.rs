@@ -2,9 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
-/// Seconds since 1970-01-01T00:00:00Z, without leap seconds.
+/// A timestamp in seconds since 1970-01-01T00:00:00Z, without leap seconds.
 ///
-/// Never used to order or reject data, so that a wrong clock cannot stall the network.
+/// Timestamps are never used to order or reject data, so a wrong clock cannot stall the network.
 #[derive(
     Clone, Copy, Debug, Default, Deserialize, Eq, Hash, Ord, PartialEq, PartialOrd, Serialize,
 )]

@@ -44,7 +44,8 @@ pub enum Profile {
     Cpsv,
     /// [`Profile::De3`] plus the ADMS status of each asset.
     Adms,
-    /// All other profiles, plus the remaining entry kinds in the kreisnetz vocabulary.
+    /// Everything that the other profiles export, plus all remaining entry kinds. These use
+    /// kreisnetz's own RDF vocabulary.
     Full,
 }
 
@@ -53,7 +54,7 @@ pub enum Profile {
 pub struct Catalog<'a> {
     pub id: PublisherId,
     pub class: Class,
-    /// `None` for partners.
+    /// Official municipality code, or `None` for a partner organisation.
     pub ags: Option<Ags>,
     /// Official name.
     pub name: &'a str,
@@ -70,9 +71,10 @@ pub struct Item<'a> {
     pub entry: &'a Entry,
     /// The manifest, if the entry is an asset and its manifest is available.
     pub manifest: Option<Manifest>,
-    /// The asset files that a strategy, evaluation or training references.
+    /// The documents that the entry refers to, if it is a strategy, an evaluation or a training.
     pub documents: &'a [Document],
-    /// Whether a recall is in force for this version. The exported title then says so.
+    /// Whether this version of the entry is recalled. If so, the exported title is marked as
+    /// recalled.
     pub is_recalled: bool,
 }
 
@@ -83,7 +85,7 @@ pub struct Document {
     pub target: EntryRef,
     /// The asset's licence.
     pub licence: Option<String>,
-    /// Public base URL of the asset publisher's exports.
+    /// Public base URL under which the asset's publisher serves its exports.
     pub export_url: Option<String>,
     /// The asset's manifest, if available.
     pub manifest: Option<Manifest>,
@@ -142,7 +144,8 @@ impl Profile {
         }
     }
 
-    /// Returns the file stem under which a node serves this profile, if any.
+    /// Returns the file name, without extension, under which a node serves this profile. Returns
+    /// `None` if the profile is not served.
     #[must_use]
     pub const fn file_stem(self) -> Option<&'static str> {
         match self {

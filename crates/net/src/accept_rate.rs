@@ -9,34 +9,37 @@ use std::time::Duration;
 use super::ip_block::IpBlock;
 use super::translate::Carrier;
 
-/// Steady-state interval between connections from an unknown IP block. The burst size is 40, so
-/// that twenty nodes can start and restart.
+/// Minimum average interval between new connections from one IP block. Bursts of 40 connections are
+/// allowed.
 const ARRIVAL_EVERY: Duration = Duration::from_secs(3);
 
-/// Steady-state interval between connections from an IP block in which a member was seen. The burst
-/// size is 240, because counties share data centres.
+/// Minimum average interval between new connections from an IP block that hosts a member. Bursts of
+/// 240 connections are allowed, because counties share data centres.
 const ARRIVAL_EVERY_NEAR_MEMBER: Duration = Duration::from_millis(500);
 
-/// Burst tolerance: how far a block may run ahead of the steady rate.
+/// Burst allowance of the rate limiter. An IP block may open at once as many connections as the
+/// steady rate allows in this time.
 const ARRIVAL_BURST: Duration = Duration::from_secs(120);
 
-/// How long a block keeps the higher rate after a member was seen in it.
+/// How long an IP block keeps its higher rate limit after a member has connected from it.
 const MEMBER_REMEMBERED: Duration = Duration::from_secs(24 * 3600);
 
-/// Maximum number of tracked blocks. New blocks are refused while the table is full.
+/// Maximum number of tracked IP blocks. While the table is full, connections from other blocks are
+/// refused.
 const BLOCKS_MAX: usize = 16_384;
 
-/// Minimum interval between sweeps for idle blocks.
+/// Minimum interval between two scans that remove idle IP blocks from the table.
 const SWEEP_EVERY: Duration = Duration::from_secs(1);
 
 #[derive(Debug, Default)]
 struct BlockState {
-    /// Theoretical arrival time per carrier (generic cell rate algorithm, ITU-T I.371).
+    /// For each transport, the "theoretical arrival time" of the generic cell rate algorithm (ITU-T
+    /// I.371).
     tat: [Duration; 4],
     near_member_until: Duration,
 }
 
-/// Rate limiter state for all blocks.
+/// Limits the rate of new inbound connections from each IP block.
 #[derive(Debug, Default)]
 pub(super) struct AcceptRate {
     blocks: BTreeMap<IpBlock, BlockState>,
@@ -128,7 +131,7 @@ mod tests {
     }
 
     #[test]
-    fn block_with_a_member_gets_larger_burst() {
+    fn ip_block_of_a_member_gets_larger_burst() {
         let mut arrivals = AcceptRate::default();
         arrivals.member_seen(at(0), STRANGER);
         assert_eq!(arrived(&mut arrivals, at(10), Carrier::Tcp), 240);
@@ -140,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn table_is_bounded_and_recovers() {
+    fn full_table_refuses_new_addresses_until_others_expire() {
         let mut arrivals = AcceptRate::default();
         for number in 0..2 * u32::try_from(BLOCKS_MAX).unwrap() {
             let block = IpBlock::Ip(IpAddr::V4(Ipv4Addr::from(number)));

@@ -16,15 +16,16 @@ use super::limits::ADDRESSES_PER_DIAL_MAX;
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum AddressSource {
-    /// The last dial that succeeded.
+    /// Our last successful dial to the peer used this address.
     Reached,
-    /// Entered by the operator at runtime. New addresses are added to the earlier ones.
+    /// The operator entered the address at runtime. Such addresses accumulate instead of replacing
+    /// each other.
     ByHand,
     /// The setting `network.bootstrap`.
     Settings,
-    /// The peer's own `node` entry.
+    /// The peer published the address in the `node` entry of its catalog.
     Entry,
-    /// The charter.
+    /// The network's charter lists the address.
     Charter,
     /// The peer responded at this address when we were dialling a different peer.
     Answered,
@@ -34,8 +35,8 @@ pub enum AddressSource {
 #[derive(Debug, Default)]
 pub(super) struct PeerAddresses {
     by_source: BTreeMap<AddressSource, Vec<Multiaddr>>,
-    /// Addresses at which a different peer responded. They are skipped because a dial ends at the
-    /// first response.
+    /// Addresses at which a different peer responded. The next dial skips them, because a response
+    /// from the wrong peer would abort the dial.
     wrong_peer: Vec<Multiaddr>,
     /// Number of failed dials since the last connection. Used to rotate through the addresses when
     /// there are too many for one dial.
@@ -84,8 +85,8 @@ impl PeerAddresses {
         all
     }
 
-    /// Returns up to eight allowed addresses for the next dial, always including the last one that
-    /// worked.
+    /// Returns up to eight addresses that `rules` allow, for use in the next dial. The address that
+    /// last worked comes first.
     pub(super) fn for_dial(&self, rules: &DialRules) -> Vec<Multiaddr> {
         let mut allowed = self.all();
         allowed.retain(|address| rules.check(address).is_ok());
@@ -167,7 +168,7 @@ mod tests {
     }
 
     #[test]
-    fn manual_addresses_accumulate() {
+    fn addresses_entered_by_operator_accumulate() {
         let mut addresses = PeerAddresses::default();
         for last in 0..12 {
             addresses.learn(AddressSource::ByHand, &[address(last)]);
@@ -177,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn rotation_keeps_last_good_address() {
+    fn every_dial_includes_the_last_working_address() {
         let mut addresses = PeerAddresses::default();
         addresses.learn(
             AddressSource::Settings,

@@ -12,26 +12,28 @@ use serde::{Deserialize, Serialize};
 use super::dial_rules::DialRules;
 use super::ip_block::network;
 
-/// Maximum number of anchors.
+/// Maximum number of anchors. An anchor is a peer to which we keep an outbound connection, even
+/// across restarts.
 pub const ANCHORS_MAX: usize = 8;
 
 /// Maximum number of anchors per IPv4 /16 or IPv6 /32.
 pub(super) const PER_BLOCK_MAX: usize = 2;
 
-/// A peer that may become an anchor.
+/// A peer that may be chosen as an anchor, which is a long-term outbound connection.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Candidate {
     /// The peer's ID. Only nodes of members should be candidates.
     pub peer: PeerId,
     /// The address at which the peer was reached.
     pub ip: IpAddr,
-    /// Current anchors are always kept, so a peer with more uptime cannot displace them.
+    /// Whether the peer is already an anchor. Existing anchors take precedence over other
+    /// candidates.
     pub is_anchor: bool,
     /// Total uptime of our outbound connections to the peer.
     pub held_seconds: u64,
 }
 
-/// The persisted form of an anchor.
+/// The saved state of an anchor, which is a peer that we reconnect to after a restart.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct AnchorRecord {
     /// Peer ID in base58.
@@ -40,10 +42,10 @@ pub struct AnchorRecord {
     pub held_seconds: u64,
 }
 
-/// Selects the anchors, preferring current anchors, then longer uptime. Ties are broken by peer ID.
+/// Selects the peers to keep long-term connections to (anchors). Existing anchors come first,
+/// followed by the peers with the longest uptime.
 ///
-/// Private ranges are exempt from the per-block limit, because all nodes of a testnet share one
-/// address.
+/// The number of anchors per IP block is limited, except in the configured private ranges.
 pub fn choose(candidates: &[Candidate], rules: &DialRules) -> Vec<PeerId> {
     let mut ranked: Vec<&Candidate> = candidates.iter().collect();
     ranked.sort_by_key(|candidate| {
@@ -90,7 +92,7 @@ mod tests {
     }
 
     #[test]
-    fn limits_anchors_per_block() {
+    fn anchors_per_ip_block_are_limited() {
         let mut candidates: Vec<_> = (0..200)
             .map(|number| candidate(number, &format!("84.200.{}.7", number), 1_000_000))
             .collect();
@@ -102,7 +104,7 @@ mod tests {
     }
 
     #[test]
-    fn prefers_current_anchors_then_uptime() {
+    fn existing_and_long_connected_peers_are_preferred() {
         let mut candidates: Vec<_> = (0..20)
             .map(|number| candidate(number, &format!("{}.10.0.1", 80 + number), number * 100))
             .collect();

@@ -40,7 +40,7 @@ pub struct BehaviourSettings<'a> {
     pub connections_out: u32,
     /// New connections are refused while the process uses more memory than this.
     pub memory_bytes_max: usize,
-    /// Initial peer reputation.
+    /// The peers' penalty points and bans at startup.
     pub standing: Reputation,
 }
 
@@ -70,12 +70,13 @@ pub enum Event {
     Ping(ping::Event),
 }
 
-/// Outcome of an announcement. Failures need no retry, because reconciliation makes up for them.
+/// Outcome of publishing a gossip message. A failure needs no retry, because peers also compare
+/// their catalogs periodically.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Announced {
     /// Queued for at least one peer.
     Sent,
-    /// Already announced, by us or by another node.
+    /// The message was already gossiped, by us or by another node.
     Known,
     /// No peer is subscribed, or all send queues are full.
     NoPeers,
@@ -115,7 +116,7 @@ impl Behaviour {
         })
     }
 
-    /// Sets the transport keys listed in the catalogs of admitted publishers.
+    /// Sets the peer IDs of the nodes that belong to members.
     pub fn set_members(&mut self, members: BTreeSet<PeerId>) {
         let members = Arc::new(members);
         self.gossip.set_members(Arc::clone(&members));
@@ -165,8 +166,8 @@ impl Behaviour {
         }
     }
 
-    /// Reports the engine's validation result to gossipsub. Returns whether the message was still
-    /// cached. A message that has left the cache can no longer be forwarded.
+    /// Tells gossipsub whether a message is valid. Returns `false` if gossipsub has already dropped
+    /// the message from its cache and can no longer forward it.
     pub fn gossip_verdict(
         &mut self,
         message: &MessageId,

@@ -180,8 +180,8 @@ impl Client {
     }
 }
 
-/// Responds with `Busy` to requests from the remote node, so that the node does not count them as
-/// failed.
+/// If `event` is a request from the remote node, responds with `Busy`. The remote node then does
+/// not count the request as failed.
 fn refuse(event: StreamEvent) {
     if let StreamEvent::Arrived { stream, .. } = event {
         tokio::spawn(async move {

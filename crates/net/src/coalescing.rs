@@ -12,12 +12,15 @@ use futures::{AsyncRead, AsyncWrite};
 use libp2p::core::UpgradeInfo;
 use libp2p::core::upgrade::{InboundConnectionUpgrade, OutboundConnectionUpgrade};
 
-/// Four full TLS records, the most that rustls accepts in one write.
+/// Maximum size of the write buffer. This equals four full TLS records, which is the most that
+/// rustls accepts in one write.
 const BUFFER_BYTES_MAX: usize = 64 * 1024;
-/// Beyond this size the buffer is allocated at full capacity, to avoid repeated reallocation.
+/// Size above which the write buffer grows straight to its maximum capacity, to avoid repeated
+/// reallocation.
 const BULK_BYTES: usize = 8 * 1024;
 
-/// Puts a [`Coalescing`] stream under a multiplexer.
+/// A connection upgrade that wraps the stream in [`Coalescing`] before passing it to the
+/// multiplexer `U`.
 #[derive(Clone, Debug)]
 pub(crate) struct Coalesced<U>(pub(crate) U);
 
@@ -50,10 +53,10 @@ impl<S, U: OutboundConnectionUpgrade<Coalescing<S>>> OutboundConnectionUpgrade<S
     }
 }
 
-/// A stream that buffers writes and frees its buffer while idle.
+/// A stream that combines small writes into larger ones.
 ///
-/// Before it flushes new data, the stream yields to the executor once, so that further writes can
-/// be sent along.
+/// A flush first yields to the executor once, so that further writes can join the buffered data.
+/// The buffer is freed after each flush.
 #[derive(Debug)]
 pub(crate) struct Coalescing<S> {
     inner: S,

@@ -78,7 +78,8 @@ pub struct ConnectionLimits {
     anchors: BTreeSet<PeerId>,
     accept_rate: AcceptRate,
     eviction: Eviction,
-    /// The handshakes in progress, each with its origin. The origin is `None` for outbound dials.
+    /// The handshakes in progress. An inbound handshake maps to its IP block and transport, and an
+    /// outbound one to `None`.
     pending: BTreeMap<ConnectionId, Option<(IpBlock, Carrier)>>,
     connections: BTreeMap<ConnectionId, Connection>,
     clock: Clock,
@@ -87,7 +88,7 @@ pub struct ConnectionLimits {
 }
 
 impl ConnectionLimits {
-    /// `clock` must be monotonic. It is not used for `standing`, which runs on wall time.
+    /// Creates the behaviour. `clock` must be monotonic.
     pub(super) fn new(
         inbound_max: usize,
         outbound_max: usize,
@@ -114,7 +115,7 @@ impl ConnectionLimits {
         }
     }
 
-    /// Sets the transport keys listed by admitted publishers.
+    /// Sets the peer IDs of the nodes that belong to members.
     pub(super) fn set_members(&mut self, members: Arc<BTreeSet<PeerId>>) {
         self.members = members;
     }
@@ -166,8 +167,8 @@ impl ConnectionLimits {
         self.standing.is_banned(self.wall.now(), peer)
     }
 
-    /// Whether `remote` is in a configured private range. Per-block limits do not apply there,
-    /// because a testnet runs 401 nodes on one address.
+    /// Whether `remote` is exempt from the per-address limits, because it is in a configured
+    /// private range.
     fn is_exempt(&self, remote: &Multiaddr) -> bool {
         ip_of(remote).is_some_and(|ip| self.rules.is_private_range(ip))
     }
@@ -204,7 +205,7 @@ impl ConnectionLimits {
         Ok(from)
     }
 
-    /// Checks an authenticated peer.
+    /// Checks whether an authenticated peer may connect, given the bans and the connection limits.
     fn check_peer(&mut self, peer: &PeerId, is_inbound: bool, max: usize) -> Result<(), Denied> {
         if self.is_banned(peer) {
             return Err(Denied::Banned);
@@ -254,7 +255,8 @@ impl ConnectionLimits {
         }
     }
 
-    /// Tries to evict a member to free a slot for `peer`. Returns whether a member was evicted.
+    /// Tries to close another member's connection to make room for `peer`. Returns whether a
+    /// connection was closed.
     ///
     /// Call this only after `peer` has passed all other checks.
     fn replace_member(&mut self, peer: PeerId) -> bool {
@@ -292,7 +294,8 @@ impl ConnectionLimits {
         self.guest_to_evict(block).map(drop)
     }
 
-    /// Returns the guest to evict in favour of a new guest, or `None` if a slot is free.
+    /// Returns the connection to close so that a non-member from the IP block `newcomer` can
+    /// connect. Returns `None` if a slot is free, and fails if no connection may be closed.
     fn guest_to_evict(&self, newcomer: IpBlock) -> Result<Option<ConnectionId>, Denied> {
         let free = self.inbound_max.saturating_sub(self.inbound_members());
         if self.guests().count() < free.clamp(reserved_for_guests(self.inbound_max), GUESTS_MAX) {
@@ -451,8 +454,8 @@ impl NetworkBehaviour for ConnectionLimits {
         match event {}
     }
 
-    /// No waker is needed: the swarm polls this behaviour after each call into it, and the driver
-    /// polls the swarm.
+    /// Returns the next queued event. No waker is registered, because the swarm polls this
+    /// behaviour after every call that can queue an event.
     fn poll(&mut self, _: &mut Context<'_>) -> Poll<ToSwarm<Self::ToSwarm, THandlerInEvent<Self>>> {
         self.events.pop_front().map_or(Poll::Pending, Poll::Ready)
     }

@@ -11,7 +11,8 @@ use super::https::{CertificateProblem, HttpsError};
 use super::proxy::ProxyError;
 use super::swarm::DialRefused;
 
-/// The reason a dial to an address failed, most informative first.
+/// The reason why a dial to an address failed. The variants are ordered from most to least
+/// informative.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum DialFailure {
     /// A node with a different key responded.
@@ -102,7 +103,8 @@ impl DialFailure {
 pub enum DialOutcome {
     /// Every address failed.
     Failed(Vec<(Multiaddr, DialFailure)>),
-    /// The wrong peer responded at one address, which aborted the attempts at the others.
+    /// A different peer than expected responded at one address. The attempts at the other addresses
+    /// were aborted.
     Answered {
         address: Multiaddr,
         /// The peer that responded, or `None` if it was this node.

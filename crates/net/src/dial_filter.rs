@@ -66,8 +66,8 @@ impl<T: Transport + Unpin> Transport for DialFilter<T> {
     }
 }
 
-/// QUIC always reuses the listening socket: it has no TIME-WAIT, and a new endpoint costs 3 MB of
-/// buffers per dial. TCP uses the requested mode.
+/// Returns whether to dial `address` from the listening port or from a new one. QUIC always uses
+/// the listening port, because a new QUIC endpoint costs 3 MB of buffers.
 fn port_use(address: &Multiaddr, requested: PortUse) -> PortUse {
     let is_quic = address.iter().any(|part| part == Protocol::QuicV1);
     if is_quic { PortUse::Reuse } else { requested }

@@ -37,7 +37,7 @@ pub enum Refusal {
     NotPublic(IpAddr),
     #[error("the address is our own")]
     Ourselves,
-    /// The address requires a proxy, but none applies to it.
+    /// The address can only be dialled through a proxy, but no proxy is configured for it.
     #[error("no proxy applies to this address")]
     NoProxy,
 }
@@ -47,10 +47,10 @@ pub enum Refusal {
 pub(super) enum Destination {
     /// `/ip4/…/tcp/…` or `/ip4/…/udp/…/quic-v1`: a direct connection.
     Socket(SocketAddr),
-    /// `/ip4/…/tcp/…/http`. Never advertised. Its meaning depends on the use:
+    /// An address of the form `/ip4/…/tcp/…/http`, which is never advertised to peers.
     ///
-    /// - When dialling, it is a socket to reach through the proxy.
-    /// - When listening, it is the local socket behind the county's web server.
+    /// - When dialling, it means that the socket is reached through the proxy.
+    /// - When listening, it is the local socket to which the county's web server forwards requests.
     Http(SocketAddr),
     /// `/dns/…/tcp/443/https`: a node behind a web server.
     Web(WebAddress),
@@ -76,7 +76,8 @@ impl Destination {
     }
 }
 
-/// Allows dials to public addresses and to the configured private ranges.
+/// The rules for which addresses may be dialled: public addresses and those in the configured
+/// private ranges.
 ///
 /// Cheap to clone.
 #[derive(Clone, Debug, Default)]
@@ -108,8 +109,8 @@ impl DialRules {
         Self { proxy, ..self }
     }
 
-    /// Returns a copy of the rules in which `ip` is the only private address that may be dialled.
-    /// The copy never allows more than the original.
+    /// Returns a copy of the rules that forbids all private addresses except `ip`. If the original
+    /// rules forbid `ip`, so does the copy.
     #[must_use]
     pub(super) fn narrowed_to(&self, ip: Option<IpAddr>) -> Self {
         let allowed = ip.filter(|ip| self.is_private_range(*ip));
@@ -123,12 +124,12 @@ impl DialRules {
         &self.proxy
     }
 
-    /// Checks whether an address may be dialled. Web addresses always pass, because they are
-    /// checked when learned: see [`Contact::of`](crate::peer_address::Contact::of).
+    /// Checks whether an address may be dialled. HTTPS addresses with a host name always pass,
+    /// because [`Contact::of`](crate::peer_address::Contact::of) has already checked them.
     ///
     /// # Errors
     ///
-    /// The first rule that the address violates.
+    /// Returns the first rule that the address violates.
     pub fn check(&self, address: &Multiaddr) -> Result<(), Refusal> {
         match Destination::of(address)? {
             Destination::Socket(socket) => self.check_socket(socket),
@@ -138,8 +139,8 @@ impl DialRules {
         }
     }
 
-    /// Returns the ways to reach `address`. The first is the address itself. A public TCP address
-    /// may also be reached through the proxy.
+    /// Returns the addresses to dial in order to reach `address`. These are `address` itself and,
+    /// for a public TCP address, its equivalent through the proxy.
     pub(super) fn routes(&self, address: &Multiaddr) -> impl Iterator<Item = Multiaddr> + use<> {
         let through_proxy = match Destination::of(address) {
             Ok(Destination::Socket(socket))
@@ -164,7 +165,7 @@ impl DialRules {
         }
     }
 
-    /// Whether `socket` is reached through the proxy. Private addresses never are.
+    /// Whether the proxy is used to reach `socket`. It is never used for private addresses.
     fn is_behind_proxy(&self, socket: SocketAddr) -> bool {
         is_public(socket.ip()) && self.proxy.is_for(&socket.ip().to_string(), socket.port())
     }

@@ -28,23 +28,26 @@ use super::dial_rules::DialRules;
 use super::ip_block::ip_of;
 use super::peer_address::Contact;
 
-/// Target number of outbound connections: the anchors, plus two for trying new peers.
+/// Target number of outbound connections. All but two are long-term connections, and those two are
+/// for trying new peers.
 pub const OUTBOUND_WANTED: usize = ANCHORS_MAX + 2;
 
-/// Minimum number of outbound connections. Below it, the node also retries peers that are full.
+/// Minimum number of outbound connections. A node with fewer also redials peers that recently had
+/// no free slot.
 pub const OUTBOUND_NEEDED: usize = 3;
 
-/// A peer that closes a connection within this time is assumed to be full.
+/// If a peer closes a new connection within this time, we assume that it has no free slot.
 const REJECTED_WITHIN: Duration = Duration::from_secs(5);
 
-/// How long a node with enough connections avoids a full peer.
+/// How long we avoid a peer that had no free slot, provided that we have enough other connections.
 const FULL_PEER_BACKOFF: Duration = Duration::from_secs(30 * 60);
 
-/// Delay between dials, before jitter, once the node has enough connections.
+/// Maximum pause between dials to additional peers once the node has enough connections. Jitter
+/// shortens it by up to half.
 const SEEK_PAUSE_MS: u64 = 120_000;
-/// The shorter delay that replaces `SEEK_PAUSE_MS` after a failed dial.
+/// Pause before dialling another peer after an optional dial has failed.
 const SEEK_AGAIN_AFTER: Duration = Duration::from_secs(5);
-/// Maximum number of contacts: one per publisher in a full frontier.
+/// Maximum number of peers whose addresses are stored. Equals the maximum number of publishers.
 const CONTACTS_MAX: usize = 16_384;
 
 /// Number of dials in the initial burst. After that, one dial starts per [`DIAL_EVERY`].
@@ -53,10 +56,10 @@ const DIALS_AT_ONCE: u32 = 8;
 /// Steady-state interval between dials.
 const DIAL_EVERY: Duration = Duration::from_secs(1);
 
-/// With no connections, some peer is dialled at least this often, regardless of back-off.
+/// Interval at which a node without any connection dials a peer, even if all peers are in back-off.
 const ALONE_DIAL_EVERY: Duration = Duration::from_secs(5);
 
-/// Maximum back-off for anchors and for full peers.
+/// Maximum back-off for long-term peers (anchors) and for peers that had no free slot.
 const ANCHOR_PAUSE_MS_MAX: u64 = 60_000;
 
 /// A connection that lasts this long resets the peer's back-off.
@@ -98,7 +101,8 @@ struct Known {
     addresses: PeerAddresses,
     /// Whether any of the addresses may be dialled.
     is_dialable: bool,
-    /// Random dial order, so that nodes do not all try the same peers first.
+    /// A random number that determines the dial order, so that nodes do not all try the same peers
+    /// first.
     rank: u64,
     held: Duration,
     is_anchor: bool,
@@ -126,12 +130,13 @@ pub struct Dialler {
     tokens: u32,
     refilled: Duration,
     last_dial: Duration,
-    /// Earliest time for the next optional dial.
+    /// Earliest time at which to dial an additional peer if the node already has enough
+    /// connections.
     seeks_from: Duration,
 }
 
 impl Dialler {
-    /// All times passed to the dialler must come from the same monotonic clock.
+    /// Creates a dialler. `now` and all later times must come from the same monotonic clock.
     pub fn new(own: PeerId, rules: DialRules, now: Duration) -> Self {
         Self {
             own,
@@ -183,12 +188,13 @@ impl Dialler {
         }
     }
 
-    /// Sets the nodes of silent publishers.
+    /// Sets the peers whose publishers have been inactive for a long time. These peers are dialled
+    /// last.
     pub fn set_silent(&mut self, peers: BTreeSet<PeerId>) {
         self.silent = peers;
     }
 
-    /// Restores the anchors saved before a restart.
+    /// Restores the long-term peers (anchors) that were saved before a restart, with their uptimes.
     pub fn restore_anchors(&mut self, anchors: impl IntoIterator<Item = (PeerId, Duration)>) {
         for (peer, held) in anchors.into_iter().take(ANCHORS_MAX) {
             if let Some(known) = self.contacts.get_mut(&peer) {
@@ -375,7 +381,7 @@ impl Dialler {
         self.choose_anchors(now);
     }
 
-    /// Returns the anchors and their total uptime.
+    /// Returns the long-term peers (anchors), each with the total uptime of our connections to it.
     pub fn anchors(&self) -> impl Iterator<Item = (PeerId, Duration)> + '_ {
         self.contacts
             .iter()
@@ -432,7 +438,8 @@ impl Dialler {
         })
     }
 
-    /// Like [`Self::retry_at`], for a given number of outbound connections.
+    /// Returns the earliest time at which `peer` may be dialled if the node has `outbound` outbound
+    /// connections.
     fn wait(&self, peer: &PeerId, known: &Known, outbound: usize) -> Duration {
         let wait = Duration::from_millis(self.backoff.until(peer));
         if outbound < OUTBOUND_NEEDED {
@@ -504,7 +511,7 @@ impl Dialler {
             .map(|(peer, _)| *peer)
     }
 
-    /// Returns whether peers other than anchors may be dialled now.
+    /// Returns whether the dialler may now dial peers other than its long-term peers (anchors).
     fn is_seeking(&self, now: Duration) -> bool {
         let dialling = self
             .links
@@ -516,7 +523,8 @@ impl Dialler {
             || self.seeks_from <= now
     }
 
-    /// Returns a peer to dial regardless of back-off, if the node has no connections.
+    /// Returns the peer whose last dial is longest ago, ignoring back-off. Returns `None` if the
+    /// node has a connection or has just dialled.
     fn least_recently_tried(
         &self,
         now: Duration,
@@ -539,10 +547,11 @@ impl Dialler {
             && (known.occupants.is_empty() || !self.unoccupied(known).is_empty())
     }
 
-    /// Returns the addresses to dial for a peer.
+    /// Returns the addresses to dial for a peer, except those at which we found another peer that
+    /// is now connected.
     ///
-    /// Skips addresses that lead to another, already connected peer. That peer would take a second
-    /// handshake as a sign that its first connection is dead.
+    /// Dialling such an address would make the other peer assume that its existing connection to us
+    /// is dead.
     fn unoccupied(&self, known: &Known) -> Vec<Multiaddr> {
         let mut addresses = known.addresses.for_dial(&self.rules);
         addresses.retain(|it| {
@@ -597,7 +606,8 @@ impl Dialler {
         }
     }
 
-    /// Returns the address blocks that have reached the per-block anchor limit.
+    /// Returns the IP blocks to which we have so many outbound connections that peers elsewhere are
+    /// preferred.
     fn full_blocks(&self) -> Vec<IpAddr> {
         let mut blocks: BTreeMap<IpAddr, usize> = BTreeMap::new();
         for link in self.links.values() {
@@ -622,8 +632,8 @@ impl Dialler {
             .any(|ip| full.contains(&anchors::block(ip)))
     }
 
-    /// Selects the anchors among the connected peers. If that yields fewer than eight, disconnected
-    /// anchors fill the remaining places and so keep their dial priority.
+    /// Selects the long-term peers (anchors) among the connected peers. If fewer than eight
+    /// qualify, previous anchors that are now disconnected fill the remaining places.
     fn choose_anchors(&mut self, now: Duration) {
         let candidates: Vec<Candidate> = self
             .links
@@ -663,7 +673,8 @@ impl Dialler {
     }
 }
 
-/// Scales a delay to between 50% and 100%.
+/// Returns a function that scales a delay to between 50% and 100% of its value, depending on
+/// `entropy`.
 fn jitter(entropy: u64) -> impl FnOnce(u64) -> u64 {
     move |pause| pause / 2 + entropy % (pause / 2 + 1)
 }
@@ -690,7 +701,7 @@ mod tests {
     }
 
     #[test]
-    fn dials_configured_peers_first_and_silent_peers_last() {
+    fn configured_peers_are_dialled_before_inactive_ones() {
         let mut dialler = Dialler::new(peer(UELZEN), DialRules::default(), at(0));
         dialler.learn(AddressSource::Entry, (1..=40).map(contact), || 0);
         dialler.learn(AddressSource::Entry, [contact(41)], || 1);
@@ -722,7 +733,8 @@ mod tests {
         DialOutcome::Failed(vec![(address(number), DialFailure::Refused)])
     }
 
-    /// Fails every dial during `seconds`. Returns the time and peer of each.
+    /// Runs the dialler through the time range `seconds` and lets every dial fail. Returns the time
+    /// and the peer of each dial.
     fn failed_dials(dialler: &mut Dialler, seconds: std::ops::Range<u64>) -> Vec<(u64, PeerId)> {
         let mut dialled = Vec::new();
         for second in seconds {
@@ -739,7 +751,7 @@ mod tests {
     }
 
     #[test]
-    fn dials_a_burst_and_then_once_per_second() {
+    fn dials_are_rate_limited_after_initial_burst() {
         let mut dialler = dialler(100);
         let begun = std::iter::from_fn(|| dialler.next(at(0), anyone)).count();
         assert_eq!(begun, 8);
@@ -766,7 +778,7 @@ mod tests {
     }
 
     #[test]
-    fn repeated_dial_does_not_count_as_busy() {
+    fn dialler_is_idle_while_retrying_failed_peers() {
         let mut dialler = dialler(1);
         assert!(dialler.is_busy(anyone));
         dialler.next(at(0), anyone).unwrap();
@@ -790,7 +802,7 @@ mod tests {
     }
 
     #[test]
-    fn redials_lost_anchor_first() {
+    fn lost_long_term_peer_is_redialled_first() {
         let mut dialler = dialler(30);
         for number in 20..28 {
             dialler.connected(at(0), numbered(number), Some(&address(number)));
@@ -806,7 +818,7 @@ mod tests {
     }
 
     #[test]
-    fn peers_in_crowded_block_are_dialled_later() {
+    fn peers_in_unused_ip_blocks_are_dialled_first() {
         let mut dialler = Dialler::new(peer(UELZEN), DialRules::default(), at(0));
         let crowd = (0..20).map(|number| {
             let text = format!("/ip4/84.200.0.{number}/tcp/4480");
@@ -830,7 +842,7 @@ mod tests {
     }
 
     #[test]
-    fn retries_full_peer_only_if_needed() {
+    fn full_peer_is_redialled_only_if_needed() {
         let rejected = |dialler: &mut Dialler, second, number| {
             dialler.connected(at(second), numbered(number), Some(&address(number)));
             dialler.disconnected(at(second), numbered(number), u64::MAX);
@@ -859,7 +871,7 @@ mod tests {
     }
 
     #[test]
-    fn paces_optional_dials() {
+    fn well_connected_node_dials_new_peers_slowly() {
         let mut dialler = dialler(30);
         for number in 0..3 {
             dialler.connected(at(0), numbered(number), Some(&address(number)));
@@ -887,14 +899,14 @@ mod tests {
     }
 
     #[test]
-    fn anchors_survive_restart() {
+    fn long_term_peers_are_dialled_first_after_restart() {
         let mut dialler = dialler(30);
         dialler.restore_anchors([(numbered(29), Duration::from_secs(99))]);
         assert_eq!(dialler.next(at(0), anyone).unwrap().peer, numbered(29));
     }
 
     #[test]
-    fn falls_back_to_the_charter_address() {
+    fn charter_address_is_used_if_none_is_published() {
         let mut dialler = dialler(2);
         dialler.connected(at(0), numbered(0), Some(&address(0)));
         dialler.connected(at(0), numbered(1), None);
@@ -933,7 +945,7 @@ mod tests {
     }
 
     #[test]
-    fn isolated_node_cycles_through_peers() {
+    fn node_without_connections_keeps_trying_all_peers() {
         let mut dialler = dialler(3);
         failed_dials(&mut dialler, 0..100_000);
         let dialled = failed_dials(&mut dialler, 100_000..100_060);
@@ -960,7 +972,7 @@ mod tests {
     }
 
     #[test]
-    fn ignores_failure_after_inbound_connection() {
+    fn failed_dial_is_ignored_if_peer_has_connected() {
         let mut dialler = dialler(1);
         dialler.next(at(0), anyone).unwrap();
         dialler.connected(at(1), numbered(0), None);
@@ -970,7 +982,7 @@ mod tests {
     }
 
     #[test]
-    fn old_key_is_not_dialled_while_new_key_is_connected() {
+    fn address_of_another_connected_peer_is_not_dialled() {
         let mut dialler = dialler(1);
         dialler.next(at(0), anyone).unwrap();
         let answered = DialOutcome::Answered {
@@ -986,7 +998,7 @@ mod tests {
     }
 
     #[test]
-    fn finds_a_new_key_at_the_charter_address() {
+    fn unexpected_peer_at_charter_address_becomes_a_contact() {
         let mut dialler = dialler(1);
         dialler.next(at(0), anyone).unwrap();
         let answered = DialOutcome::Answered {

@@ -70,7 +70,7 @@ const TICK: Duration = Duration::from_secs(1);
 /// Number of ticks between gossip score updates.
 const SCORES_EVERY: u64 = 60;
 
-/// Maximum sleep, since the engine's deadline can be "never".
+/// Maximum time that the main loop sleeps. It caps deadlines that are infinitely far away.
 const SLEEP_MAX: Duration = Duration::from_secs(3600);
 
 /// Timeout for closing connections at shutdown.
@@ -82,11 +82,11 @@ pub struct DriverSettings {
     pub engine: Config,
     /// The current charter.
     pub charter: Arc<Chain>,
-    /// The current membership.
+    /// The publishers that are currently members of the network.
     pub admission: Arc<Admission>,
     /// Maps peers to the members that run them.
     pub owners: NodeOwners<PeerId>,
-    /// The engine's initial view of the stored data.
+    /// What the store contains at startup. The replication engine starts from this state.
     pub knowledge: Knowledge,
     /// Known peer addresses, by source.
     pub contacts: BTreeMap<AddressSource, Vec<Contact>>,
@@ -98,9 +98,9 @@ pub struct DriverSettings {
     pub entropy: Box<dyn FnMut() -> u64 + Send>,
     /// Queue of jobs for the store.
     pub store: mpsc::Sender<StoreJob>,
-    /// Serves catalogs.
+    /// The source from which peers' requests for catalogs are served.
     pub source: Arc<dyn Source>,
-    /// Serves files of assets.
+    /// The source from which peers' requests for files are served.
     pub files: Arc<dyn FileSource>,
 }
 
@@ -153,15 +153,15 @@ pub struct Driver {
     task_events: (mpsc::Sender<TaskEvent>, mpsc::Receiver<TaskEvent>),
     /// Requests whose stream is being opened.
     opening: BTreeMap<OpenId, (RequestId, Vec<u8>)>,
-    /// Callers that are waiting for a catalog stream. Their requests bypass the engine.
+    /// Callers that are waiting for a stream to open, in order to send a request without involving
+    /// the replication engine.
     opening_direct: BTreeMap<OpenId, files::Waiting>,
     /// Outbound requests in flight.
     in_flight: BTreeMap<RequestId, AbortHandle>,
     /// Inbound streams awaiting the engine's response.
     waiting: BTreeMap<StreamToken, (PeerId, SyncStream)>,
     large_responses: Arc<Slots>,
-    /// Per-address limit on the file streams of guests, so that one address cannot crowd out other
-    /// guests. Does not limit the total.
+    /// Limits the number of file streams that non-members may open from one IP address.
     guest_file_streams: Arc<Slots>,
     verdicts: Verdicts,
     witnesses: Witnesses,
@@ -181,7 +181,8 @@ impl std::fmt::Debug for Driver {
     }
 }
 
-/// Clocks for timeouts (`waiting`), signed data (`signed`) and persisted state (`wall`).
+/// The driver's clocks. Timeouts, the validation of signed data and persisted state each use their
+/// own clock.
 #[derive(Debug)]
 struct Clocks {
     start: Instant,
@@ -350,8 +351,7 @@ impl Driver {
         }
     }
 
-    /// Closes all connections, so that peers do not keep dead ones, and returns the state to
-    /// persist.
+    /// Closes all connections and returns the state to persist.
     async fn shut_down(mut self) -> NetworkMemory {
         let memory = self.memory();
         let peers: Vec<PeerId> = self.connections.peers().collect();
@@ -469,7 +469,8 @@ impl Driver {
             .failed(self.clocks.waiting.now(), peer, end, &mut self.entropy);
     }
 
-    /// Updates the set of anchors, which are exempt from the connection limits.
+    /// Tells the connection limits which long-term peers (anchors) may connect even if all slots
+    /// are taken.
     fn refresh_anchors(&mut self) {
         let anchors = self.dialler.anchors().map(|(peer, _)| peer).collect();
         self.swarm.behaviour_mut().limits.set_anchors(anchors);

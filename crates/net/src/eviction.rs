@@ -10,11 +10,12 @@ use std::time::Duration;
 
 use libp2p::PeerId;
 
-/// The window in which a second attempt counts as a retry. The first second is excluded, because
-/// one dial over two transports arrives twice.
+/// The period after a refused connection in which a new attempt counts as a retry. It starts after
+/// one second, because one dial can arrive over both TCP and QUIC.
 const RETRY_WINDOW: std::ops::Range<Duration> = Duration::from_secs(1)..Duration::from_secs(300);
 
-/// After a member has evicted another, it can neither evict nor be evicted for this long.
+/// How long a member is safe from eviction after it has taken over another member's slot. During
+/// this time, it cannot evict anyone either.
 const PROTECTED_FOR: Duration = Duration::from_secs(600);
 
 /// An inbound connection from a member.
@@ -26,7 +27,7 @@ pub struct InboundConnection<C> {
     pub since: Duration,
 }
 
-/// The latest outcome for each member that found all slots taken.
+/// Decides which connection to close when a member connects and all inbound slots are taken.
 #[derive(Debug, Default)]
 pub struct Eviction(BTreeMap<PeerId, Outcome>);
 
@@ -37,9 +38,8 @@ enum Outcome {
 }
 
 impl Eviction {
-    /// Handles a member that connects while all slots are taken. `taken` lists the members'
-    /// connections. Returns the connection to evict, or `None` if the new connection should be
-    /// refused.
+    /// Returns the connection among `taken` that should be closed to make room for `peer`. Returns
+    /// `None` if `peer` should be refused instead.
     pub fn evict_for<C>(
         &mut self,
         now: Duration,
@@ -99,7 +99,7 @@ mod tests {
     }
 
     #[test]
-    fn admitted_member_is_protected_for_ten_minutes() {
+    fn new_connection_cannot_be_evicted_for_ten_minutes() {
         let (uelzen, coesfeld) = (peer(UELZEN), peer(COESFELD));
         let others = [numbered(1), numbered(2)];
         let mut eviction = Eviction::default();

@@ -44,10 +44,10 @@ pub enum TaskEvent {
     InvalidRequest { peer: PeerId, error: FrameError },
 }
 
-/// Sends a request and forwards the response frames until the peer closes the stream.
+/// Sends a request and forwards each response frame to `events`.
 ///
-/// A clean close is also reported as a failure, because only the engine knows whether the response
-/// was complete.
+/// The end of the stream is always reported as a failure, even if the peer closed it cleanly. Only
+/// the replication engine can tell whether the response was complete.
 pub async fn send_request(
     mut stream: impl Duplex,
     request: RequestId,

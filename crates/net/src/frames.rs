@@ -179,7 +179,8 @@ mod tests {
         Instant::now() + Duration::from_secs(20)
     }
 
-    /// Yields `bytes` and then stalls. Panics if the read buffer is larger than `largest_read`.
+    /// A reader that yields some bytes and then stalls forever. It panics if it is given too large
+    /// a buffer.
     struct HalfSent {
         bytes: Vec<u8>,
         largest_read: usize,

@@ -27,7 +27,8 @@ const RPC_BYTES_MAX: usize = MESSAGE_BYTES_MAX + 16 * 1024;
 /// Maximum size of the control messages in one RPC.
 const CONTROL_BYTES_MAX: usize = 16 * 1024;
 
-/// Maximum number of message IDs per IHAVE. The default of 5,000 would exceed the receiver's limit.
+/// Maximum number of message IDs in one IHAVE message. With gossipsub's default of 5,000, the
+/// message would be too large for our own nodes to receive.
 const IDS_SENT_MAX: usize = 600;
 
 const ID_BYTES: usize = 20;
@@ -37,26 +38,26 @@ const _: () = assert!(
     "our largest IHAVE must be within our own receive limit"
 );
 
-/// Maximum length of a peer's send queue: 3.5 MiB of changes, or 16 MiB of maximum-size heads.
+/// Maximum number of messages in the send queue for one peer. A full queue takes at most 16 MiB.
 const QUEUE_MAX: usize = 1024;
 
 const MESSAGES_PER_RPC_MAX: usize = 32;
 
-/// Lifetime of the duplicate cache. The engine recognises older duplicates itself, and a longer
-/// lifetime would let untrusted peers fill the cache.
+/// How long gossipsub remembers a message in order to detect duplicates. A longer time would let
+/// untrusted peers fill the cache.
 const DUPLICATES_REMEMBERED: Duration = Duration::from_secs(120);
 
-/// Number of heartbeats for which a message may await validation.
+/// Number of gossipsub heartbeats for which a message may wait for validation.
 ///
-/// The default of 5 is too short: to validate the head of an unknown county, the node must first
-/// fetch that county's identity and catalog. A higher value costs little memory, because validated
-/// messages are released immediately.
+/// The default of 5 is too short, because validating a message from an unknown county requires
+/// fetching that county's identity and catalog.
 pub const VERDICT_HEARTBEATS: usize = 60;
 
-/// How long a disconnected peer's score is kept. Long enough for the invalid-message penalty (P4)
-/// to decay.
+/// How long the score of a disconnected peer is kept. This is long enough for the penalty for
+/// invalid messages to decay.
 ///
-/// The default of one hour would let an attacker fill memory with new keys.
+/// With the default of one hour, an attacker could fill our memory by connecting under ever new
+/// peer IDs.
 const SCORES_KEPT: Duration = Duration::from_secs(60);
 
 /// Gossipsub restricted to a whitelist of topics, for both local and remote subscriptions.
@@ -132,8 +133,9 @@ fn config(topic: &Topic) -> Result<Config, libp2p::gossipsub::ConfigBuilderError
     builder.build()
 }
 
-/// Returns the score parameters of the topic. Two invalid messages graylist even a peer with the
-/// maximum score: 25 − 30·2² < −80.
+/// Returns the peer scoring parameters for the gossip topic.
+///
+/// After two invalid messages, gossipsub ignores a peer, however good its score was before.
 fn topic_score() -> TopicScoreParams {
     TopicScoreParams {
         topic_weight: 1.0,

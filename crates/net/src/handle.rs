@@ -31,7 +31,7 @@ pub const COMMANDS_MAX: usize = 64;
 /// Number of events a subscriber may lag behind before it misses some.
 pub const EVENTS_MAX: usize = 256;
 
-/// Timeout for a dial-back request. The peer's dials can take 15 s.
+/// Timeout for asking a peer to dial us back. It exceeds the 15 s that the peer's dials can take.
 const DIAL_BACK_TIMEOUT: Duration = Duration::from_secs(25);
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
@@ -141,24 +141,24 @@ pub struct NetworkStatus {
     pub connected: usize,
     /// Number of peers in the address book.
     pub known: usize,
-    /// Number of connected guests.
+    /// Number of connected peers that do not belong to a member.
     pub guests: usize,
     /// Number of publishers with a stored catalog.
     pub publishers: usize,
-    /// Number of newer catalogs that are known but not yet stored.
+    /// Number of catalogs for which a newer version is known but not yet stored.
     pub lag: usize,
     /// Number of catalogs and charters that need a newer version of the program.
     pub left_out: usize,
-    /// Whether the initial sync of many members' catalogs is in progress.
+    /// Whether the node is still doing its initial download of the members' catalogs.
     pub is_catching_up: bool,
     /// Offset of the local wall clock from those of other members, if known.
     pub clock: Option<ClockDifference>,
     pub listening: Vec<Multiaddr>,
-    /// Time of the last reconciliation with another member's node.
+    /// When we last compared catalogs with another member's node.
     pub reconciled_at: Option<Timestamp>,
     /// Stream and gossip traffic since start-up.
     pub traffic: TrafficStats,
-    /// Connectivity to other members over time.
+    /// How many other members' nodes are connected, and when that number dropped.
     pub connectivity: Connectivity,
     /// Up to eight unreachable peers, most recently tried first.
     pub unreached: Vec<Unreached>,
@@ -166,18 +166,20 @@ pub struct NetworkStatus {
     pub proxy: Option<String>,
 }
 
-/// The current and past numbers of connected nodes that belong to other members. Excludes guests.
+/// The number of connected nodes that belong to other members, and the times at which that number
+/// dropped.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Connectivity {
     connected: usize,
     running: Duration,
-    /// Maps a count of connected nodes to the time elapsed since the count last fell to that value.
+    /// For each number `n`, the time elapsed since the number of connected nodes last dropped to
+    /// `n`.
     dropped_to: BTreeMap<usize, Duration>,
 }
 
 impl Connectivity {
-    /// `running` is the time since start-up. `dropped_to` maps a count of connected nodes to the
-    /// time elapsed since the count last fell to that value.
+    /// Creates a snapshot. `running` is the time since start-up. `dropped_to` maps a number `n` to
+    /// the time elapsed since the number of connected nodes last dropped to `n`.
     pub const fn new(
         connected: usize,
         running: Duration,
@@ -195,8 +197,8 @@ impl Connectivity {
         self.connected
     }
 
-    /// Returns how long the number of connected nodes has been below `wanted`, or `None` if there
-    /// are enough now. Counts from start-up if there never were enough.
+    /// Returns for how long fewer than `wanted` nodes have been connected. Returns `None` if enough
+    /// nodes are connected now.
     pub fn fewer_than(&self, wanted: usize) -> Option<Duration> {
         let too_few = wanted
             .checked_sub(1)
@@ -226,10 +228,10 @@ pub enum Link {
     Dialling,
     /// Waiting to be dialled again.
     Backoff {
-        /// Wall time since the Unix epoch.
+        /// When the peer may be dialled again, as the time since the Unix epoch.
         retry_at: Duration,
     },
-    /// Known, but not currently needed.
+    /// The peer is not connected, and we do not need to dial it at the moment.
     Idle,
     /// Banned for misbehaviour.
     Refused,
@@ -248,9 +250,10 @@ pub struct PeerReport {
     pub version: Option<String>,
     /// Round-trip time of the last ping.
     pub round_trip: Option<Duration>,
-    /// Number of publishers for which we were `(behind, ahead)` at the last reconciliation.
+    /// Result of the last catalog comparison with the peer. The first number counts the catalogs
+    /// that were newer at the peer, and the second those that were newer here.
     pub compared: Option<(usize, usize)>,
-    /// Time of the last reconciliation.
+    /// When we last compared catalogs with the peer.
     pub reconciled_at: Option<Timestamp>,
     /// Reputation points: 0, or negative after misbehaviour.
     pub points: f64,
@@ -266,17 +269,17 @@ pub enum NetworkEvent {
     /// A newer catalog was stored.
     Replicated {
         publisher: PublisherId,
-        /// Sequence number of the new head.
+        /// Sequence number of the stored catalog version.
         seq: u64,
     },
-    /// Frontiers were compared.
+    /// We have compared our catalog versions with those of a peer.
     Reconciled {
         peer: PeerId,
-        /// Number of publishers for which the peer had a newer head.
+        /// Number of catalogs of which the peer had a newer version.
         behind: usize,
-        /// Number of publishers for which we had a newer head.
+        /// Number of catalogs of which we had a newer version.
         ahead: usize,
-        /// Whether the peer has our latest head.
+        /// Whether the peer has the latest version of our own catalog.
         holds_own: bool,
     },
     /// Data from a peer was rejected.
@@ -295,7 +298,7 @@ pub enum NetworkEvent {
 }
 
 impl NetworkHandle {
-    /// Announces one of our own heads, which must already be stored.
+    /// Announces a new version of our own catalog. The version must already be stored.
     pub async fn published(
         &self,
         head: Verified<Head>,
@@ -304,7 +307,8 @@ impl NetworkHandle {
         self.feed([Input::Published { head, change }]).await
     }
 
-    /// Sets the heads that lost a fork. Each head is offered to the nodes of its publisher.
+    /// Sets the catalog versions that were displaced by a conflicting version from the same
+    /// publisher. Each is offered to its publisher's nodes, so that they can merge it.
     pub async fn set_losers(&self, heads: Vec<Signed<Head>>) -> Result<(), NetworkStopped> {
         self.feed([Input::Losers { heads }]).await
     }
@@ -314,23 +318,23 @@ impl NetworkHandle {
         *self.is_caught_up.borrow()
     }
 
-    /// Waits until the first reconciliation has finished and no newer version of our own catalog is
-    /// pending.
+    /// Waits until the node has compared catalogs with a peer and has fetched any newer version of
+    /// its own catalog.
     pub async fn caught_up(&self) -> Result<(), NetworkStopped> {
         let mut is_caught_up = self.is_caught_up.clone();
         let waited = is_caught_up.wait_for(|is_caught_up| *is_caught_up).await;
         waited.map(drop).map_err(|_| NetworkStopped)
     }
 
-    /// Asks all connected peers for witnesses, and returns them unverified. A witness is a head in
-    /// which a peer attests that it has seen a head of `publisher`.
+    /// Asks all connected peers for signed statements that they have seen the catalog of
+    /// `publisher`. Returns the statements without verifying them.
     pub async fn witnesses(&self, publisher: PublisherId) -> Result<Vec<Vec<u8>>, NetworkStopped> {
         self.call(|reply| Command::Witnesses { publisher, reply })
             .await
     }
 
-    /// Reports that catalogs from a file have been imported and stored. Also reports the identities
-    /// that these catalogs depend on.
+    /// Reports that catalogs were imported from a file and stored. `identities` are the identity
+    /// documents of their publishers.
     pub async fn imported(
         &self,
         heads: Vec<Verified<Head>>,
@@ -351,7 +355,7 @@ impl NetworkHandle {
         self.feed([Input::CatalogDeleted { publisher }]).await
     }
 
-    /// Sets the members and their nodes. All other peers are guests.
+    /// Sets which publishers are members, and which peers belong to them.
     pub async fn set_admission(
         &self,
         admission: Arc<Admission>,
@@ -365,8 +369,8 @@ impl NetworkHandle {
         .await
     }
 
-    /// Sets the publishers whose identities are requested from peers. A member has vouched for each
-    /// of them, but this node lacks the identity.
+    /// Sets the publishers whose identity documents are missing here and should be requested from
+    /// peers.
     pub async fn want_identities(
         &self,
         publishers: Vec<PublisherId>,
@@ -388,13 +392,14 @@ impl NetworkHandle {
         .await
     }
 
-    /// Sets the nodes of silent publishers, which are dialled last.
+    /// Sets the peers whose publishers have been inactive for a long time. These peers are dialled
+    /// last.
     pub async fn set_silent(&self, peers: BTreeSet<PeerId>) -> Result<(), NetworkStopped> {
         self.call(|done| Command::SetSilent { peers, done }).await
     }
 
-    /// Sets the publishers whose work is used locally, and the nodes that they run. These nodes are
-    /// always queried for updates.
+    /// Sets the publishers whose entries this county uses, with their peer IDs. These peers are
+    /// always asked for updates.
     pub async fn follow(
         &self,
         nodes: BTreeMap<PublisherId, BTreeSet<PeerId>>,
@@ -402,23 +407,25 @@ impl NetworkHandle {
         self.feed([Input::Followed { nodes }]).await
     }
 
-    /// Greets all connected peers now, so that urgent updates do not depend on gossip alone.
+    /// Starts a catalog comparison with all connected peers now, so that urgent updates do not
+    /// depend on gossip alone.
     pub async fn greet_all(&self) -> Result<(), NetworkStopped> {
         self.feed([Input::Unannounced]).await
     }
 
-    /// Pauses or resumes pulling catalogs. Used when the store runs out of space.
+    /// Resumes or pauses the download of catalogs, depending on `is_open`. Downloads are paused
+    /// while disk space is low.
     pub async fn set_intake(&self, is_open: bool) -> Result<(), NetworkStopped> {
         self.feed([Input::Intake { is_open }]).await
     }
 
-    /// Sets the reconciliation interval.
+    /// Sets how often the node compares its catalogs with a peer.
     pub async fn reconcile_every(&self, every: Duration) -> Result<(), NetworkStopped> {
         let millis = millis(every);
         self.feed([Input::ReconcileEvery { millis }]).await
     }
 
-    /// Reconciles with all connected peers now, and returns their number.
+    /// Starts a catalog comparison with all connected peers now. Returns the number of peers.
     pub async fn reconcile_now(&self) -> Result<usize, NetworkStopped> {
         self.call(|reply| Command::ReconcileNow { reply }).await
     }
@@ -494,7 +501,7 @@ impl NetworkHandle {
         Ok(None)
     }
 
-    /// Counts an offence against a peer.
+    /// Lowers the reputation of `peer` because of `offence`.
     pub async fn offended(&self, peer: PeerId, offence: Offence) -> Result<(), NetworkStopped> {
         self.call(|done| Command::Offended {
             peer,
@@ -519,14 +526,13 @@ impl NetworkHandle {
         self.call(|reply| Command::Status { reply }).await
     }
 
-    /// Returns the latest stored heads, sorted by publisher. Used for the `seen_root` of our next
-    /// head.
+    /// Returns the latest stored version of every catalog, sorted by publisher.
     pub async fn frontier(&self) -> Result<Vec<FrontierItem>, NetworkStopped> {
         self.call(|reply| Command::Frontier { reply }).await
     }
 
-    /// Returns when a publisher's recent heads arrived by gossip, in wall time since the Unix
-    /// epoch. Covers only the current run.
+    /// Returns the recent versions of a publisher's catalog that arrived by gossip since start-up.
+    /// Each comes with its arrival time since the Unix epoch.
     pub async fn heard(
         &self,
         publisher: PublisherId,
@@ -573,7 +579,7 @@ mod tests {
     use super::Connectivity;
 
     #[test]
-    fn measures_time_below_threshold() {
+    fn reports_how_long_too_few_peers_were_connected() {
         let at = Duration::from_secs;
         let alone = Connectivity::new(0, at(900), BTreeMap::new());
         assert_eq!(

@@ -53,8 +53,8 @@ const BODY_MAX: usize = 256 * 1024;
 /// that an unauthenticated client can occupy.
 const PIPE_BYTES: usize = 16 * 1024;
 
-/// Maximum size of a multipart body. Leaves room for the framing, and for [`gather`] to exceed
-/// [`BODY_MAX`] by one read.
+/// Maximum size of a multipart request body. It exceeds [`BODY_MAX`], because the framing adds
+/// bytes and [`gather`] may read slightly more than that limit.
 const FORM_MAX: usize = BODY_MAX + PIPE_BYTES + 1024;
 
 /// Size of the read buffer of an HTTP connection, and thus the maximum size of a header section.
@@ -66,13 +66,13 @@ const HELD: Duration = Duration::from_secs(25);
 /// How long to wait for further data before sending a body, so that small writes share a request.
 const GATHERED: Duration = Duration::from_millis(3);
 
-/// Maximum total time spent filling one body.
+/// Maximum time for which data is collected before it is sent in one HTTP body.
 const FILLED: Duration = Duration::from_millis(30);
 
-/// Waits for data and reads a batch of about [`BODY_MAX`] bytes or fewer into `kept`. Returns
-/// `false` at end of stream.
+/// Waits for data from `pipe` and appends up to about [`BODY_MAX`] bytes to `kept`. Returns `false`
+/// at the end of the stream.
 ///
-/// Cancel-safe: all data read so far is in `kept`.
+/// This function is cancel-safe.
 async fn gather(pipe: &mut (impl AsyncRead + Unpin), kept: &mut BytesMut) -> io::Result<bool> {
     if kept.is_empty() {
         kept.reserve(PIPE_BYTES);

@@ -28,11 +28,13 @@ use super::peer_address::Contact;
 use super::web_address::WebAddress;
 
 pub const PREFIX: &str = "kreisnetz:";
-/// Number of members named in a new invitation, each with up to two addresses.
+/// Maximum number of members whose addresses appear in a new invitation. Each member contributes up
+/// to two addresses.
 const MEMBERS_MAX: usize = 4;
 const ADDRESSES_MAX: usize = 2 * MEMBERS_MAX;
 const DIGEST_CHARS: usize = 64;
-/// Maximum number of responses read from one node. Each has up to 64 versions and 256 KiB.
+/// Maximum number of responses that are read from one node when fetching the charter. Each response
+/// has up to 64 charter versions and 256 KiB.
 const PAGES_MAX: usize = 32;
 const FETCH_TIMEOUT: Duration = Duration::from_secs(45);
 /// How long to wait for the other nodes after the first has sent the charter.
@@ -51,19 +53,19 @@ pub struct Fetched {
     pub contacts: Vec<Contact>,
 }
 
-/// Error fetching the charter, most informative first.
+/// Error fetching the charter. The variants are ordered from most to least informative.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum FetchError {
-    /// A node responded, but without the version that the invitation names.
+    /// A node responded, but it does not have the charter version that the invitation names.
     OtherCharter,
     Unreachable(DialFailure),
 }
 
 impl Invitation {
-    /// Creates an invitation from the nodes of `members`, which are in order of preference. Returns
-    /// `None` if none has a usable address.
+    /// Creates an invitation with the addresses of the first few `members`. Returns `None` if no
+    /// member has a usable address.
     ///
-    /// Private addresses are used only if the charter has no public one.
+    /// Private addresses are used only if the charter lists no public address.
     pub fn new(charter: &Chain, members: impl IntoIterator<Item = Vec<Contact>>) -> Option<Self> {
         let rules = DialRules::default();
         let is_public = |address: &Multiaddr| rules.check(address).is_ok() && !is_local(address);
@@ -128,16 +130,17 @@ impl Invitation {
         &self.addresses
     }
 
-    /// Drops names that could lead a proxy to a host on the intranet.
+    /// Removes the addresses whose host name could make a proxy connect to the intranet.
     pub fn drop_local_names(&mut self) {
         self.addresses.retain(|address| !is_local(address));
     }
 
-    /// Asks all addresses for the charter, as a guest. The result may be newer than the invitation.
+    /// Fetches the charter from the invitation's addresses, using a throwaway identity. The charter
+    /// may be newer than the version that the invitation names.
     ///
     /// # Errors
     ///
-    /// If no node sends the version that the invitation names.
+    /// Fails if no node sends the version that the invitation names.
     pub async fn fetch(&self, rules: &DialRules) -> Result<Fetched, FetchError> {
         let allowed = self.addresses.iter().filter(|it| rules.check(it).is_ok());
         let mut attempts: FuturesUnordered<_> = allowed
@@ -194,8 +197,8 @@ impl fmt::Display for Invitation {
     }
 }
 
-/// Finds the `addresses` that `rules` refuse because they are private. Returns each as a single-IP
-/// range.
+/// Returns the private IPs in `addresses` that `rules` do not allow. Each IP is returned as a range
+/// of its own.
 pub fn refused_ranges<'a>(
     rules: &DialRules,
     addresses: impl IntoIterator<Item = &'a Multiaddr>,
@@ -247,7 +250,7 @@ fn is_web(address: &Multiaddr) -> bool {
     WebAddress::of(address).is_some()
 }
 
-/// Whether an address has a name or port that could lead a proxy to a host on the intranet.
+/// Whether `address` is an HTTPS address that could make a proxy connect to a host on the intranet.
 #[must_use]
 pub fn is_local(address: &Multiaddr) -> bool {
     WebAddress::of(address).is_some_and(|web| !web.is_public())
@@ -275,7 +278,7 @@ mod tests {
     }
 
     #[test]
-    fn survives_mail() {
+    fn invitation_survives_line_breaks_and_quoting() {
         let invitation = invitation(&[&[TCP, WEB], &["/ip6/2003:e5::1/tcp/443"]]).unwrap();
         let line = invitation.to_string();
         for index in 0..line.len() {
@@ -287,7 +290,7 @@ mod tests {
     }
 
     #[test]
-    fn prefers_tcp_and_keeps_a_slot_for_a_web_address() {
+    fn invitation_prefers_tcp_and_includes_https_address() {
         let quic = "/ip4/84.200.69.80/udp/4480/quic-v1";
         let [second, third, fourth] = [1, 2, 3].map(|it| format!("/ip4/84.200.70.{it}/tcp/4480"));
         let members: [&[&str]; 6] = [&[quic, TCP], &[], &[&second], &[&third], &[&fourth], &[WEB]];
@@ -297,7 +300,7 @@ mod tests {
     }
 
     #[test]
-    fn needs_a_dialable_address() {
+    fn invitation_needs_a_dialable_address() {
         assert_eq!(invitation(&[&["/ip4/84.200.69.80/tcp/22"]]), None);
     }
 }

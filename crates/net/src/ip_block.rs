@@ -6,7 +6,8 @@ use ipnet::IpNet;
 use libp2p::Multiaddr;
 use libp2p::multiaddr::Protocol;
 
-/// The unit to which per-address limits apply.
+/// The IP addresses that count as one client for rate and connection limits: a single IPv4 address
+/// or an IPv6 /48.
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub(super) enum IpBlock {
     /// An IPv4 address, or an IPv6 /48 prefix with the remaining bits zeroed.
@@ -61,7 +62,7 @@ mod tests {
     }
 
     #[test]
-    fn groups_by_address_or_prefix() {
+    fn ipv6_addresses_are_grouped_by_prefix() {
         assert_eq!(
             block("/ip4/127.0.0.9/tcp/1"),
             block("/ip4/127.0.0.9/udp/2/quic-v1")

@@ -20,28 +20,30 @@ pub const NEGOTIATING_STREAMS_MAX: usize = 16;
 /// Timeout for protocol negotiation on a stream.
 pub const NEGOTIATION_MAX: Duration = Duration::from_secs(10);
 
-/// Idle timeout for connections. Exceeds the reconciliation interval, to avoid mesh churn.
+/// Idle timeout for connections. It is longer than the interval between catalog comparisons, so
+/// that connections stay open between them.
 pub const IDLE_CONNECTION: Duration = Duration::from_secs(600);
 
 /// Maximum number of streams per connection, across both directions and all protocols. Beyond it,
 /// yamux closes the connection, while QUIC makes the peer wait.
 pub const CONNECTION_STREAMS_MAX: usize = 32;
 
-/// Allowance for gossipsub, identify and ping streams per connection, in both directions.
+/// Number of streams per connection that are set aside for gossipsub, identify and ping.
 pub const SERVICE_STREAMS_MAX: usize = 6;
 
 /// Maximum number of inbound sync streams served concurrently per connection.
 pub const SERVED_STREAMS_MAX: usize = 10;
 
-/// Maximum number of concurrent large responses, such as catalogs, across all guests. If a guest
+/// Maximum total number of concurrent large responses, such as catalogs, to non-members. If a peer
 /// stops reading, its response ties up a thread and up to 1 MiB of memory.
 pub const LARGE_RESPONSES_TO_GUESTS_MAX: usize = 32;
 
-/// Size above which a response that is built in memory counts as large.
+/// Maximum size of a small response. Larger responses to non-members are subject to a concurrency
+/// limit.
 pub const SMALL_RESPONSE_BYTES_MAX: usize = 32 * 1024;
 
-/// Maximum number of concurrent BUSY responses per connection. BUSY is sent on inbound streams that
-/// exceed the stream limit. Further streams are reset.
+/// Maximum number of excess inbound streams per connection that get a BUSY response at the same
+/// time. Further streams are reset.
 pub const BUSY_STREAMS_MAX: usize = 3;
 
 /// Maximum number of outbound sync streams per connection.
@@ -60,7 +62,8 @@ pub const OPENED_FILE_STREAMS_MAX: usize = 2;
 /// Maximum number of concurrent file responses across all peers. Each is up to 1 MiB.
 pub const FILE_RESPONSES_MAX: usize = 32;
 
-/// The share of file responses available to guests. The rest is reserved for members.
+/// Maximum number of concurrent file responses to non-members. The remaining capacity is reserved
+/// for members.
 pub const FILE_RESPONSES_TO_GUESTS_MAX: usize = FILE_RESPONSES_MAX / 2;
 
 const _: () = assert!(
@@ -109,20 +112,20 @@ const _: () = assert!(
     "the TCP idle timeout must allow for a slow ping"
 );
 
-/// Maximum number of concurrent inbound handshakes per carrier. Carriers are counted separately
-/// because the source address of a QUIC handshake can be spoofed.
+/// Maximum number of concurrent inbound handshakes per transport. Each transport is counted
+/// separately, so that QUIC handshakes from spoofed addresses cannot block TCP.
 pub const PENDING_IN_MAX: usize = 256;
 
-/// Number of pending handshakes at which stricter per-address limits apply. An address with a known
-/// member may then have [`PENDING_PER_MEMBER_BLOCK_CROWDED`] handshakes. Any other address may have
-/// one.
+/// Number of pending handshakes at which stricter limits apply. An IP block that hosts a member may
+/// then have [`PENDING_PER_MEMBER_BLOCK_CROWDED`] pending handshakes, and any other block only one.
 pub const PENDING_CROWDED: usize = 64;
 
 /// Maximum number of concurrent handshakes from a member's IP block while many handshakes are
 /// pending. Kept low, so that a few blocks cannot crowd out the other members.
 pub const PENDING_PER_MEMBER_BLOCK_CROWDED: usize = 8;
 
-/// With this many handshakes pending, only addresses of members are accepted.
+/// Number of pending handshakes at which the node accepts further ones only from addresses that are
+/// known to host a member.
 pub const PENDING_UNKNOWN_MAX: usize = 192;
 
 /// Maximum number of concurrent dials.
@@ -144,20 +147,19 @@ pub const CONNECTIONS_PER_PEER_MAX: usize = 4;
 /// unit's `MemoryMax`.
 pub const MEMORY_BYTES_MAX: usize = 256 * 1024 * 1024;
 
-/// Maximum number of concurrent handshakes per IP block and carrier. All nodes of a data centre
-/// dial at once when their machine boots.
+/// Maximum number of concurrent handshakes per IP block and transport. It is high enough for all
+/// nodes in a data centre to start at once.
 pub const PENDING_PER_BLOCK_MAX: usize = GUESTS_PER_BLOCK_MAX;
 
-/// Maximum number of inbound guest connections per IP block. Enough for a data centre that hosts
-/// twenty counties awaiting admission, plus a few read-only nodes.
+/// Maximum number of inbound connections from non-members in one IP block. This is enough for a
+/// data centre with twenty counties that are not yet admitted.
 pub const GUESTS_PER_BLOCK_MAX: usize = 24;
 
-/// Maximum number of inbound connections from guests, i.e. peers not listed by any admitted
-/// publisher.
+/// Maximum number of inbound connections from peers that do not belong to a member.
 pub const GUESTS_MAX: usize = 32;
 
-/// Returns the number of inbound slots reserved for guests: an eighth of the limit, up to 8. This
-/// lets a county join even if all reachable nodes are full.
+/// Returns how many of the `inbound_max` connection slots are reserved for non-members: one eighth,
+/// but at most 8. These slots let a new county join even if members fill all others.
 #[must_use]
 pub fn reserved_for_guests(inbound_max: usize) -> usize {
     (inbound_max / 8).min(8)
@@ -180,46 +182,47 @@ impl Rate {
     }
 }
 
-/// Gossip rate limits, in messages of up to 3,584 bytes. A packet without messages counts as one
-/// message.
+/// Rate limits for inbound gossip, counted in messages.
 ///
-/// For scale, a network of 10,000 publishers produces a head every few seconds.
+/// A message counts once for every 3,584 bytes or part thereof. A packet without messages counts as
+/// one message.
 pub struct GossipRate;
 
 impl GossipRate {
-    /// Per member node.
+    /// The limit for each node of a member.
     pub const MEMBER: Rate = Rate {
         burst: 2_000,
         per_second: 100,
     };
-    /// Shared by the guests of one IP block. Each may send a control packet per heartbeat.
+    /// The combined limit for all non-members in one IP block.
     pub const BLOCK: Rate = Rate {
         burst: 400,
         per_second: 25,
     };
-    /// Per guest in a private range.
+    /// The limit for each non-member in a configured private IP range.
     pub const PRIVATE_GUEST: Rate = Rate {
         burst: 1_000,
         per_second: 50,
     };
-    /// Shared by all guests. Limits gossipsub's cache to 7 MiB, since it keeps about 500 bytes per
-    /// message for two minutes.
+    /// The combined limit for all non-members. It keeps their share of gossipsub's cache below 7
+    /// MiB.
     pub const GUESTS: Rate = Rate {
         burst: 2_000,
         per_second: 100,
     };
 }
 
-/// The guests of an IP block are banned once the rate limit has dropped this many of their
-/// messages. No honest node sends that many.
+/// Number of gossip messages that the non-members in one IP block may send in excess of the rate
+/// limit before they are banned.
 ///
 /// The count resets when the block's token bucket has refilled.
 pub const FLOOD_BAN_AFTER: u32 = 1_000;
 
-/// How long the guests of an IP block stay banned for flooding gossip.
+/// How long the non-members in an IP block stay banned after they have sent too much gossip.
 pub const FLOOD_BAN_DURATION: Duration = Duration::from_secs(60);
 
-/// A guest that has been idle this long can be evicted by any new guest.
+/// Idle time after which a non-member's connection may be closed to make room for another
+/// non-member.
 pub const GUEST_IDLE: Duration = Duration::from_secs(600);
 
 /// Capacity of the event queue from the behaviours to each connection.

@@ -122,7 +122,7 @@ fn is_v6(address: &Multiaddr) -> bool {
     matches!(address.iter().next(), Some(Protocol::Ip6(_)))
 }
 
-/// Test-binds an address. Port 0 is never busy.
+/// Checks that `address` can be bound, by briefly binding a socket to it.
 fn probe(address: &Multiaddr) -> Result<(), ListenReason> {
     let Ok(Destination::Socket(socket) | Destination::Http(socket)) = Destination::of(address)
     else {
@@ -174,7 +174,7 @@ mod tests {
     }
 
     #[test]
-    fn rejects_foreign_and_unsupported_addresses() {
+    fn rejects_non_local_and_unsupported_addresses() {
         assert!(matches!(
             probe(&"/ip4/203.0.113.7/tcp/4480".parse().unwrap()),
             Err(ListenReason::NoSuchAddress)

@@ -17,8 +17,8 @@ use super::reputation::{Reputation, ReputationRecord};
 /// Maximum number of address records per source.
 const ADDRESSES_MAX: usize = 1_024;
 
-/// The persisted state. Losing it is safe: bans are lifted, and addresses come only from
-/// configuration files and catalogs.
+/// The network state that is saved across restarts. Losing it is harmless: the node only forgets
+/// its bans and some peer addresses.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct NetworkMemory {
     /// Peers with penalties or bans.
@@ -27,7 +27,7 @@ pub struct NetworkMemory {
     /// Addresses that last worked, and those entered by the operator.
     #[serde(default)]
     pub addresses: Vec<AddressRecord>,
-    /// Reconciliation back-off per peer.
+    /// The back-off state of the peers with which comparing catalogs has failed.
     #[serde(default)]
     pub patience: Vec<BackoffRecord>,
 }
@@ -76,7 +76,8 @@ impl NetworkMemory {
         standing
     }
 
-    /// Returns the remaining reconciliation back-off per peer. Skips invalid records.
+    /// Returns, for each peer, how long to wait before comparing catalogs with it again. Skips
+    /// invalid records.
     pub fn patience(&self, now: Duration) -> Vec<BackoffState<PeerId>> {
         let read = |record: &BackoffRecord| {
             let left_ms = record.until_seconds.saturating_sub(now.as_secs()) * 1_000;
@@ -89,7 +90,8 @@ impl NetworkMemory {
         self.patience.iter().filter_map(read).collect()
     }
 
-    /// Returns the anchors and their total uptime. Skips invalid records.
+    /// Returns the long-term peers (anchors), each with the total uptime of our connections to it.
+    /// Skips invalid records.
     pub fn anchors(&self) -> Vec<(PeerId, Duration)> {
         let read = |record: &AnchorRecord| {
             Some((
@@ -114,8 +116,8 @@ impl NetworkMemory {
     }
 }
 
-/// Saved addresses of a peer. Only used for addresses that appear in no configuration file or
-/// catalog.
+/// The saved addresses of a peer. These are addresses that the operator entered, or at which the
+/// peer was last reached.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct AddressRecord {
     /// Peer ID in base58.
@@ -125,7 +127,7 @@ pub struct AddressRecord {
     pub addresses: Vec<String>,
 }
 
-/// The reconciliation back-off of one peer.
+/// The saved back-off state of a peer with which comparing catalogs has failed.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct BackoffRecord {

@@ -27,23 +27,24 @@ use super::gossip::Gossip;
 use super::ip_block::IpBlock;
 use super::limits::{FLOOD_BAN_AFTER, FLOOD_BAN_DURATION, GossipRate};
 
-/// Number of initial packets per peer that are exempt from the rate limit. Messages inside these
-/// packets still count.
+/// Number of control packets from a new peer that are exempt from the rate limit.
 ///
-/// These packets carry the protocol negotiation, subscription and graft. gossipsub never resends
-/// them, so dropping one would cut the peer off from gossip.
+/// The first packets set up the subscription. gossipsub never resends them, so dropping one would
+/// cut the peer off from gossip.
 const FREE_PACKETS: u32 = 4;
 
-/// Maximum size of the control messages in a guest's packet: about 16 message ids.
+/// Maximum size of the control messages in one packet from a non-member. This is enough for about
+/// 16 message IDs.
 ///
-/// Limits memory use: gossipsub copies the ids of an IHAVE into its send queue, where they pile up
-/// if the guest never reads.
+/// gossipsub copies the IDs from an IHAVE message into its send queue. Without a limit, they would
+/// pile up there if the peer never reads.
 const GUEST_CONTROL_BYTES_MAX: usize = 512;
 
-/// gossipsub does not export this type by name.
+/// The event type of gossipsub's connection handler, which gossipsub does not export by name.
 type HandlerEvent = THandlerOutEvent<Gossip>;
 
-/// Measures control messages. Their type is private to gossipsub, but implements `Hash`.
+/// A `Hasher` that counts the bytes written to it. It measures the size of gossipsub's control
+/// messages, whose type is private but implements `Hash`.
 struct ByteCount(usize);
 
 impl ByteCount {
@@ -77,11 +78,12 @@ pub struct MeteredGossip {
     members: Arc<BTreeSet<PeerId>>,
     /// The IP block of each connected peer. Bounded by the connection limits.
     blocks: BTreeMap<PeerId, IpBlock>,
-    /// The number of packets that each connected peer may still send without being charged.
+    /// For each connected peer, the number of further control packets that are exempt from the rate
+    /// limit.
     free: BTreeMap<PeerId, u32>,
-    /// Bounded by the number of connected members.
+    /// The token bucket of each connected member.
     of_members: BTreeMap<PeerId, Bucket>,
-    /// Bounded by the number of connected guests.
+    /// The token bucket of each connected non-member in a private IP range.
     of_private_guests: BTreeMap<PeerId, Bucket>,
     /// Rate limiter state of the IP blocks that were active in the last few minutes.
     of_blocks: BTreeMap<IpBlock, Guests>,
@@ -89,7 +91,7 @@ pub struct MeteredGossip {
     closing: VecDeque<PeerId>,
 }
 
-/// Rate limiter state for the guests of one IP block.
+/// The rate limiter state that the non-members in one IP block share.
 #[derive(Clone, Copy, Debug)]
 struct Guests {
     budget: Bucket,
@@ -99,7 +101,7 @@ struct Guests {
 }
 
 impl MeteredGossip {
-    /// `clock` must be monotonic.
+    /// Wraps `gossip` with rate limits. `clock` must be monotonic.
     pub(super) fn new(gossip: Gossip, rules: DialRules, clock: Clock) -> Self {
         let of_all_guests = GossipRate::GUESTS.bucket(millis(clock.now()));
         Self {
@@ -117,7 +119,7 @@ impl MeteredGossip {
         }
     }
 
-    /// Sets the transport keys listed by admitted publishers.
+    /// Sets the peer IDs of the nodes that belong to members.
     pub(super) fn set_members(&mut self, members: Arc<BTreeSet<PeerId>>) {
         self.of_members.retain(|peer, _| members.contains(peer));
         self.members = members;
@@ -167,8 +169,8 @@ impl MeteredGossip {
             || self.charge(peer)
     }
 
-    /// Charges one token per [`GOSSIP_MESSAGE_BYTES_MAX`], rounded up, so that the budgets also
-    /// limit bytes.
+    /// Takes one token from the peer's budget for every [`GOSSIP_MESSAGE_BYTES_MAX`] bytes of a
+    /// message, rounded up. Returns `false` if the budget is exhausted.
     fn charge_message(&mut self, peer: &PeerId, bytes: usize) -> bool {
         (0..bytes.div_ceil(GOSSIP_MESSAGE_BYTES_MAX).max(1)).all(|_| self.charge(peer))
     }
@@ -364,7 +366,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn large_messages_cost_more() {
+    async fn large_messages_use_more_of_the_rate_limit() {
         let mut gossip = MeteredGossip::new(
             build(&Topic::new("heads")).unwrap(),
             crate::dial_rules::DialRules::default(),
@@ -376,7 +378,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn guests_share_budgets_but_members_have_their_own() {
+    async fn only_members_have_individual_rate_limits() {
         let seconds = Arc::new(AtomicU64::new(1));
         let source = Arc::clone(&seconds);
         let clock = Clock::new(move || Duration::from_secs(source.load(Ordering::Relaxed)));

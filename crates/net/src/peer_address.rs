@@ -33,7 +33,7 @@ pub enum ContactError {
 }
 
 impl Contact {
-    /// `addresses` must not include the peer ID.
+    /// Creates a contact. The `addresses` must not include the peer ID.
     pub fn new(peer: PeerId, addresses: Vec<Multiaddr>) -> Self {
         Self { peer, addresses }
     }
@@ -54,11 +54,11 @@ impl Contact {
         }
     }
 
-    /// Parses a published peer ID and its addresses. An address may end in that ID.
+    /// Parses a peer ID and the addresses that the peer has published. An address may end in that
+    /// peer ID.
     ///
-    /// Invalid addresses are skipped, so that one typo does not make a county unreachable. A web
-    /// address is skipped if it could name a host on our intranet. Only the first two web addresses
-    /// are kept.
+    /// Skips invalid addresses, and host names that could refer to our intranet. Keeps at most two
+    /// addresses with a host name.
     ///
     /// # Errors
     ///
@@ -153,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn skips_foreign_and_invalid_addresses() {
+    fn skips_invalid_addresses_and_those_of_other_peers() {
         let own = format!("/ip4/84.200.69.80/tcp/4480/p2p/{}", peer(UELZEN));
         let foreign = format!("/ip4/84.200.69.81/tcp/4480/p2p/{}", peer(COESFELD));
         let id = peer(UELZEN).to_string();

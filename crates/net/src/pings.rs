@@ -68,8 +68,8 @@ impl NetworkBehaviour for Pings {
 
     fn on_swarm_event(&mut self, _event: FromSwarm) {}
 
-    /// Forwards every event to the `dialled` behaviour, even for inbound connections. That
-    /// behaviour queues all ping results.
+    /// Forwards the event to the ping behaviour for outbound connections, which collects the
+    /// results of all pings, including inbound ones.
     fn on_connection_handler_event(
         &mut self,
         peer: PeerId,

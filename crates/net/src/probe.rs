@@ -16,7 +16,7 @@ use super::proxy::ProxyError;
 use super::transport;
 use super::web_address::WebAddress;
 
-/// Probes addresses with a throwaway identity.
+/// Tests whether addresses are reachable. It connects under a throwaway peer ID.
 pub struct Probe {
     rules: DialRules,
     transport: Boxed<(PeerId, StreamMuxerBox)>,
@@ -50,7 +50,8 @@ impl Probe {
         })
     }
 
-    /// Returns the routes over which the node would dial an address.
+    /// Returns the ways in which the node would dial `address`: directly and, if applicable,
+    /// through the proxy.
     pub fn routes(&self, address: &Multiaddr) -> Vec<Multiaddr> {
         self.rules.routes(address).collect()
     }

@@ -69,10 +69,11 @@ impl Proxy {
         }
     }
 
-    /// Uses the proxy at `url` for all destinations but those in `except`, a comma-separated list
-    /// of hosts, domains and ranges as in `NO_PROXY`.
+    /// Creates a configuration that uses the proxy at `url`.
     ///
-    /// `password` has the form `name:password` and overrides any credentials in the URL.
+    /// `except` lists the hosts, domains and ranges that bypass the proxy, in the syntax of
+    /// `NO_PROXY`. `password` has the form `name:password` and overrides any credentials in the
+    /// URL.
     ///
     /// # Errors
     ///
@@ -193,7 +194,7 @@ mod tests {
     use super::{InvalidProxyUrl, Proxy, userinfo};
 
     #[test]
-    fn exceptions_match_hosts_domains_and_ranges() {
+    fn listed_hosts_domains_and_ranges_bypass_the_proxy() {
         let proxy = Proxy::new(
             "http://proxy.intern:3128",
             "intern.landkreis-uelzen.de, 10.0.0.0/8",
@@ -209,7 +210,7 @@ mod tests {
     }
 
     #[test]
-    fn proxy_url_must_have_http_scheme_or_none() {
+    fn proxy_url_with_non_http_scheme_is_rejected() {
         assert!(Proxy::new("proxy.intern:3128", "", None).is_ok());
         for wrong in [
             "",

@@ -20,8 +20,8 @@ pub(super) fn is_public(ip: IpAddr) -> bool {
 
 /// Returns whether `ip` belongs to this machine or its local network.
 ///
-/// This is narrower than "not public": a client on the internet can have a shared, 6to4, Teredo or
-/// NAT64 address.
+/// Some addresses are neither private nor public. For example, a client on the internet can have a
+/// carrier-grade NAT, 6to4, Teredo or NAT64 address.
 #[must_use]
 pub const fn is_private(ip: IpAddr) -> bool {
     match ip {
@@ -163,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn tunnelled_and_shared_addresses_are_not_private() {
+    fn cgnat_and_6to4_addresses_are_not_private() {
         let others = [
             "100.64.0.1",
             "2001::1",

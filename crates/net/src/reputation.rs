@@ -13,7 +13,7 @@ use super::clock::millis;
 /// Lower bound on a peer's points.
 pub const POINTS_MIN: f64 = -100.0;
 
-/// A peer at or below this threshold is disconnected and banned.
+/// The score at or below which a peer is disconnected and banned.
 pub const POINTS_BANNED: f64 = -50.0;
 
 /// Half-life of points as they decay towards 0.
@@ -25,14 +25,14 @@ const BAN_MIN: Duration = Duration::from_secs(12 * 3600);
 /// Maximum duration of a ban.
 const BAN_MAX: Duration = Duration::from_secs(7 * 24 * 3600);
 
-/// The ban count resets this long after the last ban ended.
+/// Time after the end of a peer's last ban at which its previous bans are forgotten.
 const BAN_COUNT_RESET: Duration = Duration::from_secs(30 * 24 * 3600);
 
-/// Maximum number of tracked peers, since keys cost nothing to generate. When the table is full,
-/// the least significant record is evicted.
+/// Maximum number of peers whose reputation is tracked. When the table is full, the peer with the
+/// mildest penalties is removed.
 const PEERS_MAX: usize = 2_048;
 
-/// Points of smaller magnitude count as zero.
+/// A score that is closer to zero than this counts as zero.
 const POINTS_NEGLIGIBLE: f64 = 0.5;
 
 /// Outcome of a penalty.
@@ -56,7 +56,7 @@ pub enum Penalty {
 pub struct ReputationRecord {
     /// Peer ID in base58.
     pub peer: String,
-    /// Points at `at_ms`.
+    /// The peer's score at the time of recording.
     pub points: f64,
     /// When `points` was recorded, in wall-clock milliseconds.
     pub at_ms: u64,
@@ -99,7 +99,8 @@ impl Score {
         self.banned_until
     }
 
-    /// Eviction order: the record with the lowest weight is evicted first.
+    /// Returns the sort key that decides which record is dropped when the table is full. The record
+    /// with the lowest key is dropped first.
     fn weight(&self, now: Duration) -> (Duration, u32, f64) {
         (
             self.banned_until.saturating_sub(now),
@@ -275,7 +276,7 @@ mod tests {
     }
 
     #[test]
-    fn inflight_offence_does_not_extend_ban() {
+    fn offence_during_a_ban_does_not_extend_it() {
         let mut standing = Reputation::default();
         let peer = peer(COESFELD);
         assert_eq!(standing.penalise(at(0), peer, 50), refused(12 * HOUR));
@@ -325,7 +326,7 @@ mod tests {
     }
 
     #[test]
-    fn flood_of_new_keys_does_not_evict_a_ban() {
+    fn many_new_peers_cannot_displace_a_ban() {
         let mut standing = Reputation::default();
         standing.penalise(at(0), peer(COESFELD), 50);
         let crowd: Vec<PeerId> = (0..u64::try_from(PEERS_MAX).unwrap() + 50)

@@ -6,17 +6,18 @@ use tokio::sync::Notify;
 
 use crate::ip_block::IpBlock;
 
-/// Each block can get this many slots even if the pool is full. An HTTPS connection needs one slot
-/// for each direction.
+/// Number of slots that each IP block can get even if the pool is full. An HTTPS connection needs
+/// two, one for each direction.
 const GUARANTEED: usize = 2;
 
 /// The holders of slots, oldest first.
 type Holders = Vec<(IpBlock, Arc<Notify>)>;
 
-/// A small pool of slots, shared fairly between IP blocks.
+/// A concurrency limit whose slots are shared fairly between IP blocks.
 ///
-/// When the pool is full, a new request evicts the oldest slot of the block that holds the most. If
-/// every block holds [`GUARANTEED`] slots or fewer, the oldest slot in the pool is evicted.
+/// When all slots are in use, a new request takes over the oldest slot of the block that holds the
+/// most slots. If no block holds more than [`GUARANTEED`] slots, the request takes over the oldest
+/// slot overall.
 #[derive(Debug)]
 pub(super) struct Slots {
     total_max: usize,
@@ -97,7 +98,7 @@ mod tests {
     }
 
     #[test]
-    fn block_at_its_limit_must_release_a_slot_first() {
+    fn one_address_cannot_exceed_its_slot_limit() {
         let slots = Slots::new(8, 2);
         let held = [(); 2].map(|()| slots.acquire(block(1)).unwrap());
         assert!(slots.acquire(block(1)).is_none());
@@ -111,7 +112,7 @@ mod tests {
     }
 
     #[test]
-    fn full_pool_evicts_oldest_slot_of_largest_block() {
+    fn address_with_most_slots_loses_its_oldest() {
         let slots = Slots::new(4, 4);
         let held = [1, 2, 2, 2].map(|last| slots.acquire(block(last)).unwrap());
         assert!(slots.acquire(block(2)).is_none());
@@ -120,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn new_block_gets_two_slots_even_if_pool_is_full() {
+    fn new_address_gets_two_slots_from_full_pool() {
         let slots = Slots::new(4, 4);
         let held = [1, 2, 3, 4, 5, 5, 1].map(|last| slots.acquire(block(last)).unwrap());
         assert!(!is_evicted(&held[4]) && !is_evicted(&held[5]));

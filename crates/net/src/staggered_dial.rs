@@ -31,18 +31,20 @@ use super::web_address::PORT_HTTPS;
 /// Delay between attempts: the Connection Attempt Delay of RFC 8305 §5.
 const ATTEMPT_DELAY: Duration = Duration::from_millis(250);
 
-/// If the last successful dial used a tunnel or HTTPS, all other routes get this extra delay.
+/// Extra delay for dials over other transports if the last successful dial went through a proxy
+/// tunnel or HTTPS.
 const BEHIND_PROXY: Duration = Duration::from_secs(1);
 
 /// Capacity of the channel that reports inbound connections to pending dials. If a dial misses a
 /// report, it simply runs to completion.
 const ARRIVALS_MAX: usize = 64;
 
-/// Staggers dials. Listening is unaffected.
+/// A transport that delays the dials to a peer's less preferred addresses. Listening is unaffected.
 #[derive(Debug)]
 pub(super) struct StaggeredDial<T> {
     inner: T,
-    /// The carrier that last worked, or `u8::MAX` if none has.
+    /// The `Carrier` of the last successful dial as a number, or `u8::MAX` if no dial has
+    /// succeeded.
     last: Arc<AtomicU8>,
     handshakes: Handshakes,
 }
@@ -57,11 +59,11 @@ impl<T> StaggeredDial<T> {
     }
 }
 
-/// Tracks recent TCP handshakes by peer, so that QUIC dials can wait for them. Shared between
-/// clones.
+/// Tracks the TCP handshakes in progress, so that a QUIC dial to the same peer can wait for their
+/// outcome. Clones share the state.
 ///
-/// A parallel QUIC handshake would add load to a peer that may be busy. The peer might also send
-/// its gossip subscriptions over the redundant connection, which we drop.
+/// Waiting avoids a redundant connection, over which the peer might send its gossip subscriptions
+/// just before we close it.
 #[derive(Clone, Debug)]
 pub(super) struct Handshakes {
     begun: watch::Sender<BTreeMap<PeerId, Instant>>,
@@ -87,8 +89,7 @@ impl Handshakes {
         });
     }
 
-    /// Records a failed TCP dial. A firewall may accept the connection and then abort the
-    /// handshake.
+    /// Records that a TCP dial to `peer` has failed, so that a waiting QUIC dial can proceed.
     fn failed(&self, peer: &PeerId) {
         self.begun
             .send_if_modified(|begun| begun.remove(peer).is_some());
@@ -130,8 +131,10 @@ fn peer_of(address: &Multiaddr) -> Option<PeerId> {
     }
 }
 
-/// Fails if the kernel has no route to `to`. QUIC ignores send errors, so on a machine that is
-/// offline it would wait for the handshake to time out. Sends nothing.
+/// Fails if the kernel has no route to the address `to`. Sends no packets.
+///
+/// QUIC ignores send errors, so without this check an offline machine would wait for the handshake
+/// to time out.
 fn require_route(to: SocketAddr) -> io::Result<()> {
     let any = match to {
         SocketAddr::V4(_) => IpAddr::V4(Ipv4Addr::UNSPECIFIED),
@@ -291,7 +294,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn failed_tcp_handshake_unblocks_quic() {
+    async fn quic_dial_proceeds_after_tcp_handshake_fails() {
         let firewall = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
         let (port, coesfeld) = (firewall.local_addr().unwrap().port(), PeerId::random());
         let address: Multiaddr = format!("/ip4/127.0.0.1/tcp/{port}/p2p/{coesfeld}")
@@ -310,7 +313,7 @@ mod tests {
     }
 
     #[test]
-    fn last_working_carrier_goes_first() {
+    fn last_working_transport_is_tried_first() {
         assert_eq!(order(u8::MAX), ROUTES);
         let after_https = order(Carrier::Https as u8);
         assert_eq!(after_https[0], ROUTES[4]);
@@ -319,7 +322,7 @@ mod tests {
     }
 
     #[test]
-    fn delayed_dial_opens_no_socket_early() {
+    fn socket_is_opened_only_after_the_delay() {
         let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
         listener.set_nonblocking(true).unwrap();
         let address: Multiaddr = format!(

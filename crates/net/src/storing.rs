@@ -13,33 +13,36 @@ use super::exchange::FrameSink;
 use super::frames::FrameError;
 use super::streams::SyncStream;
 
-/// A job for the store. Jobs must run in order, because a catalog depends on the identity stored
-/// before it.
+/// A job for the store. Jobs must run in order, because a publisher's identity must be stored
+/// before its catalog.
 #[derive(Debug)]
 pub enum StoreJob {
     /// Store a new identity.
     Identity {
-        /// The verified inception.
+        /// The publisher's verified identity document.
         identity: Arc<Identity>,
     },
-    /// Delete an identity to free capacity, unless other data of the publisher is stored.
+    /// Delete a publisher's identity document to make room for others. Nothing is deleted if the
+    /// store has other data from that publisher.
     ForgetIdentity { publisher: PublisherId },
-    /// Extend the stored charter with these versions and any competing version, then call
+    /// Add new charter versions to the stored charter, including a conflicting version if there is
+    /// one. Afterwards, call
     /// [`NetworkHandle::set_charter`](crate::handle::NetworkHandle::set_charter).
     Charter {
-        /// The most recently set chain, extended by versions from a peer.
+        /// The current charter, followed by the new versions that a peer sent.
         chain: Arc<Chain>,
     },
-    /// Store a pair of conflicting heads.
+    /// Store the evidence that a publisher has signed two conflicting versions of its catalog.
     Conflict { conflict: Box<Conflict> },
-    /// Compare a head with the stored history of its publisher.
+    /// Check whether a signed catalog version conflicts with the stored versions of the same
+    /// catalog.
     Examine {
         head: Box<Verified<Head>>,
         /// Receives the result. Dropping the sender means that nothing was found.
         reply: oneshot::Sender<Examined>,
     },
-    /// Verify a pulled catalog and store it atomically. Our own catalog is merged with the stored
-    /// one.
+    /// Verify a downloaded catalog and store it atomically. If it is our own catalog, merge it with
+    /// the stored version.
     Catalog {
         delta: Box<Delta>,
         /// Receives the outcome once the data is durable or the job has failed. Dropping the sender
@@ -51,13 +54,14 @@ pub enum StoreJob {
 /// Result of [`StoreJob::Examine`].
 #[derive(Debug, Default)]
 pub struct Examined {
-    /// The conflict between the head and a stored one.
+    /// The conflict between the examined catalog version and a stored version, if there is one.
     pub conflict: Option<Box<Conflict>>,
-    /// Whether the head is in our name but unknown here: this node neither signed nor merged it.
+    /// Whether the examined version belongs to our own catalog, although this node has neither
+    /// signed nor merged it.
     pub is_unmerged: bool,
 }
 
-/// Serves peers from the store.
+/// Answers peers' requests with catalog data from the store.
 pub trait Source: Send + Sync {
     /// Sends the frames described by [`StoreRead`], then finishes the sink. Responds with
     /// [`ResponseFrames::absent`](kreisnetz_protocol::ResponseFrames::absent) if the data is not stored.
@@ -73,8 +77,8 @@ pub trait Source: Send + Sync {
 
 /// Serves files of assets to peers.
 pub trait FileSource: Send + Sync {
-    /// Serves requests on a stream until it ends, and returns the peer's offence, if any. Members
-    /// have priority over guests.
+    /// Serves requests on `stream` until it ends. Returns the peer's protocol violation, if there
+    /// was one. Members have priority over other peers.
     ///
     /// Must not block the runtime. The implementation is responsible for limiting concurrent
     /// streams.

@@ -28,10 +28,10 @@ pub use behaviour::Streams;
 /// The protocol of a stream. Each has its own limits, so that file transfers never block catalogs.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub enum StreamKind {
-    /// Heads and catalogs.
+    /// The protocol for replicating catalogs.
     #[default]
     Sync,
-    /// Files of assets.
+    /// The protocol for transferring files.
     Files,
 }
 
@@ -57,8 +57,8 @@ const REFUSED_BYTES_MAX: usize = 8 * 1024;
 
 /// Maximum size of a write, and thus of a yamux frame.
 ///
-/// Larger frames cost an eighth of a transfer's CPU time: the receiver allocates zeroed memory per
-/// frame, and above 14 KiB jemalloc gets that memory from the kernel.
+/// The receiver allocates a buffer for each frame. Above 14 KiB, jemalloc gets that memory from the
+/// kernel, which costs an eighth of a transfer's CPU time.
 const WRITE_BYTES_MAX: usize = 14 * 1024;
 
 /// A bidirectional byte stream.
@@ -90,9 +90,9 @@ pub enum OpenError {
 /// A stream event. Each stream should be handled in its own task.
 #[derive(Debug)]
 pub enum StreamEvent {
-    /// A peer opened a stream within the limit.
+    /// A peer opened a stream, and the limit on concurrent streams allows serving it.
     Arrived { peer: PeerId, stream: SyncStream },
-    /// A peer opened a stream over the limit. See [`refuse`].
+    /// A peer opened more streams than allowed. The stream should be passed to [`refuse`].
     Excess { stream: SyncStream },
     /// An outbound stream is ready.
     Opened { id: OpenId, stream: SyncStream },

@@ -23,7 +23,8 @@ use super::proxy::Proxy;
 use super::reputation::Reputation;
 use super::transport::{self, TransportError};
 
-/// Start all addresses of a dial concurrently. The transport staggers them.
+/// The dial concurrency factor that makes libp2p try all addresses of a peer at once. Our transport
+/// then delays the less preferred ones.
 const ALL_AT_ONCE: NonZeroU8 = NonZeroU8::MAX;
 
 /// Network settings, already validated by the configuration layer.
@@ -78,7 +79,7 @@ pub enum StartError {
 /// Error starting a dial.
 #[derive(Debug, thiserror::Error)]
 pub enum DialRefused {
-    /// Every address was refused. Contains the last reason.
+    /// The dial rules forbid all of the addresses. Contains the reason for the last address.
     #[error("no address may be dialled: {0}")]
     Addresses(Refusal),
     /// No address was given.

@@ -70,7 +70,7 @@ fn client_config(key: &Keypair) -> Result<ClientConfig, GenError> {
     Ok(config)
 }
 
-/// Without hardware support, AES is slower than ChaCha20.
+/// Whether the CPU accelerates AES. If it does not, ChaCha20 is faster.
 fn has_aes_instructions() -> bool {
     cfg_select! {
         target_arch = "x86_64" => { std::arch::is_x86_feature_detected!("aes") }
@@ -103,7 +103,8 @@ impl<S: AsyncRead + AsyncWrite + Send + Unpin + 'static> OutboundConnectionUpgra
     type Error = UpgradeError;
     type Future = BoxFuture<'static, Result<Self::Output, Self::Error>>;
 
-    /// The swarm checks the returned peer ID against the one dialled.
+    /// Performs the client side of the TLS handshake. The swarm then checks that the returned peer
+    /// ID is the one that was dialled.
     fn upgrade_outbound(self, stream: S, _: Self::Info) -> Self::Future {
         async move {
             // The specification forbids SNI, and rustls omits it for IP addresses.
@@ -186,7 +187,8 @@ mod tests {
         certificate::generate(&Keypair::generate_ed25519()).unwrap()
     }
 
-    /// Dials a listener that presents these certificates and signs with this key.
+    /// Returns whether our client accepts a listener that presents the certificates in `chain` and
+    /// signs with `key`.
     async fn is_accepted(chain: &[&CertificateDer<'static>], key: &PrivateKeyDer<'_>) -> bool {
         let chain = chain.iter().copied().cloned().collect();
         let presented = CertifiedKey::new(chain, any_supported_type(key).unwrap());
@@ -202,7 +204,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn negotiates_aes_with_library_listener() {
+    async fn negotiates_aes_with_stock_libp2p_listener() {
         let (uelzen, coesfeld) = (Keypair::generate_ed25519(), Keypair::generate_ed25519());
         let (dialler, listener) = (Tls::new(&uelzen).unwrap(), tls::Config::new(&coesfeld));
         let (near, far) = tokio::io::duplex(64 * 1024);

@@ -21,7 +21,7 @@ struct Counters {
 /// Traffic since start-up.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub struct TrafficStats {
-    /// Number of outbound streams, one per request.
+    /// Number of requests sent to peers.
     pub asked: u64,
     /// Bytes received on streams, including length prefixes.
     pub stream_in: u64,

@@ -32,7 +32,7 @@ pub enum Carrier {
     Https,
 }
 
-/// Converts the engine's verdict into a gossipsub validation result.
+/// Converts our validation result for a gossip message into gossipsub's type.
 pub fn acceptance(verdict: Verdict) -> MessageAcceptance {
     match verdict {
         Verdict::Accept => MessageAcceptance::Accept,
@@ -63,8 +63,8 @@ pub fn open_failure(error: &OpenError) -> Failure {
     }
 }
 
-/// Returns the offence, if any, for a request that could not be read. A broken stream is not an
-/// offence.
+/// Returns the protocol violation that a peer has committed if reading its request failed with
+/// `error`. Returns `None` if the peer is not to blame.
 pub fn request_offence(error: &FrameError) -> Option<Offence> {
     match error {
         // The request may contain a head from a later protocol version.
@@ -107,7 +107,7 @@ mod tests {
     use crate::streams::OpenError;
 
     #[test]
-    fn maps_verdicts_to_acceptance() {
+    fn validation_results_map_to_gossipsub_types() {
         for (verdict, expected) in [
             (Verdict::Accept, MessageAcceptance::Accept),
             (Verdict::Ignore(Reason::Old), MessageAcceptance::Ignore),
@@ -125,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn distinguishes_timeout_from_oversized_frame_and_broken_stream() {
+    fn frame_errors_map_to_distinct_failures() {
         let too_large = FrameError::TooLarge {
             bytes: 1 << 20,
             limit: 5,
@@ -141,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn derives_carrier_from_address() {
+    fn transport_is_derived_from_address() {
         assert_eq!(
             carrier(&"/ip4/84.10.0.1/tcp/443/http".parse().unwrap()),
             Carrier::Tunnel

@@ -39,7 +39,8 @@ const READ_BYTES: usize = 32 * 1024;
 #[error("cannot generate a certificate from the transport key: {0}")]
 pub struct TransportError(#[from] tls::certificate::GenError);
 
-/// Wraps an error as a source, because libp2p's upgrade errors expose only the source.
+/// An error that exposes an I/O error as its `source`. libp2p's upgrade errors pass on only the
+/// source of an error.
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
 struct NotOpened(#[source] io::Error);
@@ -137,7 +138,8 @@ fn quic_config(key: &Keypair) -> quic::Config {
     config
 }
 
-/// Yamux has no setter for its total receive window, so the stream limit bounds it instead.
+/// Returns the yamux configuration. It limits the number of streams, which also bounds the total
+/// receive window.
 fn yamux_config() -> yamux::Config {
     let mut config = yamux::Config::default();
     config.set_max_num_streams(CONNECTION_STREAMS_MAX);

@@ -64,7 +64,7 @@ impl fmt::Display for WebAddress {
     }
 }
 
-/// Letters, digits and hyphens in labels of at most 63 characters, 253 in all (RFC 1123 §2.1).
+/// Whether `name` is a valid host name according to RFC 1123 §2.1.
 fn is_host_name(name: &str) -> bool {
     let is_label = |label: &str| {
         (1..=63).contains(&label.len())

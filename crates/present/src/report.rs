@@ -50,13 +50,15 @@ impl<'a> Report<'a> {
         .map(|(key, count)| (self.language.say(key), count))
     }
 
-    /// Returns each adoption of our offers, with the adopted entry.
+    /// Returns the adoptions of the entries that this county offers, each paired with the adopted
+    /// entry.
     pub fn adopters(&self) -> impl Iterator<Item = (&'a Entry, &'a AdopterItem)> + use<'a> {
         let offers = self.entries.offers.iter();
         offers.flat_map(|own| own.adopters.iter().map(move |item| (&own.entry, item)))
     }
 
-    /// Returns each judgement by others, with the judged entry.
+    /// Returns the evaluations, pilots and feedback that others have published about our entries,
+    /// each paired with our entry.
     pub fn findings(&self) -> impl Iterator<Item = (&'a Entry, &'a JudgementInfo)> + use<'a> {
         let all = self.entries.offers.iter().chain(&self.entries.others);
         all.flat_map(|own| own.judgements.iter().map(move |item| (&own.entry, item)))
@@ -81,7 +83,8 @@ impl<'a> Report<'a> {
         join_nonempty(parts, ", ")
     }
 
-    /// Returns why an adoption ended, its lessons and its note, each of up to `max` characters.
+    /// Formats an adopter's experience: why the adoption ended, the lessons learned and the note.
+    /// Quotations are cut to `max` characters.
     #[must_use]
     pub fn experience(&self, item: &AdopterItem, max: usize) -> String {
         let texts = item.experience.lessons.iter().chain(&item.experience.note);
@@ -90,7 +93,8 @@ impl<'a> Report<'a> {
         join_nonempty([reason, quotes], ": ")
     }
 
-    /// Returns the day of an adopter's last confirmation, and whether a recall affects it.
+    /// Returns a text that says when the adopter last confirmed its use, and whether a recall
+    /// affects the adopter.
     #[must_use]
     pub fn caveats(&self, item: &AdopterItem) -> String {
         let language = self.language;
@@ -381,7 +385,7 @@ impl<'a> Report<'a> {
         join_nonempty([Some(limits), self.mirrors()], " ")
     }
 
-    /// Reports the number of mirrored entries, if there are any.
+    /// Returns a sentence with the number of mirrored entries, or `None` if there are none.
     #[must_use]
     pub fn mirrors(&self) -> Option<String> {
         let count = self.entries.mirrors;
@@ -389,7 +393,8 @@ impl<'a> Report<'a> {
     }
 }
 
-/// Returns the publisher of an adopted entry, or the maker of a product.
+/// Returns the name of the provider of something that this county uses. The provider is the
+/// publisher of the entry or the vendor of the product.
 #[must_use]
 pub fn provider(own: &OwnUse) -> String {
     match own.adoption.product {

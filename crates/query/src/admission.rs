@@ -21,7 +21,7 @@ use kreisnetz_home::policy;
 use kreisnetz_replica::derived::{Derived, KnownPublisher, MembershipView};
 
 impl QueryView {
-    /// Lists the local publisher's vouches.
+    /// Lists the vouches that this node's publisher has given.
     ///
     /// # Errors
     ///
@@ -36,8 +36,8 @@ impl QueryView {
         }))
     }
 
-    /// Lists all non-members that are known to this node or have a vouch. The local publisher comes
-    /// first.
+    /// Lists the publishers that are not members yet, but are known to this node or have been
+    /// vouched for. If our own publisher is among them, it comes first.
     #[must_use]
     pub fn pending(&self) -> ApiResponse<PendingData> {
         let admission = &self.membership.admission;
@@ -64,8 +64,8 @@ impl QueryView {
         self.respond(PendingData { items, hidden: 0 })
     }
 
-    /// Returns a publisher's check digits and its status in the local policy. Also works for
-    /// non-members.
+    /// Returns a publisher's fingerprint (check digits), and whether the local policy allows or
+    /// blocks the publisher. The publisher need not be a member.
     ///
     /// # Errors
     ///
@@ -116,7 +116,8 @@ impl QueryView {
         }
     }
 
-    /// Returns member counts for `status`, and the vouches that our own membership depends on.
+    /// Returns the membership section of `status`: the numbers of members and applicants, and the
+    /// vouches on which our own membership depends.
     pub(super) fn members(&self, own: Option<&KnownPublisher>) -> Members {
         let (membership, admission) = (&self.membership, &self.membership.admission);
         let known = || self.derived.publishers.iter();
@@ -150,8 +151,9 @@ impl QueryView {
         }
     }
 
-    /// Warns in three cases: our publisher is not a member, it is disputed, or it vouches for a
-    /// disputed publisher.
+    /// Adds a warning to `checks` if our publisher is not a member. Adds another one if our
+    /// publisher, or a publisher that we vouch for, has the same municipality code as another
+    /// member.
     pub(super) fn check_membership(
         &self,
         checks: &mut Checks,
@@ -250,7 +252,8 @@ impl QueryView {
         lacks.iter().map(to_item).collect()
     }
 
-    /// `slug_counts` maps each slug to the number of known identities that use it.
+    /// Describes the non-member `id` for the `pending` list. `slug_counts` maps each slug to the
+    /// number of known identities that use it.
     fn pending_item(&self, id: PublisherId, slug_counts: &BTreeMap<String, usize>) -> PendingItem {
         let (known, standing) = (self.derived.publisher(&id), self.pending_status(&id));
         PendingItem {
@@ -336,7 +339,8 @@ impl Query for TrustRequest {
     }
 }
 
-/// Returns the local publisher's vouches, and whether each counts towards admission.
+/// Returns the vouches that our publisher has given. Each item says whether the vouch counts
+/// towards admission.
 pub fn vouch_items(derived: &Derived, membership: &MembershipView) -> Vec<VouchItem> {
     let own = membership.own;
     let slug = derived

@@ -139,8 +139,8 @@ impl QueryView {
         })
     }
 
-    /// Returns the adopted entries that have unconfirmed files in the adopted version. Skips ended
-    /// adoptions.
+    /// Returns the entries that we currently use and whose files may have been published with a
+    /// stolen key.
     pub(super) fn unconfirmed_in_use(&self) -> Result<Vec<Subject>, Failure> {
         let sightings = kreisnetz_replica::files::unconfirmed(&self.reader, &self.derived)?;
         let mut subjects = Vec::new();

@@ -14,9 +14,10 @@ const CANDIDATES: u64 = 10;
 const SEARCHES_MAX: usize = 4;
 
 impl QueryView {
-    /// Suggests a widely adopted entry with the same kind and topic as `found`. For an asset or a
-    /// service, the suggestion must also have the same type and share a keyword. Returns `None` on
-    /// any error.
+    /// Returns the reference of a widely adopted entry that has the same kind and topic as `found`.
+    /// An alternative to an asset or a service must also have the same type and share a keyword.
+    ///
+    /// Returns `None` if there is no such entry or if the search fails.
     pub(super) fn alternative(&self, found: &ResolvedEntry<'_>) -> Option<String> {
         match found.entry.kind()? {
             kind if schema::of(kind).solution => found

@@ -68,8 +68,8 @@ impl QueryView {
         Ok(NamedAsset::new(name, publisher, &entry, digest, epoch))
     }
 
-    /// Whether `entry` has unconfirmed files. Files are unconfirmed if the publisher has recovered
-    /// its key and has not confirmed them since.
+    /// Whether the files of `entry` may have been published with a stolen key. That is the case if
+    /// the publisher has replaced its key and has not published the files again since.
     pub(super) fn has_unconfirmed_files(
         &self,
         publisher: PublisherId,

@@ -47,7 +47,7 @@ impl Query for EntryBytesRequest {
 }
 
 impl QueryView {
-    /// Returns a publisher's latest signed head.
+    /// Returns the encoded bytes of the latest signed head of a publisher's catalog.
     ///
     /// # Errors
     ///
@@ -61,7 +61,7 @@ impl QueryView {
         Ok(head.bytes().to_vec())
     }
 
-    /// Returns a publisher's leaves as a CBOR array sorted by slug, encoded as in the Merkle tree.
+    /// Returns the Merkle tree leaves of a publisher's catalog as a CBOR array, sorted by slug.
     ///
     /// # Errors
     ///

@@ -69,8 +69,9 @@ impl Query for CatalogueRequest {
 }
 
 impl QueryView {
-    /// Exports the requested catalogs as RDF, by default all searchable ones. Skips invalid and
-    /// withdrawn entries, and marks those whose version is recalled.
+    /// Exports catalogs as RDF. If the request names no publisher, exports our own catalog and
+    /// those of all members. Invalid and withdrawn entries are skipped, and recalled versions are
+    /// marked.
     ///
     /// # Errors
     ///
@@ -146,8 +147,8 @@ impl QueryView {
         Ok(())
     }
 
-    /// Resolves `names`, or returns all searchable publishers if it is empty. Sorted by id so that
-    /// every node produces the same order.
+    /// Resolves `names` to publishers. If `names` is empty, returns all members and our own
+    /// publisher. The result is sorted by id, so every node produces the same order.
     fn resolve_publishers(&self, names: &[String]) -> Result<Vec<&KnownPublisher>, Failure> {
         let mut publishers: Vec<(PublisherId, &KnownPublisher)> = if names.is_empty() {
             self.searched().map(|(id, known)| (*id, known)).collect()

@@ -22,8 +22,8 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::address_book::{AddressBook, NODE_SLUG};
 use report::NameResolver;
 
-/// Recommended number of trustees. If two of five lose their keys, the other three are still a
-/// majority.
+/// Recommended number of trustees. With five trustees, two can lose their keys and the remaining
+/// three still form a majority.
 const TRUSTEES_ADVISED: usize = 5;
 const LAENDER_ADVISED: usize = 3;
 
@@ -39,7 +39,8 @@ impl Query for CharterRequest {
 }
 
 impl QueryView {
-    /// Returns the response to `operation`, and any update the caller must store before responding.
+    /// Runs a charter operation. Returns the response and an optional charter update, which the
+    /// caller must store before it sends the response.
     pub fn charter(
         &self,
         operation: &CharterOperation,
@@ -109,8 +110,8 @@ impl QueryView {
         Ok(chain)
     }
 
-    /// Checks that the entries to be blocked exist. A block cannot be undone, so a typo must be
-    /// caught here. Skips references that name the publisher by id.
+    /// Checks that the entries that the proposal blocks exist. This catches typos, since a block
+    /// cannot be undone. References that name the publisher by id are not checked.
     fn require_entries(&self, request: &CharterProposal) -> Result<(), Failure> {
         for reference in &request.block {
             let Some((name, slug)) = reference.split_once('/') else {
@@ -238,7 +239,8 @@ impl QueryView {
         }
     }
 
-    /// Returns the slugs of blocked entries that are still live in our own catalog.
+    /// Returns the slugs of our own entries that the charter blocks and that we have not withdrawn
+    /// yet.
     fn live_blocked_slugs(&self) -> Vec<String> {
         let (chain, own) = (&self.membership.charter, self.membership.own);
         if !chain.blocked_entries.iter().any(|(id, _)| *id == own) {
@@ -270,10 +272,10 @@ fn relation(current: &Chain, file: &Chain) -> CharterRelation {
     }
 }
 
-/// Returns the first approval in `chain` that has too few signatures.
+/// Returns the first group of trustees whose approval `chain` needs but does not have yet.
 ///
-/// A new charter needs a majority of the previous charter's trustees. A merge of two charters needs
-/// a majority in each, so that neither side can impose trustees on the other.
+/// A new charter must be signed by a majority of the previous charter's trustees. A merge of two
+/// charters needs a majority of the trustees of each.
 fn missing_approval(chain: &Chain) -> Option<Approval<'_>> {
     let mut approvals = chain.approvals().into_iter();
     approvals.find(|approval| approval.signers.len() < approval.needed)

@@ -28,8 +28,7 @@ use kreisnetz_replica::derived::AdoptionClass;
 /// Allowed number of entries in a comparison.
 const ENTRY_COUNT: std::ops::RangeInclusive<usize> = 2..=6;
 
-/// One entry's column in a comparison: `(row key, value)` pairs in display order. The row key tells
-/// clients the value's type (see `decode` in the API's `compare` module).
+/// One entry's column in a comparison, as `(row key, value)` pairs in display order.
 type Cells = Vec<(&'static str, Option<FactValue>)>;
 
 impl QueryView {
@@ -308,7 +307,8 @@ impl Query for CompareRequest {
     }
 }
 
-/// Returns the address of a product, or the unconfirmed ones with the users that state them.
+/// Returns the URL of a product. If its users disagree, returns all their URLs, each followed by
+/// the users that gave it.
 fn address(product: &kreisnetz_api::Product) -> Option<UntrustedText> {
     if product.addresses.is_empty() {
         return product.url.clone();
@@ -330,8 +330,8 @@ fn compared_kind(found: &ResolvedEntry<'_>) -> Option<Kind> {
     }
 }
 
-/// Rejects a single entry or mixed kinds. The error lists the entries outside the largest
-/// comparable group.
+/// Checks that there are at least two entries and that their kinds can be compared. The error names
+/// the entries that do not fit the others.
 fn check_comparable(found: &[ResolvedEntry<'_>]) -> Result<(), Failure> {
     let usage = |detail| Failure::new(ErrorCode::Usage).detail(detail);
     if let [only] = found {

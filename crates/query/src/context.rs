@@ -5,7 +5,8 @@ use kreisnetz_api::failure::Failure;
 
 use super::{HomeView, QueryView, RunningNode};
 
-/// A read-only endpoint that works on a running node and on the store of a stopped one.
+/// A read-only API request. It can be answered by a running node or directly from the store of a
+/// stopped node.
 pub trait Query: Endpoint {
     /// Runs the query. May block.
     ///
@@ -26,8 +27,8 @@ pub trait Query: Endpoint {
 pub struct Context<'a> {
     /// The stored catalogs and everything derived from them.
     pub catalogs: &'a QueryView,
-    /// The home's paths and settings.
+    /// The paths and settings of the node's home directory.
     pub home: &'a HomeView,
-    /// `None` if the node is stopped.
+    /// The running node, or `None` if the node is stopped.
     pub node: Option<&'a dyn RunningNode>,
 }

@@ -13,13 +13,15 @@ use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::copies::{self, Audit, COPIES_MIN};
 use kreisnetz_replica::derived::in_use;
 
-/// Grace period before the warning about too few copies. Stewards need time to fetch a new asset.
+/// How long an asset may have too few copies before a warning appears. Other nodes need this time
+/// to fetch a new asset.
 const LOW_COPIES_GRACE_SECONDS: u64 = 120;
 /// Maximum number of entries listed in the warning.
 const LISTED_MAX: usize = 5;
 
 impl QueryView {
-    /// Returns the result of the last audit of an entry's files, unless it is too old.
+    /// Returns how many copies of an entry's files the last audit confirmed. Returns `None` if
+    /// there is no recent audit.
     pub(super) fn copies(&self, found: &ResolvedEntry<'_>) -> Option<Copies> {
         let digest = found.entry.asset()?.manifest()?.digest();
         let audit = copies::read(&self.reader, &found.subject().0).remove(&digest)?;
@@ -70,8 +72,8 @@ impl QueryView {
         }
     }
 
-    /// Whether the files have had too few copies for longer than the grace period. Never requires
-    /// more copies than there are active publishers.
+    /// Whether the files have had too few copies for longer than the grace period. The required
+    /// number of copies is capped at the number of active publishers.
     fn is_low(&self, audit: &Audit) -> bool {
         let live = self
             .searched()

@@ -10,11 +10,11 @@ use kreisnetz_api::{
 };
 use kreisnetz_replica::derived::{Effort, KnownPublisher};
 
-/// Two figures are far apart if one exceeds this multiple of the other.
+/// Two figures count as far apart if one is more than this many times the other.
 const OUTLIER_FACTOR: u64 = 3;
-/// Sums of money that differ by no more than this are never far apart.
+/// Two amounts of money never count as far apart if they differ by at most this many cents.
 pub(super) const TOLERANCE_CENTS: u64 = 50_000;
-/// The same for person-days.
+/// Two effort figures never count as far apart if they differ by at most this many person-days.
 pub(super) const TOLERANCE_DAYS: u64 = 5;
 const MEDIAN_SOURCES: usize = CostRange::MEDIAN_SOURCES as usize;
 const UNIT_BASES: [&str; 3] = ["per-inhabitant-year", "per-user-year", "per-site-year"];
@@ -39,7 +39,7 @@ impl Source<'_> {
     }
 }
 
-/// The sources for one solution.
+/// The parties that have reported costs for one solution.
 struct Sources<'a> {
     adopters: Vec<Source<'a>>,
     publisher: Option<Source<'a>>,
@@ -50,7 +50,8 @@ struct Sources<'a> {
     is_free: bool,
 }
 
-/// The figures for one component, lowest first.
+/// The figures that were reported for one cost component, such as the yearly cost. The lowest
+/// figure comes first.
 #[derive(Default)]
 struct Sample<'a> {
     accepted: Vec<(u64, &'a Source<'a>)>,
@@ -163,7 +164,7 @@ impl<'a> Sources<'a> {
         self.adopters.iter().chain(publisher)
     }
 
-    /// Whether enough sources state prices for two of them to outvote a third.
+    /// Whether at least three sources state prices, so that two of them can outvote a false one.
     fn has_majority(&self) -> bool {
         self.counted().filter(|it| it.has_prices()).count() >= MEDIAN_SOURCES
     }
@@ -206,7 +207,8 @@ impl<'a> Sources<'a> {
         sample
     }
 
-    /// Calculates the five-year total from the ranges that are shown beside it.
+    /// Calculates the range of the five-year total from the ranges of the one-off cost and the
+    /// yearly cost.
     fn five_years(
         &self,
         once: Option<CostRange>,
@@ -240,10 +242,10 @@ impl<'a> Sources<'a> {
         })
     }
 
-    /// Returns the lowest and the highest amount that a component contributes to a total.
+    /// Returns the lowest and the highest amount that a cost component adds to a total.
     ///
-    /// If only two of three or more sources state it, the higher amount could be false. The lower
-    /// one is then used as a lower bound, and marked with `partly_missing`.
+    /// If there are three or more sources but only two state the component, the higher amount could
+    /// be false. Both bounds are then the lower amount, marked with `partly_missing`.
     fn bounds(&self, range: CostRange, partly_missing: MissingCosts) -> [Amount; 2] {
         let amount = |cents, missing: MissingCosts| Amount {
             cents,
@@ -260,7 +262,8 @@ impl<'a> Sources<'a> {
         }
     }
 
-    /// Returns the amount to propose for one component. Incomplete amounts are ignored.
+    /// Returns the budget to propose for the cost component that `amount` selects, in cents.
+    /// Figures that are only lower bounds are ignored.
     fn budget(&self, amount: fn(&Costs) -> Option<Amount>) -> Option<u64> {
         let values = self.sorted(|costs| Some(amount(costs).filter(|it| !it.at_least)?.cents));
         match values[..] {
@@ -287,7 +290,8 @@ impl<'a> Sample<'a> {
         self.doubted.iter().map(remark).collect()
     }
 
-    /// Returns the source of the median. Of only two sources, prefers the publisher.
+    /// Returns the source that reported the median. If there are only two sources and one is the
+    /// publisher, returns the publisher.
     fn typical(&self) -> Option<&'a Source<'a>> {
         let is_pair = self.accepted.len() == 2 && self.outliers == 0;
         let best = self.accepted.iter().max_by_key(|(value, source)| {

@@ -13,7 +13,8 @@ use kreisnetz_replica::derived::in_use;
 const IGNORED: [&str; 3] = ["continues", "modified", "v"];
 
 impl QueryView {
-    /// Diffs field by field. A list of scalars is treated as a single value.
+    /// Returns the fields that differ between the version that we adopted and `found`. A list of
+    /// scalars is treated as a single value.
     ///
     /// # Errors
     ///

@@ -18,7 +18,7 @@ use super::index::search_failure;
 use super::resolve::ResolvedEntry;
 use kreisnetz_replica::derived::{Subject, links};
 
-/// Maximum number of duplicates per index lookup, one per publisher.
+/// Maximum number of duplicates returned by one index lookup.
 const DUPLICATES_MAX: usize = 20;
 
 /// An entry's duplicates, grouped by how they are linked.
@@ -62,7 +62,8 @@ impl QueryView {
         Ok(items)
     }
 
-    /// Returns the duplicates backed by a shared repository or a mutual reference.
+    /// Returns the duplicates that have the same repository as this entry, or that this entry and
+    /// the duplicate both declare.
     pub(super) fn confirmed_duplicates(
         &self,
         found: &ResolvedEntry<'_>,

@@ -21,12 +21,14 @@ use kreisnetz_replica::derived::Subject;
 const CHANGES_PER_REQUEST: usize = 256;
 
 impl QueryView {
-    /// Returns the events since `request.after`. Without a cursor, returns only notices and the
-    /// current position.
+    /// Returns the events after the cursor `request.after`. Without a cursor, returns only the
+    /// notices and the current cursor.
     ///
-    /// The store keeps only the current version of an entry, so events about older versions have no
-    /// title, version, state or subject. If the cursor is older than the log, the response has a
-    /// warning and resumes from the latest change.
+    /// Events about replaced versions of an entry have no title, version, state or subject, because
+    /// the store keeps only the current version.
+    ///
+    /// If the change log no longer reaches back to the cursor, the response has a warning and
+    /// continues from the latest change.
     ///
     /// # Errors
     ///

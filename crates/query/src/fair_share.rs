@@ -7,14 +7,15 @@ use kreisnetz_api::InboxItem;
 use kreisnetz_identity::Class;
 use kreisnetz_replica::derived::{Judgement, KnownPublisher, Voice};
 
-/// Maximum number of judgements per county and solution.
+/// Maximum number of judgements that one county can have in the list for one solution.
 const JUDGEMENTS_MAX: usize = 5;
-/// Maximum number of messages per county, apart from those that need a decision.
+/// Maximum number of inbox messages from one county. Messages that need a decision do not count.
 const MESSAGES_MAX: usize = 5;
 
-/// Selects the judgements to list: a county's own before those of its municipalities, then results
-/// before plans, then the newest. The first judgement of each county is returned with the number
-/// of its omitted ones.
+/// Selects the judgements to show, with a limit per county. It prefers the county's own judgements
+/// to those of its municipalities, finished ones to planned ones, and new ones to old ones.
+///
+/// The number in each county's first tuple says how many of that county's judgements were omitted.
 pub(super) fn judgements<'a>(
     all: impl IntoIterator<Item = (&'a KnownPublisher, &'a Judgement)>,
 ) -> Vec<(&'a KnownPublisher, &'a Judgement, u64)> {
@@ -38,11 +39,12 @@ pub(super) fn judgements<'a>(
     by_voice.into_values().flatten().collect()
 }
 
-/// Orders messages so that counties take turns, and holds back a county's excess. `items` must be
-/// sorted by urgency.
+/// Reorders messages so that the sending counties take turns, and drops the messages that exceed a
+/// county's limit. `items` must be sorted by urgency.
 ///
-/// Messages that need a decision come first and are never held back. They concern only entries that
-/// this county has published, adopted or fetched, so other members cannot add any.
+/// Messages that need a decision come first and are never dropped. Other members cannot flood the
+/// inbox with them, because they only concern entries that this county has published, adopted or
+/// fetched.
 pub(super) fn messages(mut items: Vec<InboxItem>) -> Vec<InboxItem> {
     // Read messages must not use up a county's share.
     items.sort_by_key(|item| item.read);

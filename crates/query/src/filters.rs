@@ -21,8 +21,8 @@ use kreisnetz_replica::index::{MIN_ADOPTERS_MAX, hidden};
 /// by its similarity to this county.
 pub(super) const SIMILAR: &str = "similar";
 const LICENCE: &str = "licence";
-/// Maximum number of licence expressions that one filter value can expand to. The expressions that
-/// are most frequent in the index are kept.
+/// Maximum number of licence expressions that one filter value expands to. The most frequent
+/// expressions are kept.
 const LICENCES_MAX: usize = 16;
 
 /// Validated search filters in two forms: as index facets, and as the values to echo in the
@@ -123,8 +123,8 @@ impl QueryView {
 
     /// Returns the slug under which the publisher `name` is indexed.
     ///
-    /// Members that claim the same AGS are indexed under one shared slug. `name` may be such a
-    /// slug, because facet links contain it.
+    /// Members that claim the same municipality code share one slug in the index. `name` may be
+    /// that shared slug.
     fn indexed_slug(&self, name: &str) -> Result<String, Failure> {
         if (self.searched()).any(|(_, known)| known.is_disputed && known.stable_slug() == name) {
             return Ok(name.to_owned());

@@ -16,8 +16,8 @@ use kreisnetz_home::{Home, SpaceLevel};
 use kreisnetz_replica::derived::{KnownPublisher, Subject};
 use kreisnetz_replica::index::IndexState;
 
-/// Names of the `DialFailure` variants that indicate a problem in the county's own network. The
-/// problem to fix first comes first.
+/// Names of the `DialFailure` variants that indicate a problem in the county's own network. They
+/// are listed in the order in which they should be fixed.
 const LOCAL_CAUSES: [&str; 4] = [
     "proxy_unreachable",
     "proxy_password",
@@ -28,8 +28,8 @@ const LOCAL_CAUSES: [&str; 4] = [
 const DIAL_FAILURES_MAX: usize = 3;
 
 impl QueryView {
-    /// Runs the health checks. Returns all results for a running node, only failures for a stopped
-    /// one.
+    /// Runs the health checks. For a running node, returns the results of all checks. For a stopped
+    /// node, returns only the failed checks.
     pub(super) fn checks(
         &self,
         own: Option<&KnownPublisher>,
@@ -200,7 +200,8 @@ impl QueryView {
         }
     }
 
-    /// Warns of adopted entries that were recalled or have unconfirmed files.
+    /// Warns if an adopted entry was recalled, or if its files may have been published with a
+    /// stolen key.
     fn check_adopted(&self, checks: &mut Checks) {
         let recalled = Vec::from_iter(self.recalled_in_use().unwrap_or_default());
         if let Some(first) = recalled.first() {
@@ -236,7 +237,8 @@ fn dial_failures(network: &NetworkStatus, language: Language) -> Vec<String> {
     tries
 }
 
-/// Returns the local cause of the dial failures, or `unknown`.
+/// Returns the name of the problem in the county's own network that makes dials fail, or
+/// `"unknown"`.
 fn local_cause(network: &NetworkStatus) -> &'static str {
     let has = |cause: &&str| {
         network

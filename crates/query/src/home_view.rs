@@ -6,7 +6,7 @@ use kreisnetz_home::Home;
 use kreisnetz_home::config::{Config, Health, Size};
 use kreisnetz_home::policy;
 
-/// Paths and settings of a home that queries need.
+/// The paths and settings of a node's home directory that queries need.
 #[derive(Clone, Debug)]
 pub struct HomeView {
     pub store: PathBuf,
@@ -40,7 +40,7 @@ pub struct Thresholds {
     pub peers_min: u64,
     /// How long the node may stay below `peers_min` before a warning.
     pub no_peers_after_seconds: u64,
-    /// Maximum time since frontiers were last compared with a peer.
+    /// Maximum time since this node last compared its catalog versions with a peer.
     pub lag_max_seconds: u64,
     /// Minimum free disk space.
     pub disk_free_min: Size,

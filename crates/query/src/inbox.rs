@@ -28,13 +28,14 @@ use kreisnetz_replica::files::{Sighting, unconfirmed};
 pub const READ_IDS_KEY: &str = "inbox_read_1";
 /// Maximum number of messages. The most urgent are kept.
 const ITEMS_MAX: usize = 1_000;
-/// Length of a message id, in hex digits. With a short id, a member could craft a message that has
-/// the id of a recall. Reading that message would mark the recall as read.
+/// Length of a message id, in hex digits. It must be long enough that no member can craft a message
+/// with the same id as a recall.
 const ID_DIGITS: usize = 16;
-/// Months after the last confirmation at which a reminder appears. One month later the adoption
-/// counts as unconfirmed.
+/// Number of months after which the inbox reminds the county to reconfirm an adoption. The
+/// confirmation expires one month later.
 const REMIND_MONTHS: i32 = 11;
-/// Maximum number of reminders for products. All rows of an imported table fall due on one day.
+/// Maximum number of reminders to reconfirm third-party products. Products that were imported
+/// together all become due on the same day.
 const PRODUCT_REMINDERS_MAX: usize = 5;
 /// Wildcard id that matches every message.
 const ALL: &str = "all";
@@ -77,8 +78,8 @@ impl QueryView {
             .count() as u64)
     }
 
-    /// Computes the new list of read message ids, with `id` added. The id `all` adds every message.
-    /// Ids of messages that no longer exist are dropped.
+    /// Returns the ids of all messages that count as read once the message `id` has been read. The
+    /// id `all` marks every message as read. Ids of messages that no longer exist are dropped.
     ///
     /// # Errors
     ///
@@ -101,7 +102,8 @@ impl QueryView {
             .collect())
     }
 
-    /// Returns the messages to show, the most urgent first, and the number already read.
+    /// Returns the messages to show, sorted by urgency, and the number of messages that have been
+    /// read.
     pub(super) fn messages(&self, lang: &str) -> Result<(Vec<InboxItem>, u64), Failure> {
         let all = self.all_messages(lang)?;
         let read_count = all.iter().filter(|item| item.read).count() as u64;
@@ -161,7 +163,8 @@ impl QueryView {
             .unwrap_or_default())
     }
 
-    /// Returns a message about unconfirmed files, if this node fetched or adopted them.
+    /// Returns a warning that some files may have been published with a stolen key. Returns `None`
+    /// if this county has neither fetched nor adopted the files.
     fn unconfirmed_files_message(
         &self,
         sighting: Sighting,
@@ -194,7 +197,8 @@ impl QueryView {
         Ok((sighting.is_fetched || item.about.is_some()).then_some(item))
     }
 
-    /// Adds messages about new versions, withdrawals and due confirmations for one adoption.
+    /// Adds the messages that concern one adoption: new versions, withdrawals, and reminders to
+    /// reconfirm.
     fn add_adoption_messages(
         &self,
         subject: &Subject,
@@ -237,7 +241,8 @@ impl QueryView {
         Ok(())
     }
 
-    /// Returns a reminder if the operation has not been confirmed for nearly a year.
+    /// Returns a reminder if we have not confirmed for nearly a year that we still operate
+    /// `subject`.
     pub(super) fn confirmation_message(
         &self,
         subject: &Subject,

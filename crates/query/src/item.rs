@@ -20,7 +20,7 @@ use kreisnetz_replica::derived::{Adoption, AdoptionClass, Subject};
 
 /// Default language for titles.
 const LANGUAGE: &str = "en";
-/// Age after which lists flag an entry as unchanged.
+/// Time after which lists mark an entry as "unchanged for a long time".
 const UNCHANGED_AFTER_SECONDS: u64 = 365 * 24 * 60 * 60;
 /// Maximum number of unconfirmed addresses listed for a product.
 const ADDRESSES_MAX: usize = 5;
@@ -59,8 +59,8 @@ fn text_language(language: &str) -> Language {
 }
 
 impl QueryView {
-    /// Returns the display title. For an adoption, it is the name of the product, or generated
-    /// from the adopted entry.
+    /// Returns the title to display for an entry. An adoption is titled after the adopted entry or
+    /// product.
     pub(super) fn title(&self, found: &ResolvedEntry<'_>, language: &str) -> UntrustedText {
         if found.entry.county().is_some() {
             // Use the publisher's name, since the title of a `county` entry is self-declared and
@@ -74,8 +74,8 @@ impl QueryView {
             .unwrap_or_else(|| title(&found.entry, language))
     }
 
-    /// Renders the localised message `key` for an adoption. If the adopted entry is unavailable,
-    /// its reference replaces the title.
+    /// Formats the localised message `key` with the names of the adopter, the provider and the
+    /// adopted entry. Returns `None` if `found` does not adopt an entry.
     fn adoption_text(
         &self,
         found: &ResolvedEntry<'_>,
@@ -161,8 +161,10 @@ impl QueryView {
         }
     }
 
-    /// Returns the product that a use names. An address that the other users do not confirm is
-    /// listed with theirs, so that one member cannot pass it off as everybody's.
+    /// Returns the third-party product that the adoption `found` names.
+    ///
+    /// If the other adopters do not confirm the product's URL, the result lists the URLs of all
+    /// adopters. This keeps a single member from choosing the URL that everybody sees.
     fn product(&self, found: &ResolvedEntry<'_>) -> Option<Product> {
         let product = found.entry.adoption()?.product()?;
         let groups = (self.derived.solutions).unconfirmed_addresses(&found.subject());
@@ -206,8 +208,9 @@ impl QueryView {
         }
     }
 
-    /// Adds a warning if `reports_silence` is set and this node's data is stale. A publisher may
-    /// only look silent because this node was offline.
+    /// Adds a warning that this node's data is stale, if it is. Set `reports_silence` if the
+    /// response calls a publisher inactive, since that may only be due to this node having been
+    /// offline.
     pub(super) fn warn_if_out_of_touch<T: Document>(
         &self,
         response: ApiResponse<T>,
@@ -225,8 +228,9 @@ impl QueryView {
         count_classes(counted.into_iter().map(|(.., class)| class))
     }
 
-    /// Returns the version that an adopter has published, by name or by pinning an entry that is
-    /// still stored. See [`Self::own_version`] for our private one.
+    /// Returns the version that an adopter publicly says it uses. The adoption either names the
+    /// version or references a stored revision of the entry. See [`Self::own_version`] for the
+    /// version that we record privately.
     pub(super) fn version_in_use(
         &self,
         adoption: &Adoption,

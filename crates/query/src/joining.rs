@@ -28,12 +28,13 @@ pub struct Voucher {
     pub nodes: Vec<Contact>,
 }
 
-/// A member county.
+/// A member county that a newcomer could ask for a vouch.
 #[derive(Clone, Copy, Debug)]
 struct Candidate {
     id: PublisherId,
     county: &'static County,
-    /// Whether the county is silent, is disputed or has reached its limit of vouches.
+    /// Whether the county should be asked last. That applies if it is inactive, its identity is
+    /// disputed, or it cannot give any more vouches.
     is_last_resort: bool,
 }
 
@@ -109,8 +110,8 @@ impl QueryView {
 
     /// Returns a message for each newcomer that asks this county for a vouch.
     ///
-    /// Newcomers with more vouches come first, because an attacker cannot fake vouches. On a tie, a
-    /// newcomer with an uncontested AGS comes first.
+    /// Newcomers that already have more vouches come first, because an attacker cannot fake
+    /// vouches. On a tie, a newcomer comes first if no other identity claims its name.
     pub(super) fn requests(&self, mut pending: Vec<PendingItem>) -> Vec<InboxItem> {
         pending.retain(|item| item.standing == PendingStatus::Pending);
         if pending.is_empty() {
@@ -139,9 +140,9 @@ impl QueryView {
 }
 
 /// Selects the counties that `newcomer` should ask for a vouch, nearest first. The first [`QUORUM`]
-/// counties must span enough Länder.
+/// counties are chosen from enough different federal states to admit the newcomer.
 ///
-/// A partner organisation has no location, so its order is derived from its id.
+/// If the newcomer has no location, the order of the counties is derived from its id.
 fn select(newcomer: &Identity, candidates: &[Candidate]) -> Vec<Candidate> {
     let (id, ags) = (newcomer.publisher(), newcomer.ags());
     let mut rest = candidates.to_vec();

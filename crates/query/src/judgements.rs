@@ -37,7 +37,8 @@ impl QueryView {
         self.judgement_infos(subject, counted, lang)
     }
 
-    /// Loads each county's share of the judgements in `counted`, which concern `subject`.
+    /// Loads the details of the judgements in `counted`, newest first. The number of judgements per
+    /// county is limited.
     fn judgement_infos(
         &self,
         subject: &Subject,
@@ -158,7 +159,8 @@ impl QueryView {
         })
     }
 
-    /// Returns the newest reply to a judgement from each publisher of a judged entry.
+    /// Returns the replies to `judgement` from the publishers whose entries it judges. Only the
+    /// newest reply of each publisher is included.
     fn replies(&self, judgement: &Judgement, lang: &str) -> Result<Vec<ReplyInfo>, Failure> {
         let mut replies = Vec::new();
         let mut counted = self

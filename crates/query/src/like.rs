@@ -14,20 +14,20 @@ use kreisnetz_replica::derived::{AdoptionClass, KnownPublisher, Subject};
 
 /// Maximum number of similar counties.
 const SIMILAR_MAX: usize = 10;
-/// Number of counties if none is similar.
+/// Number of closest counties to use as a fallback if no county is similar enough.
 const CLOSEST_MAX: usize = 3;
 
-/// The members that resemble a county.
+/// The member counties that are similar to a given county.
 pub(super) struct Peers<'a> {
     county: String,
-    /// The most similar first, each with its population.
+    /// The similar members with their populations, the most similar member first.
     members: Vec<(&'a KnownPublisher, u64)>,
     is_similar: bool,
 }
 
 impl Peers<'_> {
-    /// Returns the values of the facet `adopted_by`. Never empty, because an empty filter would
-    /// match everything.
+    /// Returns the slugs of these members, as values for the `adopted_by` filter. The list always
+    /// includes an empty string, because an empty filter would match everything.
     pub(super) fn slugs(&self) -> Vec<String> {
         let slugs = self.members.iter().map(|(known, _)| known.stable_slug());
         slugs.chain([String::new()]).collect()
@@ -44,7 +44,8 @@ impl Peers<'_> {
 }
 
 impl QueryView {
-    /// Selects the members that resemble the county `name` and have stated what they use.
+    /// Selects the members that are similar to the county `name` and have published at least one
+    /// adoption.
     pub(super) fn similar_members(&self, name: &str) -> Result<Peers<'_>, Failure> {
         let (county, ags, profile) = self.compared_county(name)?;
         let mut ranked = Vec::new();
@@ -72,7 +73,8 @@ impl QueryView {
         })
     }
 
-    /// Resolves a member, or else a county of the official list.
+    /// Returns the full name, municipality code and profile of the county `name`. Looks among the
+    /// members first, and then in the official list of counties.
     fn compared_county(
         &self,
         name: &str,
@@ -88,7 +90,8 @@ impl QueryView {
         }
     }
 
-    /// Prefers the official figures, so that a county cannot declare itself similar to another.
+    /// Returns a publisher's profile. For a county, the profile comes from official figures, so
+    /// that the county cannot make itself look similar to another one.
     fn trusted_profile(&self, known: &KnownPublisher) -> Result<Option<Profile>, Failure> {
         let is_county = known.identity.class() == Class::County;
         match known.county().filter(|_| is_county) {
@@ -97,7 +100,8 @@ impl QueryView {
         }
     }
 
-    /// Weighs each solution by the number of `peers` that use it.
+    /// Returns a ranking weight for each solution that `peers` use. The weight is the number of
+    /// peers that use the solution.
     pub(super) fn peer_weights(&self, peers: &Peers<'_>) -> Vec<(PublisherKey, String, u32)> {
         let mut users: BTreeMap<&Subject, Vec<PublisherId>> = BTreeMap::new();
         for (known, _) in &peers.members {
@@ -122,7 +126,7 @@ impl QueryView {
         weights.collect()
     }
 
-    /// Returns how `peers` use the solution of `subject`.
+    /// Returns the stage, provider and costs of each peer that uses the solution of `subject`.
     pub(super) fn peer_uses(
         &self,
         subject: &Subject,

@@ -16,13 +16,13 @@ use super::QueryView;
 use super::needs::{german_title, unfiltered};
 use super::resolve::ResolvedEntry;
 
-/// Maximum number of entries read per pool.
+/// Maximum number of candidates that are read from each group of entries, such as open offers.
 const CANDIDATES_MAX: usize = 30;
 /// Maximum number of matches of one kind.
 const PER_KIND_MAX: usize = 10;
 /// Maximum number of matches from one county.
 const PER_COUNTY_MAX: usize = 3;
-/// The default topic of a request, which says nothing about its subject.
+/// The default topic of a request. It is too general to count as a shared topic.
 const ANY_TOPIC: &str = "cross-cutting";
 
 pub(super) struct Match<'a> {
@@ -33,7 +33,8 @@ pub(super) struct Match<'a> {
 }
 
 impl QueryView {
-    /// Lists the matches for `show`, except the requests of the counties that `need` names.
+    /// Lists the entries that match `found`, for display by `show`. Omits requests from counties
+    /// that are already listed in `need`.
     pub(super) fn match_list(
         &self,
         found: &ResolvedEntry<'_>,
@@ -63,8 +64,8 @@ impl QueryView {
         Ok(matches.into_iter().map(describe).collect())
     }
 
-    /// Returns other publishers' entries that match an open request or offer, by kind and then best
-    /// first.
+    /// Returns the entries of other publishers that match the open request or offer `found`. They
+    /// are sorted by kind, and then by how well they match.
     pub(super) fn matches(
         &self,
         found: &ResolvedEntry<'_>,
@@ -104,7 +105,8 @@ impl QueryView {
         Ok(matches)
     }
 
-    /// Compares `found`, which has the key terms `terms` and refers to `about`, with a candidate.
+    /// Returns a match if the candidate `other` fits `found`. `terms` are the key terms of `found`,
+    /// and `about` are the entries that `found` refers to.
     fn compare_with<'a>(
         &self,
         found: &ResolvedEntry<'_>,
@@ -151,7 +153,8 @@ impl QueryView {
         })
     }
 
-    /// Applies the limits per kind and county. A product is listed once, however many use it.
+    /// Drops the matches that exceed the limit per kind or per county. Also drops repeated matches
+    /// of the same product.
     fn limit_matches(&self, matches: &mut Vec<Match<'_>>) {
         let (mut kinds, mut counties) = (BTreeMap::new(), BTreeMap::new());
         let mut solutions = BTreeSet::new();
@@ -191,7 +194,8 @@ fn fit(terms: &KeyTerms, entry: &Entry) -> Option<Fit> {
     })
 }
 
-/// Returns the title of the pending measure that fits `request` best.
+/// Finds the planned or running measure of `strategy` that fits `request` best. Returns how well it
+/// fits, and its title.
 fn best_measure<'a>(
     terms: &KeyTerms,
     strategy: &'a Entry,
@@ -218,7 +222,8 @@ fn shares_topic(one: &Entry, other: &Entry) -> bool {
     (one.topics()).any(|topic| topic != ANY_TOPIC && other.topics().any(|theirs| theirs == topic))
 }
 
-/// Whether an offer has a requested form of support and covers the requester's Land.
+/// Whether `offer` provides a form of support that `request` asks for, and is available in the
+/// requester's federal state.
 fn serves(offer: &ResolvedEntry<'_>, request: &ResolvedEntry<'_>) -> bool {
     let laender = terms_of(&offer.entry, "laender");
     let ags = request.known.identity.ags();

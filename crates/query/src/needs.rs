@@ -16,14 +16,16 @@ use super::QueryView;
 use super::index::search_failure;
 use super::resolve::ResolvedEntry;
 
-/// Maximum number of entries read that refer to one request or offer.
+/// Maximum number of entries to load when looking for references to a request or an offer.
 const REFERRERS_MAX: usize = 1_000;
-/// Maximum number of requests examined for the list of the newest.
+/// Maximum number of requests that are examined to build the list of the newest requests.
 const NEWEST_MAX: usize = 40;
 
 impl QueryView {
-    /// Returns up to `limit` open requests, the newest of each county, newest first. Joining a
-    /// request does not move it, because any member could then choose the list.
+    /// Returns up to `limit` open support requests, newest first, with at most one per county.
+    ///
+    /// A request does not move up when another county joins it. Otherwise any member could control
+    /// the list.
     pub(super) fn newest_needs(&self, limit: usize, lang: &str) -> Result<Vec<Need>, Failure> {
         let pools = [unfiltered(needs::REQUESTS.to_owned(), NEWEST_MAX)];
         let (mut listed, mut counties) = (Vec::new(), BTreeSet::new());
@@ -42,7 +44,8 @@ impl QueryView {
         Ok(listed)
     }
 
-    /// Describes an open request, or the one that it has joined. `None` for other entries.
+    /// Describes the open support request `found`. If `found` has joined another request, describes
+    /// that request instead. Returns `None` if `found` is not an open request.
     pub(super) fn need(
         &self,
         found: &ResolvedEntry<'_>,
@@ -73,7 +76,8 @@ impl QueryView {
         })
     }
 
-    /// Returns the requests that have joined `request`, one for each other county.
+    /// Returns the requests by which other counties have joined `request`, with at most one per
+    /// county.
     pub(super) fn joiners(
         &self,
         request: &ResolvedEntry<'_>,
@@ -93,7 +97,8 @@ impl QueryView {
         Ok(joiners)
     }
 
-    /// Returns the open request that `request` has joined, unless it has joiners of its own.
+    /// Returns the open request that `request` has joined. Returns `None` if other counties have in
+    /// turn joined `request`.
     fn original(&self, request: &ResolvedEntry<'_>) -> Result<Option<ResolvedEntry<'_>>, Failure> {
         match self.joined(request)? {
             Some(joined) if self.joiners(request)?.is_empty() => Ok(Some(joined)),
@@ -117,7 +122,8 @@ impl QueryView {
         self.current_pool(found) == Some(needs::REQUESTS)
     }
 
-    /// Returns the [`needs::pool`] of an entry, unless it is expired, recalled, invalid or replaced.
+    /// Returns the group in which an entry can be matched (see [`needs::pool`]). Returns `None` if
+    /// the entry is expired, recalled, invalid or replaced.
     pub(super) fn current_pool(&self, found: &ResolvedEntry<'_>) -> Option<&'static str> {
         needs::pool(&found.entry).filter(|_| {
             (found.entry.expiry_date()).is_none_or(|last| last >= self.today())
@@ -127,7 +133,8 @@ impl QueryView {
         })
     }
 
-    /// Returns the entries that are indexed under the `key` of `found` or of its predecessor.
+    /// Returns the entries that refer to `found` or to the entry that it continues. `key` turns a
+    /// slug into the index key to look up.
     pub(super) fn referrers(
         &self,
         found: &ResolvedEntry<'_>,
@@ -139,7 +146,8 @@ impl QueryView {
         self.candidates(&KeyTerms::default(), &pools)?.collect()
     }
 
-    /// Looks up the members' entries in `pools`. Each is read from the store only when needed.
+    /// Returns the members' entries in `pools` that may fit `terms`. The iterator loads each entry
+    /// from the store on demand.
     pub(super) fn candidates<'a>(
         &'a self,
         terms: &KeyTerms,
@@ -164,8 +172,8 @@ pub(super) const fn unfiltered(link: String, limit: usize) -> Pool {
     }
 }
 
-/// Whether `original` still asks for what `joiner` has joined by the reference `to`. An author who
-/// changes the subject does not keep the joiners.
+/// Whether the request `original` still has the subject that it had when `joiner` joined it. `to`
+/// is the joiner's reference to `original`.
 fn agrees(joiner: &ResolvedEntry<'_>, to: &EntryRef, original: &ResolvedEntry<'_>) -> bool {
     let (title, current) = (german_title(joiner), german_title(original));
     // As keywords, the joiner's title must contain every term. The author cannot add any.

@@ -22,7 +22,7 @@ const WARNING_DAYS: i32 = 180;
 /// Maximum number of entries listed in a health check.
 const LISTED_MAX: usize = 10;
 
-/// The last day of maintenance, if an asset states one.
+/// Returns the last day on which an asset is maintained, if the asset states that day.
 pub(super) fn maintained_until(entry: &Entry) -> Option<Date> {
     entry.asset()?.maintenance()?.1
 }
@@ -152,7 +152,8 @@ impl QueryView {
         }))
     }
 
-    /// Lists the reasons why an entry is losing support, as `(kind, notice time, relevant date)`.
+    /// Returns the reasons why an entry is losing support. Each tuple holds the kind of notice, the
+    /// time of the notice, and the date that the notice mentions.
     fn support_losses(
         &self,
         live: &ResolvedEntry<'_>,
@@ -237,7 +238,8 @@ impl QueryView {
         Ok(slugs)
     }
 
-    /// Runs the checks `support_ending` and `entries_old`.
+    /// Warns about adopted entries that are losing support, and about our own entries that are
+    /// outdated.
     pub(super) fn check_upkeep(&self, checks: &mut Checks, own: &KnownPublisher) {
         let language = checks.language();
         let notices = self.unread_notices("en").unwrap_or_default();

@@ -13,8 +13,7 @@ use kreisnetz_home::system::clock::moment_of;
 /// How long a message stays in the news if it needs no action.
 const NEWS_SECONDS: i64 = 90 * 24 * 60 * 60;
 
-/// Uptime after which the initial sync is assumed to be complete. If a catalog is still missing
-/// then, its member is assumed to be offline.
+/// Uptime after which the initial sync is assumed to be complete.
 const STARTING_SECONDS: u64 = 10 * 60;
 
 impl QueryView {

@@ -13,9 +13,9 @@ use super::resolve::ResolvedEntry;
 use super::solutions::generalise;
 use super::{Context, Query, QueryView};
 
-/// Number of solutions that fit on one sheet.
+/// Allowed number of solutions in one council paper.
 const ENTRY_COUNT: std::ops::RangeInclusive<usize> = 1..=4;
-/// If maintenance ends within this many months, it is flagged for renegotiation.
+/// A paper advises renegotiating maintenance if it ends within this many months.
 const MAINTAINED_MONTHS: i32 = 24;
 
 impl QueryView {

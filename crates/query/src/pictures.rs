@@ -29,10 +29,11 @@ pub enum PictureRole {
 /// The pictures that an entry declares.
 #[derive(Clone, Debug)]
 pub struct PictureSource {
-    /// Changes with the files and their roles, but not with the texts of the entry.
+    /// A cache key for the pictures. It changes when the files or their roles change, but not when
+    /// the entry's texts do.
     pub key: Digest,
     pub files: AssetFiles,
-    /// Files or folders, in the author's order.
+    /// The role and path of each picture file or folder, in the author's order.
     pub paths: Vec<(PictureRole, SafePath)>,
 }
 
@@ -42,7 +43,8 @@ impl QueryView {
         self.blobs.join("pictures")
     }
 
-    /// Returns the pictures of all entries of a member. Reads each of its assets.
+    /// Returns the pictures that a member's entries declare. This reads every asset of the member
+    /// from the store.
     ///
     /// # Errors
     ///
@@ -56,8 +58,8 @@ impl QueryView {
             .collect()
     }
 
-    /// Returns `None` unless the entry declares pictures, belongs to a member, and is live, valid and
-    /// neither blocked nor recalled.
+    /// Returns the pictures that an entry declares. Returns `None` if there are none, or if the
+    /// entry is withdrawn, invalid, blocked, recalled or not from a member.
     fn picture_source(&self, subject: &Subject) -> Result<Option<PictureSource>, Failure> {
         let found = self.live_entry(subject)?;
         let found = found.filter(|found| found.status.is_readable() && !self.is_recalled(found));
@@ -80,7 +82,8 @@ impl QueryView {
         }))
     }
 
-    /// Returns the folder and the stored pictures of an entry. `publisher` is an id.
+    /// Returns the picture folder of an entry and the list of pictures in it. `publisher` is a
+    /// publisher id.
     fn stored_gallery(&self, publisher: &str, slug: &str) -> Option<(PathBuf, Gallery)> {
         let subject = (publisher.parse().ok()?, slug.parse().ok()?);
         let source = self.picture_source(&subject).ok()??;
@@ -99,7 +102,8 @@ impl QueryView {
         stored.map(|(_, gallery)| gallery).unwrap_or_default()
     }
 
-    /// Returns the path of a re-encoded picture if its entry may still show it. `publisher` is an id.
+    /// Returns the path of the re-encoded picture `name`, or `None` if the entry may no longer show
+    /// it. `publisher` is a publisher id.
     #[must_use]
     pub fn picture(&self, publisher: &str, slug: &str, name: &str) -> Option<PathBuf> {
         let (folder, gallery) = self.stored_gallery(publisher, slug)?;

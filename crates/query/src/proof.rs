@@ -17,7 +17,7 @@ impl Query for ProofRequest {
 }
 
 impl QueryView {
-    /// Resolves a reference to its publisher, so that the caller can collect witness statements.
+    /// Returns the publisher of the entry that the reference `text` names.
     ///
     /// # Errors
     ///
@@ -26,13 +26,13 @@ impl QueryView {
         Ok(self.subject(text)?.0)
     }
 
-    /// Builds the proof file for a reference. If the reference pins no version, the entry may also
-    /// be absent or withdrawn.
+    /// Builds the proof file for the reference `text`. If the reference names no version, the file
+    /// can also prove that the entry is absent or withdrawn.
     ///
     /// # Errors
     ///
-    /// `not_found` if the catalog or the pinned version is not stored locally, `usage`,
-    /// `ambiguous`, `not_admitted`, `store_damaged`.
+    /// `not_found` if the catalog or the named version is not stored locally, `usage`, `ambiguous`,
+    /// `not_admitted`, `store_damaged`.
     pub fn proof(&self, text: &str) -> Result<Vec<u8>, Failure> {
         let (publisher, slug) = self.subject(text)?;
         let (known, reference) = self.parse_reference(text)?;

@@ -39,10 +39,12 @@ const WARNINGS: [&str; 9] = [
 
 type State = (Arc<Derived>, Arc<MembershipView>);
 
-/// Creates public views. Caches the public membership state until the node's state changes.
+/// A factory for public views. It caches the membership computed for the public page until the
+/// node's state changes.
 #[derive(Debug, Default)]
 pub struct PublicViews {
-    /// Cache of `(node state, public state derived from it, number of listed entries)`.
+    /// The cached values: the node's state, the public state computed from it, and the number of
+    /// listed entries.
     latest: Mutex<Option<(State, State, u64)>>,
 }
 
@@ -147,8 +149,8 @@ impl PublicView {
         self.view.asset(reference, None)
     }
 
-    /// Like [`QueryView::picture`]. The node stores the pictures of all members, so they reveal
-    /// nothing about its staff.
+    /// Like [`QueryView::picture`]. Serving pictures reveals nothing about what the staff have
+    /// looked at, because the node stores the pictures of all members.
     #[must_use]
     pub fn picture(&self, publisher: &str, slug: &str, name: &str) -> Option<std::path::PathBuf> {
         self.view.picture(publisher, slug, name)

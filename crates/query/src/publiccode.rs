@@ -17,7 +17,8 @@ use kreisnetz_replica::derived::{AdoptionClass, KnownPublisher};
 const PROFILE: &str = "county";
 /// File role of the imported publiccode.yml.
 const ROLE: &str = "publiccode";
-/// First line of the file of a recalled version. The format has no field for that.
+/// The comment at the top of the publiccode.yml of a recalled version. The format has no field for
+/// recalls.
 const RECALLED: &str = "# RECALLED / ZURÜCKGERUFEN: the publisher warns against this version.\n";
 
 impl Query for PubliccodeRequest {
@@ -48,7 +49,8 @@ impl QueryView {
         Ok([RECALLED.as_bytes(), text].concat())
     }
 
-    /// Returns the imported file, if it is stored locally and still matches the entry.
+    /// Returns the publiccode.yml from which the entry was imported, if that file is stored locally
+    /// and still matches the entry.
     fn imported_publiccode(&self, found: &ResolvedEntry<'_>) -> Result<Option<Vec<u8>>, Failure> {
         let Some(asset) = found.entry.asset() else {
             return Ok(None);

@@ -103,7 +103,8 @@ fn head_info(head: &Verified<Head>, before: Option<Digest>, known: &KnownPublish
     }
 }
 
-/// Classifies a head's `prev` link against `before`, the digest of the preceding stored head.
+/// Determines whether a head follows directly on the stored head before it. `prev` is the digest
+/// that the head links to, and `before` is the digest of that stored head.
 fn classify_link(prev: Option<Digest>, before: Option<Digest>) -> HeadLink {
     match (prev, before) {
         (None, _) => HeadLink::First,

@@ -26,17 +26,18 @@ use kreisnetz_replica::derived::{Adoption, RECALL, Recall, Subject, in_use};
 
 /// Maximum number of recalls reported for one entry.
 const RECALLS_MAX: usize = 5;
-/// Days for which an all-clear is shown.
+/// Number of days for which a lifted recall is still shown.
 const ALL_CLEAR_DAYS: i32 = 90;
 
-/// A `recall` entry, or a withdrawal with that reason.
+/// A recall of an entry. It comes from a `recall` entry, or from a withdrawal with the reason
+/// "recall".
 struct Found {
     info: RecallInfo,
     author: PublisherId,
     at: Moment,
-    /// Changes when the recall does.
+    /// A value that changes whenever the recall changes.
     key: String,
-    /// Whether it is in force for the version that was asked about.
+    /// Whether the recall is in force for the requested version.
     affects: bool,
 }
 
@@ -47,7 +48,8 @@ impl QueryView {
         found.is_recalled() || recalls.any(|recall| recall.affects(found.entry.content_version()))
     }
 
-    /// Whether a recall is in force for `version` of an entry, or for any if it is unknown.
+    /// Whether a recall is in force for `version` of an entry. If `version` is `None`, a recall of
+    /// any version counts.
     pub(super) fn is_version_recalled(
         &self,
         subject: &Subject,
@@ -57,8 +59,11 @@ impl QueryView {
         Ok(recalls.iter().any(|recall| recall.affects))
     }
 
-    /// Returns the recalls of an entry and, for a service, of the software that it runs. A use or
-    /// a mirror also gets the unverified ones; nobody can mark another maker's asset.
+    /// Returns the recalls of an entry. For a service, includes the recalls of the software that
+    /// the service runs.
+    ///
+    /// For a product adoption or a mirror, also includes unverified recalls from other entries that
+    /// claim to be the same product.
     pub(super) fn recalls(
         &self,
         found: &ResolvedEntry<'_>,
@@ -93,8 +98,8 @@ impl QueryView {
         uses.map(|used| self.derived.resolve(&used)).collect()
     }
 
-    /// Returns the recalls of `subject`: first those that affect `version`, then the others in
-    /// force, then recent all-clears.
+    /// Returns the recalls of `subject`. Recalls that affect `version` come first, followed by the
+    /// other active recalls and then the recently lifted ones.
     fn find_recalls(
         &self,
         subject: &Subject,
@@ -221,7 +226,8 @@ impl QueryView {
         Ok(items)
     }
 
-    /// Returns the references of adopted entries whose recall affects us, or may do so.
+    /// Returns the references of the entries that we have adopted in a version that is or may be
+    /// recalled.
     pub(super) fn recalled_in_use(&self) -> Result<BTreeSet<String>, Failure> {
         let items = self.adopter_messages("en")?.into_iter();
         let urgent = items.filter(|item| item.what == InboxKind::Recall);
@@ -233,7 +239,8 @@ impl QueryView {
         adoptions.filter(|(_, adoption)| adoption.stage != "ended")
     }
 
-    /// Whether we neither publish `subject` nor hear of its recalls as an adopter.
+    /// Whether we neither publish nor use `subject`, and so get no direct message about its
+    /// recalls.
     fn needs_indirect_message(&self, subject: &Subject) -> bool {
         let own = self.membership.own;
         subject.0 != own && in_use(&self.derived, own, subject).is_none()
@@ -268,8 +275,8 @@ impl QueryView {
         Ok(items)
     }
 
-    /// Returns the recalls of other entries of the same product, one per county. Anybody can claim
-    /// an address, so they are only hints, and mark neither our entry nor our status.
+    /// Returns the recalls of other entries that claim to be the same product as `subject`, with at
+    /// most one per county. They are marked as unverified, because anybody can make that claim.
     fn claimed_recalls(
         &self,
         subject: &Subject,

@@ -12,7 +12,7 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::{Adoption, in_use};
 
-/// Fields that can change without a message to the adopters.
+/// Descriptive fields of an entry. Adopters get no message when only these fields change.
 const WORDING: [&str; 8] = [
     "modified",
     "title",
@@ -25,8 +25,9 @@ const WORDING: [&str; 8] = [
 ];
 
 impl QueryView {
-    /// Returns the version that one of our adoptions stands for. It may be private, so it must not
-    /// appear beside the entry, in a paper or on the public page.
+    /// Returns the version that we use according to `adoption` or our private records. The version
+    /// may be confidential, so it must not appear on the entry's page, in a paper or on the public
+    /// page.
     pub(super) fn own_version(
         &self,
         adoption: &Adoption,
@@ -44,8 +45,8 @@ impl QueryView {
         Ok(bytes.and_then(|bytes| Entry::parse(&bytes).ok()))
     }
 
-    /// Whether another version is offered than the one in use. If that is unknown, whether a version
-    /// has appeared since the adoption.
+    /// Whether `upstream` offers a different version than the one that we use. If our version is
+    /// unknown, checks whether a version was released after the adoption.
     pub(super) fn is_newer(
         &self,
         upstream: &ResolvedEntry<'_>,
@@ -81,7 +82,8 @@ impl QueryView {
         }))
     }
 
-    /// Returns a message if an adopted entry has a new version, other files or other facts.
+    /// Returns a message if an adopted entry has changed. A new version, changed files and changed
+    /// fields all count, but reworded descriptions do not.
     pub(super) fn release_message(
         &self,
         live: &ResolvedEntry<'_>,
@@ -133,7 +135,7 @@ impl QueryView {
     }
 }
 
-/// Returns the envelope and the body without [`WORDING`].
+/// Returns all fields of `entry` except the descriptive ones listed in [`WORDING`].
 fn facts(entry: &Entry) -> TreeMap {
     let fields = entry
         .root()

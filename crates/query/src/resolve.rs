@@ -42,7 +42,8 @@ impl<'a> ResolvedEntry<'a> {
         format!("{}/{}", self.known.slug(), self.leaf.slug())
     }
 
-    /// Whether the publisher recalled the entry. If so, `entry` is the version we adopted.
+    /// Whether the publisher withdrew the entry with a recall. In that case, this value holds the
+    /// version that we adopted.
     pub(super) fn is_recalled(&self) -> bool {
         self.leaf.entry().is_none()
     }
@@ -121,8 +122,8 @@ impl QueryView {
         Ok((known, reference))
     }
 
-    /// Like [`Self::parse_reference`], but redirects an unversioned reference to the publisher's
-    /// successor or new identity.
+    /// Like [`Self::parse_reference`], but follows the entry if it has moved to a successor or to
+    /// the publisher's new identity. A reference that names a version is not redirected.
     pub(super) fn current_reference(
         &self,
         text: &str,
@@ -153,9 +154,9 @@ impl QueryView {
         suggester.add_suggestions(text, failure)
     }
 
-    /// Resolves a reference to a publisher and slug. The entry need not be live.
+    /// Resolves a reference to a publisher and a slug. The entry may be withdrawn or missing.
     ///
-    /// Fails if `text` has no county part and the slug exists only in other counties' catalogs.
+    /// Fails if `text` names no county and the slug exists only in other counties' catalogs.
     pub(super) fn subject(&self, text: &str) -> Result<Subject, Failure> {
         let (known, reference) = self.parse_reference(text)?;
         let subject = (known.identity.publisher(), reference.slug().clone());
@@ -183,9 +184,10 @@ impl QueryView {
         Ok(subject)
     }
 
-    /// Resolves a reference to a live entry. For a recalled entry that this county still uses,
-    /// returns the adopted version. Unversioned references are redirected to the entry's successor,
-    /// if any.
+    /// Resolves a reference to the current version of an entry. If the entry was recalled and this
+    /// county still uses it, returns the adopted version.
+    ///
+    /// If the entry has moved to a successor, a reference without a version is redirected there.
     pub fn find(&self, text: &str) -> Result<ResolvedEntry<'_>, Failure> {
         let (known, reference) = self.current_reference(text)?;
         let name = format!("{}/{}", known.slug(), reference.slug());
@@ -202,7 +204,8 @@ impl QueryView {
         }
     }
 
-    /// Explains the withdrawal of an entry for which a recall is in force.
+    /// Adds the reason for a recall to `failure`, if the entry was withdrawn and a recall is in
+    /// force.
     fn with_recall_reason(&self, known: &KnownPublisher, slug: &Slug, failure: Failure) -> Failure {
         let reason = failure.context().get("reason");
         if reason.is_none_or(|reason| is_erasure(reason)) {

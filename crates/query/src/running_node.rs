@@ -34,8 +34,8 @@ pub trait RunningNode: fmt::Debug + Sync {
 pub struct RuntimeStatus {
     pub uptime_seconds: u64,
     pub network: NetworkStatus,
-    /// Number of connected member nodes that have our latest head. `None` if the peers were not
-    /// asked.
+    /// Number of connected member nodes that have the latest head of our catalog. `None` if the
+    /// peers were not asked.
     pub held_by: Option<u64>,
     /// Components that are currently failing, excluding the index.
     pub failed: Vec<Component>,
@@ -43,7 +43,7 @@ pub struct RuntimeStatus {
     pub lost_files: Vec<String>,
     /// Whether the store file still contains data that should have been erased.
     pub is_erasure_overdue: bool,
-    /// `None` if mail works or is disabled.
+    /// The current problem with sending mail. `None` if mail works or is disabled.
     pub mail: Option<MailProblem>,
     /// Free disk space level.
     pub space: SpaceLevel,
@@ -63,14 +63,14 @@ pub struct ChangedSettings {
 /// Error queueing or delivering mail.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct MailError {
-    /// Selects a variant of the message `check-mail`.
+    /// A short code for the cause. It selects a variant of the localised message `check-mail`.
     pub cause: &'static str,
-    /// The underlying error, which may quote the relay.
+    /// The underlying error message. It may contain text from the mail server.
     pub detail: String,
 }
 
 impl MailError {
-    /// Truncates `detail` to 300 characters.
+    /// Creates an error, truncating `detail` to 300 characters.
     #[must_use]
     pub fn new(cause: &'static str, detail: impl fmt::Display) -> Self {
         let detail = kreisnetz_entries::text::shorten(&detail.to_string(), 300);
@@ -78,7 +78,7 @@ impl MailError {
     }
 }
 
-/// The subject of a failing `mail` check.
+/// The details that the `mail` health check reports when it fails.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct MailProblem {
     /// Number of messages in the outbox.
@@ -87,7 +87,7 @@ pub struct MailProblem {
 }
 
 impl MailProblem {
-    /// Returns the arguments of the check's message and hint.
+    /// Returns the arguments for the localised texts of the `mail` health check.
     #[must_use]
     pub fn args(&self) -> Args {
         let MailError { cause, detail } = &self.error;

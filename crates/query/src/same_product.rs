@@ -8,7 +8,7 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::text::slugify;
 use kreisnetz_replica::derived::product_key;
 
-/// Returns the product that an adoption names.
+/// Returns the third-party product that `entry` adopts, if any.
 #[must_use]
 pub fn of_entry(entry: &Entry) -> Option<KnownRequest> {
     let view = entry.adoption()?.product()?;
@@ -19,8 +19,8 @@ pub fn of_entry(entry: &Entry) -> Option<KnownRequest> {
     })
 }
 
-/// Returns a name without case, spaces and punctuation, except for the signs of `C++` and `C#`.
-/// Umlauts are spelled out.
+/// Normalises a product name for comparison. Ignores case, spaces and punctuation, but keeps the
+/// symbols in `C++` and `C#`. Umlauts are spelled out.
 #[must_use]
 pub fn name_key(name: &str) -> String {
     let name = name.to_lowercase();
@@ -32,7 +32,7 @@ pub fn name_key(name: &str) -> String {
     .collect()
 }
 
-/// Returns the keys of a product by address and by vendor.
+/// Returns the hashes that identify a product by its URL and by its vendor.
 #[must_use]
 pub fn keys(product: &KnownRequest) -> Vec<u64> {
     keys_as(&product.name, product)
@@ -51,7 +51,8 @@ fn shared_keys(a: &KnownRequest, b: &KnownRequest) -> Vec<u64> {
     shared
 }
 
-/// Whether address or vendor show that `a` comes from the maker of `b`. The name of `a` is ignored.
+/// Whether the URLs or the vendors show that `a` and `b` have the same maker. The name of `a` is
+/// ignored.
 #[must_use]
 pub fn has_same_source(a: &KnownRequest, b: &KnownRequest) -> bool {
     let other = keys(b);
@@ -60,7 +61,8 @@ pub fn has_same_source(a: &KnownRequest, b: &KnownRequest) -> bool {
         || keys_as(&b.name, a).iter().any(|key| other.contains(key))
 }
 
-/// Whether both mean the same product. Equal names are enough, unless their sources differ.
+/// Whether `a` and `b` describe the same product. Equal names are enough, unless the URLs or
+/// vendors point to different makers.
 #[must_use]
 pub fn is_same(a: &KnownRequest, b: &KnownRequest) -> bool {
     let (one, other) = (name_key(&a.name), name_key(&b.name));
@@ -76,7 +78,8 @@ pub fn is_same(a: &KnownRequest, b: &KnownRequest) -> bool {
     }
 }
 
-/// Whether both may mean the same product, such as "Jitsi" and "Jitsi Meet" at one address.
+/// Whether `a` and `b` might describe the same product, such as "Jitsi" and "Jitsi Meet" with the
+/// same URL.
 #[must_use]
 pub fn is_similar(a: &KnownRequest, b: &KnownRequest) -> bool {
     let (one, other) = (name_key(&a.name), name_key(&b.name));

@@ -121,7 +121,7 @@ impl QueryView {
         })
     }
 
-    /// Groups the publishers of each county that has several.
+    /// Groups the publishers by county. Returns only the groups with more than one publisher.
     fn publishers_of_one_county(&self) -> Vec<Vec<PublisherKey>> {
         let mut voices: Vec<_> = self
             .searched()
@@ -135,8 +135,8 @@ impl QueryView {
             .collect()
     }
 
-    /// Returns the entries of silent publishers that are still in use. An entry counts as in use if
-    /// an active member has confirmed its adoption.
+    /// Returns the entries whose publisher is in `silent`, but which an active member has confirmed
+    /// that it still uses.
     fn still_used(&self, silent: &BTreeSet<PublisherKey>) -> Vec<(PublisherKey, String)> {
         let (ledger, today) = (&self.derived.adoptions, self.today());
         let confirms = |adoption: &Adoption| {
@@ -159,8 +159,8 @@ impl QueryView {
             .collect()
     }
 
-    /// Scores each adopted entry by summing over its confirmed adopters. An adopter counts more the
-    /// more it resembles this county. Scores are in millionths.
+    /// Returns a ranking weight for each adopted entry, in millionths. Each confirmed adopter adds
+    /// to the weight, and adopters that are similar to this county add more.
     fn similarity_scores(&self) -> Result<Vec<(PublisherKey, String, u32)>, Failure> {
         let weights = self.similarity_weights()?;
         let (solutions, subjects) = (&self.derived.solutions, self.derived.adoptions.subjects());
@@ -177,7 +177,7 @@ impl QueryView {
         Ok(adopted.filter(|(.., weight)| *weight > 0).collect())
     }
 
-    /// Publishers whose catalogs are searched.
+    /// Returns the publishers whose catalogs are searched: all members and our own publisher.
     pub(super) fn searched(&self) -> impl Iterator<Item = (&PublisherId, &KnownPublisher)> {
         self.derived
             .publishers
@@ -235,8 +235,8 @@ impl crate::Query for SearchRequest {
     }
 }
 
-/// Restores the spelling of a normalised word from the hits' titles and summaries, or from the
-/// compound in `query` that contains it.
+/// Returns the original spelling of a normalised word. Looks for the word in the titles and
+/// summaries of `items`, and then inside the compound words of `query`.
 fn display_spelling(word: &str, items: &[SearchHit], query: &str) -> String {
     let mut texts = items
         .iter()

@@ -33,8 +33,8 @@ impl QueryView {
         Ok(response)
     }
 
-    /// Like `show`, but skips the expensive parts: the alternative (several searches) and the
-    /// witnesses (one signature check per member).
+    /// Like `show`, but skips the two expensive steps: suggesting an alternative entry and
+    /// verifying witness signatures.
     pub(super) fn show_brief(&self, request: &ShowRequest) -> ApiResult<ShowData> {
         let found = self.find(&request.reference)?;
         let entry = self.item(&found, request.lang.as_deref());

@@ -26,7 +26,7 @@ impl QueryView {
     }
 
     /// Returns the members at the same administrative level as `county`, most similar first. Ties
-    /// are broken by AGS.
+    /// are broken by municipality code.
     pub(super) fn rank_by_similarity(
         &self,
         county: &KnownPublisher,
@@ -64,7 +64,8 @@ impl QueryView {
             .collect()
     }
 
-    /// Returns the population and density of `county`, also as percentages of `other`.
+    /// Returns the population and the population density of `county`. Each is given as an absolute
+    /// value and as a percentage of the value for `other`.
     pub(super) fn relative_size(
         &self,
         county: &KnownPublisher,
@@ -109,8 +110,8 @@ impl QueryView {
         }
     }
 
-    /// Returns a weight for each comparable publisher. The weight approaches 1 the more the
-    /// publisher resembles our county. If this node has no county, all weights are 1.
+    /// Returns a weight for each publisher that can be compared with our county. Similar publishers
+    /// get weights close to 1. If this node has no county, all weights are 1.
     pub(super) fn similarity_weights(&self) -> Result<Vec<(PublisherId, f64)>, Failure> {
         if self.is_reader() {
             return Ok(self.searched().map(|(id, _)| (*id, 1.0)).collect());

@@ -84,8 +84,8 @@ impl QueryView {
         Ok(all)
     }
 
-    /// Loads or generates the publiccode.yml, returning `None` if there is none. Called lazily
-    /// during pagination.
+    /// Builds the API item for a piece of software. Returns `None` if no publiccode.yml can be
+    /// loaded or generated for it.
     fn software_item(&self, one: &Software<'_>) -> Option<SoftwareItem> {
         let reference = self.qualified_name(&one.known.identity.publisher(), one.entry.slug());
         let file = |native| {
@@ -111,8 +111,8 @@ impl QueryView {
         })
     }
 
-    /// Returns other URLs of the same software. These are the URLs in its `same_as` field, and the
-    /// repositories of the entries in that field. Skips unreadable entries.
+    /// Returns other URLs of the same software. The entry's `same_as` field lists them, either
+    /// directly or by referring to entries that have a repository.
     fn aliases(&self, one: &Software<'_>) -> Vec<String> {
         let Some(asset) = one.entry.asset() else {
             return Vec::new();

@@ -79,8 +79,8 @@ pub fn publisher_id(publisher: &PublisherId) -> String {
     uuid(&publisher.to_string())
 }
 
-/// The API accepts only version 4 UUIDs, so this relabels a name-based (version 5) UUID as version
-/// 4.
+/// Derives a UUID from `name`. It is computed as a version 5 UUID but labelled as version 4,
+/// because the API accepts only version 4.
 fn uuid(name: &str) -> String {
     Builder::from_random_bytes(Uuid::new_v5(&NAMESPACE, name.as_bytes()).into_bytes())
         .into_uuid()

@@ -15,13 +15,14 @@ use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::mirrors::originals;
 use kreisnetz_replica::derived::{AdoptionClass, Subject};
 
-/// Maximum number of solutions proposed for one product.
+/// Maximum number of existing solutions that are suggested for one product name.
 const KNOWN_MAX: usize = 3;
-/// Maximum number of offers to move one adoption.
+/// Maximum number of entries that are suggested as a new target for one adoption.
 const OFFERS_MAX: usize = 3;
 
-/// Removes from the use of a product what concerns only its publisher, so that it can stand for all
-/// users. In particular, no single user may write the description. Leaves other entries unchanged.
+/// Makes a product adoption represent all users of the product, by clearing the fields that
+/// describe only its publisher. The summary is cleared too, so that no single user can describe the
+/// product for everybody. Other entries are left unchanged.
 pub(super) fn generalise(entry: &mut Entry) {
     if let Some(product) = &mut entry.product {
         product.keywords.clear();
@@ -31,7 +32,8 @@ pub(super) fn generalise(entry: &mut Entry) {
 }
 
 impl QueryView {
-    /// Returns the solution of `subject`, or `None` if it has no other entry.
+    /// Returns the group of entries that describe the same product as `subject`. Returns `None` if
+    /// `subject` is the only one.
     pub(super) fn solution(
         &self,
         subject: &Subject,
@@ -75,7 +77,8 @@ impl QueryView {
         Ok(Some(Solution { reference, entries }))
     }
 
-    /// Proposes solutions for a product: first those that it would join, then the most used.
+    /// Suggests existing solutions that may be the product with this name, URL and vendor. Exact
+    /// matches come first, followed by the most used solutions.
     ///
     /// # Errors
     ///
@@ -115,8 +118,9 @@ impl QueryView {
         Ok(known)
     }
 
-    /// Returns a message for each member that publishes, in its own name, software that we use as a
-    /// mirror or as a product.
+    /// Returns messages that suggest moving an adoption to a member's original entry. They concern
+    /// software that we adopted as a mirror or as a third-party product, and that a member
+    /// publishes itself.
     pub(super) fn move_offers(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
         let (own, solutions) = (self.membership.own, &self.derived.solutions);
         let ours: Vec<_> = self.derived.adoptions.by_adopter(own).collect();

@@ -17,7 +17,7 @@ use super::resolve::ResolvedEntry;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{Subject, Voice, links};
 
-/// Maximum number of assets with papers per county.
+/// Maximum number of document assets that are listed per county.
 const PAPERS_MAX: usize = 4;
 /// Maximum number of entries per county that are considered in one step.
 const CANDIDATES_MAX: usize = 8;
@@ -47,7 +47,8 @@ impl Shares {
 }
 
 impl QueryView {
-    /// Returns the offers and papers for the solution of `found`. Empty for other kinds of entry.
+    /// Returns the offers to operate the solution `found`, and the reusable documents about it. The
+    /// result is empty if `found` is not a solution.
     pub(super) fn sourcing(
         &self,
         found: &ResolvedEntry<'_>,
@@ -122,7 +123,8 @@ impl QueryView {
         ))
     }
 
-    /// Returns the assets that adopters and evaluators name as their own documents.
+    /// Returns the assets that the adopters and evaluators of `subject` have attached as documents.
+    /// Only their own assets count.
     fn attached_assets(
         &self,
         subject: &Subject,
@@ -172,8 +174,9 @@ impl QueryView {
         })
     }
 
-    /// Describes an asset with files. The solution's own assets are listed only if a file has the
-    /// role of a paper. A document about the solution is always listed.
+    /// Describes an asset as a source of reusable documents. Returns `None` if it has no files.
+    /// Unless `is_document` is set, at least one file must have a document role, such as
+    /// "contract".
     fn paper_source(
         &self,
         found: &ResolvedEntry<'_>,
@@ -198,7 +201,8 @@ impl QueryView {
     }
 }
 
-/// Returns the URLs by which a document can name the solution.
+/// Returns the product URL, the repository and the home pages of `entry`. A document can use any of
+/// them to refer to the entry.
 fn addresses(entry: &Entry) -> Vec<&str> {
     let product = entry.adoption().and_then(|view| view.product()?.url());
     let repository = entry.asset().and_then(|asset| asset.repository());

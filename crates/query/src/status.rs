@@ -209,8 +209,8 @@ const fn traffic(network: &NetworkStatus) -> TrafficStatus {
     }
 }
 
-/// Returns the unacknowledged foreign heads. These are heads of our catalog that were signed on
-/// another machine.
+/// Returns the heads of our catalog that were signed on another machine and that the operator has
+/// not acknowledged yet.
 ///
 /// # Errors
 ///

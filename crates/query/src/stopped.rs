@@ -21,10 +21,11 @@ use kreisnetz_replica::derived::{NOBODY, PrivateVersions, derive};
 use kreisnetz_replica::index::{IndexView, index_in_memory, load_synonyms};
 use kreisnetz_replica::storage::compute_membership;
 
-/// Opens a stopped node's store for reading, repairing it first after a crash.
+/// Opens the store of a stopped node for reading. If the node had crashed, the store is repaired
+/// first.
 ///
-/// The index is opened on first use. If it is stale, a new one is built in memory. That build is
-/// aborted with `node_starting` if a starting node needs the store.
+/// The search index is opened on first use. If it is outdated, a new index is built in memory. If a
+/// node starts in the meantime, that build fails with `node_starting`.
 ///
 /// # Errors
 ///

@@ -11,7 +11,7 @@ use kreisnetz_home::store::query_store;
 use kreisnetz_home::{Home, HomeLock, charter_file};
 use kreisnetz_replica::bundle::Export;
 
-/// The home of a stopped node. Queries block the calling thread.
+/// Answers queries from the home directory of a stopped node. Queries block the calling thread.
 #[derive(Debug)]
 pub struct StoppedNode {
     home: Home,
@@ -20,7 +20,7 @@ pub struct StoppedNode {
 }
 
 impl StoppedNode {
-    /// Opens a home.
+    /// Opens the home directory of a stopped node.
     ///
     /// # Errors
     ///

@@ -3,8 +3,8 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ApiResult, ProofContents, ProofPublisher, PublisherData, PublisherRequest};
 
-/// Marks the signatures in `contents` whose key has since been replaced. `look_up` provides each
-/// signer's current key epoch.
+/// Marks each signature in `contents` whose key has since been replaced. Calls `look_up` to learn
+/// about each signer's current key.
 ///
 /// # Errors
 ///

@@ -10,9 +10,14 @@ use super::QueryView;
 use super::resolve::ResolvedEntry;
 
 impl QueryView {
-    /// Returns a message for each match of an own request or offer, for each county that has joined
-    /// the request, and for each request that has accepted the offer. Later edits on either side do
-    /// not produce new messages.
+    /// Returns the inbox messages about our support request or offer `own`. There is one message
+    /// for each:
+    ///
+    /// - entry that matches `own`,
+    /// - county that has joined our request,
+    /// - request that has accepted our offer.
+    ///
+    /// Editing an entry later does not produce a new message.
     pub(super) fn support_messages(
         &self,
         own: &ResolvedEntry<'_>,

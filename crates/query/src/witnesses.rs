@@ -11,8 +11,8 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::KnownPublisher;
 
 impl QueryView {
-    /// Returns the members' witness statements about `head`, and verifies each one again. Skips a
-    /// statement if it is about an earlier head, or if its signing key has since been replaced.
+    /// Returns the verified statements in which members attest to having seen `head`. Skips
+    /// statements about earlier heads, and statements whose signing key has since been replaced.
     pub(super) fn witnesses(
         &self,
         head: &Verified<Head>,
@@ -35,7 +35,8 @@ impl QueryView {
             .collect())
     }
 
-    /// Counts the other counties that witnessed `head` or a later head of the same epoch.
+    /// Counts the counties that attest to having seen `head`, or a later head signed with the same
+    /// key. The publisher's own county is not counted.
     pub(super) fn witness_count(
         &self,
         known: &KnownPublisher,

@@ -20,18 +20,19 @@ use crate::derived::{MembershipView, in_use};
 use crate::storage::{StoreView, throttle};
 use kreisnetz_home::system::clock::Clock;
 
-/// Slug of the entry that names a publisher's nodes.
+/// Slug of the entry in which a publisher lists its nodes.
 pub const NODE_SLUG: &str = "node";
-/// Window for batching updates, since every incoming catalog can trigger one.
+/// Minimum pause between two address updates. Without it, every incoming catalog could trigger an
+/// update.
 const DEBOUNCE: Duration = Duration::from_millis(250);
-/// How often the set of nodes that belong to silent publishers is recomputed.
+/// Interval at which the nodes of inactive publishers are determined again.
 const SILENCE_CHECK_INTERVAL: Duration = Duration::from_secs(60);
 
 /// A member's node, as listed in its `node` entry.
 #[derive(Clone, Debug)]
 pub struct MemberNode {
     pub contact: Contact,
-    /// Storage pledged for other publishers' files, in GiB.
+    /// Disk space that the node offers for other publishers' files, in GiB.
     pub storage_gib: Option<u64>,
 }
 
@@ -42,11 +43,11 @@ pub struct AddressBook {
     cache: Arc<Mutex<BTreeMap<PublisherId, CachedNodes>>>,
 }
 
-/// Cached nodes of one publisher, as of the head with rank `at`.
+/// The cached nodes of one publisher, and the state from which they were computed.
 #[derive(Debug)]
 struct CachedNodes {
     rank: Rank,
-    /// Digest of the charter used. Nodes listed in the charter need no proof.
+    /// Digest of the charter that was in force when the nodes were verified.
     charter: Digest,
     /// Digest of the publisher's `node` entry.
     entry: Option<Digest>,
@@ -64,8 +65,8 @@ impl AddressBook {
 
     /// Returns the trustees' nodes as listed in the charter.
     ///
-    /// Skips trustees that have run `recover`, because the charter may still list their stolen
-    /// transport key.
+    /// Skips trustees that have replaced their keys with `recover`. The charter may still list
+    /// their old transport key, which may be stolen.
     pub fn trustee_nodes(&self, membership: &MembershipView) -> Vec<(PublisherId, Contact)> {
         let derived = self.store_view.derived();
         let has_recovered = |id| derived.head(&id).is_some_and(|it| it.epoch != FIRST_EPOCH);
@@ -82,15 +83,15 @@ impl AddressBook {
             .collect()
     }
 
-    /// Returns the addresses in the charter that may be dialled.
+    /// Returns the trustees' addresses from the charter, for dialling.
     ///
-    /// Those addresses may still be valid. Dialling them is safe, because a peer with a stolen key
-    /// is treated as a guest.
+    /// Trustees that have replaced their keys are included. Dialling them is safe, because a peer
+    /// with a stolen key is treated as a non-member.
     pub fn charter_contacts(charter: &Chain) -> Vec<Contact> {
         charter.trustees.iter().flat_map(contacts_of).collect()
     }
 
-    /// Returns each member's nodes with their storage pledges.
+    /// Returns the nodes of each member, including the disk space that they offer.
     pub fn member_nodes(&self) -> BTreeMap<PublisherId, Vec<MemberNode>> {
         self.refresh(&self.store_view.membership())
             .iter()
@@ -107,8 +108,8 @@ impl AddressBook {
             .collect()
     }
 
-    /// Maps peers to members, based on the charter and the `node` entries. All other peers are
-    /// guests.
+    /// Returns a map from each peer to the member that runs it. The map is built from the charter
+    /// and the `node` entries.
     pub fn owners(&self, membership: &MembershipView) -> NodeOwners<PeerId> {
         let cache = self.refresh(membership);
         let named = cache
@@ -119,7 +120,8 @@ impl AddressBook {
         trustees.chain(named).collect()
     }
 
-    /// Returns the owning member of each peer, skipping guests and our own nodes.
+    /// Returns the members that run `peers`. Skips our own nodes and peers that belong to no
+    /// member.
     pub fn members(&self, peers: &BTreeSet<PeerId>) -> Vec<PublisherId> {
         let membership = self.store_view.membership();
         let owners = self.owners(&membership);
@@ -131,7 +133,8 @@ impl AddressBook {
 
     /// Returns the publishers whose entries this county uses, each with its nodes.
     ///
-    /// These nodes are always queried directly, so that peer selection cannot suppress a recall.
+    /// This node always syncs with these nodes directly, so that other peers cannot withhold a
+    /// recall.
     pub(crate) fn providers(&self) -> BTreeMap<PublisherId, BTreeSet<PeerId>> {
         let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
         let used = derived
@@ -149,7 +152,7 @@ impl AddressBook {
         providers.into_iter().filter_map(nodes_of).collect()
     }
 
-    /// Returns the nodes of silent publishers.
+    /// Returns the nodes of publishers that have been inactive for a long time.
     fn silent_peers(&self, now: Timestamp) -> BTreeSet<PeerId> {
         let derived = self.store_view.derived();
         let is_silent =
@@ -200,11 +203,11 @@ impl AddressBook {
         cache
     }
 
-    /// Returns the nodes in `entry` that provably belong to `publisher`. The proof is either the
-    /// node's signature or a listing in the charter.
+    /// Returns the nodes in `entry` that provably belong to `publisher`. A node must either have
+    /// signed a proof or be listed in the charter.
     ///
-    /// Without this check, a member could list the peer id of another member's node, and so
-    /// misdirect the connections meant for that node.
+    /// Without this check, a member could claim another member's peer id and misdirect the
+    /// connections to that peer.
     pub fn nodes(publisher: &PublisherId, entry: &Entry, charter: &Chain) -> Vec<MemberNode> {
         let Some(view) = entry.node() else {
             return Vec::new();
@@ -260,7 +263,7 @@ impl AddressBook {
     }
 }
 
-/// Skips addresses that this version cannot parse or must not dial.
+/// Returns a trustee's contacts. Skips addresses that cannot be parsed or must not be dialled.
 fn contacts_of(trustee: &Trustee) -> Vec<Contact> {
     let addresses = trustee.addresses.iter();
     dialable(&Contact::merged(
@@ -268,7 +271,8 @@ fn contacts_of(trustee: &Trustee) -> Vec<Contact> {
     ))
 }
 
-/// A charter may be hostile, so its addresses get the same filter as those that members publish.
+/// Removes the addresses that must not be dialled. The charter's addresses are filtered like any
+/// others, because a charter may be hostile.
 fn dialable(contacts: &[Contact]) -> Vec<Contact> {
     let filter = |contact: &Contact| {
         let addresses: Vec<String> = contact
@@ -291,7 +295,8 @@ impl CachedNodes {
     }
 }
 
-/// Forwards changes to the network task: the charter, addresses, peer owners and peers to follow.
+/// Keeps the network task informed about changes until `stop` is cancelled. It forwards the
+/// charter, the members' addresses, the owner of each peer, and the peers to follow.
 ///
 /// `charter` is the version that the network was started with.
 pub async fn forward_changes(
@@ -366,7 +371,8 @@ pub async fn forward_changes(
     }
 }
 
-/// Periodically passes the nodes of silent publishers to the dialler, until the network stops.
+/// Periodically tells the dialler which nodes belong to inactive publishers. Runs until the network
+/// stops.
 pub async fn forward_silent_peers(book: AddressBook, network: NetworkHandle, clock: Clock) {
     loop {
         let reading = book.clone();

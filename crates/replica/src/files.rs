@@ -18,7 +18,7 @@ use crate::derived::Subject;
 use kreisnetz_home::Home;
 use kreisnetz_home::config::Assets as Settings;
 
-/// An asset and the manifest summary from its entry.
+/// The files of an asset, identified by its entry and a summary of its manifest.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct AssetFiles {
     pub subject: Subject,
@@ -26,12 +26,13 @@ pub struct AssetFiles {
 }
 
 impl AssetFiles {
-    /// Returns the publisher and manifest digest, which determine the stewards.
+    /// Returns the publisher and the manifest digest. This key determines which nodes keep copies
+    /// of the files.
     pub const fn key(&self) -> (PublisherId, Digest) {
         (self.subject.0, self.summary.digest)
     }
 
-    /// Returns `None` if the entry has no files.
+    /// Returns the files that `entry` declares, or `None` if it has none.
     pub fn from_entry(publisher: PublisherId, entry: &Entry) -> Option<Self> {
         let summary = entry.manifest()?;
         let promised = ManifestSummary {
@@ -46,18 +47,18 @@ impl AssetFiles {
     }
 }
 
-/// An asset with the reference of its entry.
+/// An asset's files, together with the reference and version by which users know the asset.
 #[derive(Clone, Debug)]
 pub struct NamedAsset {
     /// Entry reference, as `county/slug`.
     pub reference: String,
     /// Version label chosen by the publisher.
     pub version: Option<String>,
-    /// `None` if the entry has no files.
+    /// The asset's files, or `None` if it has none.
     pub files: Option<AssetFiles>,
-    /// Entry digest, if a revision other than the current one was requested.
+    /// The digest of the entry, if a specific revision was requested.
     pub entry: Option<Digest>,
-    /// Epoch of the catalog used for the lookup.
+    /// The publisher's epoch (signing key period) at the time of the lookup.
     pub epoch: u64,
 }
 

@@ -13,20 +13,21 @@ use crate::scores::Scope;
 use crate::snapshot::Snapshot;
 use crate::term_expr::{Expansion, TermExpr};
 
-/// Maximum number of documents per publisher and pool.
+/// Maximum number of candidates that one publisher can have in one pool.
 const PER_PUBLISHER_MAX: usize = 5;
 
 /// A set of documents from which candidates are drawn.
 #[derive(Clone, Debug)]
 pub struct Pool {
-    /// A value of [`crate::Document::links`].
+    /// The link that all documents in the pool have. See [`crate::Document::links`].
     pub link: String,
     pub filter: PoolFilter,
-    /// Maximum number of candidates. No publisher gets a second one before all have their first.
+    /// Maximum number of candidates to return. The publishers take turns in filling these places.
     pub limit: usize,
 }
 
-/// Where a candidate must have the first key term, or most of them.
+/// Specifies in which texts a candidate must contain the search terms. It must contain either the
+/// first term or most of the terms.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum PoolFilter {
     /// The terms are ignored, and the newest documents come first.
@@ -36,7 +37,7 @@ pub enum PoolFilter {
     AnyText,
 }
 
-/// The terms that a document has, as a bit set, and their total score.
+/// A bit set of the search terms that a document contains, and the total score of those terms.
 type Found = (u16, f32);
 
 const _: () = assert!(TERMS_MAX <= u16::BITS as usize);
@@ -132,8 +133,8 @@ impl Snapshot {
         Ok(TermExpr::Any(exprs))
     }
 
-    /// Adds the publishers, and drops deleted documents and those of publishers that are not
-    /// admitted.
+    /// Returns `documents` with the publisher of each one attached. Drops deleted documents, and
+    /// documents whose publisher fails `is_admitted`.
     fn with_publishers(
         &self,
         documents: &[(usize, f32)],

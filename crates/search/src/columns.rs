@@ -6,8 +6,8 @@ use tantivy::SegmentReader;
 
 use crate::schema::column;
 
-/// Fast field values of one document (32 bytes). Decoded once per snapshot, because every query
-/// reads them for every hit.
+/// The values by which one document is filtered and ranked. They are decoded from tantivy's fast
+/// fields once per snapshot.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Row {
     /// Last modification, in Unix seconds.
@@ -18,15 +18,15 @@ pub(crate) struct Row {
     pub(crate) is_evaluated: bool,
     pub(crate) was_in_use: bool,
     pub(crate) is_author_counted: bool,
-    /// Sort ordinal of the document's reference within its segment.
+    /// Position of the document within its segment when sorted by reference.
     pub(crate) reference: u32,
-    /// Number of the publisher within the snapshot.
+    /// A small numeric ID of the publisher, valid within this snapshot.
     pub(crate) publisher: u32,
 }
 
-/// The rows of a snapshot.
+/// The filtering and ranking values of all documents in a snapshot.
 pub(crate) struct Table {
-    /// Indexed by snapshot-wide document number.
+    /// One row per document, indexed by the document's number in the snapshot.
     pub(crate) rows: Vec<Row>,
     /// Maps a publisher's key to its [`Row::publisher`].
     pub(crate) publishers: BTreeMap<Vec<u8>, u32>,

@@ -22,7 +22,8 @@ pub(crate) struct Compounds {
     /// Snapshot-wide numbers of the documents that contain any of the compounds. Includes deleted
     /// documents.
     pub(crate) documents: Vec<DocId>,
-    /// For each element of `documents`, the text classes that contain a compound.
+    /// For each document, the kinds of text (title, summary and so on) that contain one of the
+    /// compounds.
     pub(crate) classes: Vec<ClassMask>,
 }
 
@@ -39,7 +40,8 @@ impl Compounds {
     }
 }
 
-/// A size-limited FIFO cache for one snapshot, keyed by surface form.
+/// A FIFO cache of the compounds that contain each word. It has a size limit and is valid for one
+/// snapshot.
 #[derive(Debug, Default)]
 pub(crate) struct CompoundCache {
     by_word: BTreeMap<String, Arc<Compounds>>,

@@ -32,8 +32,8 @@ pub struct Document {
     pub expires: Option<i64>,
     /// Number of counties with confirmed use. Boosts the score.
     pub adopters_confirmed: u64,
-    /// Whether `adopters_confirmed` includes the author, as for the use of a product. The author
-    /// does not boost its own entry.
+    /// Whether the count of confirmed adopters includes the entry's own author. If so, that adopter
+    /// does not boost the score.
     pub is_author_counted: bool,
     /// Whether an independent evaluation exists. Boosts the score slightly, regardless of its
     /// verdict.
@@ -43,10 +43,10 @@ pub struct Document {
     pub has_unconfirmed_use: bool,
 }
 
-/// Links between documents, expressed as numeric anchors.
+/// The relations between a document and other documents, which decide how hits are grouped.
 ///
-/// The caller assigns the anchors and must ensure that no publisher can claim another publisher's
-/// anchors.
+/// Documents refer to each other by numeric IDs called anchors. The caller assigns the anchors, and
+/// must ensure that no publisher can claim another publisher's anchors.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Family {
     /// IDs by which other documents link to this one.
@@ -54,8 +54,8 @@ pub struct Family {
     /// Anchors of possible parent documents. In search results, this document is replaced by the
     /// first parent that is in the index.
     pub part_of: Vec<u64>,
-    /// Anchors of the documents that this document reports on. Search results show this document
-    /// together with the first of them that is in the index.
+    /// Anchors of the documents that this document reports on. When this document matches, the
+    /// first of those documents that is in the index is returned as a hit too.
     pub report_on: Vec<u64>,
 }
 
@@ -67,10 +67,10 @@ pub struct Family {
 pub struct LocalText {
     /// Language tag, such as `de` or `en`.
     pub lang: String,
-    /// Has the highest weight.
+    /// The title. Matches in it have the highest weight.
     pub title: String,
     pub summary: String,
-    /// Markdown. Has the lowest weight.
+    /// The description, in Markdown. Matches in it have the lowest weight.
     pub description: String,
     /// Keywords, features, places and other names. Weighted above the summary.
     pub other: String,

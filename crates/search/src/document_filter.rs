@@ -17,8 +17,8 @@ pub(crate) enum Visibility {
     Hidden,
 }
 
-/// Returns one flag per document: whether it may be searched. The document must be live, have an
-/// allowed publisher, and not be in `query.excluded`.
+/// Returns whether each document may be searched. A document is excluded if it is deleted, if its
+/// publisher is not allowed, or if it is in `query.excluded`.
 pub(crate) fn admitted(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<bool>> {
     let mut admitted = Vec::with_capacity(snapshot.len());
     for (_, segment) in snapshot.segments() {
@@ -60,8 +60,8 @@ pub(crate) fn visibilities(
     Ok(states.collect())
 }
 
-/// Flags the documents of the publishers in `silent_publishers`, except those listed in
-/// `still_used`.
+/// Returns whether each document is abandoned. A document is abandoned if `query` lists its
+/// publisher as inactive and does not list the document as still in use.
 pub(crate) fn abandoned(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<bool>> {
     let mut abandoned = Vec::with_capacity(snapshot.len());
     for (_, segment) in snapshot.segments() {
@@ -74,7 +74,7 @@ pub(crate) fn abandoned(snapshot: &Snapshot, query: &Query) -> tantivy::Result<V
     Ok(abandoned)
 }
 
-/// Flags the segment's documents whose publisher is in `set`.
+/// Returns, for each document in the segment, whether its publisher is in `set`.
 fn published_by(
     segment: &SegmentReader,
     set: &BTreeSet<PublisherKey>,

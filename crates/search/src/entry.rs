@@ -114,8 +114,8 @@ fn add_passages(doc: &mut TantivyDocument, text: &LocalText, fields: &Fields) {
     }
 }
 
-/// Indexes the texts. All texts analyzed as the same language share one field value per class, so
-/// the field length covers them all.
+/// Analyzes `texts` and adds their words to `doc`. Texts that are analyzed as the same language are
+/// merged.
 fn add_words(
     doc: &mut TantivyDocument,
     texts: &[LocalText],
@@ -146,8 +146,8 @@ fn add_words(
     }
 }
 
-/// Lists the distinct surface forms. A German word is repeated so that its term frequency encodes
-/// the classes in which it occurs.
+/// Returns the text for a document's vocabulary field, which lists the document's distinct words.
+/// Each German word is repeated so that its term frequency equals its `ClassMask`.
 fn vocabulary(
     occurrences: &mut [(WordId, ClassMask)],
     language: Language,
@@ -175,7 +175,8 @@ fn stems(words: &[WordId], cache: &WordCache) -> String {
     text
 }
 
-/// Returns the text for the class at `index` in [`Fields::classes`].
+/// Returns the title, keywords, summary or description, selected by its `index` in
+/// [`Fields::classes`].
 fn class_text(text: &LocalText, index: usize) -> &str {
     match index {
         0 => &text.title,

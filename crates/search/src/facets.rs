@@ -12,13 +12,12 @@ use crate::schema::{FACET_SEPARATOR, column};
 /// Value counts by facet name, most frequent first.
 pub(crate) type FacetCounts = BTreeMap<String, Vec<(String, u64)>>;
 
-/// The facet values of all documents in a snapshot.
-///
-/// Decoded once, at four bytes per value, because every query counts them for every hit.
+/// The facet values of all documents in a snapshot. They are decoded once and take four bytes each.
 pub(crate) struct FacetTable {
     /// Maps `name U+001F value` to a value ID.
     ids: BTreeMap<String, u32>,
-    /// Start offset into `values` for each document, followed by the end offset.
+    /// For each document, the offset at which its values start. A final element marks the end of
+    /// the last document's values.
     starts: Vec<u32>,
     values: Vec<u32>,
     /// Number of documents per value ID.
@@ -65,12 +64,12 @@ impl FacetTable {
     /// For each facet value, counts the hits that the query would return if it were filtered by
     /// that value.
     ///
-    /// A `folded` document is normally represented by its solution. The document itself is counted
-    /// only for the values that the solution lacks. Filtering by such a value would hide the
-    /// solution and show the document instead.
+    /// `visible` are the documents that are shown as hits. `folded` and `represented` are documents
+    /// that were merged into one of those hits. A merged document counts only for the values that
+    /// its hit lacks, because filtering by such a value would show the document instead.
     ///
-    /// The `represented` documents of one solution must be adjacent. They add at most one hit per
-    /// value.
+    /// In `represented`, the documents of one hit must be adjacent. Together they count at most
+    /// once per value.
     pub(crate) fn count(
         &self,
         visible: &[usize],

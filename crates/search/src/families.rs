@@ -19,8 +19,8 @@ pub(crate) struct Member {
     pub(crate) is_folded: bool,
 }
 
-/// Finds the root document (*solution*) of each live document. `segments` pairs each segment with
-/// its first document number.
+/// Finds the root document of each document that is linked to a parent. `segments` pairs each
+/// segment with the number of its first document.
 pub(crate) fn members(segments: &[(usize, &SegmentReader)]) -> tantivy::Result<Vec<Member>> {
     let anchors: HashMap<u64, usize> = values(segments, column::ANCHOR)?.into_iter().collect();
     let mut links = BTreeMap::new();
@@ -49,7 +49,8 @@ pub(crate) fn members(segments: &[(usize, &SegmentReader)]) -> tantivy::Result<V
     Ok(members.collect())
 }
 
-/// Resolves [`crate::Query::solutions`] to live documents. Omits groups of fewer than two.
+/// Converts the groups in [`crate::Query::solutions`] from anchors to document numbers. Drops
+/// groups that have fewer than two documents in the index.
 pub(crate) fn solutions(
     segments: &[(usize, &SegmentReader)],
     groups: &[Vec<u64>],
@@ -69,8 +70,8 @@ pub(crate) fn solutions(
     Ok(resolved.filter(|group| group.len() > 1).collect())
 }
 
-/// Folds the documents of each group into the first one, considering only those that pass `filter`.
-/// The members of a group are adjacent in the result.
+/// Merges each of `groups` into its first document that passes `filter`. Returns the other
+/// documents that pass, group by group.
 pub(crate) fn fold(groups: &[Vec<usize>], filter: impl Fn(usize) -> bool) -> Vec<Member> {
     let mut members = Vec::new();
     for group in groups {

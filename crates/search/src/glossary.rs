@@ -12,10 +12,10 @@ use crate::analysis::fold::fold;
 use crate::analysis::{self, Language};
 use crate::document::LocalText;
 
-/// Minimum length of a listed prefix.
+/// Minimum length of a word prefix in the glossary, in bytes.
 const PREFIX_BYTES_MIN: usize = 4;
 
-/// German words by folded foreign word.
+/// A dictionary that maps normalized foreign words to German words.
 #[derive(Default)]
 struct Glossary {
     words: HashMap<String, Vec<&'static str>>,
@@ -67,7 +67,8 @@ pub(crate) fn with_german(texts: &[LocalText]) -> Cow<'_, [LocalText]> {
 }
 
 impl Glossary {
-    /// Appends the translations of all words and pairs of adjacent words.
+    /// Appends the German translations of `text` to `german`. Translates each word and each pair of
+    /// adjacent words.
     fn translate(&self, text: &str, german: &mut Vec<&'static str>) {
         let mut words = analysis::surfaces(text, Language::English);
         // Short words are mostly articles and prepositions, as in *posta di servizio*.
@@ -80,8 +81,8 @@ impl Glossary {
         }
     }
 
-    /// Looks up a word or its singular, or else its longest listed prefix. The prefix must reach
-    /// beyond the first `skip` bytes.
+    /// Returns the translations of `word`. Falls back to its singular, and then to its longest
+    /// prefix in the glossary. The prefix must be longer than `skip` bytes.
     fn get(&self, word: &str, skip: usize) -> &[&'static str] {
         let singular = || self.words.get(word.strip_suffix('s')?);
         let prefix = || {

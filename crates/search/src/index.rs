@@ -48,8 +48,7 @@ pub struct Index {
 }
 
 impl Index {
-    /// Opens the index in `dir`, creating the directory and an empty index with watermark 0 if
-    /// needed.
+    /// Opens the index in `dir`. If there is none, creates the directory and an empty index.
     ///
     /// Verifies the checksums of all files, which takes about one second per gigabyte.
     ///
@@ -130,7 +129,8 @@ impl Index {
         self.searcher.clone()
     }
 
-    /// Returns the watermark of the last commit on disk.
+    /// Returns the watermark of the last commit on disk. The watermark records how much of the
+    /// store has been indexed.
     ///
     /// # Errors
     ///

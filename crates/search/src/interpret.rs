@@ -16,12 +16,13 @@ use crate::synonyms::Synonyms;
 use crate::term_expr::{Expansion, TermExpr};
 use crate::thesaurus;
 
-/// Expands query words against one snapshot and set of admitted publishers.
+/// Expands query words into their inflections, compounds, synonyms and corrections.
 ///
-/// Expansion ignores the query's filters. Otherwise adding a filter could add hits.
+/// The expansion depends on the snapshot and on the publishers being searched. It ignores the
+/// query's filters, so that adding a filter can never add hits.
 pub(crate) struct Interpreter<'a> {
     pub(crate) snapshot: &'a Snapshot,
-    /// Per document: whether it is live and its publisher is admitted.
+    /// For each document, whether it may be searched.
     pub(crate) admitted: &'a [bool],
     pub(crate) synonyms: &'a Synonyms,
 }
@@ -102,7 +103,7 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Adds readings for related words and for the parts of a compound.
+    /// Extends `word` so that it also matches related words and, if it is a compound, its parts.
     pub(crate) fn widen(&self, word: &mut QueryWord) -> tantivy::Result<()> {
         if std::mem::replace(&mut word.is_widened, true) {
             return Ok(());
@@ -174,7 +175,8 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Adds a reading and its scores, if it matches any admitted document.
+    /// Adds the interpretation `reading` to `word` and updates the word's scores. Does nothing if
+    /// the reading matches no searchable document.
     fn add(&self, word: &mut QueryWord, reading: Reading) -> tantivy::Result<()> {
         let Ok(number) = u8::try_from(word.readings.len()) else {
             return Ok(());
@@ -203,9 +205,10 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Builds the literal reading. For example, *Bürger-Bus* matches documents that contain
-    /// *Bürgerbus*, and documents that contain both *Bürger* and *Bus*. *E-Akte* matches only as one
-    /// word, because *e* is a word in Italian.
+    /// Builds the expression that matches `token` literally. For example, *Bürger-Bus* matches
+    /// documents that contain *Bürgerbus*, or both *Bürger* and *Bus*.
+    ///
+    /// A token like *E-Akte* matches only as one word, because *e* alone is a common Italian word.
     fn literal_expr(&self, token: &Token) -> tantivy::Result<TermExpr> {
         let parts = token.parts.iter().filter(|_| !token.has_e_prefix());
         let parts = parts.map(|part| self.expand_bilingual(part));
@@ -325,8 +328,8 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Adds readings for the thesaurus words in `similar`. Compounds of these words are expensive
-    /// to find, so they are searched only if nothing else matches.
+    /// Extends `word` so that it also matches the thesaurus words in `similar`. Compounds of those
+    /// words are expensive to find, so they are searched only if nothing else matches.
     fn add_similar(&self, word: &mut QueryWord, similar: &[&str]) -> tantivy::Result<()> {
         let similar = similar
             .iter()
@@ -359,8 +362,8 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Adds spelling corrections. A valid dictionary word is corrected only if it is long and the
-    /// correction sounds the same. This keeps *Flug* from becoming *Flur*.
+    /// Extends `word` with spelling corrections. A word that is in the dictionary is corrected only
+    /// if it is long and the correction sounds the same. This keeps *Flug* from becoming *Flur*.
     fn correct(&self, word: &mut QueryWord, form: &QueryForm) -> tantivy::Result<()> {
         let is_listed = !thesaurus::official_words(&form.german).is_empty()
             || !thesaurus::similar_words(&form.german).is_empty();
@@ -399,7 +402,8 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Corrects a word to a listed everyday word, which need not occur in the index itself.
+    /// Tries to correct `typed` to a word from our list of everyday words. If that succeeds,
+    /// extends `word` with the correction and its administrative synonyms.
     fn correct_to_everyday_word(&self, word: &mut QueryWord, typed: &Word) -> tantivy::Result<()> {
         let Some(prefix) = typed
             .stem
@@ -479,16 +483,13 @@ impl Interpreter<'_> {
         Ok(Vec::new())
     }
 
-    /// Adds readings for the parts of a compound. *Seniorenbus* matches entries that contain both
-    /// *Senioren* and *Bus*.
+    /// Extends the compound `word` so that it also matches its `parts`. For example, *Seniorenbus*
+    /// then matches entries that contain both *Senioren* and *Bus*.
     ///
-    /// A single part also matches, with lower certainty. This can mislead (*Winterreifen* is not
-    /// about *Winter*), so it is restricted:
-    ///
-    /// - If every part occurs in some title, keyword or summary, a single part matches those
-    ///   fields.
-    /// - Otherwise it matches only titles and keywords, or nothing if the compound is in the
-    ///   thesaurus (`is_listed`).
+    /// A single part also matches, but with lower certainty. This can mislead (*Winterreifen* is
+    /// not about *Winter*), so a single part never matches a description. If one of the parts is
+    /// not the subject of any entry, a single part matches only titles and keywords. In that case
+    /// it does not match at all if `is_listed` says that the thesaurus knows the compound.
     fn add_parts(
         &self,
         word: &mut QueryWord,

@@ -13,11 +13,13 @@ use crate::analysis::{self, Language, Token, Word, stem, words};
 use crate::synonyms::Synonyms;
 use crate::thesaurus;
 
-/// Maximum number of terms per text.
+/// Maximum number of key terms that are extracted from one text.
 pub(crate) const TERMS_MAX: usize = 16;
-/// A single term with fewer letters, such as *Kita*, names a field rather than a need.
+/// Minimum number of letters for a term to be specific on its own. A shorter term, such as *Kita*,
+/// usually names a broad field.
 const SPECIFIC_LETTERS_MIN: usize = 8;
-/// Last parts of a compound that do not change its subject: a *Wohngeldantrag* is about *Wohngeld*.
+/// Generic compound endings that do not change the subject. For example, a *Wohngeldantrag* is
+/// still about *Wohngeld*.
 const CARRIERS: [&str; 12] = [
     "app",
     "software",
@@ -32,7 +34,8 @@ const CARRIERS: [&str; 12] = [
     "antrag",
     "online",
 ];
-/// Minimum number of letters that remain after a carrier is removed.
+/// Minimum number of letters that must remain after a generic ending such as *portal* is removed
+/// from a compound.
 const CORE_LETTERS_MIN: usize = 4;
 
 static SYNONYMS: LazyLock<Synonyms> = LazyLock::new(Synonyms::built_in);
@@ -51,7 +54,8 @@ pub struct KeyTerms(pub(crate) Vec<KeyTerm>);
 pub(crate) struct KeyTerm {
     /// The word, followed by its synonyms.
     pub(crate) whole: Vec<Word>,
-    /// The same for each part of a compound. Empty for other words.
+    /// For each part of a compound, the part followed by its synonyms. Empty if the word is not a
+    /// compound.
     pub(crate) parts: Vec<Vec<Word>>,
 }
 
@@ -68,7 +72,8 @@ pub struct Headline<'a> {
 pub enum Fit {
     /// All terms of one title occur in the other entry.
     Complete,
-    /// Only the main terms do. Too weak without further evidence.
+    /// Only the main terms occur in the other entry. This is not enough for a match without further
+    /// evidence.
     Partial,
 }
 
@@ -88,7 +93,7 @@ impl KeyTerms {
         Self(terms.take(TERMS_MAX).collect())
     }
 
-    /// Compares the need that these terms name with another entry.
+    /// Returns how well the entry `other` fits these terms, or `None` if it does not fit.
     #[must_use]
     pub fn fit(&self, other: &Headline<'_>) -> Option<Fit> {
         let first = self.0.first()?;
@@ -113,7 +118,8 @@ impl KeyTerms {
             .then_some(Fit::Partial)
     }
 
-    /// Whether `title` has our first term, and no term that we lack.
+    /// Whether these terms describe a special case of `title`. That is the case if `title` contains
+    /// the first of these terms and has no terms of its own.
     fn is_special_case_of(&self, title: &str) -> bool {
         let Self(others) = Self::new(title);
         let is_in = |term: &KeyTerm, list: &[KeyTerm]| list.iter().any(|one| one.is_same(term));
@@ -123,7 +129,8 @@ impl KeyTerms {
 }
 
 impl KeyTerm {
-    /// Returns `None` for a word that fits any subject.
+    /// Creates the key term for `token`. Returns `None` if the word is too generic to name a
+    /// subject.
     fn from_token(token: &Token) -> Option<Self> {
         let all: Vec<&Word> = token.parts.iter().map(|part| &part.german).collect();
         let mut parts = all.clone();
@@ -173,7 +180,8 @@ impl KeyTerm {
                 && pairs.all(|(ours, theirs)| overlap(ours, theirs))
     }
 
-    /// Whether `text` has the word or all of its parts, alone or in compounds.
+    /// Whether `text` contains this term, or all parts of this term. An occurrence inside a
+    /// compound counts.
     fn occurs_in(&self, text: &[Word]) -> bool {
         let has_any = |words: &Vec<Word>| words.iter().any(|word| contains(text, word));
         has_any(&self.whole) || !self.parts.is_empty() && self.parts.iter().all(has_any)
@@ -190,7 +198,8 @@ fn contains(text: &[Word], word: &Word) -> bool {
     })
 }
 
-/// Returns the known words into which `compound` can be split.
+/// Returns a predicate that tells whether a string is a known word that can be a part of
+/// `compound`.
 fn lexicon(compound: &str) -> impl Fn(&str) -> bool + use<> {
     let (listed, letters) = (thesaurus::words_in(compound), compound.len());
     // The first condition excludes inflections of the compound itself.

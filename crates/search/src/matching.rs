@@ -23,29 +23,31 @@ const GENERIC_FACTOR: f32 = 0.4;
 /// Score multiplier for lowercase words in a query that has nouns.
 const NON_NOUN_FACTOR: f32 = 0.6;
 
-/// A document with few of the query words needs this share of the best score.
+/// Minimum score for a document that contains only a few of the query words, as a fraction of the
+/// best score.
 const WEAK_MATCH_SHARE: f32 = 0.4;
-/// The same if another document has all words.
+/// Replaces `WEAK_MATCH_SHARE` if some document contains all query words.
 const WEAK_MATCH_SHARE_BESIDE_COMPLETE: f32 = 0.6;
 
-/// A word is prominent in a document if it has this share of its best score in any document.
+/// Minimum score at which a word counts as prominent in a document, as a fraction of the word's
+/// best score in any document.
 const PROMINENT_SHARE: f32 = 0.4;
 
-/// Score multiplier for a document whose title consists of exactly the query words. It outweighs
-/// repeating the words in every field.
+/// Score multiplier for a document whose title consists of exactly the query words.
 const EXACT_TITLE_FACTOR: f32 = 2.0;
 
-/// Score multiplier for a match that a root document inherits from a document grouped under it.
+/// Score multiplier that is applied when a document's match is passed on to its parent document.
 const INHERITED_FACTOR: f32 = 0.9;
 
-/// Quality of a match. Ordered by tier first.
+/// How well a document matches a query. Matches are compared by tier first.
 #[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
 pub(crate) struct Match {
     pub(crate) tier: Tier,
     /// Whether a significant query word is missing or matches only vaguely.
     pub(crate) is_partial: bool,
     pub(crate) score: f32,
-    /// The document that contains the words. This is the hit itself or a document grouped under it.
+    /// Number of the document that contains the query words. It is either the hit itself or a
+    /// document that is grouped under the hit.
     pub(crate) source: u32,
 }
 
@@ -56,7 +58,7 @@ pub(crate) enum Tier {
     Approximate,
     /// All words match literally or through a synonym.
     Literal,
-    /// The query is exactly the document's publisher plus its slug or title.
+    /// The query consists of exactly the document's publisher and its slug or title.
     Named,
 }
 
@@ -97,8 +99,8 @@ impl Matches {
         Ok(matches)
     }
 
-    /// Passes each member's match on to its root document, with a slightly reduced score. Skips
-    /// roots that are not `admitted`.
+    /// Passes the matches of grouped documents on to their root documents, with a slightly lower
+    /// score. Skips root documents that are not `admitted`.
     pub(crate) fn inherit(&mut self, members: &[Member], admitted: &[bool]) {
         for member in members.iter().filter(|member| admitted[member.solution]) {
             let Some(found) = self.by_document[member.document] else {
@@ -148,11 +150,11 @@ impl Matches {
         Ok(())
     }
 
-    /// Matches the documents that contain all words. Returns how many of them match prominently
-    /// and with high certainty, up to [`WIDEN_BELOW_HITS`].
+    /// Records a match for each document that contains all query words. Returns the number of
+    /// strong matches, capped at [`WIDEN_BELOW_HITS`].
     ///
-    /// Generic words are optional in a sentence. In a keyword query they are required, because the
-    /// user chose each word deliberately.
+    /// If the query is a sentence, generic words are optional. In a keyword query they are
+    /// required.
     fn find_complete(&mut self, is_sentence: bool) -> usize {
         let mut confident = 0;
         let is_required = |word: &QueryWord| !(is_sentence && word.is_generic);
@@ -193,18 +195,22 @@ impl Matches {
         confident
     }
 
-    /// Whether a document does more than mention each significant word in passing.
+    /// Whether every significant query word is prominent in `document`, rather than just mentioned
+    /// in passing.
     fn is_prominent(&self, document: usize) -> bool {
         let mut words = self.words.iter().filter(|word| !word.is_generic);
         words.all(|word| word.scores[document] >= PROMINENT_SHARE * word.best_score)
     }
 
-    /// Matches documents that contain only some of the significant words, or related words.
+    /// Records matches for documents that contain only some of the significant query words, or
+    /// related words.
     ///
-    /// Half of the words are enough. In a sentence, the nouns carry the topic, so one noun is also
-    /// enough. If none of the nouns occurs in the index, a document needs more than half of the
-    /// words. A document with fewer words is a hit if its score is close to the best one, so unknown
-    /// words never empty a result. Unless `is_lenient`, this applies to all incomplete matches.
+    /// A document matches well if it contains half of the words. If the query is a sentence, one of
+    /// its nouns is also enough. If none of the nouns is in the index, more than half of the words
+    /// are needed.
+    ///
+    /// Any other document matches only if its score is close to the best one. Unless `is_lenient`
+    /// is set, that score requirement applies to all partial matches.
     fn find_partial(&mut self, is_sentence: bool, is_lenient: bool) {
         let is_noun =
             |word: &QueryWord| !word.is_generic && word.token.text.starts_with(char::is_uppercase);
@@ -295,7 +301,8 @@ impl Matches {
         }
     }
 
-    /// Applies [`EXACT_TITLE_FACTOR`].
+    /// Multiplies the score by [`EXACT_TITLE_FACTOR`] for each document whose title consists of
+    /// exactly the words in `text`.
     fn boost_exact_titles(
         &mut self,
         text: &str,

@@ -7,7 +7,8 @@ use crate::document::Document;
 /// Optional prefixes of county names, which are ignored.
 const COUNTY_PREFIXES: [&str; 4] = ["kreis", "landkreis", "lk", "stadt"];
 
-/// Returns the terms for a document's reference and for its titles.
+/// Returns the hashes by which a document can be looked up by name. There is one for its reference,
+/// and one for each title combined with the publisher.
 pub(crate) fn document_terms(document: &Document) -> Vec<u64> {
     let publisher = document.reference.split('/').next().unwrap_or_default();
     let titles = document.texts.iter().filter(|text| !text.title.is_empty());
@@ -15,15 +16,16 @@ pub(crate) fn document_terms(document: &Document) -> Vec<u64> {
     titles.chain([term('r', &document.reference)]).collect()
 }
 
-/// Returns the terms to look up for a query. A reference is more specific, so it comes first.
+/// Returns the two hashes under which the query `text` is looked up as a name: first as a
+/// reference, then as a publisher and title.
 pub(crate) fn query_terms(text: &str) -> [u64; 2] {
     [term('r', text), term('t', text)]
 }
 
-/// Builds a term that is independent of word order and repetition.
+/// Hashes the words of `text` into an index term, ignoring their order and repetitions.
 ///
-/// The term is a hash, because long unique terms make the term dictionary slow to build. The hash
-/// is cryptographic, so that no publisher can produce the term of another's entry.
+/// The hash is cryptographic, so that no publisher can produce the term of another publisher's
+/// entry.
 fn term(class: char, text: &str) -> u64 {
     let folded = fold(text, Language::German);
     let mut words: Vec<&str> = folded

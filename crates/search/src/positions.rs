@@ -1,8 +1,8 @@
 //! Branchless selection from per-document arrays.
 
-/// Returns the indices of the cells that satisfy `predicate`, in ascending order.
+/// Returns the indices of the `items` that satisfy `predicate`, in ascending order.
 ///
-/// Avoids `filter`, which would cause a branch misprediction for most of the scattered hits.
+/// The loop is branchless, because scattered matches would cause many branch mispredictions.
 pub(crate) fn positions<T>(items: &[T], predicate: impl Fn(&T) -> bool) -> Vec<usize> {
     let mut positions = vec![0; items.iter().filter(|item| predicate(item)).count() + 1];
     let mut count = 0;

@@ -9,9 +9,10 @@ use tantivy::TantivyError;
 use crate::document::PublisherKey;
 use crate::limits::{FILTER_VALUES_MAX, OFFSET_MAX, QUERY_BYTES_MAX, QUERY_WORDS_MAX};
 
-/// Sort order. Ties are broken by relevance, then by reference.
+/// The sort order of hits. Ties are broken by relevance, then by reference.
 ///
-/// Where relevance decides, [`crate::limits::PUBLISHER_HITS_PER_BLOCK`] limits a publisher's share.
+/// Among hits that are ordered by relevance, one publisher can take only a limited share of each
+/// page. See [`crate::limits::PUBLISHER_HITS_PER_BLOCK`].
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub enum Sort {
     /// Best match first, boosted by confirmed adopters, independent evaluation and recency. For
@@ -39,7 +40,8 @@ pub struct Query {
     pub updated_since: Option<i64>,
     /// Publishers to search, or `None` for all.
     pub allowed_publishers: Option<BTreeSet<PublisherKey>>,
-    /// Groups of publishers that count as one for the limit on a publisher's share of a page.
+    /// Groups of publishers that are treated as one publisher when the number of hits per publisher
+    /// is limited.
     pub allied_publishers: Vec<Vec<PublisherKey>>,
     /// Entries to ignore entirely, including for corrections, suggestions and counts.
     pub excluded: Vec<(PublisherKey, String)>,
@@ -51,18 +53,19 @@ pub struct Query {
     pub limit: usize,
     /// Number of hits to skip. Must not exceed [`crate::limits::OFFSET_MAX`].
     pub offset: usize,
-    /// Inactive publishers, whose documents rank lower. The set is passed with each query because
-    /// it depends on the current time.
+    /// Inactive publishers. Their documents rank lower.
     pub silent_publishers: BTreeSet<PublisherKey>,
-    /// Documents exempt from the `silent_publishers` demotion, as `(publisher, slug)`.
+    /// Documents that keep their rank although their publisher is inactive, as `(publisher, slug)`.
     pub still_used: Vec<(PublisherKey, String)>,
     /// Whether to omit expired documents and count them in [`SearchResults::hidden_expired`].
     pub hide_expired: bool,
     /// Whether to collapse documents into the solution they are part of. See [`crate::Family`].
     pub collapse: bool,
-    /// Groups of documents that describe the same solution, as anchors in order of precedence. The
-    /// first document that passes the filters is the group's only hit. Passing the same allocation
-    /// again reuses the resolved groups.
+    /// Groups of documents that describe the same solution and are shown as one hit. Each group
+    /// lists the documents' anchors in order of precedence. The first document that passes the
+    /// filters is shown.
+    ///
+    /// Reuse the same `Arc` across queries, since the lookup of the groups is cached by pointer.
     pub solutions: Arc<Vec<Vec<u64>>>,
     /// Current time in Unix seconds. If `None`, there is no recency boost and nothing counts as
     /// expired.
@@ -78,12 +81,12 @@ pub struct SearchResults {
     pub terms: Vec<String>,
     /// The query words that were searched, as typed, plus their synonyms.
     pub words: Vec<String>,
-    /// Words that were searched instead of query words without matches. They are folded; see
-    /// [`crate::original_spelling`].
+    /// Words that were searched in place of query words that had no matches. They are normalized;
+    /// see [`crate::original_spelling`].
     pub substituted_words: Vec<String>,
     /// Query words that match no entry in any form, regardless of filters.
     pub unknown: Vec<String>,
-    /// Alternative words to try if the text matches nothing. Some may be folded.
+    /// Other words to try if the query matches nothing. Some may be in normalized spelling.
     pub suggestions: Vec<String>,
     /// Number of matches across all pages, excluding hidden ones.
     pub total: u64,
@@ -109,7 +112,7 @@ pub struct Hit {
     pub score: f64,
     /// Excerpt showing the match.
     pub snippet: Snippet,
-    /// Query words that matched through a substitute.
+    /// The query words that did not match literally, each with the words that matched instead.
     pub substitutes: Vec<Substitute>,
     /// Query words that did not match.
     pub missing: Vec<String>,
@@ -125,7 +128,8 @@ pub struct Hit {
 pub struct Substitute {
     /// The original query word.
     pub original: String,
-    /// The substitutes, possibly folded. See [`crate::original_spelling`].
+    /// The words that matched instead. They may be in normalized spelling; see
+    /// [`crate::original_spelling`].
     pub found: Vec<String>,
     pub relation: Relation,
 }

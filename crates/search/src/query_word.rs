@@ -9,7 +9,7 @@ use crate::term_expr::TermExpr;
 #[derive(Clone)]
 pub(crate) struct Reading {
     pub(crate) expr: TermExpr,
-    /// `None` for the literal reading.
+    /// How this reading relates to the query word. `None` if it is the word itself.
     pub(crate) relation: Option<Relation>,
     /// The words that were searched for. They have their original spelling if it is known, and are
     /// folded otherwise.
@@ -42,7 +42,7 @@ impl Certainty {
     }
 }
 
-/// A query token and its matches.
+/// A word of the query, with its interpretations and its score in each document.
 pub(crate) struct QueryWord {
     pub(crate) token: Token,
     /// Whether the word is generic, like *digital*.
@@ -51,18 +51,18 @@ pub(crate) struct QueryWord {
     pub(crate) is_widened: bool,
     /// Whether the word itself or a synonym occurs in some title, keyword or summary.
     pub(crate) is_subject: bool,
-    /// Readings that match at least one document. Indexed by `u8`.
+    /// The interpretations of the word that match at least one document. There are at most 256.
     pub(crate) readings: Vec<Reading>,
     /// Score per document, or 0 if it does not match.
     pub(crate) scores: Vec<f32>,
     /// The highest of the scores.
     pub(crate) best_score: f32,
-    /// Per matching document, the index of the most certain reading that matches it.
+    /// For each matching document, the index of the most certain interpretation that matches it.
     pub(crate) best_reading: Vec<u8>,
 }
 
 impl QueryWord {
-    /// Whether an existing reading already covers `word`.
+    /// Whether `word` is already matched by one of this query word's interpretations.
     pub(crate) fn covers(&self, word: &Word) -> bool {
         let mut searched = self
             .readings

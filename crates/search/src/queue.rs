@@ -10,8 +10,8 @@ use tantivy::{Document, TantivyDocument};
 /// Maximum number of queued documents.
 const QUEUED_MAX: usize = 1_024;
 const POLL_INTERVAL: Duration = Duration::from_millis(5);
-/// Maximum wait for space. If the indexing thread has failed, the queue never drains, and only the
-/// next write reports the error.
+/// Maximum time to wait for space in the queue. Without a limit, a failed indexing thread would
+/// block the writer forever.
 const WAIT_MAX: Duration = Duration::from_secs(2);
 
 /// Counts the documents that tantivy has not yet processed.
@@ -19,7 +19,7 @@ const WAIT_MAX: Duration = Duration::from_secs(2);
 pub(crate) struct Queue(Arc<()>);
 
 impl Queue {
-    /// Blocks while the queue is full.
+    /// Reserves a slot in the queue for `document`. Blocks while the queue is full.
     pub(crate) fn admit(&self, document: TantivyDocument) -> QueuedDocument {
         let start = Instant::now();
         while Arc::strong_count(&self.0) > QUEUED_MAX && start.elapsed() < WAIT_MAX {

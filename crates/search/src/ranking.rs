@@ -13,8 +13,7 @@ use crate::snapshot::Snapshot;
 
 /// The boost for each doubling of the number of confirmed adopters, up to `ADOPTER_BOOST_MAX`.
 ///
-/// A keyword match with two adopters outranks a title match without adopters. A match in the
-/// description never outranks a title match.
+/// With this value, a keyword match with two adopters outranks a title match without adopters.
 const BOOST_PER_DOUBLING: f64 = 0.8;
 const ADOPTER_BOOST_MAX: f64 = 2.0;
 
@@ -46,13 +45,15 @@ struct SortKey {
     score: i64,
 }
 
-/// A hit with its reference, which is an ordinal within a segment or a string. Less is better.
+/// A hit as `(sort key, reference, document)`, which sorts best first. The reference `R` is a
+/// string, or its ordinal within a segment.
 type Ranked<R> = (Reverse<SortKey>, R, usize);
 
-/// Applies the limit on a publisher's share to the hits of one query.
+/// Reorders the hits of a query so that no publisher takes too large a share of a page.
 struct Dealer<'a> {
     rows: &'a [Row],
-    /// By publisher number: the number under which its hits are counted.
+    /// Maps each publisher's number to the number under which its hits are counted. Allied
+    /// publishers map to the same number.
     counted_as: Vec<u32>,
     /// Number of hits up to the end of the page.
     keep: usize,
@@ -81,8 +82,8 @@ impl<'a> Dealer<'a> {
         self.counted_as[self.rows[document].publisher as usize]
     }
 
-    /// Sorts and deals hits. Hits that the requested sort field orders are exempt, so that a list
-    /// by date stays in order.
+    /// Sorts `hits` and limits each publisher's share of them. Hits that are ordered by a weight, a
+    /// date or an adopter count are not moved, so that order is preserved.
     fn deal<R: Ord>(&self, mut hits: Vec<Ranked<R>>) -> share::Dealt<Ranked<R>> {
         hits.sort_unstable();
         share::deal(hits, self.keep, |(Reverse(key), _, document)| {
@@ -91,16 +92,17 @@ impl<'a> Dealer<'a> {
     }
 }
 
-/// Collects the hits of one segment that may reach the page.
+/// Collects the hits of one segment that are good enough to reach the requested page.
 ///
-/// Further hits can only move a hit back. So a hit that misses the page here also misses it in the
-/// whole index.
+/// A hit that misses the page within its segment can be dropped, because the hits of other segments
+/// can only push it further back.
 struct Collector<'a> {
     dealer: &'a Dealer<'a>,
     hits: Vec<Ranked<u32>>,
-    /// Hits below this one miss the page.
+    /// Hits that rank below this hit cannot reach the page.
     cutoff: Option<Ranked<u32>>,
-    /// The same for each publisher, indexed by its number.
+    /// For each publisher, the hit below which its other hits cannot reach the page. Indexed by
+    /// publisher number.
     publisher_cutoffs: Vec<Option<Ranked<u32>>>,
 }
 
@@ -208,7 +210,8 @@ pub(crate) fn page(
         .collect())
 }
 
-/// Returns [`Query::weights`] indexed by document, omitting trailing zeros.
+/// Returns the weight from [`Query::weights`] for each document. Documents beyond the end of the
+/// vector have weight 0.
 fn weights(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<u32>> {
     let mut weights = Vec::new();
     for (publisher, slug, weight) in &query.weights {

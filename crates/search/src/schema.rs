@@ -25,8 +25,8 @@ pub(crate) struct TextClass {
     pub(crate) english: Field,
     /// Score multiplier.
     pub(crate) weight: f32,
-    /// Typical length in words. BM25 uses this instead of the actual average, so scores are
-    /// unaffected by rebuilds and deleted documents.
+    /// Typical length of this kind of text, in words. BM25 uses it instead of the actual average,
+    /// so that scores do not depend on deleted documents.
     pub(crate) typical_words: f32,
 }
 
@@ -39,9 +39,10 @@ impl TextClass {
     }
 }
 
-/// A bit set of text classes, with the title in the highest bit.
+/// A bit set of the kinds of text (title, summary and so on) in which a word occurs. The title has
+/// the highest bit.
 ///
-/// Stored in the index as the term frequency of a word in the German vocabulary field.
+/// The index stores the mask as the word's term frequency in the German vocabulary field.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub(crate) struct ClassMask(u8);
 
@@ -95,10 +96,10 @@ pub(crate) struct Fields {
     pub(crate) publisher: Field,
     pub(crate) slug: Field,
     pub(crate) reference: Field,
-    /// `name U+001F value`, one term each.
+    /// The facet values. Each is one term of the form `name U+001F value`.
     pub(crate) facet: Field,
-    /// The document's links. A facet would be too slow for them: nearly every link is unique, and
-    /// each search iterates over all facet values.
+    /// The document's links. They are not stored as a facet, because the many unique values would
+    /// slow down every search.
     pub(crate) link: Field,
     pub(crate) updated: Field,
     pub(crate) expires: Field,
@@ -106,10 +107,10 @@ pub(crate) struct Fields {
     pub(crate) evaluated: Field,
     pub(crate) was_in_use: Field,
     pub(crate) author_counted: Field,
-    /// Stems of the document's labels. Excluded from the vocabulary, so that *Wald* does not match
-    /// everything published by the county of Waldeck.
+    /// Stems of the document's labels. Labels are not matched inside compounds, so *Wald* does not
+    /// find every entry of the county of Waldeck.
     pub(crate) labels: Field,
-    /// Publisher plus slug or title, as a single term.
+    /// Hashes of the publisher combined with the slug or a title, for lookups by name.
     pub(crate) name: Field,
     pub(crate) anchor: Field,
     pub(crate) part_of: Field,
@@ -120,7 +121,7 @@ pub(crate) struct Fields {
     /// German word encodes its [`ClassMask`].
     pub(crate) vocabulary_german: Field,
     pub(crate) vocabulary_english: Field,
-    /// Title, other, summary, description.
+    /// The fields for the four kinds of text, in this order: title, keywords, summary, description.
     pub(crate) classes: [TextClass; CLASSES],
 }
 
@@ -218,8 +219,7 @@ pub(crate) fn schema() -> (Schema, Fields) {
     (builder.build(), fields)
 }
 
-/// Options for a field with term frequencies but no field norms. Such a field stores bit masks as
-/// its frequencies, so its length is meaningless.
+/// Returns the options for a field that stores term frequencies but not its length.
 fn freqs_only() -> TextOptions {
     let indexing = TextFieldIndexing::default()
         .set_tokenizer(TOKENIZER)

@@ -137,7 +137,8 @@ impl Snapshot {
         Ok(())
     }
 
-    /// Reports the matches of a stem and returns its document frequency.
+    /// Calls `on_match` with each document that contains `stem`, and its score. Returns the stem's
+    /// document frequency.
     fn stem_matches(
         &self,
         language: Language,
@@ -165,8 +166,10 @@ impl Snapshot {
         Ok(frequency)
     }
 
-    /// Scores all compounds together as a single term. Scored separately, each compound would be
-    /// rarer than the query word and would thus score higher.
+    /// Calls `on_match` with each document that contains one of `compounds`, and its score.
+    ///
+    /// The compounds are scored as a single term. Otherwise each of them would be rarer than the
+    /// query word and would outrank it.
     fn compound_matches(
         &self,
         compounds: &Compounds,

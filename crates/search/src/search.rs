@@ -23,9 +23,11 @@ struct Search<'a> {
     snapshot: &'a Snapshot,
     query: &'a Query,
     matches: Matches,
-    /// Visibility per document. `None` if it does not match or fails `updated_since`.
+    /// The visibility of each document. It is `None` if the document does not match or is older
+    /// than the query allows.
     visibility: Vec<Option<Visibility>>,
-    /// Empty unless `query.collapse` is set.
+    /// The documents that are grouped under another document. Empty unless the query collapses
+    /// hits.
     members: &'a [Member],
     solutions: &'a [Vec<usize>],
 }
@@ -34,7 +36,7 @@ struct Search<'a> {
 struct Selection {
     visible: Vec<usize>,
     collapsed: Vec<Member>,
-    /// Documents that another document of their solution represents.
+    /// Documents that are not shown because another document of the same solution is.
     represented: Vec<Member>,
     hidden_expired: u64,
 }
@@ -178,7 +180,8 @@ impl Search<'_> {
         Ok(facets)
     }
 
-    /// Returns results that describe the searched words. All other fields are empty.
+    /// Returns a `SearchResults` in which only the lists of searched, substituted and unknown words
+    /// are filled in.
     fn describe_words(&self) -> SearchResults {
         let mut results = SearchResults::default();
         for word in &self.matches.words {

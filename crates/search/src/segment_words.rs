@@ -24,8 +24,8 @@ const _: () = assert!(
 pub(crate) struct SegmentWords {
     german: String,
     english: String,
-    /// Hashes of the German words that can be compound parts, and of their prefixes. Used to rule
-    /// out unknown words without reading the index.
+    /// Hashes of the German words that can be parts of compounds. They rule out unknown words
+    /// without reading the index.
     pub(crate) parts: WordHashes,
     pub(crate) prefixes: WordHashes,
     /// Endings of the German words that can be compound parts.
@@ -93,9 +93,8 @@ impl SegmentWords {
     }
 }
 
-/// Calls `on_line` with the byte range of each line that contains one of `bases`.
-///
-/// A base that contains the first (shortest) base needs no scan of its own.
+/// Calls `on_line` with the byte range of each line that contains one of `bases`. The shortest of
+/// `bases` must come first.
 pub(crate) fn for_each_line_with(
     lines: &str,
     bases: &[String],

@@ -8,17 +8,20 @@ use std::collections::BTreeMap;
 
 use crate::limits::{BLOCK_HITS, PUBLISHER_HITS_PER_BLOCK};
 
-/// Hits in display order, split at the end of a block.
+/// Hits in display order, divided into those needed for the requested page and the rest.
 pub(crate) struct Dealt<T> {
-    /// The blocks that contain the requested number of hits.
+    /// The leading hits, up to the end of the block that contains the last requested hit.
     pub(crate) kept: Vec<T>,
     pub(crate) rest: Vec<T>,
-    /// Whether the kept blocks have no free slot, so that no lower hit can enter them.
+    /// Whether all kept blocks are full, so that no lower-ranked hit could enter them.
     pub(crate) is_full: bool,
 }
 
-/// Deals `ranked` into blocks and keeps at least `keep` hits. `publisher` returns `None` for hits
-/// that are exempt from the limit. These must come first.
+/// Distributes the `ranked` hits into fixed-size blocks, with a limit on the hits per publisher in
+/// each block. Keeps the first blocks, which hold at least `keep` hits.
+///
+/// `publisher` returns `None` for a hit that is exempt from the limit. Exempt hits must come first
+/// in `ranked`.
 pub(crate) fn deal<T>(
     ranked: Vec<T>,
     keep: usize,

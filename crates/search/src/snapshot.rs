@@ -19,7 +19,7 @@ use crate::segment_words::SegmentWords;
 /// Vocabulary by segment. Segments are immutable, so each is read only once.
 pub(crate) type WordsBySegment = BTreeMap<SegmentId, Arc<SegmentWords>>;
 
-/// Groups of anchors or documents.
+/// A shared list of groups. The elements of a group are either anchors or document numbers.
 pub(crate) type Groups<T> = Arc<Vec<Vec<T>>>;
 
 /// The index as of one commit. Documents are numbered consecutively across all segments.
@@ -31,7 +31,8 @@ pub(crate) struct Snapshot {
     endings: OnceLock<EndingFilter>,
     previous_words: WordsBySegment,
     members: OnceLock<Vec<Member>>,
-    /// The solutions of the latest queries, with their documents.
+    /// A cache of recent `Query::solutions` values, each with its groups resolved to document
+    /// numbers.
     solutions: Mutex<Vec<(Groups<u64>, Groups<usize>)>>,
     facet_table: OnceLock<FacetTable>,
     table: OnceLock<Table>,
@@ -168,8 +169,8 @@ impl Snapshot {
         .map(Vec::as_slice)
     }
 
-    /// Returns the documents of each solution. Caches two groupings, because the public page has
-    /// its own.
+    /// Resolves `groups` from anchors to document numbers. The last two results are cached, because
+    /// the staff pages and the public page use different groups.
     pub(crate) fn solutions(&self, groups: &Groups<u64>) -> tantivy::Result<Groups<usize>> {
         if groups.is_empty() {
             return Ok(Arc::default());

@@ -8,7 +8,7 @@ use crate::limits::SNIPPET_CHARS_MAX;
 use crate::query::Snippet;
 use crate::term_expr::HighlightTerms;
 
-/// Characters of context before the first match in a truncated passage.
+/// Number of characters that are shown before the first match when a passage is truncated.
 const CHARS_BEFORE_MATCH: usize = 40;
 
 /// Builds a snippet from stored `language\ntext` passages.

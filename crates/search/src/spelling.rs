@@ -2,9 +2,10 @@
 
 use crate::analysis::{Language, fold, groups, stem};
 
-/// Finds the folded `word` in `text`, in any inflection, and returns it as written there. For
-/// example, *burgerbus* finds *Bürgerbusse*. Intended for
-/// [`crate::SearchResults::substituted_words`].
+/// Searches `text` for any inflection of the normalized `word`, and returns the match as it is
+/// written in `text`. For example, *burgerbus* finds *Bürgerbusse*.
+///
+/// Use this to display [`crate::SearchResults::substituted_words`].
 #[must_use]
 pub fn original_spelling<'a>(word: &str, text: &'a str) -> Option<&'a str> {
     let is_same = |written: &str| {

@@ -11,7 +11,7 @@ use crate::analysis::{self, QueryForm};
 pub const SYNONYMS_BYTES_MAX: usize = 256 * 1024;
 /// Maximum number of words per group, since each one is searched.
 const GROUP_WORDS_MAX: usize = 12;
-/// Prefix that excludes a word's compounds.
+/// Marks a synonym that must not be matched inside compounds.
 const NO_COMPOUNDS_PREFIX: char = '=';
 const BUILT_IN: &str = include_str!("synonyms.txt");
 

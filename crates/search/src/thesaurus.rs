@@ -16,7 +16,8 @@ pub const THESAURUS_NOTICE: &str = concat!(
     include_str!("../thesaurus/LICENSE")
 );
 
-/// One group of folded words per line, with each word enclosed in semicolons.
+/// The thesaurus, with one group of related words per line. Each word is normalized and enclosed in
+/// semicolons.
 static GROUPS: &str = include_str!("../thesaurus/groups.txt");
 
 /// Offsets of all words in [`GROUPS`], bucketed by their first three bytes. About 0.4 MB.

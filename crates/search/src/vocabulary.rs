@@ -40,7 +40,8 @@ impl Snapshot {
         Ok(distinct_stems(best.collect(), Language::German))
     }
 
-    /// Returns the shortest indexed German words that extend `stem` by three or more bytes.
+    /// Returns the shortest German words in the index that start with `stem` and are at least three
+    /// bytes longer.
     pub(crate) fn words_with_prefix(&self, stem: &str) -> tantivy::Result<Vec<Word>> {
         let mut found = BTreeSet::new();
         for words in self.words()?.values() {
@@ -95,8 +96,8 @@ impl Snapshot {
         ))
     }
 
-    /// Corrects a long word that occurs only as the start of a compound, so *Bildbearbeitng* finds
-    /// *Bildbearbeitungsprogramm*.
+    /// Corrects a typo in a long word by comparing it with the beginnings of indexed compounds. For
+    /// example, *Bildbearbeitng* is corrected with the help of *Bildbearbeitungsprogramm*.
     fn corrected_first_part(&self, typed: &str) -> tantivy::Result<Option<String>> {
         let is_long = typed.len() >= 2 * PREFIX_LETTERS;
         let Some(prefix) = typed.get(..PREFIX_LETTERS).filter(|_| is_long) else {

@@ -48,7 +48,7 @@ impl From<TantivyError> for WriteError {
 pub struct Writer {
     inner: IndexWriter<QueuedDocument>,
     queue: Queue,
-    /// Dropped at each commit, since a node is mostly idle.
+    /// Caches of analyzed words. They are cleared at each commit to save memory.
     caches: WordCaches,
     /// Hashes of the keys added since the last commit.
     added: HashSet<u64>,
@@ -151,8 +151,8 @@ impl Writer {
         Ok(())
     }
 
-    /// Marks that removed documents must also be erased from disk. The flag is persisted by the
-    /// next commit.
+    /// Requests that removed documents also be erased from disk. The next commit persists the
+    /// request.
     pub fn request_purge(&mut self) {
         self.needs_purge = true;
     }

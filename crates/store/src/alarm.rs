@@ -17,45 +17,51 @@ use crate::rows::{blocked_slugs, decode_leaf, mask_blocked, read_leaves, stored_
 use crate::tables::{BLOCKED, Id, LEAVES, LOST, META, META_ALARM, OWN_HEADS, TRUSTED};
 use crate::{ReadError, Reader, StorageError, entries, record};
 
-/// Maximum number of foreign heads to list. Additional ones are only counted.
+/// Maximum number of catalog heads from another machine that the alarm lists. Further heads are
+/// only counted.
 const LISTED_MAX: usize = 32;
-/// Maximum length of each of the two slug lists of a foreign head.
+/// Maximum number of changed slugs, and of discarded slugs, that the alarm lists for one catalog
+/// head.
 const SLUGS_MAX: usize = 100;
-/// Maximum number of entries per alarm that are saved as drafts after losing a merge. The limit
-/// prevents an attacker with a stolen key from filling the disk.
+/// Maximum number of discarded entries that are kept during one alarm, to be saved as drafts. The
+/// limit prevents an attacker with a stolen key from filling the disk.
 const LOST_MAX: usize = 1_000;
 const ALARM_BYTES_MAX: usize = LISTED_MAX * (2 * SLUGS_MAX * 66 + 256) + 64;
 
-/// The unacknowledged foreign heads.
+/// The catalog heads that another machine signed with this node's key and that the operator has not
+/// acknowledged yet.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 pub struct ForeignHeads {
-    /// Number of foreign heads, or 0 if there is no alarm. Once `listed` is full, further heads are
-    /// counted only if they have been merged.
+    /// Number of heads that another machine signed, or 0 if there is no alarm. Once `listed` is
+    /// full, a further head is counted only when its catalog is merged.
     pub count: u64,
-    /// The first 16 and the last 16 foreign heads, oldest first.
+    /// The first 16 and the last 16 heads that another machine signed, oldest first.
     pub listed: Vec<ForeignHead>,
 }
 
-/// A head that uses this node's delegation but was not signed by this machine.
+/// A catalog head that another machine signed with this node's key.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct ForeignHead {
-    /// Slugs for which the merge discarded one side's change, up to 100. Discarded entries are
-    /// saved as drafts.
+    /// Up to 100 slugs for which a change was discarded when this head's catalog was merged with
+    /// the local one. The discarded entries are saved as drafts.
     pub lost: Vec<Slug>,
     pub rank: Rank,
     /// When this node first saw the head.
     pub seen: Timestamp,
-    /// Issue time claimed by the head.
+    /// Time at which the head was signed, according to the head itself.
     pub issued: Timestamp,
-    /// The first 100 slugs that the merge changed in the local catalog.
+    /// The first 100 slugs that changed in the local catalog when this head's catalog was merged
+    /// into it.
     pub changed: Vec<Slug>,
-    /// Number of heads between the stored head and this one. This node never saw their changes.
+    /// Number of heads between the local catalog's head and this one. This node never received
+    /// those heads.
     pub skipped: u64,
-    /// Whether the head's catalog has been received and merged. Until then its changes are unknown.
+    /// Whether this head's catalog has been received and merged into the local one. Until then, the
+    /// changes that it contains are unknown.
     pub is_merged: bool,
-    /// Total number of changes that lost the merge.
+    /// Number of changes that were discarded in the merge. It can exceed the length of `lost`.
     pub lost_count: u64,
-    /// Total number of changed slugs.
+    /// Number of slugs that the merge changed. It can exceed the length of `changed`.
     pub changed_count: u64,
 }
 
@@ -64,21 +70,24 @@ struct Alarm {
     /// Number of changes that merges have discarded during this alarm.
     lost: usize,
     heads: ForeignHeads,
-    /// Whether [`TRUSTED`] is valid. False if no catalog was stored when the alarm was raised.
+    /// Whether the [`TRUSTED`] table contains a copy of the local catalog. It is false if there was
+    /// no catalog to copy when the alarm was raised.
     has_trusted: bool,
 }
 
-/// The effect of merging a foreign head.
+/// The result of merging the local catalog with a version that another machine signed.
 pub(crate) struct MergeOutcome<'a> {
     pub(crate) changed: Vec<Slug>,
-    /// Entries and withdrawals from either side that lost the merge.
+    /// Entries and withdrawals that the merge discarded, from either of the two catalogs.
     pub(crate) lost: Vec<Leaf>,
-    /// Entries received with the foreign catalog.
+    /// The encoded entries that were received with the other machine's catalog, by digest.
     pub(crate) entries: &'a BTreeMap<Digest, Vec<u8>>,
 }
 
-/// Records a foreign head and returns whether anything was written. Must be called before the
-/// head's changes are applied to the stored catalog.
+/// Adds a catalog head that another machine signed to the alarm. Returns whether anything was
+/// written.
+///
+/// Call this before the head's changes are applied to the stored catalog.
 pub(crate) fn record(
     transaction: &WriteTransaction,
     head: &Verified<Head>,
@@ -146,7 +155,8 @@ pub(crate) fn record(
     Ok(true)
 }
 
-/// Applies locally published changes to the trusted catalog, if there is one.
+/// Applies locally published changes to the recovery copy of the catalog. That copy exists only
+/// while the alarm about another signing machine is active.
 pub(crate) fn apply_published(
     transaction: &WriteTransaction,
     own: &PublisherId,
@@ -158,8 +168,10 @@ pub(crate) fn apply_published(
     Ok(())
 }
 
-/// Clears the alarm and returns `true`. If `count` is given, it must equal the number of foreign
-/// heads. Otherwise nothing changes and the result is `false`.
+/// Clears the alarm about catalog heads that another machine signed, and returns whether it was
+/// cleared.
+///
+/// If `count` is given and differs from the number of these heads, nothing changes.
 pub(crate) fn clear(
     transaction: &WriteTransaction,
     count: Option<u64>,
@@ -209,8 +221,8 @@ fn retain_lost(
     entries::retain(transaction, &added, merged.entries)
 }
 
-/// Adds leaves to the trusted catalog, the copy that excludes foreign changes. Their entries must
-/// be either stored or blocked.
+/// Adds `leaves` to the recovery copy of the catalog, which excludes changes by other machines. The
+/// entry of each leaf must be either stored or blocked.
 fn add_trusted(
     transaction: &WriteTransaction,
     own: &PublisherId,
@@ -235,8 +247,8 @@ fn add_trusted(
     entries::release(transaction, &replaced)
 }
 
-/// Marks the entries with these slugs as omitted from the trusted catalog. Returns the affected
-/// leaves. The caller must release their references.
+/// Marks the entries with the given slugs as unavailable in the recovery copy of the catalog, and
+/// returns their leaves. The caller must decrement the reference counts of these entries.
 pub(crate) fn omit_trusted(
     transaction: &WriteTransaction,
     slugs: &BTreeSet<Slug>,
@@ -250,7 +262,8 @@ pub(crate) fn omit_trusted(
     Ok(leaves)
 }
 
-/// Deletes the entries with these slugs that lost a merge, so that they are never saved as drafts.
+/// Deletes the entries with the given slugs from the list of entries that a merge discarded. This
+/// prevents them from being saved as drafts.
 pub(crate) fn drop_lost(
     transaction: &WriteTransaction,
     slugs: &BTreeSet<Slug>,
@@ -260,7 +273,8 @@ pub(crate) fn drop_lost(
     release_lost(transaction, &lost)
 }
 
-/// Returns each trusted leaf and whether it holds a reference to its entry.
+/// Returns each leaf in the recovery copy of the catalog, and whether the leaf counts as a
+/// reference to its entry.
 fn trusted_rows(
     table: &impl ReadableTable<&'static str, (&'static [u8], bool)>,
 ) -> Result<Vec<(Leaf, bool)>, StorageError> {
@@ -293,15 +307,16 @@ fn lost_leaves(table: &impl ReadableTable<Id, &'static [u8]>) -> Result<Vec<Leaf
         .collect()
 }
 
-/// Returns the leaves whose entries the alarm keeps stored: those of the trusted catalog and those
-/// that lost a merge.
+/// Returns the leaves whose entries must stay stored because of the alarm. These are the leaves in
+/// the recovery copy of the catalog, and the leaves that a merge discarded.
 pub(crate) fn retained(transaction: &ReadTransaction) -> Result<Vec<Leaf>, StorageError> {
     let trusted = retained_leaves(trusted_rows(&transaction.open_table(TRUSTED)?)?);
     Ok([trusted, lost_leaves(&transaction.open_table(LOST)?)?].concat())
 }
 
 impl Reader {
-    /// Returns the unacknowledged foreign heads.
+    /// Returns the catalog heads that another machine signed with this node's key and that the
+    /// operator has not acknowledged yet.
     ///
     /// # Errors
     ///
@@ -310,11 +325,12 @@ impl Reader {
         Ok(read(&self.begin()?.open_table(META)?)?.heads)
     }
 
-    /// Returns the trusted catalog, sorted by slug, if an alarm is active.
+    /// Returns the leaves of the local catalog without the changes that another machine signed,
+    /// sorted by slug. Returns `None` if the alarm about such changes is not active.
     ///
-    /// This is the local catalog from before the first foreign head, plus everything this machine
-    /// has published since. Its entries remain stored. Erased entries are only available until
-    /// their [quarantine](Self::quarantined) ends.
+    /// The result is the catalog from before the other machine's first change, plus everything that
+    /// this machine has published since. The entries of these leaves remain stored. Erased entries
+    /// are available only until their [quarantine](Self::quarantined) ends.
     ///
     /// # Errors
     ///
@@ -328,8 +344,9 @@ impl Reader {
         Ok(Some(rows.into_iter().map(|(leaf, _)| leaf).collect()))
     }
 
-    /// Returns the live leaves that lost a merge. Their entries are stored until
-    /// [`Store::release_lost`](crate::Store::release_lost).
+    /// Returns the leaves of the entries that were discarded in a merge with another machine's
+    /// catalog. The entries stay stored until [`Store::release_lost`](crate::Store::release_lost)
+    /// is called.
     ///
     /// # Errors
     ///
@@ -338,7 +355,8 @@ impl Reader {
         Ok(lost_leaves(&self.begin()?.open_table(LOST)?)?)
     }
 
-    /// Whether this machine has signed or merged the head with this digest.
+    /// Whether the local catalog already incorporates the given `head`, because this machine signed
+    /// or merged it.
     pub(crate) fn is_merged(&self, head: &Digest) -> Result<bool, ReadError> {
         let own_heads = self.begin()?.open_table(OWN_HEADS)?;
         Ok(own_heads

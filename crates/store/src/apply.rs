@@ -24,13 +24,14 @@ use crate::{
 /// Outcome of an accepted update.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum ApplyOutcome {
-    /// The update is now the publisher's newest head.
+    /// The update was stored and is now the publisher's current catalog.
     Stored {
         /// Sequence number of the last change in the store.
         sequence: u64,
         /// Number of changed or removed leaves.
         changed: usize,
-        /// Whether the previous catalog was kept because it lost a fork.
+        /// Whether the update forks from the previously stored catalog. If so, a copy of the
+        /// previous catalog was kept, so that its publisher can merge the two.
         has_loser: bool,
     },
     /// This head was already stored. Nothing was written.
@@ -40,13 +41,14 @@ pub enum ApplyOutcome {
 /// Reason for rejecting an update. Nothing was written.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum Rejection {
-    /// A higher head of the publisher is already stored.
+    /// The store already has a version of this catalog that takes precedence over the update.
     #[error("superseded by the stored head (epoch {}, seq {})", .current.epoch, .current.seq)]
     Superseded {
-        /// Position of the stored head.
+        /// Epoch and sequence number of the stored catalog.
         current: Position,
     },
-    /// An entry was deleted after the update was verified. The caller should pull again.
+    /// An entry that the update relies on was deleted after the update was verified. The caller
+    /// should request the catalog again.
     #[error("entry {0} is no longer stored")]
     EntryMissing(Slug),
     /// The publisher's identity is not stored.
@@ -54,7 +56,7 @@ pub enum Rejection {
     IdentityMissing,
 }
 
-/// How to handle the stored catalog if the update does not descend from it.
+/// What to do with the stored catalog if an update forks from it instead of continuing it.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum OnFork {
     KeepLoser,
@@ -63,8 +65,8 @@ pub(crate) enum OnFork {
 
 /// Writes an update, or returns the reason for rejecting it.
 ///
-/// The update's list of changes is only used if `base` matches the stored catalog. Otherwise the
-/// two catalogs are compared in full.
+/// If `base` matches the stored catalog, only the changes that the update lists are written.
+/// Otherwise the update is compared with the whole stored catalog.
 pub(crate) fn apply(
     transaction: &WriteTransaction,
     update: &VerifiedUpdate,
@@ -165,8 +167,8 @@ fn keep_if_forked(
     Ok(is_loser)
 }
 
-/// Finds a new live leaf whose entry is missing from both the update and the store. Entries of
-/// unchanged leaves are always stored.
+/// Returns the slug of a new or changed entry whose bytes are in neither the update nor the store,
+/// if there is one.
 fn find_missing_entry(
     transaction: &WriteTransaction,
     update: &VerifiedUpdate,
@@ -185,8 +187,8 @@ fn find_missing_entry(
     Ok(None)
 }
 
-/// Writes a publisher's first leaves. Uses a cursor, which is several times faster than individual
-/// inserts.
+/// Writes the leaves of a publisher's first catalog. Uses a cursor, which is several times faster
+/// than individual inserts.
 fn append_leaves(
     transaction: &WriteTransaction,
     update: &VerifiedUpdate,

@@ -3,11 +3,11 @@
 use kreisnetz_catalog::{Leaf, LeafTree};
 use kreisnetz_identity::Digest;
 
-/// Identifies the stored version of a catalog that an update was verified against. Take it from the
-/// [`StoredCatalog`] that was used for the verification.
+/// Identifies the stored version of a catalog that an update was verified against. Obtain it from
+/// the [`StoredCatalog`] that was used for the verification.
 ///
-/// If this version is still current, the store writes only the update's list of changes. Otherwise
-/// it falls back to a slower, full comparison.
+/// If that version is still the current one, the store writes only the changes that the update
+/// lists. Otherwise the store has to compare the two catalogs in full, which is slower.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Base(State);
 
@@ -19,12 +19,13 @@ enum State {
 }
 
 impl Base {
-    /// An unknown base, which forces a full comparison.
+    /// A base for callers that do not know the version. It makes the store compare the catalogs in
+    /// full.
     pub const UNKNOWN: Self = Self(State::Unknown);
-    /// No catalog was stored.
+    /// The base of an update for a publisher that had no stored catalog.
     pub(crate) const EMPTY: Self = Self(State::Empty);
 
-    /// Creates a base from the encoded head.
+    /// Creates the base that identifies the catalog version with the given encoded `head`.
     pub(crate) fn from_head(head: &[u8]) -> Self {
         Self(State::Head(Digest::of(head)))
     }

@@ -43,9 +43,9 @@ impl<'store> WriteBatch<'store> {
 
     /// Stores a verified catalog, or returns the reason for rejecting it.
     ///
-    /// `base` is the stored version that the update was verified against. If it is still current,
-    /// the cost is proportional to the size of the change. An outdated base is slower but still
-    /// correct.
+    /// `base` is the stored version that the update was verified against. If that version is still
+    /// current, the time taken is proportional to the size of the change. An outdated `base` makes
+    /// the call slower, but the result is the same.
     ///
     /// # Errors
     ///
@@ -58,8 +58,8 @@ impl<'store> WriteBatch<'store> {
         self.apply(update, base, OnFork::KeepLoser)
     }
 
-    /// Stores a merged version of this node's catalog. Keeps no copy of the previous version, even
-    /// after a fork.
+    /// Stores a version of this node's own catalog that already incorporates the stored version. No
+    /// copy of the stored version is kept, even if the update forks from it.
     pub(crate) fn put_merged(
         &mut self,
         update: &VerifiedUpdate,
@@ -82,13 +82,14 @@ impl<'store> WriteBatch<'store> {
         Ok(applied)
     }
 
-    /// Returns the transaction for writing; [`commit`](Self::commit) will flush it.
+    /// Returns the write transaction, and marks the batch as changed so that
+    /// [`commit`](Self::commit) writes it to disk.
     pub(crate) const fn transaction(&mut self) -> &WriteTransaction {
         self.is_changed = true;
         &self.transaction
     }
 
-    /// Commits all changes durably. Skips the flush if nothing changed.
+    /// Commits all changes durably. Does not write to disk if nothing changed.
     ///
     /// # Errors
     ///

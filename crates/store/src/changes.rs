@@ -13,35 +13,38 @@ use crate::difference::Difference;
 use crate::tables::{CHANGES, LoggedChange, META, META_SEQUENCE};
 use crate::{StorageError, record};
 
-/// Minimum number of changes that the log retains. A search index that falls behind the log must be
-/// rebuilt.
+/// Minimum number of recent changes that the change log keeps. A search index that is further
+/// behind must be rebuilt.
 pub const CHANGES_MAX: u64 = 65_536;
 /// Maximum number of changes per row. At about 100 bytes each, a row stays well below 1 MB.
 const CHANGES_PER_ROW: usize = 1_000;
 
-/// A leaf that was added, changed or removed.
+/// An item in the change log. It records that an entry was added, changed or removed.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct ChangeRecord {
     /// Sequence number, starting at 1.
     pub sequence: u64,
     pub publisher: PublisherId,
     pub slug: Slug,
-    /// Issue time of the head that introduced the change.
+    /// Time at which the publisher signed the catalog version that contains the change.
     pub issued: Timestamp,
-    /// `rev` of the new leaf; `None` if the leaf was removed or its content is unchanged.
+    /// Revision number of the new entry or withdrawal. It is `None` if the slug was removed from
+    /// the catalog or if its content is unchanged.
     pub rev: Option<u64>,
     /// Whether a live entry with this slug was stored before.
     pub replaces: bool,
-    /// The withdrawal reason, if the new leaf is a tombstone or blocked.
+    /// The reason for the withdrawal, if the entry is now withdrawn or blocked.
     pub withdrawn: Option<String>,
 }
 
-/// Result of reading the log from a watermark.
+/// Result of reading the change log after a given sequence number.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Changes {
-    /// The changes after the watermark, oldest first. Empty if it is up to date.
+    /// The changes after the given sequence number, oldest first. The list is empty if the caller
+    /// is up to date.
     Since(Vec<ChangeRecord>),
-    /// The watermark is too old or belongs to another store. The index must be rebuilt.
+    /// The given sequence number is too old or comes from another store. The caller must rebuild
+    /// its index.
     Rebuild,
 }
 
@@ -92,7 +95,7 @@ pub(crate) fn append(
     Ok(sequence)
 }
 
-/// Reads at most `limit` changes after `watermark`.
+/// Reads at most `limit` changes that come after the sequence number `watermark`.
 pub(crate) fn since(
     transaction: &ReadTransaction,
     watermark: u64,

@@ -8,7 +8,11 @@ use crate::rows::verified_head;
 use crate::tables::{CONFLICTS, HEAD_HISTORY, HEADS, IDENTITIES, Id};
 use crate::{ReadError, Reader, StorageError, identities};
 
-/// Stores a conflict if it supersedes the stored one. Returns whether it was stored.
+/// Stores evidence that a publisher signed two catalog heads with the same sequence number. Returns
+/// whether the evidence was stored.
+///
+/// It is stored only if it concerns the publisher's current signing key and supersedes any conflict
+/// that is already stored.
 pub(crate) fn insert(
     transaction: &WriteTransaction,
     conflict: &Conflict,
@@ -41,7 +45,8 @@ fn read(
 }
 
 impl Reader {
-    /// Reads and verifies a publisher's conflict.
+    /// Reads and verifies the evidence that a publisher signed two catalog heads with the same
+    /// sequence number.
     ///
     /// # Errors
     ///
@@ -50,7 +55,8 @@ impl Reader {
         Ok(read(&self.begin()?.open_table(CONFLICTS)?, identity)?)
     }
 
-    /// Reads and verifies the conflicts of all publishers.
+    /// Reads and verifies all stored conflicts. A conflict is a pair of catalog heads that one
+    /// publisher signed with the same sequence number.
     ///
     /// # Errors
     ///
@@ -65,7 +71,8 @@ impl Reader {
         Ok(conflicts)
     }
 
-    /// Returns a conflict if the history contains a different head at the same position.
+    /// Returns a conflict if a stored head has the same publisher, epoch and sequence number as
+    /// `head`, but different content.
     ///
     /// # Errors
     ///

@@ -16,7 +16,8 @@ use crate::{OpenError, StorageError};
 /// Size of the page cache. Kept small because hundreds of nodes may share a machine.
 const CACHE_BYTES: usize = 8 * 1024 * 1024;
 
-/// Shared database handle. Dropping the last clone closes the file and fails any ongoing reads.
+/// Shared handle to the database. Dropping the last clone closes the file, which makes any ongoing
+/// reads fail.
 pub(crate) type DatabaseHandle = Arc<dyn ReadableDatabase + Send + Sync>;
 
 fn builder() -> Builder {

@@ -53,16 +53,18 @@ impl Store {
         Ok(added)
     }
 
-    /// Deletes all versions of some entries of a former member. The entries count as blocked until
-    /// the member's catalog is deleted.
+    /// Blocks the given entries of a former member and deletes all their versions. The blocks last
+    /// until that member's catalog is deleted.
     ///
-    /// Use this when a county has a new identity, and the same slugs were erased or blocked under
-    /// that identity.
+    /// Use this when a county has switched to a new identity and has had entries erased or blocked
+    /// there. It removes the entries with the same slugs from the county's old catalog.
     ///
-    /// `erased` decides when the bytes leave the file:
+    /// `erased` determines when the data is removed from the database file:
     ///
-    /// - For an erasure, pass its time. The bytes are removed when the quarantine ends.
-    /// - For a block, pass `None`. The store [needs a rewrite](Reader::needs_rewrite) immediately.
+    /// - For an erasure, pass the time of the erasure. The data is removed when its quarantine
+    ///   period ends.
+    /// - For a block, pass `None`. The store then [needs a rewrite](Reader::needs_rewrite)
+    ///   immediately.
     ///
     /// # Errors
     ///
@@ -98,10 +100,11 @@ impl Store {
         Ok(transaction.commit()?)
     }
 
-    /// Deletes all data of a publisher except its identity, and returns the catalog's slugs.
+    /// Deletes all data of a publisher except its identity, and returns the slugs of the deleted
+    /// catalog.
     ///
-    /// Returns `None` if no catalog is stored or if it is this node's catalog, which is never
-    /// deleted.
+    /// Returns `None` and deletes nothing if the publisher has no stored catalog or is this node's
+    /// own publisher.
     ///
     /// # Errors
     ///
@@ -170,8 +173,8 @@ impl Reader {
         Ok(table.get((publisher.as_bytes(), slug.as_str()))?.is_some())
     }
 
-    /// Returns the publishers with entries that were deleted by `Store::inherit_blocks`. Each is
-    /// paired with its head at the time of the deletion.
+    /// Returns each publisher whose entries `Store::inherit_blocks` has deleted, together with the
+    /// digest of its catalog head at that time.
     ///
     /// # Errors
     ///
@@ -190,7 +193,8 @@ impl Reader {
         Ok(heads)
     }
 
-    /// Returns the non-members that still have a stored catalog, and when their membership ended.
+    /// Returns the former members that still have a stored catalog, each with the time at which its
+    /// membership ended.
     ///
     /// # Errors
     ///

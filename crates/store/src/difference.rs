@@ -20,14 +20,15 @@ pub(crate) struct Difference<'a> {
     pub(crate) removed: Vec<Slug>,
     /// Slugs whose live entry is replaced or removed.
     pub(crate) replaced: BTreeSet<Slug>,
-    /// Slugs whose `rev` changes but whose content does not, e.g. at the start of an epoch.
+    /// Slugs whose revision number changes although their content stays the same. This happens, for
+    /// example, when the publisher starts using a new signing key.
     pub(crate) renumbered: BTreeSet<Slug>,
     /// Change in the reference count of each entry.
     pub(crate) refcount_deltas: BTreeMap<Digest, i64>,
 }
 
 impl<'a> Difference<'a> {
-    /// Treats all leaves as new. Used for a publisher's first catalog.
+    /// Computes the difference for a publisher's first catalog, in which every leaf is new.
     pub(crate) fn initial(update: &'a VerifiedUpdate, blocked: &BTreeSet<Slug>) -> Self {
         let put: Vec<&Leaf> = update.leaves().iter().collect();
         Self {
@@ -39,8 +40,9 @@ impl<'a> Difference<'a> {
         }
     }
 
-    /// Uses the update's list of changes, in time proportional to its length. Only correct if the
-    /// update was verified against the currently stored leaves.
+    /// Computes the difference from the changes that `update` lists, without reading the whole
+    /// catalog. The result is correct only if the update was verified against the currently stored
+    /// catalog.
     pub(crate) fn from_update(
         transaction: &WriteTransaction,
         update: &'a VerifiedUpdate,
@@ -69,8 +71,8 @@ impl<'a> Difference<'a> {
         })
     }
 
-    /// Compares all leaves of the update with the stored ones. Needed if the stored catalog has
-    /// changed since verification.
+    /// Computes the difference by comparing all leaves of the update with the stored leaves. Use
+    /// this if the stored catalog has changed since the update was verified.
     pub(crate) fn by_comparison(
         transaction: &WriteTransaction,
         update: &'a VerifiedUpdate,
@@ -110,7 +112,7 @@ fn live_slugs(leaves: &[Leaf]) -> BTreeSet<Slug> {
     live.map(|leaf| leaf.slug().clone()).collect()
 }
 
-/// `new` must be sorted by slug.
+/// Returns the slugs that have the same content in `new` and `old`. `new` must be sorted by slug.
 fn renumbered(new: &[&Leaf], old: &[Leaf]) -> BTreeSet<Slug> {
     let is_unchanged = |old: &&Leaf| {
         let by_comparison = new.binary_search_by_key(&old.slug(), |leaf| leaf.slug());

@@ -10,11 +10,11 @@ use redb::{ReadableTable, WriteTransaction};
 use crate::tables::{ENTRIES, ENTRY_PLACES, Id, META, META_REFERENCES};
 use crate::{StorageError, record};
 
-/// Applies reference count changes, inserting new entries from `received` and deleting unreferenced
-/// ones.
+/// Applies changes to the reference counts of entries. Inserts new entries from `received`, and
+/// deletes entries whose count drops to zero.
 ///
-/// New entries are written in the order of `leaf_order`, so that serving a catalog is a sequential
-/// read.
+/// New entries are written in the order of `leaf_order`, so that a catalog can later be read
+/// sequentially.
 pub(crate) fn update_refcounts<'a>(
     transaction: &WriteTransaction,
     leaf_order: impl IntoIterator<Item = &'a Leaf>,
@@ -86,7 +86,8 @@ pub(crate) fn update_refcounts<'a>(
     Ok(())
 }
 
-/// Returns the sum of all reference counts. Scans `index` only if the sum is not stored yet.
+/// Returns the sum of the reference counts of all entries. Reads the sum from `meta` if it is
+/// stored there, and otherwise computes it from `index`.
 pub(crate) fn total_references(
     meta: &impl ReadableTable<&'static str, &'static [u8]>,
     index: &impl ReadableTable<Id, (u64, u64)>,
@@ -97,8 +98,8 @@ pub(crate) fn total_references(
     }
 }
 
-/// Adds a reference to the entry of each live leaf. `received` must contain any entries that are not
-/// stored yet.
+/// Increments the reference count of each entry that `leaves` point to. `received` must contain the
+/// bytes of any entry that is not stored yet.
 pub(crate) fn retain(
     transaction: &WriteTransaction,
     leaves: &[Leaf],
@@ -112,7 +113,8 @@ pub(crate) fn release(transaction: &WriteTransaction, leaves: &[Leaf]) -> Result
     update_refcounts(transaction, [], &BTreeMap::new(), &references(leaves, -1))
 }
 
-/// Sums references per entry, counting `delta` for every live leaf.
+/// Returns the change in reference count for each entry. Every leaf that points to an entry
+/// contributes `delta`.
 fn references(leaves: &[Leaf], delta: i64) -> BTreeMap<Digest, i64> {
     let mut references = BTreeMap::new();
     for (digest, _) in leaves.iter().filter_map(Leaf::entry) {

@@ -23,19 +23,23 @@ use crate::{
 };
 
 const DAY: u64 = 24 * 60 * 60;
-/// Delay between receiving an erasure and destroying the data (30 days).
+/// Time for which an erased entry is kept in quarantine before its data is destroyed (30 days).
 pub const QUARANTINE_SECONDS: u64 = 30 * DAY;
-/// A quarantine may end this much earlier, so that several can end together. This limits erasures
-/// to four rewrites of the store per day.
+/// Time by which the quarantine of an erased entry may end early. This lets the store destroy
+/// several entries at once, so that erasures cause at most four file rewrites per day.
 pub const QUARANTINE_SLACK_SECONDS: u64 = DAY / 4;
-/// Maximum number of snapshots per publisher. At most one is taken per day. The oldest are kept, so
-/// that an attacker with a stolen key cannot evict them.
+/// Maximum number of snapshots kept per publisher. A snapshot is a copy of the catalog from before
+/// an erasure, and at most one is taken per day.
+///
+/// Once the limit is reached, no new snapshots are taken. This prevents an attacker with a stolen
+/// key from displacing the older ones.
 pub const SNAPSHOTS_MAX: usize = 8;
-/// 2020-01-01. An earlier timestamp indicates an unset clock.
+/// Earliest plausible Unix time (2020-01-01). An earlier time means that the system clock was not
+/// set.
 const TIME_MIN: u64 = 1_577_836_800;
 
-/// Processes the erasures in an update. Call this before the update replaces the stored catalog,
-/// whose head is `previous`.
+/// Moves the entries that an update erases into quarantine. Call this before the update replaces
+/// the stored catalog. `previous` is the head of that stored catalog.
 pub(crate) fn erase(
     transaction: &WriteTransaction,
     previous: &Signed<Head>,
@@ -61,10 +65,11 @@ pub(crate) fn erase(
     entries::release(transaction, &recoverable)
 }
 
-/// Removes the entries with these slugs from everything but the current catalog.
+/// Removes the entries with the given slugs from all pinned versions and older copies of a
+/// publisher's catalog. The current catalog is not changed.
 ///
-/// Returns the leaves that were removed from the snapshots and the trusted catalog. The caller must
-/// release their references.
+/// Returns the leaves that were removed from the copies kept for recovery. The caller must
+/// decrement the reference counts of their entries.
 pub(crate) fn detach(
     transaction: &WriteTransaction,
     publisher: &PublisherId,
@@ -88,7 +93,8 @@ pub(crate) fn is_own(
     Ok(record::read(&transaction.open_table(META)?, META_OWN)? == Some(*publisher.as_bytes()))
 }
 
-/// Flags the store for a rewrite because freed pages contain data that must be destroyed.
+/// Marks the database file as needing a rewrite. Call this after deleting data that must not remain
+/// in the file's free pages.
 pub(crate) fn require_rewrite(transaction: &WriteTransaction) -> Result<(), StorageError> {
     record::write(&mut transaction.open_table(META)?, META_REWRITE, &[])
 }
@@ -136,8 +142,8 @@ fn quarantine(
     Ok(())
 }
 
-/// Deletes data whose quarantine has expired. Returns whether anything was written, and when the
-/// next quarantine ends.
+/// Deletes the erased entries whose quarantine period is over. Returns whether anything was
+/// written, and the time at which the next quarantine ends.
 pub(crate) fn expire(
     transaction: &WriteTransaction,
     now: Timestamp,
@@ -204,7 +210,7 @@ fn read_quarantined(
 }
 
 impl Reader {
-    /// Returns the earliest end of a quarantine, if any.
+    /// Returns the next time at which the quarantine of an erased entry ends, if any.
     ///
     /// # Errors
     ///
@@ -217,7 +223,8 @@ impl Reader {
         Ok(ends.into_iter().min())
     }
 
-    /// Returns the bytes of an erased entry. Must only be used for recovery.
+    /// Returns the bytes of an erased entry that is still in quarantine. Use this only to recover
+    /// from a stolen key.
     ///
     /// # Errors
     ///
@@ -230,7 +237,8 @@ impl Reader {
         read_quarantined(&self.begin()?.open_table(QUARANTINE)?, publisher, leaf)
     }
 
-    /// Returns the time and head digest of each snapshot of a publisher, oldest first.
+    /// Lists the copies of a publisher's catalog that were saved before entries were erased, oldest
+    /// first. Returns the time and the head digest of each copy.
     ///
     /// # Errors
     ///
@@ -248,8 +256,8 @@ impl Reader {
         Ok(dated.collect())
     }
 
-    /// Returns a catalog as it was before an erasure, **with** the erased entries. It must never be
-    /// sent to a peer.
+    /// Returns a catalog as it was before an erasure. The result **includes** the erased entries,
+    /// so it must never be sent to a peer.
     ///
     /// # Errors
     ///

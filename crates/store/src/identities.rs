@@ -29,7 +29,7 @@ pub(crate) fn contains(
         .is_some())
 }
 
-/// Returns whether the identity is new.
+/// Stores an identity, and returns whether it was not stored before.
 pub(crate) fn insert(
     transaction: &WriteTransaction,
     identity: &Identity,

@@ -9,13 +9,15 @@ use kreisnetz_identity::PublisherId;
 
 use crate::base::{Base, StoredCatalog};
 
-/// Smaller catalogs are not cached, because reading them takes less time than a commit.
+/// Minimum number of leaves that a catalog must have to be cached. Reading a smaller catalog is
+/// fast enough.
 const LEAVES_MIN: usize = 256;
 
-/// Cache of up to [`LEAVES_MAX`] leaves (about 5 MiB), shared between clones.
+/// A cache for the leaves of recently stored catalogs. It holds up to [`LEAVES_MAX`] leaves (about
+/// 5 MiB), and clones share the same cache.
 ///
-/// Leaves are keyed by the head they were verified against, so they cannot become stale even if
-/// their transaction is never committed.
+/// Each catalog is cached under the digest of its signed head. A lookup therefore never returns the
+/// wrong version, even if a transaction was not committed.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct LeafCache(Arc<Mutex<Catalogs>>);
 

@@ -8,13 +8,16 @@ use crate::rows::verified_head;
 use crate::tables::LOSERS;
 use crate::{DeltaStream, ReadError, Reader, StorageError, superseded};
 
-/// Retention period of a losing catalog (30 days).
+/// Time for which a catalog version is kept after a forked version has replaced it (30 days).
 pub const LOSER_RETENTION_SECONDS: u64 = 30 * 24 * 60 * 60;
-/// Maximum number of losing catalogs of one publisher. The oldest is dropped first.
+/// Maximum number of catalog versions per publisher that are kept after a forked version has
+/// replaced them. The oldest is dropped first.
 pub const LOSERS_MAX: usize = 4;
 
-/// Removes expired losing catalogs and starts the retention period of new ones. Returns the number
-/// of new catalogs and the number of removed ones.
+/// Deletes the catalog versions that were replaced by a fork and whose retention period is over.
+/// Starts the retention period of versions that do not have one yet.
+///
+/// Returns the number of periods started and the number of versions deleted.
 pub(crate) fn expire(
     transaction: &WriteTransaction,
     now: Timestamp,
@@ -39,7 +42,8 @@ pub(crate) fn expire(
 }
 
 impl Reader {
-    /// Returns the heads of all losing catalogs.
+    /// Returns the heads of all catalog versions that are kept because a forked version replaced
+    /// them.
     ///
     /// # Errors
     ///
@@ -54,8 +58,8 @@ impl Reader {
         Ok(heads)
     }
 
-    /// Returns the losing catalog whose head has this digest. The bytes of blocked and erased
-    /// entries are omitted.
+    /// Returns a catalog version that a forked version has replaced. `head` is the digest of its
+    /// signed head. Blocked and erased entries are omitted.
     ///
     /// # Errors
     ///

@@ -15,16 +15,18 @@ use crate::tables::{
 };
 use crate::{ReadError, Reader, StorageError, rows};
 
-/// Maximum encoded size of an item: up to three 34-byte digests and two 9-byte integers.
+/// Maximum encoded size of a `FrontierItem`, which consists of up to three 34-byte digests and two
+/// 9-byte integers.
 const ITEM_BYTES_MAX: usize = 128;
 /// Lowest and highest possible publisher IDs.
 const BOUNDS: [[u8; 32]; 2] = [[0; 32], [0xff; 32]];
 
-/// The heads of one other publisher that we have seen over time. Each is paired with the `(epoch,
-/// seq)` of our own head at that time.
+/// The catalog heads of one other publisher that this node has seen over time. Each is paired with
+/// the `(epoch, seq)` that this node's own catalog had at the time.
 type ItemHistory = Vec<((u64, u64), FrontierItem)>;
 
-/// Encoded items by publisher.
+/// A version vector. It maps each publisher id to the encoded description of the newest catalog
+/// head seen from that publisher.
 type Frontier = BTreeMap<[u8; 32], Vec<u8>>;
 
 /// Creates the tables so that readers can open them.
@@ -35,8 +37,8 @@ pub(crate) fn create_tables(transaction: &WriteTransaction) -> Result<(), Storag
     Ok(())
 }
 
-/// Stores the frontier of a newly signed head, evicting the oldest frontier if the limit is
-/// exceeded.
+/// Stores the version vector (`items`) that belongs to a catalog head that this node has just
+/// signed. Deletes the oldest version vector if too many are stored.
 pub(crate) fn insert(
     transaction: &WriteTransaction,
     head: &Verified<Head>,
@@ -97,8 +99,8 @@ fn write_changes(
     Ok(())
 }
 
-/// Applies a head's frontier diff to the base frontier. Call this when the head becomes the oldest
-/// retained one.
+/// Folds the version vector changes of one of this node's heads into the base version vector. Call
+/// this when that head becomes the oldest one that is kept.
 fn merge_into_base(
     transaction: &WriteTransaction,
     (epoch, seq): (u64, u64),
@@ -123,7 +125,7 @@ fn merge_into_base(
     Ok(())
 }
 
-/// Reconstructs the frontier of a retained head.
+/// Reconstructs the version vector of one of this node's catalog heads from the stored differences.
 fn frontier_at(
     base: &impl ReadableTable<Id, &'static [u8]>,
     changes: &impl ReadableTable<(u64, u64, Id), &'static [u8]>,
@@ -147,12 +149,13 @@ fn frontier_at(
 }
 
 impl Reader {
-    /// Returns the frontier of this node's head at the given position, sorted by publisher, or
-    /// `None` if it is not stored.
+    /// Returns the version vector of this node's catalog version `head`, or `None` if it is not
+    /// stored. It lists the newest catalog heads that the node had seen at the time, sorted by
+    /// publisher.
     ///
     /// # Errors
     ///
-    /// [`ReadError::Corrupt`] if the frontier does not match the head's `seen_root`.
+    /// [`ReadError::Corrupt`] if the version vector does not match the head's `seen_root`.
     pub fn own_frontier(&self, head: Position) -> Result<Option<Vec<FrontierItem>>, ReadError> {
         let (transaction, key) = (self.begin()?, (head.epoch, head.seq));
         if transaction.open_table(OWN_FRONTIERS)?.get(key)?.is_none() {
@@ -161,8 +164,9 @@ impl Reader {
         Ok(Some(self.read_frontier(&transaction, key)?.1))
     }
 
-    /// Returns this node's witness for the highest head it has seen from `publisher`. If that head
-    /// appears in several of our frontiers, the latest frontier is used.
+    /// Returns this node's signed statement that it has seen the catalog of `publisher`. The
+    /// statement is about the newest version seen. If there are several statements about that
+    /// version, the latest one is returned.
     ///
     /// # Errors
     ///
@@ -178,8 +182,8 @@ impl Reader {
         self.witness_at(&transaction, newest, publisher)
     }
 
-    /// Returns this node's earliest retained witness for `head`. A witness for a later head of the
-    /// same epoch also qualifies.
+    /// Returns this node's earliest stored statement that it has seen the catalog version `head` of
+    /// `publisher`. A statement about a later version with the same signing key also counts.
     ///
     /// # Errors
     ///
@@ -212,7 +216,8 @@ impl Reader {
         Ok(VerifiedWitness::from_frontier(head, &frontier, publisher))
     }
 
-    /// Reads and verifies one of this node's heads and its frontier.
+    /// Reads and verifies one of this node's catalog heads and the version vector that belongs to
+    /// it.
     fn read_frontier(
         &self,
         transaction: &ReadTransaction,
@@ -240,8 +245,8 @@ impl Reader {
     }
 }
 
-/// Returns one publisher's item from each retained frontier, oldest first, without reconstructing
-/// the frontiers.
+/// Returns which catalog head of `publisher` this node had seen each time it signed its own
+/// catalog, oldest first.
 fn item_history(
     transaction: &ReadTransaction,
     publisher: &PublisherId,

@@ -16,31 +16,32 @@ use crate::{
     own_frontiers, record,
 };
 
-/// The content of a new head.
+/// The data for a new version of this node's catalog.
 #[derive(Debug)]
 pub struct Publication {
-    /// May be empty for a heartbeat.
+    /// The changes to the entries. The list is empty if the catalog is signed again only to show
+    /// that the publisher is active.
     pub changes: Vec<Change>,
     /// The current time.
     pub issued: Timestamp,
-    /// The newest known heads of all other publishers. The store keeps this frontier, and the new
-    /// head commits to its root.
+    /// The newest catalog head that this node has seen from each other publisher. The new signed
+    /// head includes a hash of this list.
     pub seen: Vec<FrontierItem>,
 }
 
 /// Error changing this node's catalog.
 ///
-/// Nothing was stored, except after [`Storage`](Self::Storage), where the outcome is unknown until
-/// the store is reopened.
+/// After a [`Storage`](Self::Storage) error, it is unknown whether the change was stored until the
+/// store is reopened. After any other error, nothing was stored.
 #[derive(Debug, thiserror::Error)]
 pub enum PublishError {
-    /// The stored catalog was signed under another delegation.
+    /// The stored catalog was signed with a different signing key.
     #[error("the catalog is signed with another key, in epoch {epoch}")]
     DelegationChanged {
-        /// Epoch of the stored catalog.
+        /// Signing key period (epoch) of the stored catalog.
         epoch: u64,
     },
-    /// The charter blocks this slug, so it can only be withdrawn.
+    /// The network's charter blocks this slug. The entry can be withdrawn, but not published.
     #[error("the entry {0} is blocked")]
     Blocked(Slug),
     /// The changes are invalid or exceed a limit.
@@ -105,13 +106,15 @@ pub fn publish(
     Ok(own.update)
 }
 
-/// Starts the signer's epoch with a catalog of exactly these leaves, and clears the alarm about
-/// foreign heads. `entries` are the encoded entries that are not stored yet.
+/// Replaces this node's catalog with one that consists of `leaves` and is signed with a new key.
+/// Also clears the alarm about catalog heads that another machine signed.
+///
+/// `entries` must contain the encoded entries that are not stored yet.
 ///
 /// # Errors
 ///
-/// [`PublishError`]. The error is [`Rejection::Superseded`] if the epoch is not higher than the
-/// stored one.
+/// [`PublishError`]. The error is [`Rejection::Superseded`] if the signer's epoch is not higher
+/// than that of the stored catalog.
 pub fn recover(
     store: &mut Store,
     signer: &Signer,
@@ -142,7 +145,7 @@ pub fn recover(
     Ok(own.update)
 }
 
-/// A head that this machine has signed and not stored yet.
+/// A new version of this node's catalog that has been signed but not stored yet.
 pub(crate) struct OwnUpdate {
     pub(crate) update: VerifiedUpdate,
     base: Base,
@@ -194,9 +197,11 @@ fn mark_own(batch: &mut WriteBatch<'_>, signer: &Signer) -> Result<(), StorageEr
     record::write(&mut meta, META_OWN, signer.publisher().as_bytes())
 }
 
-/// Returns the new purge floor: the `rev` of the newest tombstone that is old enough to be purged.
+/// Returns the revision number up to which tombstones are removed from the catalog. This is the
+/// revision of the newest tombstone that is old enough to be removed.
 ///
-/// The floor is kept as low as possible, because a merge may drop live entries at or below it.
+/// The number is kept as low as possible, because a later merge may drop live entries that have
+/// this revision or a lower one.
 fn purge_floor(
     reader: &Reader,
     prev: &Head,

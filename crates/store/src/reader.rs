@@ -29,10 +29,11 @@ use crate::{
 /// see different ones.
 #[derive(Clone)]
 pub struct Reader {
-    /// Replaced when the store is rewritten.
+    /// The shared database handle. It is replaced when the database file is rewritten.
     database: Arc<RwLock<DatabaseHandle>>,
     network: NetworkId,
-    /// Blocks that the store has not applied yet; see [`Self::with_hidden`].
+    /// Blocked data that reads must hide because it has not been deleted yet. See
+    /// [`Self::with_hidden`].
     hidden: Arc<Hidden>,
     pub(crate) leaf_cache: LeafCache,
 }
@@ -40,7 +41,8 @@ pub struct Reader {
 #[derive(Default)]
 struct Hidden {
     entries: BTreeSet<(PublisherId, Slug)>,
-    /// Digests of the hidden pinned versions, for filtering lookups by digest.
+    /// Digests of the pinned entry versions that are blocked. Lookups by digest must not return
+    /// these versions.
     versions: BTreeSet<Digest>,
 }
 
@@ -68,8 +70,11 @@ impl Reader {
         })
     }
 
-    /// Hides the blocked `entries`, and the pinned versions of blocked publishers. Use this to read
-    /// the store of a stopped node, which may still contain such data.
+    /// Returns a reader that hides the blocked `entries` and the pinned entry versions of blocked
+    /// publishers.
+    ///
+    /// Use this to read the store of a stopped node, which may not have deleted the blocked data
+    /// yet.
     ///
     /// # Errors
     ///
@@ -95,8 +100,7 @@ impl Reader {
         self.network
     }
 
-    /// Returns this node's publisher ID, if set. The head history of this publisher is never
-    /// trimmed.
+    /// Returns the ID of this node's own publisher, or `None` if it has not been set.
     ///
     /// # Errors
     ///
@@ -215,10 +219,11 @@ impl Reader {
             .collect()
     }
 
-    /// Returns the sequence number of the last head that is at least `age` seconds old.
+    /// Returns the sequence number of a publisher's last catalog head that is at least `age`
+    /// seconds old.
     ///
-    /// Scans the epoch of `newest` from sequence number `from`, and stops at the first younger
-    /// head.
+    /// The search covers the heads from sequence number `from` up to `newest`, within the epoch of
+    /// `newest`. It stops at the first head that is too young.
     pub(crate) fn last_issued_before(
         &self,
         newest: &Head,
@@ -277,7 +282,8 @@ impl Reader {
         Ok(leaves)
     }
 
-    /// Returns a publisher's catalog exactly as stored. Updates are verified against this form.
+    /// Returns a publisher's catalog as it was signed, without replacing blocked entries by
+    /// tombstones. Use the result to verify updates.
     ///
     /// # Errors
     ///
@@ -312,7 +318,8 @@ impl Reader {
         Ok(Some(mask_blocked(decode_leaf(bytes.value())?, &blocked)))
     }
 
-    /// Returns the blocked slugs of a publisher, whose bytes are never stored.
+    /// Returns the slugs of a publisher's blocked entries. The contents of these entries are never
+    /// stored.
     ///
     /// # Errors
     ///
@@ -383,10 +390,10 @@ impl Reader {
         )?)
     }
 
-    /// Returns the delta from an earlier head to the stored catalog.
+    /// Returns the changes to a publisher's catalog since the version `since`.
     ///
-    /// The head and leaves are loaded eagerly and the entries are streamed. All of them come from
-    /// one consistent snapshot.
+    /// The head and the leaves are loaded immediately, and the entries are read on demand. All of
+    /// them come from the same database snapshot.
     ///
     /// # Errors
     ///
@@ -402,8 +409,8 @@ impl Reader {
         }
     }
 
-    /// Like [`delta`](Self::delta), but takes an already verified identity. Verifying an identity
-    /// costs more than looking up a small catalog.
+    /// Like [`delta`](Self::delta), but takes an identity that is already verified. This saves the
+    /// time of verifying the identity again.
     ///
     /// # Errors
     ///
@@ -472,8 +479,8 @@ impl Reader {
         Ok(self.begin_with_handle()?.0)
     }
 
-    /// Begins a transaction that stays valid across a rewrite, as long as the returned database
-    /// handle is kept alive.
+    /// Begins a read transaction, and returns it with a handle to the database. While the handle is
+    /// alive, the transaction stays valid even if the database file is rewritten.
     pub(crate) fn begin_with_handle(
         &self,
     ) -> Result<(ReadTransaction, DatabaseHandle), StorageError> {

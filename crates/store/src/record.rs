@@ -19,7 +19,7 @@ pub(crate) fn read<const N: usize>(
         .map_err(|_| StorageError::corrupt(name))
 }
 
-/// Reads a value, treating its absence as corruption.
+/// Reads a value that must exist. A missing value is reported as corruption.
 pub(crate) fn read_required<const N: usize>(
     table: &impl ReadableTable<&'static str, &'static [u8]>,
     name: &'static str,

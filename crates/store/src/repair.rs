@@ -14,32 +14,35 @@ use crate::alarm::{self, MergeOutcome};
 use crate::publish::OwnUpdate;
 use crate::{ApplyOutcome, Base, PublishError, Rejection, Store};
 
-/// Result of [`repair`]. Updates are relative to the previously stored catalog.
+/// Result of [`repair`]. The updates in the variants describe the changes from the previously
+/// stored catalog.
 #[derive(Debug)]
 pub enum RepairOutcome {
     /// The stored catalog is unchanged.
     Unchanged,
-    /// The received head became the current head without a merge. Either a merge would add nothing,
-    /// or the head has a newer delegation.
+    /// The received catalog replaced the stored one without a merge. Either a merge would have
+    /// added nothing, or the received catalog has a newer signing key.
     Adopted(VerifiedUpdate),
-    /// The merged catalog was signed and should be announced.
+    /// The two catalogs were merged, and the result was signed. The caller should announce it to
+    /// peers.
     Signed(VerifiedUpdate),
-    /// The delta does not match its head.
+    /// The received data does not match its signed catalog head.
     Invalid(CatalogError),
 }
 
 /// Result of [`inspect_head`].
 #[derive(Debug)]
 pub struct HeadInspection {
-    /// A conflict with a head in the history, if any. It has not been stored.
+    /// The conflict between the inspected head and a stored head with the same sequence number, if
+    /// any. The caller is responsible for storing the conflict.
     pub conflict: Option<Conflict>,
-    /// Whether the head is an unmerged foreign head. A head is foreign if another machine signed it
-    /// with this node's key.
+    /// Whether another machine signed the head with this node's key, and the head's catalog has not
+    /// been merged yet.
     pub is_unmerged: bool,
 }
 
-/// Compares a head with its publisher's stored history. Raises the alarm if another machine signed
-/// the head with this node's key.
+/// Compares a received catalog head with the stored heads of its publisher. Raises an alarm for the
+/// operator if another machine signed the head with this node's key.
 ///
 /// # Errors
 ///
@@ -70,13 +73,14 @@ pub fn inspect_head(
     })
 }
 
-/// Verifies a version of this node's own catalog that came from a peer. Merges it with the stored
-/// catalog if it has the same delegation as the signer.
+/// Processes a version of this node's own catalog that was received from a peer.
 ///
-/// Ignores heads from lower epochs, and heads that this machine has already signed or merged.
+/// The received version is verified first. If it was signed with the key of `signer`, it is merged
+/// with the stored catalog. It is ignored if it was signed with an older key, or if this machine
+/// has already signed or merged it.
 ///
-/// The merge is skipped if the result would be too large or no sequence number is left. In that
-/// case the higher head wins.
+/// No merge takes place if the result would be too large or the sequence number would overflow. In
+/// that case, the version with the higher sequence number is kept.
 ///
 /// # Errors
 ///
@@ -84,7 +88,7 @@ pub fn inspect_head(
 ///
 /// # Panics
 ///
-/// If the delta belongs to another publisher.
+/// If `delta` belongs to another publisher.
 pub fn repair(
     store: &mut Store,
     signer: &Signer,
@@ -174,8 +178,10 @@ fn delegation_changed(stored: Option<&Verified<Head>>, signer: &Signer) -> bool 
     })
 }
 
-/// Stores a catalog that has a new delegation, without merging. Also clears the alarm, because only
-/// the root keys can sign a new delegation.
+/// Stores a version of this node's catalog that was signed with a new key, without merging.
+///
+/// Also clears the alarm about another signing machine. That is safe because only the owner of the
+/// root keys can authorise a new key.
 fn adopt_new_delegation(
     store: &mut Store,
     update: VerifiedUpdate,
@@ -199,7 +205,8 @@ fn find<'a>(leaves: &'a [Leaf], slug: &Slug) -> Option<&'a Leaf> {
     leaves.get(leaves.binary_search_by_key(&slug, Leaf::slug).ok()?)
 }
 
-/// Returns the slugs whose content differs, sorted. Purging a tombstone does not count as a change.
+/// Returns the sorted slugs whose content differs between `before` and `after`. The removal of an
+/// old tombstone does not count as a difference.
 fn changed_slugs(before: &[Leaf], after: &[Leaf]) -> Vec<Slug> {
     let put = after
         .iter()
@@ -212,8 +219,8 @@ fn changed_slugs(before: &[Leaf], after: &[Leaf]) -> Vec<Slug> {
     slugs
 }
 
-/// Returns the entries and withdrawals that lost the merge, local ones first. Blocked and erased
-/// entries are excluded because they must not become drafts.
+/// Returns the leaves from both `sides` of a merge that the merged `result` discarded. Blocked and
+/// erased entries are left out, because they must not be saved as drafts.
 fn lost_leaves(sides: [&[Leaf]; 2], result: &[Leaf], omitted: &BTreeSet<Slug>) -> Vec<Leaf> {
     let is_lost = |leaf: &&Leaf| {
         let winner = find(result, leaf.slug());

@@ -15,8 +15,8 @@ use redb::{
 use crate::tables::{self, META, META_REWRITE};
 use crate::{OpenError, ReadError, Reader, StorageError, Store, database};
 
-/// A durable copy of the store that contains no deleted data. The store cannot be modified while
-/// this value exists.
+/// A finished copy of the database file that contains no deleted data and is ready to replace the
+/// original. The store cannot be modified while this value exists.
 #[derive(Debug)]
 pub struct PendingRewrite<'store> {
     store: &'store mut Store,
@@ -24,16 +24,17 @@ pub struct PendingRewrite<'store> {
     path: PathBuf,
 }
 
-/// Handle to the old, unlinked file. Keep it alive until ongoing reads have finished. A
-/// [`DeltaStream`](crate::DeltaStream) has its own handle.
+/// Handle to the old database file after a rewrite has replaced it. Keep the handle alive until
+/// ongoing reads have finished. This is not necessary for a [`DeltaStream`](crate::DeltaStream),
+/// which has its own handle.
 #[derive(Debug)]
 pub struct ReplacedFile {
     _database: Arc<Database>,
 }
 
 impl Reader {
-    /// Returns whether the file may contain blocked or expired data and must be
-    /// [rewritten](Store::rewrite).
+    /// Returns whether the database file must be [rewritten](Store::rewrite), because it may still
+    /// contain the data of blocked or erased entries.
     ///
     /// # Errors
     ///
@@ -55,7 +56,8 @@ impl Store {
         Ok(stats.allocated_pages() * stats.page_size() as u64)
     }
 
-    /// Copies the store to a new file next to `path`, which must be the store's path.
+    /// Copies the store's rows to a new file next to the current one. `path` must be the path of
+    /// the current file.
     ///
     /// # Errors
     ///
@@ -80,12 +82,13 @@ impl Store {
 }
 
 impl PendingRewrite<'_> {
-    /// Replaces the old file with the copy, and switches the store and all its readers to it.
+    /// Replaces the old database file with the copy, and switches the store and all its readers to
+    /// the copy.
     ///
     /// # Errors
     ///
-    /// If storage fails. Drop the store, as after any [`StorageError`]. Both files contain the same
-    /// rows.
+    /// If storage fails. The store must then be dropped, as after any [`StorageError`]. No data is
+    /// lost, because both files contain the same rows.
     pub fn install(self) -> Result<ReplacedFile, StorageError> {
         std::fs::rename(database::temp_path(&self.path), &self.path)?;
         let replaced = self.store.replace_database(self.database);

@@ -11,11 +11,11 @@ use redb::{ReadableTable, WriteTransaction};
 use crate::tables::{HEADS, Id};
 use crate::{ReadError, StorageError};
 
-/// Maximum encoded size of a leaf: 64 bytes of slug, 32 each of kind and reason, plus the digest
-/// and integers.
+/// Maximum encoded size of a leaf. It allows 64 bytes for the slug, 32 for the kind and 32 for the
+/// withdrawal reason, plus the digest and the integers.
 const LEAF_BYTES_MAX: usize = 256;
 
-/// Sorts after every slug.
+/// A string that sorts after every slug, used as the upper end of key ranges.
 const SLUG_UPPER_BOUND: &str = "~";
 
 /// Returns the keys of all leaves of a publisher.
@@ -30,7 +30,8 @@ pub(crate) fn version_range(
     (publisher.as_bytes(), "", &[0; 32])..=(publisher.as_bytes(), SLUG_UPPER_BOUND, &[0; 32])
 }
 
-/// Returns the key range of a publisher in tables keyed by publisher and ID or digest.
+/// Returns the range of keys that belong to `publisher`, for tables whose key is a publisher
+/// followed by an ID or digest.
 pub(crate) fn id_range(publisher: &PublisherId) -> RangeInclusive<(&[u8; 32], &'static [u8; 32])> {
     (publisher.as_bytes(), &[0; 32])..=(publisher.as_bytes(), &[u8::MAX; 32])
 }
@@ -48,7 +49,8 @@ pub(crate) fn blocked_slugs(
     rows.map(|row| decode_slug(row?.0.value().1)).collect()
 }
 
-/// Replaces a live leaf by a tombstone if it is blocked.
+/// Returns a tombstone in place of `leaf` if its entry is blocked. Otherwise returns the leaf
+/// unchanged.
 pub(crate) fn mask_blocked(leaf: Leaf, blocked: &BTreeSet<Slug>) -> Leaf {
     if leaf.entry().is_none() || !blocked.contains(leaf.slug()) {
         return leaf;

@@ -113,14 +113,18 @@ impl Store {
         })
     }
 
-    /// Sets the current time, at which the quarantine of newly erased entries starts. If no time is
-    /// set, a quarantine starts at the next call to [`expire_erasures`](Self::expire_erasures).
+    /// Tells the store the current time. The store uses it as the start of the quarantine period
+    /// for newly erased entries.
+    ///
+    /// If this method is never called, that period starts at the next call to
+    /// [`expire_erasures`](Self::expire_erasures).
     pub const fn set_time(&mut self, now: Timestamp) {
         self.now = now;
     }
 
-    /// Deletes erased entries whose quarantine is over; the store then
-    /// [needs a rewrite](Reader::needs_rewrite). Returns when the next quarantine ends.
+    /// Deletes the erased entries whose quarantine period is over, and returns the time at which
+    /// the next quarantine ends. After a deletion, the store [needs a
+    /// rewrite](Reader::needs_rewrite).
     ///
     /// # Errors
     ///
@@ -162,11 +166,12 @@ impl Store {
         Ok(applied)
     }
 
-    /// Stores another county's witness for a publisher.
+    /// Stores a witness, which is another county's signed statement that it has seen a publisher's
+    /// catalog head.
     ///
-    /// For each county and publisher, the store keeps only the earliest witness for the highest
-    /// head. The witnessing county's identity must already be stored, see
-    /// [`put_identity`](Self::put_identity).
+    /// The store keeps one witness per county and publisher. It prefers the witness for the newest
+    /// head, and then the one that was signed first. The witnessing county's identity must already
+    /// be stored, see [`put_identity`](Self::put_identity).
     ///
     /// # Errors
     ///
@@ -183,11 +188,11 @@ impl Store {
         Ok(outcome)
     }
 
-    /// Replaces the set of entry versions pinned for this node's adoptions. Returns whether
-    /// anything changed.
+    /// Replaces the set of pinned entry versions, and returns whether anything changed. A pinned
+    /// version stays stored even after its publisher replaces or withdraws it.
     ///
-    /// Up to [`PINNED_MAX`](crate::PINNED_MAX) versions are pinned. Versions that are erased, blocked
-    /// or not currently stored are skipped.
+    /// At most [`PINNED_MAX`](crate::PINNED_MAX) versions are pinned. Versions that are erased,
+    /// blocked or not currently stored are skipped.
     ///
     /// # Errors
     ///
@@ -260,8 +265,11 @@ impl Store {
         Ok(is_removed)
     }
 
-    /// Stores a conflict if it belongs to the stored catalog's epoch and
-    /// [replaces](Conflict::supersedes) the previous conflict. Returns whether it was stored.
+    /// Stores evidence that a publisher signed two catalog heads with the same sequence number.
+    /// Returns whether the evidence was stored.
+    ///
+    /// It is stored only if it concerns the signing key of the stored catalog and
+    /// [supersedes](Conflict::supersedes) any conflict that is already stored.
     ///
     /// # Errors
     ///
@@ -275,10 +283,11 @@ impl Store {
         Ok(is_stored)
     }
 
-    /// Deletes the expired catalogs that lost a fork. Returns whether any were deleted.
+    /// Deletes the catalog versions that were replaced by a fork and have expired. Returns whether
+    /// any were deleted.
     ///
-    /// The first call that sees such a catalog starts its retention period of
-    /// [`LOSER_RETENTION_SECONDS`](crate::LOSER_RETENTION_SECONDS).
+    /// A replaced version expires [`LOSER_RETENTION_SECONDS`](crate::LOSER_RETENTION_SECONDS) after
+    /// the first call to this method that finds it.
     ///
     /// # Errors
     ///
@@ -292,11 +301,11 @@ impl Store {
         Ok(removed > 0)
     }
 
-    /// Clears the alarm about foreign heads, and deletes the copy of the catalog that was kept for
-    /// recovery.
+    /// Clears the alarm about catalog heads that another machine signed with this node's key. Also
+    /// deletes the copy of the catalog that was kept for recovery.
     ///
-    /// `count` is the number of foreign heads that the operator has seen. If the actual number
-    /// differs, returns `false` and changes nothing.
+    /// `count` is the number of these heads that the operator has reviewed. If the actual number
+    /// differs, nothing changes and the method returns `false`.
     ///
     /// # Errors
     ///
@@ -310,7 +319,8 @@ impl Store {
         Ok(is_cleared)
     }
 
-    /// Releases [lost entries](Reader::lost_entries) that have been saved as drafts.
+    /// Stops keeping the given [entries that a merge discarded](Reader::lost_entries). Call this
+    /// after saving them as drafts.
     ///
     /// # Errors
     ///
@@ -321,8 +331,8 @@ impl Store {
         Ok(transaction.commit()?)
     }
 
-    /// Sets this node's publisher ID. Call this once, when the node's identity is created. The
-    /// store never trims this publisher's head history.
+    /// Sets the ID of this node's own publisher. Call this once, when the node's identity is
+    /// created. The store keeps all past catalog heads of this publisher.
     ///
     /// # Errors
     ///

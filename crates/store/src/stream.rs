@@ -12,9 +12,11 @@ use crate::rows::verify_entry;
 use crate::tables::{ENTRIES, ENTRY_PLACES, Id};
 use crate::{ReadError, StorageError};
 
-/// A delta read from the store: a head, its leaves, and an iterator over the live entries.
+/// A catalog, or the changes to a catalog, being read from the store. It consists of the signed
+/// head, the leaves and an iterator over the entries.
 ///
-/// The snapshot's pages cannot be freed while this value exists, so slow consumers need a deadline.
+/// This value keeps a database snapshot open, which prevents pages from being freed. Callers should
+/// therefore set a deadline for slow consumers.
 pub struct DeltaStream {
     head: Verified<Head>,
     leaves: Vec<Leaf>,
@@ -23,7 +25,7 @@ pub struct DeltaStream {
     scan: Scan,
     next: usize,
     omitted: BTreeSet<Slug>,
-    /// Quarantined entries, yielded last.
+    /// Erased entries from the quarantine. The iterator yields them after all other entries.
     pub(crate) quarantined: Vec<Vec<u8>>,
     /// Keeps the file open if the store is rewritten meanwhile.
     _database: DatabaseHandle,
@@ -31,19 +33,19 @@ pub struct DeltaStream {
 
 /// A sequential scan over the entries table, which avoids one lookup per entry.
 ///
-/// This works because entries that arrived together are stored in leaf order. Entries that the scan
-/// misses are looked up by digest.
+/// The scan usually finds the next entry, because the entries of one catalog update are stored in
+/// order. An entry that the scan does not find is looked up by its digest.
 #[derive(Default)]
 struct Scan {
     rest: Option<Range<'static, u64, &'static [u8]>>,
     /// The next entry, if already read ahead.
     lookahead: Option<(Digest, Vec<u8>)>,
-    /// Number of consecutive leaves that did not match the next entry.
+    /// Number of consecutive times that the scan's next entry was not the requested one.
     misses: u32,
 }
 
-/// After this many consecutive misses, the scan restarts. It resumes just after the entry that was
-/// last looked up.
+/// Number of consecutive mismatches after which the sequential scan moves to a new position. The
+/// scan continues after the entry that was last looked up by digest.
 const MISSES_MAX: u32 = 2;
 
 impl Scan {
@@ -93,7 +95,8 @@ impl DeltaStream {
         })
     }
 
-    /// Returns whether every live leaf has its entry, i.e. none is blocked or erased.
+    /// Returns whether the stream contains all of the catalog's requested entries. It does not if
+    /// some of them are blocked or erased.
     #[must_use]
     pub fn is_complete(&self) -> bool {
         let mut live = self.leaves.iter().filter(|leaf| leaf.entry().is_some());

@@ -11,10 +11,11 @@ use crate::rows::{blocked_slugs, decode_leaf, decode_slug, id_range};
 use crate::tables::{BLOCKED, Id, SupersededRow};
 use crate::{StorageError, entries};
 
-/// `LOSERS` or `SNAPSHOTS`.
+/// A table of replaced catalog versions that are kept for a limited time. It is either `LOSERS` or
+/// `SNAPSHOTS`.
 pub(crate) type SupersededTable = TableDefinition<'static, (Id, Id), SupersededRow<'static>>;
 
-/// Publisher and digest of the head.
+/// Key of a replaced catalog version: its publisher and the digest of its head.
 pub(crate) type Key = (PublisherId, Digest);
 
 pub(crate) struct SupersededCatalog {
@@ -22,7 +23,8 @@ pub(crate) struct SupersededCatalog {
     pub(crate) since: Option<u64>,
     pub(crate) head: Vec<u8>,
     pub(crate) leaves: Vec<Leaf>,
-    /// Slugs whose bytes are blocked or erased.
+    /// Slugs of the entries that are not kept with this catalog, because they are blocked or
+    /// erased.
     pub(crate) omitted: BTreeSet<Slug>,
 }
 
@@ -37,7 +39,8 @@ impl SupersededCatalog {
         })
     }
 
-    /// Returns the leaves that hold a reference to their entry.
+    /// Returns the leaves whose entries this catalog keeps stored. These are all leaves that are
+    /// neither blocked nor erased.
     fn retained(&self) -> Vec<Leaf> {
         let leaves = self.leaves.iter();
         let retained = leaves.filter(|leaf| !self.omitted.contains(leaf.slug()));
@@ -72,7 +75,8 @@ pub(crate) fn read(
         .transpose()
 }
 
-/// Retains a catalog. Its entries must still be stored.
+/// Saves a replaced catalog version in `table`, and increments the reference counts of its entries.
+/// The entries must still be stored.
 pub(crate) fn insert(
     transaction: &WriteTransaction,
     table: SupersededTable,
@@ -90,7 +94,8 @@ pub(crate) fn insert(
     catalog.write(transaction, table, key)
 }
 
-/// Lists the catalogs of one or all publishers, each with the start of its retention period.
+/// Lists the saved catalog versions of one publisher, or of all publishers. Returns the key of each
+/// version and the start of its retention period.
 pub(crate) fn list(
     table: &impl ReadableTable<(Id, Id), SupersededRow<'static>>,
     publisher: Option<&PublisherId>,
@@ -125,8 +130,9 @@ pub(crate) fn set_since(
     catalog.write(transaction, table, key)
 }
 
-/// Marks slugs as omitted in all retained catalogs of a publisher. Returns the affected leaves. The
-/// caller must release their references.
+/// Marks the entries with the given slugs as unavailable in all saved catalog versions of a
+/// publisher, and returns their leaves. The caller must decrement the reference counts of these
+/// entries.
 pub(crate) fn omit(
     transaction: &WriteTransaction,
     table: SupersededTable,
@@ -183,7 +189,7 @@ pub(crate) fn trim(
         .try_for_each(|(key, _)| remove(transaction, table, *key))
 }
 
-/// Returns all leaves in the table that hold a reference to their entry.
+/// Returns the leaves of all entries that the catalog versions in the table keep stored.
 pub(crate) fn retained(
     transaction: &ReadTransaction,
     table: SupersededTable,

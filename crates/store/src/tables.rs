@@ -6,160 +6,179 @@
 
 use redb::TableDefinition;
 
-/// Key of a publisher or of an entry.
+/// A 32-byte table key: a publisher ID or a digest.
 pub(crate) type Id = &'static [u8; 32];
 
-/// publisher → newest signed head. The frontier is loaded from this table at startup.
+/// Maps each publisher to its newest signed catalog head.
 pub(crate) const HEADS: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("heads_1");
 
-/// (publisher, epoch, seq) → signed head. Contains all of this node's heads and the last 64 of
-/// every other publisher. Used to date entries and detect conflicts.
+/// Maps (publisher, epoch, sequence number) to a signed catalog head.
+///
+/// The table contains all heads of this node and the last 64 heads of every other publisher. It is
+/// used to determine when an entry changed, and to detect conflicting heads.
 pub(crate) const HEAD_HISTORY: TableDefinition<'_, (Id, u64, u64), &[u8]> =
     TableDefinition::new("head_history_1");
 
-/// (publisher, slug) → encoded leaf. A publisher's leaves hash to the root in its newest head.
+/// Maps (publisher, slug) to an encoded Merkle leaf. The Merkle root of a publisher's leaves equals
+/// the root in its newest catalog head.
 pub(crate) const LEAVES: TableDefinition<'_, (Id, &str), &[u8]> = TableDefinition::new("leaves_1");
 
-/// digest → (key in `ENTRIES`, reference count). These count as references:
+/// Maps the digest of an entry to the entry's key in `ENTRIES` and its reference count.
 ///
-/// - Each row in [`KEPT`].
-/// - Each live leaf in [`LEAVES`], [`LOSERS`], [`SNAPSHOTS`], [`TRUSTED`] and [`LOST`]. Leaves of
-///   blocked or erased entries do not count.
+/// Each of these counts as one reference:
+///
+/// - A row in [`KEPT`].
+/// - A live leaf in [`LEAVES`], [`LOSERS`], [`SNAPSHOTS`], [`TRUSTED`] or [`LOST`], unless its
+///   entry is blocked or erased.
 pub(crate) const ENTRY_PLACES: TableDefinition<'_, Id, (u64, u64)> =
     TableDefinition::new("entry_places_1");
 
-/// position → entry bytes. Each entry is stored once and deleted with its last reference.
+/// Maps a serial number to an encoded entry. Each entry is stored once, and is deleted when its
+/// reference count drops to zero.
 ///
-/// The key is a counter, so new entries are appended. Keying by digest would insert at random
-/// positions and rewrite one page per entry.
+/// The serial number makes new entries go to the end of the table. With the digest as the key, each
+/// insert would modify a different page.
 pub(crate) const ENTRIES: TableDefinition<'_, u64, &[u8]> = TableDefinition::new("entries_1");
 
 /// Key of one version of an entry: publisher, slug, digest.
 pub(crate) type Version = (Id, &'static str, Id);
 
-/// Set of pinned versions, which this node's adoptions and evaluations refer to. Each holds a
-/// reference in [`ENTRY_PLACES`], so the entry survives being replaced or withdrawn.
+/// The set of entry versions that this node's adoptions and evaluations refer to. Each row counts
+/// as a reference in [`ENTRY_PLACES`], so the version stays stored after its publisher replaces or
+/// withdraws it.
 pub(crate) const KEPT: TableDefinition<'_, Version, ()> = TableDefinition::new("kept_entries_1");
 
-/// Set of blocked (publisher, slug) pairs, whose entries are not stored. A row is permanent unless
-/// it is also in [`INHERITED`].
+/// The set of blocked entries, as (publisher, slug) pairs. The contents of these entries are not
+/// stored. A block is permanent unless it is also listed in [`INHERITED`].
 pub(crate) const BLOCKED: TableDefinition<'_, (Id, &str), ()> =
     TableDefinition::new("blocked_entries_1");
 
-/// (publisher, slug) → digest of the publisher's head at the time of the block.
+/// The rows of [`BLOCKED`] that were copied from another identity of the same county. These blocks
+/// end when the publisher's catalog is deleted.
 ///
-/// Lists the rows of [`BLOCKED`] that were copied from another identity of the same county. These
-/// rows are deleted with the publisher's catalog.
+/// Maps (publisher, slug) to the digest of the publisher's catalog head at the time of the block.
 pub(crate) const INHERITED: TableDefinition<'_, (Id, &str), Id> =
     TableDefinition::new("inherited_blocks_1");
 
-/// entry version → Unix time at which its erasure was received.
+/// Maps an erased entry version to the Unix time at which the erasure was received.
 ///
-/// Each erasing update also adds a row with an empty slug and the digest of the replaced head. That
-/// row schedules the cleanup of older versions that may remain in freed pages.
+/// Each update that erases entries also adds one row that has an empty slug and the digest of the
+/// replaced catalog head. This row ensures that the file is rewritten later, even if the erased
+/// data remains only in free pages.
 pub(crate) const ERASURES: TableDefinition<'_, Version, u64> = TableDefinition::new("erasures_1");
 
-/// version → bytes of an erased entry. Only contains entries that are listed in [`SNAPSHOTS`] or
-/// [`TRUSTED`].
+/// Maps an erased entry version to its bytes, which are kept for a limited time for recovery. An
+/// entry is kept only if [`SNAPSHOTS`] or [`TRUSTED`] lists it.
 pub(crate) const QUARANTINE: TableDefinition<'_, Version, &[u8]> =
     TableDefinition::new("quarantine_1");
 
-/// (publisher, digest of a head) → a catalog as it was before an erasure.
+/// Maps (publisher, digest of a catalog head) to that catalog, as it was before some of its entries
+/// were erased.
 pub(crate) const SNAPSHOTS: TableDefinition<'_, (Id, Id), SupersededRow<'_>> =
     TableDefinition::new("snapshots_1");
 
-/// publisher → Unix time at which its membership ended. Only covers publishers with a stored
-/// catalog.
+/// Maps each former member that still has a stored catalog to the Unix time at which its membership
+/// ended.
 pub(crate) const FORMER: TableDefinition<'_, Id, u64> = TableDefinition::new("former_members_1");
 
-/// publisher → bytes of its inception, as signed.
+/// Maps each publisher to its signed identity document.
 pub(crate) const IDENTITIES: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("identities_1");
 
-/// name → opaque peer state, such as back-off, anchors and reputation. Losing it affects
-/// performance but not correctness.
+/// Maps a name to opaque state about peers, such as retry delays and reputation. Losing this state
+/// affects performance but not correctness.
 pub(crate) const PEER_MEMORY: TableDefinition<'_, &str, &[u8]> =
     TableDefinition::new("peer_memory_1");
 
-/// publisher → encoded conflict. The conflict belongs to the epoch of the publisher's head in
-/// [`HEADS`].
+/// Maps a publisher to evidence that it signed two catalog heads with the same sequence number. The
+/// evidence always concerns the signing key of the publisher's current head in [`HEADS`].
 pub(crate) const CONFLICTS: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("conflicts_1");
 
-/// (publisher, digest of a head) → a catalog that lost a fork.
+/// Maps (publisher, digest of a catalog head) to a catalog version that a forked version has
+/// replaced.
 pub(crate) const LOSERS: TableDefinition<'_, (Id, Id), SupersededRow<'_>> =
     TableDefinition::new("losers_1");
 
-/// A row with four fields:
+/// A replaced catalog version, as stored in a table. The four fields are:
 ///
-/// - The Unix time at which retention started, or `None` until the next expiry run.
+/// - The Unix time at which the retention period started, or `None` if it has not started yet.
 /// - The signed head.
 /// - The encoded leaves.
 /// - The blocked or erased slugs.
 pub(crate) type SupersededRow<'a> = (Option<u64>, &'a [u8], Vec<&'a [u8]>, Vec<&'a str>);
 
-/// head digest → whether this machine has signed or merged the head. Only covers heads that use
-/// this node's delegation.
+/// Maps the digest of a catalog head to whether this machine has signed or merged that head. The
+/// table contains only heads that were signed with this node's key.
 pub(crate) const OWN_HEADS: TableDefinition<'_, Id, bool> = TableDefinition::new("own_heads_1");
 
-/// slug → (encoded leaf, whether it holds a reference in [`ENTRY_PLACES`]). During an alarm,
-/// contains this node's catalog without the changes from foreign heads.
+/// The recovery copy of this node's catalog, which excludes the changes that another machine
+/// signed. The table is filled only while the alarm about such changes is active.
+///
+/// Maps a slug to the encoded leaf and to whether the leaf counts as a reference in
+/// [`ENTRY_PLACES`].
 pub(crate) const TRUSTED: TableDefinition<'_, &str, (&[u8], bool)> =
     TableDefinition::new("trusted_1");
 
-/// entry digest → encoded leaf. This node's entries that lost a merge and have not been saved as
-/// drafts yet.
+/// This node's entries that a merge discarded and that have not been saved as drafts yet. Maps the
+/// entry's digest to its encoded leaf.
 pub(crate) const LOST: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("lost_1");
 
-/// name → bytes: see the constants `META_…`.
+/// Metadata of the store. The `META_…` constants define the keys and the formats of their values.
 pub(crate) const META: TableDefinition<'_, &str, &[u8]> = TableDefinition::new("meta_1");
 
-/// Change log: sequence number of the row's last change → (publisher, issue time of the head,
-/// changes). Holds at least the last [`CHANGES_MAX`](crate::CHANGES_MAX) changes.
+/// The change log, which holds at least the last [`CHANGES_MAX`](crate::CHANGES_MAX) changes.
+///
+/// Each row contains a publisher, the time at which it signed its catalog, and a list of changes.
+/// The key is the sequence number of the last change in the row.
 pub(crate) const CHANGES: TableDefinition<'_, u64, (Id, u64, Vec<LoggedChange<'_>>)> =
     TableDefinition::new("changes_1");
 
-/// A change with four fields:
+/// One item of the change log, as stored in a table. The four fields are:
 ///
 /// - The slug.
-/// - The `rev` of the new leaf, or 0 if there is no new leaf.
+/// - The revision number of the new leaf, or 0 if there is no new leaf.
 /// - Whether the change replaces a live entry.
 /// - The reason, if the change is a withdrawal.
 pub(crate) type LoggedChange<'a> = (&'a str, u64, bool, Option<&'a str>);
 
-/// (epoch, seq) → bytes of a head that this machine signed. Only the last [`OWN_FRONTIERS_MAX`]
-/// heads are kept.
+/// Maps (epoch, sequence number) to a catalog head that this machine signed and whose version
+/// vector is stored. Only the last [`OWN_FRONTIERS_MAX`] heads are kept.
 pub(crate) const OWN_FRONTIERS: TableDefinition<'_, (u64, u64), &[u8]> =
     TableDefinition::new("own_frontiers_1");
 
-/// publisher → encoded frontier item. Contains the frontier of the oldest head in
-/// [`OWN_FRONTIERS`].
+/// The version vector of the oldest head in [`OWN_FRONTIERS`]. Maps each publisher to the encoded
+/// description of the catalog head that this node had seen from it.
 pub(crate) const OWN_FRONTIER_BASE: TableDefinition<'_, Id, &[u8]> =
     TableDefinition::new("own_frontier_base_1");
 
-/// (epoch, seq, publisher) → encoded frontier item. Stores how each of this node's heads changed
-/// the frontier. An empty value marks a removed item. The changes apply on top of
+/// The changes that each of this node's heads made to the version vector, on top of
 /// [`OWN_FRONTIER_BASE`].
+///
+/// Maps (epoch, sequence number, publisher) to the new encoded item for that publisher. An empty
+/// value means that the item was removed.
 pub(crate) const OWN_FRONTIER_CHANGES: TableDefinition<'_, (u64, u64, Id), &[u8]> =
     TableDefinition::new("own_frontier_changes_1");
 
-/// (publisher, witnessing county) → verified witness, as received. Limited to [`WITNESSES_MAX`] per
-/// publisher.
+/// Maps (publisher, witnessing county) to the county's signed statement that it has seen the
+/// publisher's catalog. At most [`WITNESSES_MAX`] statements are stored per publisher.
 pub(crate) const WITNESSES: TableDefinition<'_, (Id, Id), &[u8]> =
     TableDefinition::new("witnesses_1");
 
-/// `u64`: version of the layout, [`FORMAT`].
+/// Metadata key for the layout version of the store, a `u64`. The current version is [`FORMAT`].
 pub(crate) const META_FORMAT: &str = "format";
-/// CBOR: the unacknowledged foreign heads; absent if there are none.
+/// Metadata key for the alarm about catalog heads that another machine signed, encoded as CBOR. The
+/// key is absent if there is no alarm.
 pub(crate) const META_ALARM: &str = "alarm";
-/// Empty marker, present while the file may contain data that must be destroyed.
+/// Metadata key that is present while the file may contain data that must be destroyed. Its value
+/// is empty.
 pub(crate) const META_REWRITE: &str = "rewrite";
-/// 32 bytes: the network ID.
+/// Metadata key for the 32-byte network ID.
 pub(crate) const META_NETWORK: &str = "network";
-/// 32 bytes: this node's publisher ID. Absent until set.
+/// Metadata key for the 32-byte ID of this node's publisher. The key is absent until the ID is set.
 pub(crate) const META_OWN: &str = "own";
-/// `u64`: sum of the reference counts in [`ENTRY_PLACES`]. May be absent, in which case it is
-/// written when a count next changes.
+/// Metadata key for the sum of the reference counts in [`ENTRY_PLACES`], a `u64`. If the key is
+/// absent, it is written the next time that the sum changes.
 pub(crate) const META_REFERENCES: &str = "references";
-/// `u64`: sequence number of the last change, initially 0. The index stores it as its watermark.
+/// Metadata key for the sequence number of the last change, a `u64` that starts at 0.
 pub(crate) const META_SEQUENCE: &str = "sequence";
 
 /// Current layout version.
@@ -168,8 +187,9 @@ pub const FORMAT: u64 = 1;
 /// Maximum number of heads retained per remote publisher.
 pub const HISTORY_HEADS_MAX: usize = 64;
 
-/// Number of this node's heads whose frontiers are retained.
+/// Number of this node's recent catalog heads for which the version vector is kept.
 pub const OWN_FRONTIERS_MAX: u64 = 64;
 
-/// Maximum number of witnesses per publisher. Exceeds the number of counties in Germany.
+/// Maximum number of counties whose statements that they have seen a publisher's catalog are
+/// stored. It is larger than the number of counties in Germany.
 pub const WITNESSES_MAX: usize = 512;

@@ -9,19 +9,21 @@ use redb::{ReadableTable, Table, WriteTransaction};
 use crate::tables::{Id, WITNESSES, WITNESSES_MAX};
 use crate::{ReadError, Reader, StorageError, identities};
 
-/// Lowest and highest possible witness IDs.
+/// Lowest and highest possible IDs of a witnessing county.
 const BOUNDS: [[u8; 32]; 2] = [[0; 32], [0xff; 32]];
 
-/// Outcome of storing a witness.
+/// Outcome of storing a witness, which is a county's signed statement that it has seen a catalog
+/// head.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum WitnessOutcome {
     /// The witness was stored, replacing any previous one from the same county.
     Stored,
-    /// The store already has a preferred witness from this county. That witness is for a newer
-    /// head, or it is for the same head and was signed earlier.
+    /// The witness was not stored, because the store has a better one from the same county. A
+    /// witness is better if it is about a newer catalog head, or about the same head but signed
+    /// earlier.
     NotPreferred,
-    /// The publisher has the maximum number of witnesses. None can be evicted, because none is for
-    /// an older head than the new witness.
+    /// The witness was not stored, because the publisher already has the maximum number of
+    /// witnesses and none of them is about an older catalog head.
     Full,
     /// The witnessing county's identity is not stored.
     IdentityMissing,
@@ -62,11 +64,12 @@ pub(crate) fn insert(
     Ok(WitnessOutcome::Stored)
 }
 
-/// Whether `new` should replace `existing`. The criteria are, in order:
+/// Whether the witness `new` should replace `existing`. The criteria are, in order:
 ///
-/// 1. The newer signing epoch, since older keys may have been stolen.
-/// 2. The higher witnessed head.
-/// 3. The earlier signing time.
+/// 1. Prefer the witness that was signed with the newer key, because an older key may have been
+///    stolen.
+/// 2. Prefer the witness about the newer catalog head.
+/// 3. Prefer the witness that was signed earlier.
 fn is_better(new: &VerifiedWitness, existing: &Witness) -> bool {
     (new.head().epoch, new.item().rank, Reverse(new.issued()))
         > (
@@ -76,8 +79,8 @@ fn is_better(new: &VerifiedWitness, existing: &Witness) -> bool {
         )
 }
 
-/// Makes room for `witness` and returns whether there is room. A witness is evicted only if it is
-/// for an older head than `witness`.
+/// Returns whether there is room to store `witness`. If the publisher already has the maximum
+/// number of witnesses, tries to make room by deleting one that is about an older catalog head.
 fn evict_if_full(
     table: &mut Table<'_, (Id, Id), &'static [u8]>,
     witness: &VerifiedWitness,
@@ -101,8 +104,8 @@ fn evict_if_full(
 }
 
 impl Reader {
-    /// Returns the encoded witnesses for a publisher, sorted by witnessing county. The caller must
-    /// verify them.
+    /// Returns other counties' signed statements that they have seen the catalog of `publisher`.
+    /// The statements are encoded and sorted by county. The caller must verify them.
     ///
     /// # Errors
     ///

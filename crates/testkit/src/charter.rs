@@ -14,8 +14,8 @@ pub fn trustee(identity: &Arc<Identity>) -> Trustee {
     }
 }
 
-/// Returns the first charter of a network in which all `founders` are members. `trustees` is the
-/// number of founders, from the start of the slice, that also become trustees.
+/// Returns the first charter of a network in which all `founders` are members. The first `trustees`
+/// founders are also trustees.
 #[must_use]
 pub fn charter(name: &str, founders: &[Arc<Identity>], trustees: usize) -> Chain {
     let (trustees, others) = founders.split_at(trustees);
@@ -28,8 +28,8 @@ pub fn charter(name: &str, founders: &[Arc<Identity>], trustees: usize) -> Chain
     Chain::found(founders[0].network(), terms).expect("valid charter")
 }
 
-/// Returns a new first charter for the same network as `chain`, with edited terms. A first charter
-/// needs no signatures.
+/// Returns an unsigned version 1 charter with the network and terms of `chain`, after applying
+/// `edit` to the terms.
 #[must_use]
 pub fn refounded(chain: &Chain, edit: impl FnOnce(&mut Terms)) -> Chain {
     let mut terms = chain.terms().clone();

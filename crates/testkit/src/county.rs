@@ -15,19 +15,20 @@ use kreisnetz_identity::{
 use super::{START, network};
 use crate::keys::{identity, key, numbered_key, signer};
 
-/// A publisher with its keys and catalog. A clone acts as a second machine with the same key.
+/// A test publisher with its keys and its catalog. Cloning it simulates a second machine that has
+/// the same keys.
 #[derive(Clone, Debug)]
 pub struct County {
     root: Arc<SecretKey>,
     pub signer: Arc<Signer>,
     update: Option<VerifiedUpdate>,
-    /// The leaves under the latest head.
+    /// The Merkle leaves of the current catalog.
     pub leaves: Vec<Leaf>,
     /// Every entry that was ever published.
     pub entries: BTreeMap<Digest, Vec<u8>>,
 }
 
-/// The county of the golden files and of the examples in docs/protocol.md.
+/// Returns the county of Uelzen, which the golden files and the examples in docs/protocol.md use.
 #[must_use]
 pub fn uelzen() -> County {
     County::with_keys(network(), "03360", "Landkreis Uelzen", key(1), key(7))
@@ -63,7 +64,8 @@ impl County {
         Self::with_keys(network, &ags, &name, root, key)
     }
 
-    /// Returns a publisher in its first epoch. See [`identity`] for `ags`.
+    /// Creates a publisher with the given root key and signing key. See [`identity`] for the format
+    /// of `ags`.
     #[must_use]
     pub fn with_keys(
         network: NetworkId,
@@ -82,7 +84,8 @@ impl County {
         }
     }
 
-    /// Returns the same publisher with an empty catalog, and a signing key that depends on `epoch`.
+    /// Returns a copy of this publisher that has an empty catalog and signs with the key for
+    /// `epoch`.
     #[must_use]
     pub fn in_epoch(&self, epoch: u64) -> Self {
         if epoch == self.signer.epoch() {
@@ -128,7 +131,7 @@ impl County {
         self.update.as_ref().map_or(0, |update| update.head().seq)
     }
 
-    /// Signs the next head, issued at [`START`].
+    /// Applies `changes` to the catalog and signs the new head with the timestamp [`START`].
     pub fn publish(&mut self, changes: Vec<Change>) -> Verified<Head> {
         self.publish_at(changes, START)
     }
@@ -137,8 +140,9 @@ impl County {
         self.sign(self.revise(changes, 0), issued, seen_root(&[]))
     }
 
-    /// Signs the next head, issued `seq` seconds after [`START`], and returns the delta from the
-    /// previous head.
+    /// Applies `changes`, signs the new head, and returns the delta from the previous head.
+    ///
+    /// The head's timestamp is [`START`] plus one second per sequence number.
     pub fn publish_delta(&mut self, changes: Vec<Change>, purge_floor: u64) -> Delta {
         let (seq, revision) = (self.seq(), self.revise(changes, purge_floor));
         self.sign(revision, START.plus(seq + 1), seen_root(&[]));
@@ -148,7 +152,7 @@ impl County {
         })
     }
 
-    /// Returns the next revision, for [`Self::sign`].
+    /// Applies `changes` without signing them. Pass the result to [`Self::sign`].
     #[must_use]
     pub fn revise(&self, changes: Vec<Change>, purge_floor: u64) -> Revision {
         let (prev, empty) = (self.update.as_ref(), LeafTree::default());
@@ -169,15 +173,15 @@ impl County {
         update.head().clone()
     }
 
-    /// Publishes the same leaves under a new delegation, as `recover` does.
+    /// Signs the current catalog again with a new `key` and `epoch`, as the `recover` command does.
     pub fn recover(&mut self, epoch: u64, key: SecretKey) {
         self.signer = Arc::new(signer(self.identity(), &self.root, key, epoch));
         let revision = Revision::first_of_epoch(&self.leaves, Vec::new());
         self.sign(revision.expect("valid leaves"), START, seen_root(&[]));
     }
 
-    /// Signs an edited copy of the latest head without checking it. Starts from the head of an
-    /// empty catalog if nothing was published.
+    /// Applies `edit` to a copy of the latest head and signs the result without validating it. If
+    /// nothing was published yet, the head of an empty catalog is used.
     pub fn forge(&self, edit: impl FnOnce(&mut Head)) -> Vec<u8> {
         let mut head = match &self.update {
             Some(update) => Head::clone(update.head()),

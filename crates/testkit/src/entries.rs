@@ -10,7 +10,8 @@ pub fn slug(text: &str) -> Slug {
     text.parse().expect("valid slug")
 }
 
-/// Encodes an asset that has only a title. Catalogs accept it, but it fails the schema check.
+/// Encodes a minimal asset entry that has only a title. The entry is valid in a catalog, but does
+/// not pass schema validation.
 #[must_use]
 pub fn entry(slug: &str, title: &str) -> Vec<u8> {
     #[derive(serde::Serialize)]
@@ -28,7 +29,7 @@ pub fn entry(slug: &str, title: &str) -> Vec<u8> {
     })
 }
 
-/// Returns the change that publishes [`entry`].
+/// Returns a change that publishes a minimal [`entry`].
 #[must_use]
 pub fn put(slug: &str, title: &str) -> Change {
     put_encoded(slug, KIND, entry(slug, title))

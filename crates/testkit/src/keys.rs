@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use kreisnetz_identity::{Ags, Class, Identity, NetworkId, SecretKey, Signer};
 
-/// Returns the key whose seed repeats `byte`.
+/// Returns the key whose seed consists of 32 copies of `byte`.
 #[must_use]
 pub fn key(byte: u8) -> SecretKey {
     prefixed_key(&[], byte)
@@ -18,15 +18,16 @@ pub fn prefixed_key(prefix: &[u8], fill: u8) -> SecretKey {
     SecretKey::from_seed(&seed)
 }
 
-/// Returns the signing key of publisher `number` in `epoch`, or its root key for epoch 0.
+/// Returns the signing key that publisher `number` uses in `epoch`. Epoch 0 gives the publisher's
+/// root key.
 #[must_use]
 pub fn numbered_key(number: usize, epoch: u64) -> SecretKey {
     let prefix = [number as u64, epoch].map(u64::to_be_bytes);
     prefixed_key(prefix.as_flattened(), 0)
 }
 
-/// Creates an identity with one root key. `ags` is the official key of a county or municipality, or
-/// empty for a partner.
+/// Creates an identity with one root key. `ags` is the official code of a county or municipality,
+/// or empty for a partner organisation.
 #[must_use]
 pub fn identity(network: NetworkId, ags: &str, name: &str, root: &SecretKey) -> Arc<Identity> {
     let ags: Option<Ags> = (!ags.is_empty()).then(|| ags.parse().expect("valid AGS"));
@@ -38,7 +39,7 @@ pub fn identity(network: NetworkId, ags: &str, name: &str, root: &SecretKey) -> 
     Arc::new(Identity::create(network, class, ags, name, &[root], 1).expect("valid inception"))
 }
 
-/// Delegates to `key` for `epoch`.
+/// Creates a signer in which `root` authorises `key` to sign during `epoch`.
 #[must_use]
 pub fn signer(identity: &Arc<Identity>, root: &SecretKey, key: SecretKey, epoch: u64) -> Signer {
     Signer::delegate(Arc::clone(identity), &[root], key, epoch).expect("valid delegation")

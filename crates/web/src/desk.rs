@@ -7,44 +7,49 @@ use kreisnetz_api::{Moment, Operation, Problem, Publisher, TableImportData, Warn
 use kreisnetz_entries::entry::Entry;
 use serde::{Deserialize, Serialize};
 
-/// Raw form values by input name. Untrusted.
+/// The untrusted values of a form, keyed by input name.
 ///
-/// A name is a draft key as in [`Problem::key`], such as `title.de` or `costs[0].eur`. Stored
-/// values are trimmed, use `\n` for line breaks and are never empty.
+/// An input is named after its field, such as `title.de` or `costs[0].eur` (see [`Problem::key`]).
+/// Stored values are trimmed, use `\n` for line breaks and are never empty.
 pub type Values = BTreeMap<String, String>;
 
-/// Returns the top-level field of an input name: `costs` for `costs[0].eur`. Changes are merged by
-/// field.
+/// Returns the top-level field that an input belongs to, such as `costs` for `costs[0].eur`.
 #[must_use]
 pub fn field_of(name: &str) -> &str {
     name.split(['.', '[']).next().unwrap_or(name)
 }
 
-/// Stores, plans and signs proposals on behalf of one user. Every method checks the user's role
-/// and fails with `permission_denied`. Methods may block.
+/// Stores, validates and signs proposed changes on behalf of one user.
+///
+/// Every method fails with `permission_denied` if the user's role does not allow it. Methods may
+/// block.
 pub trait Desk {
     fn user(&self) -> &User;
-    /// Returns an unsaved proposal with a fresh id and the values of the published entry, if any.
+    /// Creates a new proposal without saving it. If the entry is already published, the proposal
+    /// starts with the entry's values.
     fn start(&self, action: &Action) -> Result<Proposal, Failure>;
     /// Returns a proposal, merged with the current version of its entry.
     fn load(&self, id: &str) -> Result<Proposal, Failure>;
-    /// Stores a form durably without validating it, together with the request's uploads. Creates
-    /// the proposal if `edit.id` is unknown. A change sets the state to [`State::InProgress`].
+    /// Durably stores a posted form and its uploads, without validating them. Creates the proposal
+    /// if `edit.id` is unknown. If anything changed, the state becomes [`State::InProgress`].
     fn save(&self, edit: &Edit) -> Result<Proposal, Failure>;
-    /// Validates a proposal and computes its effect. Invalid input is not a failure.
+    /// Validates a proposal and computes what it would change. Invalid input is reported in the
+    /// preview, not as an error.
     fn preview(&self, id: &str) -> Result<Preview, Failure>;
     /// Hands a valid proposal to the approvers.
     fn submit(&self, id: &str) -> Result<(), Failure>;
-    /// Signs the proposal and deletes it. Fails with `expectation_failed` unless `digest` is still
-    /// its [`Preview::digest`]. Returns the references (`county/slug`) of the changed entries.
+    /// Signs and publishes a proposal, and then deletes it. Returns the references (`county/slug`)
+    /// of the changed entries.
+    ///
+    /// Fails with `expectation_failed` if `digest` differs from the current [`Preview::digest`].
     fn approve(&self, id: &str, digest: &str) -> Result<Vec<String>, Failure>;
-    /// Returns a proposal to its author.
+    /// Sends a proposal back to its author with a comment.
     fn send_back(&self, id: &str, comment: &str) -> Result<(), Failure>;
     /// Deletes a proposal. Allowed for its author and for approvers.
     fn discard(&self, id: &str) -> Result<(), Failure>;
     /// Lists all proposals, last changed first.
     fn list(&self) -> Result<Vec<Summary>, Failure>;
-    /// Returns the latest 200 records of the log, newest first. Allowed for approvers.
+    /// Returns the latest 200 log records, newest first. Only approvers may call this.
     fn log(&self) -> Result<Vec<LogRecord>, Failure>;
     /// Returns the words of the county's saved searches.
     fn searches(&self) -> Result<Vec<String>, Failure>;
@@ -62,29 +67,35 @@ pub struct User {
     pub four_eyes: bool,
 }
 
-/// The purpose of a proposal. Each variant lists the values that it reads.
+/// What a proposal does. Each variant documents the form values that it uses.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case", tag = "type")]
 pub enum Action {
-    /// Creates an entry from its draft fields. The slug is derived from the title.
+    /// Creates an entry from the form's fields. The slug is derived from the title.
     New { kind: String },
-    /// Changes or releases one of our entries. Reads its draft fields.
+    /// Changes one of our entries, or releases a new version of it. Uses the entry's fields from
+    /// the form.
     Change { slug: String },
-    /// Creates or changes our adoption of `county/slug`. Reads the draft fields of an adoption,
-    /// and the checkboxes `update` (the offered version is in use) and `despite_recall`. The node
-    /// sets `about`, `confirmed_on` and a missing date of the current stage.
+    /// Creates or changes our adoption of the entry `reference`.
+    ///
+    /// Uses the fields of an adoption, and the checkboxes `update` (we use the current version) and
+    /// `despite_recall`. The node fills in `about`, `confirmed_on` and, if it is missing, the date
+    /// of the current stage.
     Use { reference: String },
     /// Confirms that one of our entries is still correct.
     Confirm { slug: String },
-    /// Reads `reason` and `versions` (separated by commas; empty for all).
+    /// Recalls versions of one of our entries. Uses the values `reason` and `versions`. The
+    /// versions are separated by commas, and an empty list means all versions.
     Recall { slug: String },
-    /// Reads `all_clear` and `versions`.
+    /// Lifts a recall. Uses the values `all_clear` and `versions`.
     AllClear { slug: String },
-    /// Reads `reason`, a term of `WITHDRAW_REASON`.
+    /// Withdraws one of our entries. Uses the value `reason`, which must be a term of
+    /// `WITHDRAW_REASON`.
     Withdraw { slug: String },
-    /// Reads `county`, `check_digits` and `method[N]`, terms of `VOUCH_METHOD`.
+    /// Vouches for another publisher. Uses the values `county`, `check_digits` and `method[N]`.
+    /// Each method must be a term of `VOUCH_METHOD`.
     Vouch,
-    /// Imports the uploaded inventory whose name is the value `table`.
+    /// Imports an uploaded software inventory. The value `table` is the name of the uploaded file.
     Table,
 }
 
@@ -97,13 +108,13 @@ pub enum State {
     Returned,
 }
 
-/// A proposal as listed.
+/// The summary of a proposal that is shown in lists.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Summary {
-    /// 16 hexadecimal digits.
+    /// The proposal's id, as 16 hexadecimal digits.
     pub id: String,
     pub action: Action,
-    /// Kind of the affected entry. Empty for a table.
+    /// Kind of the affected entry. Empty if the proposal imports an inventory.
     pub kind: String,
     /// Title of the affected entry, or the name of the product, county or table. Untrusted.
     pub title: String,
@@ -111,7 +122,7 @@ pub struct Summary {
     pub editors: Vec<String>,
     pub state: State,
     pub changed: Moment,
-    /// The comment with which the proposal was last returned.
+    /// The approver's comment from the last time that the proposal was sent back.
     pub comment: Option<Comment>,
 }
 
@@ -129,12 +140,13 @@ pub struct Proposal {
     /// Slug of the entry, if it is already published.
     pub slug: Option<String>,
     pub values: Values,
-    /// Fingerprint of `values` and `conflicts`. The form posts it back as [`Edit::seen`].
+    /// A fingerprint of the values and conflicts. The form posts it back as [`Edit::seen`], which
+    /// reveals concurrent edits.
     pub seen: String,
-    /// Files that the values can name: uploads, and the files of the published entry.
+    /// The files that the form can refer to: the uploads, and the files of the published entry.
     pub files: Vec<ProposalFile>,
-    /// Fields that two people changed differently. `values` has one version, and the conflict has
-    /// the other. Saving a form that showed the conflict resolves it.
+    /// The fields that two people changed in different ways. Each conflict holds the version that
+    /// is not in `values`. Saving a form that showed a conflict resolves it.
     pub conflicts: Vec<Conflict>,
 }
 
@@ -142,14 +154,15 @@ pub struct Proposal {
 pub struct ProposalFile {
     pub path: String,
     pub size_bytes: u64,
-    /// Uploads can be downloaded from `/edit/proposals/ID/files/PATH`, which the node serves.
+    /// Whether the file was uploaded with this proposal. The node serves uploads at
+    /// `/edit/proposals/ID/files/PATH`.
     pub is_upload: bool,
 }
 
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Conflict {
     pub field: String,
-    /// The other version of the field. Empty if the field was cleared.
+    /// The field's values as the other person entered them. Empty if they cleared the field.
     pub theirs: Values,
 }
 
@@ -157,13 +170,14 @@ pub struct Conflict {
 #[derive(Clone, Debug)]
 pub struct Edit {
     pub id: String,
-    /// Ignored if the proposal exists.
+    /// The action for a new proposal. It is ignored if the proposal already exists.
     pub action: Action,
     /// [`Proposal::seen`] at the time the form was rendered.
     pub seen: String,
     /// The top-level fields that the form has inputs for. Other fields keep their values.
     pub fields: BTreeSet<String>,
-    /// An upload is kept only while a value `files[N].path` or `table` equals its name.
+    /// The posted values. An uploaded file is deleted unless the value `table` or a value
+    /// `files[N].path` names it.
     pub values: Values,
 }
 
@@ -180,31 +194,34 @@ pub struct Submission {
 pub struct Upload {
     /// Name of the file input.
     pub input: String,
-    /// A safe file name without folders. It replaces an earlier file of that name.
+    /// The sanitised file name, without folders. The upload replaces any earlier file with this
+    /// name.
     pub name: String,
-    /// The reason if the file was not stored. The other fields are unaffected.
+    /// The reason why the file was not stored, if it was refused.
     pub refusal: Option<Failure>,
 }
 
-/// The effect of a proposal.
+/// The result of validating a proposal, and the changes that it would publish.
 #[derive(Clone, Debug, Default)]
 pub struct Preview {
     /// Errors and warnings. [`Problem::key`] is an input name or a prefix of one.
     pub problems: Vec<Problem>,
-    /// An error that is not a [`Problem`], with the input that caused it, if known.
+    /// An error other than a validation [`Problem`]. It is paired with the name of the input that
+    /// caused it, if that is known.
     pub failure: Option<(Option<String>, Failure)>,
     pub warnings: Vec<Warning>,
-    /// Empty if the proposal changes nothing.
+    /// The changes to entries. Empty if the proposal changes nothing.
     pub changes: Vec<EntryChange>,
-    /// The version that is recorded as in use. It is not published.
+    /// The version that will be privately recorded as being in use.
     pub version_in_use: Option<String>,
     /// Members that would lose their membership.
     pub lapsing: Vec<Publisher>,
-    /// The outcome for each row of a table.
+    /// The outcome for each row, if the proposal imports an inventory.
     pub table: Option<TableImportData>,
-    /// Identifies the changes. `None` if there are errors, conflicts or no changes.
+    /// A hash that identifies the changes. `None` if there are errors or conflicts, or if nothing
+    /// changes.
     pub digest: Option<String>,
-    /// Whether this user may approve the proposal, once it has a digest.
+    /// Whether this user has the right to approve the proposal.
     pub may_approve: bool,
 }
 
@@ -212,13 +229,13 @@ pub struct Preview {
 #[derive(Clone, Debug)]
 pub struct EntryChange {
     pub op: Operation,
-    /// `county/slug`.
+    /// The entry's reference, as `county/slug`.
     pub reference: String,
     pub kind: String,
     pub before: Option<Entry>,
     /// The entry to be signed. `None` for a withdrawal.
     pub after: Option<Entry>,
-    /// `before` and `after` as form values, with references spelled `county/slug`.
+    /// The entry before the change, as form values.
     pub values_before: Values,
     pub values_after: Values,
     /// Added, changed and removed files.
@@ -237,7 +254,7 @@ pub struct FileChange {
 pub enum LogEvent {
     Submitted,
     Returned,
-    /// Written before signing.
+    /// The proposal was approved. This event is logged before the proposal is signed.
     Approved,
     /// Signing failed after [`Approved`](Self::Approved).
     Failed,
@@ -251,7 +268,7 @@ pub struct LogRecord {
     pub user: String,
     pub event: LogEvent,
     pub proposal: Summary,
-    /// References of the changed entries, for an approval.
+    /// References of the changed entries. Only set if the event is an approval.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub entries: Vec<String>,
     /// The approved [`Preview::digest`].
@@ -266,7 +283,7 @@ pub enum Rejection {
     Login,
     /// The user is neither an editor nor an approver.
     Role,
-    /// The owner's link was already used or has expired, or the session has ended.
+    /// The owner's sign-in link was already used or has expired, or the session has ended.
     Link,
     /// The host name is not configured.
     Host,

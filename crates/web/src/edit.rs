@@ -140,7 +140,7 @@ fn rejection(ui: &Ui<'_>, why: Rejection) -> Result<Response, Failure> {
 #[template(path = "edit/message.html")]
 struct Message<'a> {
     ui: &'a Ui<'a>,
-    /// One paragraph per line.
+    /// The message to show, with one paragraph per line.
     text: String,
     mailbox: Option<Link>,
 }

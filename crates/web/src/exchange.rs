@@ -15,7 +15,8 @@ use kreisnetz_present::sheet::{self, Sheet};
 pub struct Gallery {
     pub logo: Option<Picture>,
     pub screenshots: Vec<Picture>,
-    /// Paths of the first files that cannot be shown. Untrusted.
+    /// Paths of the first few files that could not be converted to pictures. The paths are
+    /// untrusted.
     pub skipped: Vec<String>,
     /// Whether the entry has screenshots that have not been converted yet.
     #[serde(skip)]
@@ -37,7 +38,7 @@ pub struct Picture {
 pub struct TextFile {
     pub reference: String,
     pub path: String,
-    /// `None` if the file is binary or exceeds [`Self::BYTES_MAX`]. Untrusted.
+    /// The file's untrusted text. `None` if the file is binary or larger than [`Self::BYTES_MAX`].
     pub text: Option<String>,
 }
 
@@ -49,7 +50,7 @@ impl TextFile {
         path.ends_with(".md") || path.ends_with(".markdown")
     }
 
-    /// Whether the pages offer to show a file.
+    /// Whether a file with this path and size can be viewed as text in the browser.
     pub(crate) fn is_offered(path: &str, bytes: u64) -> bool {
         const PLAIN: [&str; 12] = [
             "txt",
@@ -80,7 +81,8 @@ pub trait Source {
     fn search(&self, request: &SearchRequest) -> Result<ApiResponse<SearchData>, Failure>;
     /// Equivalent to `kreisnetz show`.
     fn show(&self, request: &ShowRequest) -> Result<ApiResponse<ShowData>, Failure>;
-    /// Like `show`, but skips the alternative and the witnesses, which are the slowest to compute.
+    /// Like `show`, but faster. It does not suggest an alternative entry or verify witness
+    /// signatures.
     fn show_brief(&self, request: &ShowRequest) -> Result<ApiResponse<ShowData>, Failure>;
     /// Equivalent to `kreisnetz compare`.
     fn compare(&self, request: &CompareRequest) -> Result<ApiResponse<CompareData>, Failure>;
@@ -94,7 +96,7 @@ pub trait Source {
     fn needs(&self, limit: usize, language: Language) -> Result<Vec<Need>, Failure>;
     /// Returns this county's entries and waiting proposals.
     fn own_entries(&self, language: Language) -> Result<kreisnetz_api::OwnEntries, Failure>;
-    /// Returns the stored pictures of an entry. `publisher` is an id.
+    /// Returns the stored pictures of an entry. `publisher` is a publisher id.
     fn gallery(&self, publisher: &str, slug: &str) -> Gallery;
     /// Returns the file that `kreisnetz proof` writes.
     fn proof(&self, reference: &str) -> Result<Vec<u8>, Failure>;
@@ -139,7 +141,7 @@ pub struct Settings {
     pub editing: bool,
     /// Whether the node sends mail.
     pub has_mail: bool,
-    /// `None` for the staff pages.
+    /// The settings of the public page, or `None` when serving the staff pages.
     pub public: Option<PublicSettings>,
 }
 

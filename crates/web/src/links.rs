@@ -7,7 +7,7 @@ use kreisnetz_api::encode_path;
 pub(crate) struct Link {
     pub(crate) text: String,
     pub(crate) href: String,
-    /// A count, a size or a host beside the text.
+    /// Additional text that is shown next to the link, such as a count or a file size.
     pub(crate) note: String,
     pub(crate) is_current: bool,
 }

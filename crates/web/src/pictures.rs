@@ -31,12 +31,12 @@ impl Image {
     }
 }
 
-/// Renders as nothing if the entry has no logo.
+/// The logo of an entry. It may be empty.
 #[derive(Template)]
 #[template(path = "pictures/logo.html")]
 pub(crate) struct Logo {
     image: Option<Image>,
-    /// Shown in place of the logo, so that the items of a list line up.
+    /// The letter to show if the entry has no logo, so that the items of a list line up.
     initial: Option<char>,
 }
 
@@ -49,7 +49,8 @@ impl Logo {
         }
     }
 
-    /// Returns one logo per entry. If any entry has a logo, the others get their initial.
+    /// Returns one logo per entry. If only some entries have a logo, the rest get their initial
+    /// letter instead.
     pub(crate) fn list<'e>(ui: &Ui<'_>, entries: impl Iterator<Item = &'e Entry>) -> Vec<Self> {
         let logo = |entry| (entry, Self::new(ui, entry, &gallery(ui, entry)));
         let logos: Vec<_> = entries.map(logo).collect();
@@ -67,7 +68,7 @@ fn initial(title: &str) -> char {
     (letter.and_then(|letter| letter.to_uppercase().next())).unwrap_or('·')
 }
 
-/// The pictures of the entry page. Renders the screenshots.
+/// The logo and screenshots of an entry. Rendering this template shows only the screenshots.
 #[derive(Template)]
 #[template(path = "pictures/gallery.html")]
 pub(crate) struct Pictures {

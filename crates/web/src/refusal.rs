@@ -25,7 +25,7 @@ pub enum Refusal {
 #[derive(Template)]
 #[template(path = "refusal.html")]
 struct Page {
-    /// Title and explanation.
+    /// The title and the explanation in German.
     german: [String; 2],
     english: [String; 2],
 }

@@ -14,7 +14,7 @@ use crate::links::external_host;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Span {
     pub(crate) text: String,
-    /// Empty unless it is a link.
+    /// The link target, or an empty string if the span is not a link.
     pub(crate) href: String,
     pub(crate) is_strong: bool,
 }
@@ -119,7 +119,7 @@ fn spans(text: &str) -> Vec<Span> {
     spans
 }
 
-/// Whether `chars` reaches whitespace or its end before any letter or digit.
+/// Whether no letter or digit occurs in `chars` before the first whitespace.
 fn is_outside_word(mut chars: impl Iterator<Item = char>) -> bool {
     chars
         .find(|c| c.is_whitespace() || c.is_alphanumeric())

@@ -85,8 +85,8 @@ fn split_path(path: &str) -> (Vec<&str>, &str) {
     (path.split('/').skip(1).collect(), format)
 }
 
-/// Renders the page at or below `/entries/{county}/{slug}/files`. The caller fetches `list`
-/// beforehand, because that may involve peers.
+/// Renders the page at or below `/entries/{county}/{slug}/files`. The caller must fetch the file
+/// list beforehand, because that may require contacting peers.
 ///
 /// # Errors
 ///

@@ -34,7 +34,7 @@ pub(crate) struct Cell {
     pub(crate) badge: String,
     /// A small chart that illustrates the row.
     pub(crate) bars: Vec<Bar>,
-    /// For a heading, whether its column is numeric.
+    /// Whether the column is numeric. Only used if this cell is a heading.
     pub(crate) is_numeric: bool,
 }
 

@@ -19,7 +19,8 @@ pub(crate) struct Teaser {
     /// Excerpt with the matched words; empty if it would repeat the summary.
     pub(crate) passage: Vec<Span>,
     pub(crate) why: String,
-    /// The other entries of the solution, and its use in similar counties.
+    /// Additional lines about the solution, such as its other entries and its use in similar
+    /// counties.
     pub(crate) notes: Vec<String>,
     pub(crate) facts: Vec<Span>,
     pub(crate) is_comparable: bool,

@@ -17,7 +17,7 @@ use crate::exchange::{PublicSettings, Request, Settings, Source};
 use crate::links::{Link, encode_segments};
 use crate::table::Cell;
 
-/// Limits on the number and size of query parameters, which are repeated in links.
+/// Maximum number of query parameters. They are limited because links repeat them.
 const PARAMETERS_MAX: usize = 32;
 const PARAMETER_BYTES_MAX: usize = 600;
 
@@ -31,7 +31,8 @@ pub(crate) struct Ui<'a> {
     pub(crate) overview: OverviewData,
     pub(crate) now: Moment,
     pub(crate) path: String,
-    /// Whether the URL specifies the language. There is no cookie, so links must propagate it.
+    /// Whether the URL specifies the language. If so, links must repeat it, because no cookie
+    /// stores it.
     pub(crate) is_language_chosen: bool,
     /// Non-empty query parameters, excluding `lang`.
     pub(crate) parameters: Vec<(String, String)>,
@@ -180,8 +181,8 @@ impl<'a> Ui<'a> {
         self.to(&format!("/entries/{}", encode_segments(reference)))
     }
 
-    /// Returns one member per AGS. If several members claim an AGS, picks our own publisher if it
-    /// is among them, and otherwise the first one.
+    /// Returns the members, with only one per municipality code. If several members claim the same
+    /// code, prefers our own publisher and otherwise picks the first one.
     pub(crate) fn distinct_members(&self) -> Vec<&Publisher> {
         let members = &self.overview.members;
         let is_chosen = |member: &&Publisher| {
@@ -206,7 +207,8 @@ impl<'a> Ui<'a> {
         Some(Link::new(line(&title), self.entry_href(reference)))
     }
 
-    /// Returns a link to a form. If editing is off, links to the page that says whom to write to.
+    /// Returns the URL of an editing form. If editing is disabled, returns the URL of a page that
+    /// says whom to contact instead.
     pub(crate) fn form_href(&self, path: &str, parameter: (&str, &str)) -> String {
         if self.can_edit() {
             self.href(path, [parameter])
@@ -224,8 +226,8 @@ impl<'a> Ui<'a> {
             .collect()
     }
 
-    /// Returns the link "We need this too", unless this county cannot join the request or already
-    /// has.
+    /// Returns the link "We need this too" for a support request. Returns `None` if this county
+    /// cannot join the request or has already joined it.
     pub(crate) fn join_link(&self, need: &Need) -> Option<Link> {
         let href = self.form_href("/edit/new/support-request", ("ref", &need.reference));
         let own = self.overview.own.as_ref();

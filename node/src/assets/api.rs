@@ -15,8 +15,8 @@ use super::fetch::{FileSelection, distinct_bytes};
 use kreisnetz_replica::files::{NamedAsset, checksum_mismatch, write_failure};
 
 impl Assets {
-    /// Fetches an asset, or only plans the fetch if `dry_run` is set. Returns immediately if the
-    /// entry has no files.
+    /// Downloads the selected files of an asset. With `dry_run`, only reports what would be
+    /// downloaded.
     pub(crate) async fn handle_fetch(
         &self,
         asset: NamedAsset,
@@ -96,7 +96,8 @@ impl Assets {
         })
     }
 
-    /// Lists an asset's files and how much of each is stored. Empty if the manifest is not stored.
+    /// Lists an asset's files and the number of bytes stored for each. The list is empty if the
+    /// asset's manifest is not stored.
     pub(crate) async fn known_files(
         &self,
         asset: NamedAsset,
@@ -124,7 +125,7 @@ impl Assets {
         Ok(opened)
     }
 
-    /// Like [`Self::open_file`], but does not record the access.
+    /// Like [`Self::open_file`], but does not record that a user has obtained the file.
     pub(crate) async fn open_stored(
         &self,
         asset: &NamedAsset,
@@ -146,8 +147,8 @@ impl Assets {
             .map_err(Failure::internal)?
     }
 
-    /// Verifies and opens a file. Marks the manifest invalid if its SHA-256 does not match.
-    /// Blocking.
+    /// Opens a file after verifying its checksums. If the SHA-256 does not match, marks `manifest`
+    /// as invalid. This function blocks.
     pub(super) fn read_verified(
         &self,
         manifest: &Manifest,

@@ -14,7 +14,7 @@ use zip::{CompressionMethod, DateTime, ZipWriter};
 
 use super::Assets;
 
-/// An asset whose files are all stored.
+/// A fully stored asset that can be written as a zip archive.
 pub(crate) struct Archive {
     assets: Assets,
     manifest: Manifest,
@@ -23,7 +23,8 @@ pub(crate) struct Archive {
 }
 
 impl Assets {
-    /// Fails with `files_incomplete` unless all files are stored.
+    /// Prepares a zip archive of the asset's files. Fails with `files_incomplete` unless all files
+    /// are stored.
     pub(crate) async fn archive(&self, asset: &NamedAsset) -> Result<Archive, Failure> {
         let archive = Archive {
             assets: self.clone(),
@@ -48,7 +49,8 @@ impl Assets {
 }
 
 impl Archive {
-    /// Verifies and writes the files. After an error the output is not a valid archive. Blocking.
+    /// Verifies the files and writes them to `output` as a zip archive. After an error, the output
+    /// is not a valid archive. This function blocks.
     pub(crate) fn write(&self, output: impl Write) -> Result<(), Failure> {
         let has_failed = Cell::new(false);
         let mut zip = ZipWriter::new_stream(Fused(output, &has_failed));
@@ -80,7 +82,8 @@ impl Archive {
     }
 }
 
-/// A writer that discards everything once its flag is set. An error sets the flag.
+/// A writer that discards all data after the first error. The shared flag records the error, and
+/// can also be set from outside.
 struct Fused<'a, W>(W, &'a Cell<bool>);
 
 impl<W: Write> Write for Fused<'_, W> {
@@ -99,8 +102,10 @@ impl<W: Write> Write for Fused<'_, W> {
     }
 }
 
-/// Returns a name that is not yet in `taken` and that Windows can create. Windows strips trailing
-/// dots and spaces, which would turn `.. ` into `..`.
+/// Converts `path` to a name that is valid on Windows and not yet in `taken`.
+///
+/// A trailing dot or space is followed by `_`. Windows would otherwise strip it, which turns `.. `
+/// into `..`.
 fn portable_name(path: &str, taken: &mut BTreeSet<String>) -> String {
     let parts = path.split('/').map(|part| {
         let end = if part.ends_with(['.', ' ']) { "_" } else { "" };
@@ -119,7 +124,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_are_portable_and_unique() {
+    fn zip_entry_names_are_portable_and_unique() {
         let mut taken = BTreeSet::new();
         let names = [".. /a.", "d/a?.txt", "d/A|.txt", "groß.bin"];
         assert_eq!(

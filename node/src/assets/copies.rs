@@ -39,43 +39,44 @@ use kreisnetz_replica::storage::{StorageHandle, throttle};
 
 /// Initial delay, to let the node connect and catch up.
 const INITIAL_DELAY: Duration = Duration::from_secs(15);
-/// Minimum pause between two rounds.
+/// Minimum pause between two rounds of checking other nodes' copies.
 const ROUND_PAUSE_MIN: Duration = Duration::from_secs(3);
-/// Maximum pause between two rounds.
+/// Maximum pause between two rounds of checking other nodes' copies.
 const ROUND_PAUSE_MAX: Duration = Duration::from_secs(60);
-/// Minimum interval between any two audits of unwatched assets.
+/// Minimum interval between rounds that check assets for which this node is not responsible.
 const UNWATCHED_AUDIT_INTERVAL: Duration = Duration::from_secs(5 * 60);
-/// Maximum number of members challenged concurrently.
+/// Maximum number of nodes whose copies are checked concurrently.
 const CONCURRENT_MAX: usize = 8;
-/// Maximum number of adopters challenged per audit.
+/// Maximum number of counties using an asset whose copies are checked in one round.
 const ADOPTERS_MAX: usize = 8;
-/// Timeout for all challenges to one peer in a round, taken together. Also the timeout for fetching
-/// one manifest.
+/// Time that one peer has to prove all of its copies in a round. The same timeout applies to
+/// fetching a manifest.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(30);
-/// How often each unwatched asset is audited.
+/// Interval for checking the copies of an asset for which this node is not responsible, in seconds.
 const UNWATCHED_RENEW_SECONDS: u64 = 21 * RENEW_SECONDS;
 
-/// The challenges of one round. Items with the same index in each field belong together.
+/// The assets whose copies are checked in one round. The two vectors are parallel.
 #[derive(Debug, Default)]
 struct Round {
     assets: Vec<AssetFiles>,
     due: Vec<DueAudit>,
 }
 
-/// State kept across audit rounds.
+/// The state of the task that checks whether other nodes still have their copies of assets.
 #[derive(Debug, Default)]
 struct Auditor {
     known: AssetCache,
     audits: BTreeMap<PublisherId, Audits>,
-    /// Publishers with unsaved audit results.
+    /// The publishers for whose assets there are check results that have not been saved yet.
     unsaved: BTreeSet<PublisherId>,
     schedule: Schedule,
-    /// Whether the last plan replaced a steward. If so, the substitute is due for a challenge.
+    /// Whether the last round replaced a node that should keep a replica. If so, the next round
+    /// starts promptly to check the replacement.
     has_substitutes: bool,
     unwatched_audited_at: Option<Instant>,
 }
 
-/// Runs until the node stops.
+/// Periodically checks which nodes have a copy of each asset. Runs until the node stops.
 pub(super) async fn run(assets: Assets) {
     let mut changes = assets.store_view.changes();
     let mut auditor = Auditor::default();
@@ -105,7 +106,8 @@ pub(super) async fn run(assets: Assets) {
 }
 
 impl Auditor {
-    /// Returns the audits that are due, and updates the stewards. Blocking.
+    /// Returns the checks that are due in the next round. Also replaces the replica holders that
+    /// keep failing their checks. This function blocks.
     fn plan(&mut self, assets: &Assets) -> Round {
         assets.refresh_cache(&mut self.known);
         self.forget_removed(assets);
@@ -158,7 +160,8 @@ impl Auditor {
         }
     }
 
-    /// Loads stored audits, and drops those of assets that are no longer live.
+    /// Loads the saved check results, and drops the results for assets that are no longer
+    /// published.
     fn forget_removed(&mut self, assets: &Assets) {
         for (id, _) in self.known.iter().filter(|(_, (_, live))| !live.is_empty()) {
             let stored = || copies::read(&assets.store_view.reader, id);
@@ -258,7 +261,8 @@ impl Assets {
         }
     }
 
-    /// Runs a round and returns the results for each asset.
+    /// Asks the members in `round` to prove that they have their copies. Returns the results for
+    /// each asset.
     async fn challenge_all(&self, round: &Round) -> Vec<ChallengeResults> {
         let mut outcomes = vec![ChallengeResults::new(); round.due.len()];
         if round.due.is_empty() {
@@ -305,7 +309,7 @@ impl Assets {
         Sample::new(asset.summary.digest, manifest.as_ref())
     }
 
-    /// Verifies the local copy.
+    /// Returns whether this node has all files of the asset, and the sampled chunk is intact.
     async fn verify_local_copy(&self, sample: &Sample) -> bool {
         let (assets, sample) = (self.clone(), sample.clone());
         let check = move || {
@@ -316,8 +320,8 @@ impl Assets {
         tokio::task::spawn_blocking(check).await.unwrap_or(false)
     }
 
-    /// Challenges one node. Returns one result per asset, or an empty list if the node is
-    /// unreachable.
+    /// Asks one node to prove that it has a copy of each asset in `challenges`. Returns each
+    /// asset's index with the outcome, or an empty list if the node is unreachable.
     async fn challenge_node(
         &self,
         node: &Contact,
@@ -342,13 +346,15 @@ impl Assets {
     }
 }
 
-/// The challenge that the holders of an asset must pass.
+/// A randomly chosen chunk of an asset. A node proves that it has a copy by sending this chunk.
 #[derive(Clone, Debug)]
 pub(super) struct Sample {
     digest: Digest,
-    /// Number of files. `None` if the manifest is unavailable; nothing can be verified then.
+    /// Number of files in the asset. `None` if the manifest is unavailable, in which case no node
+    /// can pass the check.
     files: Option<u64>,
-    /// The file and chunk group to request. `None` if there is no data to sample.
+    /// The file and the chunk group to request. `None` if the manifest is unavailable or all files
+    /// are empty.
     piece: Option<(Blob, Groups)>,
 }
 
@@ -378,7 +384,8 @@ fn random_group(manifest: &Manifest, random: u64) -> Option<(Blob, Groups)> {
     Some((blob, std::iter::once(group..group + 1).collect()))
 }
 
-/// Returns whether the peer holds the files, or `None` if the stream is unusable.
+/// Asks the peer on `stream` to prove that it has an asset's files. Returns whether it did, or
+/// `None` if the stream is unusable.
 pub(super) async fn challenge(stream: &mut SyncStream, sample: &Sample) -> Option<bool> {
     let digest = sample.digest;
     let TransferResponse::Have(have) =

@@ -23,9 +23,10 @@ use super::holders::Holder;
 use super::session::{Session, SessionEvent, SessionReport, SessionRequest};
 use kreisnetz_replica::files::{AssetFiles, keep_failure, write_failure};
 
-/// Capacity of the event queue shared by all sessions.
+/// Capacity of the queue through which the streams of one download report their events.
 const EVENTS_MAX: usize = 256;
-/// Interval for polling idle holders for new data and for discovering new holders.
+/// Interval for looking for new sources during a download, and for asking idle sources whether they
+/// have new data.
 const REFRESH_INTERVAL: Duration = Duration::from_secs(5);
 /// A fetch fails after this long without a usable source.
 const STALL_TIMEOUT: Duration = Duration::from_secs(20);
@@ -81,7 +82,7 @@ pub(crate) struct FetchPlan {
 }
 
 impl Assets {
-    /// Plans a fetch. Downloads only the manifest.
+    /// Determines what a download would transfer, and from whom. Downloads only the manifest.
     pub(crate) async fn plan(
         &self,
         asset: &AssetFiles,
@@ -166,8 +167,8 @@ impl Assets {
         })
     }
 
-    /// Checks the SHA-256 of the fetched files, because the transfer does not verify that hash.
-    /// Blocking.
+    /// Checks the SHA-256 of the downloaded files. The transfer itself verifies only BLAKE3. This
+    /// function blocks.
     fn verify_checksums(
         &self,
         manifest: &Manifest,
@@ -192,10 +193,10 @@ impl Assets {
     }
 }
 
-/// Returns the size and the missing chunk groups of every file in the manifest.
+/// Returns the size and the missing chunk groups of every file in the manifest. Nothing is reported
+/// as missing for duplicates or for files outside `selection`.
 ///
-/// Unselected files and duplicates count as having nothing missing. If `mark_complete` is set,
-/// fully stored files are marked complete.
+/// If `mark_complete` is true, also marks fully stored files as complete.
 fn missing(
     store: &BlobStore,
     manifest: &Manifest,
@@ -254,7 +255,7 @@ struct Transfer<'a> {
     blobs: Vec<Blob>,
     download: Download<PeerId>,
     holders: BTreeMap<PeerId, Holder>,
-    /// How many of `holders` are fallbacks.
+    /// Number of sources that were added as a last resort and may not have the files.
     fallbacks: usize,
     sessions: BTreeMap<PeerId, Session>,
     events: (mpsc::Sender<SessionReport>, mpsc::Receiver<SessionReport>),
@@ -265,7 +266,8 @@ struct Transfer<'a> {
     sync_tasks: JoinSet<Result<(), Failure>>,
     /// The most recently requested large file, and the bytes received since its last flush.
     large_file: Option<(Blob, u64)>,
-    /// Allows only one flush at a time, so that flushes do not pile up on a slow disk.
+    /// Whether a flush to disk is running. Only one runs at a time, so that flushes do not pile up
+    /// on a slow disk.
     is_flushing: Arc<AtomicBool>,
     contributors: BTreeSet<PublisherId>,
     /// Peers that sent data that failed verification.
@@ -359,7 +361,8 @@ impl<'a> Transfer<'a> {
         Ok(())
     }
 
-    /// Adds fallback holders if the download has no usable source. Returns whether any were added.
+    /// If the download has no usable source, adds further nodes that might have the files. Returns
+    /// whether any were added.
     async fn add_fallbacks(&mut self) -> bool {
         if !self.download.is_starved() {
             return false;

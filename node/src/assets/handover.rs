@@ -21,15 +21,16 @@ use tokio::time::timeout;
 use super::copies::{Sample, challenge};
 use super::{Assets, session};
 
-/// Maximum number of assets probed per round. Each takes two `Have` requests, and the total must
-/// stay within a peer's rate limit.
+/// Maximum number of assets whose upload progress is checked in one round. This keeps the requests
+/// within the rate limit of peers.
 const ROUND_ASSETS_MAX: usize = 16;
-/// Timeout for all probes of one node in a round.
+/// Time that one node has to report its progress on all assets in a round.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
-/// A confirmation older than this is renewed.
+/// Maximum age of the proof that another member has a copy of our files, in seconds. After that,
+/// the copy is checked again.
 const CONFIRMED_SECONDS_MAX: u64 = 7 * 24 * 60 * 60;
 
-/// Our assets that are being handed over to their stewards.
+/// Our own assets that still have to be copied to the members that keep their replicas.
 #[derive(Debug)]
 pub(crate) struct Uploads {
     assets: Vec<Upload>,
@@ -45,7 +46,7 @@ struct Upload {
     holders: BTreeSet<PublisherId>,
 }
 
-/// A member's response about one asset.
+/// A member's report on how much of one asset it has stored.
 struct Probe {
     /// Index into [`Uploads::assets`].
     index: usize,
@@ -55,7 +56,8 @@ struct Probe {
 }
 
 impl Assets {
-    /// Lists our locally stored assets for which no other member has recently confirmed a copy.
+    /// Returns our own assets that still need a replica. These are the assets for which no other
+    /// member has recently proved that it has a copy.
     pub(crate) async fn uploads(&self) -> Result<Uploads, Failure> {
         let this = self.clone();
         let list = move || {
@@ -86,7 +88,8 @@ impl Assets {
         Ok(Uploads { assets, next: 0 })
     }
 
-    /// Dials the stewards that lack files, and probes those that are connected.
+    /// Connects to the members that should keep replicas of our files, which makes them download
+    /// the files. Returns the progress of each asset.
     pub(crate) async fn hand_over(
         &self,
         uploads: &mut Uploads,
@@ -144,8 +147,8 @@ impl Assets {
         Ok(uploads.assets.iter().map(report).collect())
     }
 
-    /// Asks a node how much of each asset it stores. If it claims a complete copy, verifies that
-    /// with a challenge.
+    /// Asks a node how much of each asset it has stored. If the node claims to have a complete
+    /// copy, verifies that by requesting a random chunk.
     async fn probe(
         &self,
         member: PublisherId,
@@ -195,7 +198,8 @@ impl Assets {
     }
 }
 
-/// Returns the number of bytes that `have` claims, which is at most the size of the asset.
+/// Returns how many bytes of an asset a peer has stored, according to its `Have` response. The
+/// result never exceeds the size of the asset.
 fn stored_bytes(manifest: &Manifest, have: &Have) -> u64 {
     let files = (0_u64..).zip(manifest.files());
     files

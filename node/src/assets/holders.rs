@@ -15,11 +15,12 @@ use kreisnetz_replica::address_book::MemberNode;
 use kreisnetz_replica::derived::copies;
 use kreisnetz_replica::files::AssetFiles;
 
-/// Default storage pledge in GiB, for members whose `node` entry has none.
+/// Storage space in GiB that a member is assumed to offer for replicas if it has not published a
+/// figure.
 const DEFAULT_PLEDGE_GIB: u64 = 1;
 
-/// For this long after startup, members whose catalog has not arrived yet are assumed to be
-/// reachable steward candidates.
+/// Time after startup during which a member is assumed to be able to keep replicas, even if its
+/// catalog has not arrived yet.
 const WARM_UP: Duration = Duration::from_secs(600);
 
 /// A node that may hold files.
@@ -30,8 +31,8 @@ pub(super) struct Holder {
 }
 
 impl Assets {
-    /// Returns the nodes that should hold an asset: those of adopters, confirmed holders, stewards
-    /// and the publisher.
+    /// Returns the nodes that probably have an asset's files. These belong to the publisher, to
+    /// members that use the asset, and to members that keep a replica.
     pub(super) async fn likely_holders(&self, asset: &AssetFiles) -> Vec<Holder> {
         let (publisher, digest) = asset.key();
         let (derived, now) = (self.store_view.derived(), self.clock.now());
@@ -45,11 +46,8 @@ impl Assets {
         self.reachable_nodes(likely, false).await
     }
 
-    /// Returns the nodes to try if the likely holders fail. They belong to:
-    ///
-    /// - connected members,
-    /// - substitute stewards,
-    /// - counties that would be on the asset's shortlist if inactive members still counted.
+    /// Returns further nodes to ask for an asset's files if the likely sources fail. These belong
+    /// to connected members, and to members that are or were next in line to keep a replica.
     pub(super) async fn fallbacks(&self, asset: &AssetFiles) -> Vec<Holder> {
         let ((publisher, digest), candidates) = (asset.key(), self.candidates());
         let as_live = candidates.iter().map(|candidate| Candidate {
@@ -117,7 +115,8 @@ impl Assets {
         self.stewardship().set_candidates(candidates);
     }
 
-    /// Returns all members as candidates for stewards, sorted by publisher.
+    /// Returns all members, with the data needed to choose which of them keep replicas. The list is
+    /// sorted by publisher ID.
     fn candidates(&self) -> Vec<Candidate> {
         let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
         let (nodes, now) = (self.nodes(), self.clock.now());
@@ -154,8 +153,8 @@ impl Assets {
         members.into_iter().filter_map(candidate).collect()
     }
 
-    /// Returns the nodes of all members, from their `node` entries. For a trustee without a
-    /// published address, falls back to the charter.
+    /// Returns the nodes of all members, as published in their catalogs. If a trustee has not
+    /// published an address, its address in the charter is used.
     pub(super) fn nodes(&self) -> BTreeMap<PublisherId, Vec<MemberNode>> {
         let mut nodes = self.book.member_nodes();
         for (publisher, contact) in &self.book.trustee_nodes(&self.store_view.membership()) {

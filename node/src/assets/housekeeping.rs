@@ -41,23 +41,23 @@ use kreisnetz_replica::storage::throttle;
 const ROUND_INTERVAL_MIN: Duration = Duration::from_secs(3);
 /// Maximum interval between rounds, so that failed fetches are retried.
 const ROUND_INTERVAL_MAX: Duration = Duration::from_secs(120);
-/// Maximum number of missing assets to retry in a round that was started by the timer rather than
-/// by an event.
+/// Maximum number of failed downloads to retry in one round if nothing has changed since the
+/// previous round.
 const IDLE_RETRIES_MAX: usize = 12;
-/// Maximum number of idle rounds between two retries.
+/// Maximum number of rounds between two retries of failed downloads while nothing changes.
 const IDLE_BACKOFF_MAX: u64 = 8;
-/// Garbage collection runs at least once in this many rounds. It expires the files that were only
-/// fetched on demand.
+/// Maximum number of rounds between two garbage collections.
 const GC_EVERY_ROUNDS: u64 = 30;
 /// Maximum time spent on one publisher in a round, so that a slow publisher cannot hold up the
 /// others.
 const PUBLISHER_TIMEOUT: Duration = Duration::from_secs(120);
 
-/// Each member's valid assets that have files, along with the rank of the head they were read from.
+/// Caches each member's assets that have files, together with the catalog version that they were
+/// read from.
 pub(super) type AssetCache = BTreeMap<PublisherId, (Rank, Vec<AssetFiles>)>;
 
-/// Members with an inbound connection to this node, and the rank of each member's head. Their files
-/// are fetched first, because we may be unable to dial them once they leave.
+/// The members that have dialled this node, each with the version of its catalog. Their files are
+/// fetched first, because these members may not accept inbound connections.
 type Callers = BTreeMap<PublisherId, Option<Rank>>;
 
 /// State kept across housekeeping rounds.
@@ -71,7 +71,8 @@ pub(super) struct State {
 /// Limits the retries of failed fetches while nothing changes.
 #[derive(Debug, Default)]
 struct Retries {
-    /// Whether the last round ended without an event.
+    /// Whether the current round was started by the timer, because nothing happened since the
+    /// previous round.
     is_idle: bool,
     idle_rounds: u64,
     /// Number of missing assets in the last round.
@@ -80,8 +81,9 @@ struct Retries {
 }
 
 impl Retries {
-    /// Returns the assets to fetch in this round. After an event or a successful fetch, all missing
-    /// assets are due. Otherwise one batch is due at a time, at doubling intervals.
+    /// Returns the part of `missing` to download in this round. If something has changed, that is
+    /// all of it. Otherwise it is at most one batch, and the batches become less frequent over
+    /// time.
     fn due<'a, T>(&mut self, missing: &'a [T]) -> &'a [T] {
         let before = std::mem::replace(&mut self.missing, missing.len());
         if !std::mem::take(&mut self.is_idle) || missing.len() != before {
@@ -173,8 +175,8 @@ fn has_new_epoch(before: &Derived, now: &Derived) -> bool {
     })
 }
 
-/// Waits for an inbound connection. This may be the only chance to fetch from a holder that cannot
-/// be dialled.
+/// Waits until a peer connects to us. If that peer cannot be dialled, the connection may be our
+/// only chance to fetch its files.
 async fn inbound_connection(events: &mut broadcast::Receiver<NetworkEvent>) {
     loop {
         match events.recv().await {
@@ -189,7 +191,8 @@ async fn inbound_connection(events: &mut broadcast::Receiver<NetworkEvent>) {
 }
 
 impl Assets {
-    /// Runs one round without fetching. This deletes the files of blocked and erased entries.
+    /// Deletes the files that are no longer needed, such as those of blocked entries. Downloads
+    /// nothing.
     pub(crate) async fn tidy(&self, is_steward: bool) {
         let assets = self.clone();
         let round = tokio::task::spawn_blocking(move || {
@@ -346,8 +349,9 @@ impl Assets {
         missing
     }
 
-    /// Returns the manifests in the last trusted version of our catalog. Returns `None` unless an
-    /// alarm about a foreign head is active.
+    /// Returns the manifests in the last trusted version of our catalog, if another machine has
+    /// since signed a version in our name. Returns `None` if that has not happened or the operator
+    /// has acknowledged it.
     fn trusted_manifests(&self) -> Result<Option<BTreeSet<Digest>>, Failure> {
         let reader = &self.store_view.reader;
         let Some(leaves) = reader.trusted_leaves().map_err(read_failure)? else {
@@ -361,9 +365,9 @@ impl Assets {
         Ok(Some(manifests.collect()))
     }
 
-    /// Records the epoch of each manifest in local use. Blocking.
-    ///
-    /// Stewarded copies need no record, since they are served only while their entry is live.
+    /// Records, for each manifest that this county uses, the publisher's signing key period (epoch)
+    /// in which it was seen. If the key turns out to be stolen, this identifies the suspect files.
+    /// This function blocks.
     fn record_sightings(
         &self,
         known: &AssetCache,
@@ -405,7 +409,7 @@ impl Assets {
         }))
     }
 
-    /// Reloads the assets of publishers whose head changed.
+    /// Updates `known` with the assets of the publishers whose catalog has changed.
     pub(super) fn refresh_cache(&self, known: &mut AssetCache) {
         let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
         known
@@ -453,8 +457,8 @@ impl Assets {
         Some(assets.collect())
     }
 
-    /// Returns the assets that this county has adopted and still uses, at the adopted version, and
-    /// whether the county has published that version.
+    /// Returns the assets that this county currently uses, each in the adopted version. The flag
+    /// tells whether the county has made public which version it uses.
     fn adopted_assets(&self) -> Vec<(AssetFiles, bool)> {
         let (derived, own) = (self.store_view.derived(), self.store_view.membership().own);
         let live = derived
@@ -470,8 +474,8 @@ impl Assets {
         files.collect()
     }
 
-    /// Updates the retention reasons that derive from catalogs. Pins and on-demand fetches are not
-    /// affected. Returns whether any reason was removed.
+    /// Adds and removes the reasons for keeping each manifest so that they match `wanted`. Reasons
+    /// that come from a user's request are not affected. Returns whether any reason was removed.
     fn update_reasons(&self, wanted: &BTreeMap<Digest, BTreeSet<RetentionReason>>) -> bool {
         let mut is_released = false;
         for (digest, kept) in self.store.retained() {
@@ -533,10 +537,10 @@ impl Assets {
         members.into_iter().map(with_rank).collect()
     }
 
-    /// Fetches the missing assets, one publisher at a time.
+    /// Downloads the missing assets, one publisher at a time.
     ///
-    /// Returns `false` if work remains: either a publisher timed out, or the round was cut short
-    /// because `callers` became outdated.
+    /// Returns `false` if work remains. That happens if a publisher times out, or if the round ends
+    /// early to serve a member that has just connected or published.
     async fn fetch_all(
         &self,
         missing: &[(AssetFiles, RetentionReason)],
@@ -600,7 +604,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn idle_retries_are_limited_and_cover_all_assets() {
+    fn idle_node_retries_all_downloads_in_batches() {
         let (mut retries, missing) = (Retries::default(), Vec::from_iter(0..60));
         assert_eq!(retries.due(&missing), missing);
         let mut retried = Vec::<i32>::new();

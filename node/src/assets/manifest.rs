@@ -14,16 +14,15 @@ use super::holders::Holder;
 use super::{Assets, session};
 use kreisnetz_replica::files::{AssetFiles, checksum_mismatch, write_failure};
 
-/// Timeout for a manifest request to one holder.
+/// Timeout for requesting a manifest from one peer.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
-/// Delay before the next holder is queried in parallel.
+/// How long to wait for a peer's response before also asking the next peer.
 const HEDGE_DELAY: Duration = Duration::from_secs(1);
 /// Maximum number of concurrent requests. Each response can be up to [`MANIFEST_BYTES_MAX`] long.
 const IN_FLIGHT_MAX: usize = 8;
 
 impl Assets {
-    /// Returns the manifest and the holders to download the files from. Tries the fallbacks if the
-    /// likely holders lack the manifest.
+    /// Returns an asset's manifest and the nodes from which to download its files.
     pub(super) async fn locate(
         &self,
         asset: &AssetFiles,
@@ -42,11 +41,11 @@ impl Assets {
         Ok((manifest, holders))
     }
 
-    /// Returns the manifest after verifying it against the entry. Also returns the holder that sent
-    /// the manifest, or `None` if it was stored locally.
+    /// Returns an asset's manifest, and the node that sent it. The node is `None` if the manifest
+    /// was stored locally.
     ///
-    /// Holders are queried in order. The next request starts when the previous one fails or is
-    /// slow.
+    /// The `holders` are asked in order. The next one is asked as soon as the previous one fails or
+    /// is slow. A received manifest is verified against the catalog entry.
     pub(super) async fn manifest(
         &self,
         asset: &AssetFiles,

@@ -31,30 +31,33 @@ use crate::pictures::{Role, convert};
 
 /// Maximum number of screenshots per entry.
 const SCREENSHOTS_MAX: usize = 6;
-/// Maximum number of files per entry that are reported as not shown.
+/// Maximum number of unusable picture files that are listed for one entry.
 const SKIPPED_MAX: usize = 3;
-/// Storage limits for other publishers' pictures. Each can be exceeded by one entry per worker.
+/// Disk space for the pictures of one other publisher. The limit is checked before an entry is
+/// converted, so it can be exceeded slightly.
 const PUBLISHER_BYTES_MAX: u64 = 32 << 20;
 const TOTAL_BYTES_MAX: u64 = 1 << 30;
-/// Minimum size that an entry or an attempt counts as. Limits their number.
+/// Minimum number of bytes that an entry counts against the storage and download limits. This
+/// bounds the number of entries and download attempts.
 const CHARGE_BYTES_MIN: u64 = 64 << 10;
-/// Long-term download rate per publisher, after a burst of [`PUBLISHER_BYTES_MAX`]. Otherwise a
-/// member could keep every node busy by changing its pictures.
+/// Maximum average rate for downloading one publisher's pictures, after an initial burst of
+/// [`PUBLISHER_BYTES_MAX`]. Without this limit, a member could keep every node busy by changing its
+/// pictures.
 const BYTES_PER_SECOND: u64 = 1024;
 /// Approximate size of one file's record in a manifest.
 const MANIFEST_RECORD_BYTES: u64 = 200;
 
-/// Maximum number of holders that are asked for a file.
+/// Maximum number of nodes that are asked for one file.
 const HOLDERS_MAX: usize = 8;
 const FILE_TIMEOUT: Duration = Duration::from_secs(20);
 const ENTRY_TIMEOUT: Duration = Duration::from_secs(120);
-/// The delay after a failure doubles from one second up to this.
+/// Maximum delay before a failed download is retried. The delay starts at one second and doubles.
 const RETRY_MAX: Duration = Duration::from_secs(600);
 /// Minimum interval between two scans of the changed catalogs.
 const SCAN_INTERVAL_MIN: Duration = Duration::from_millis(200);
 
-/// Deletes the pictures that may no longer be shown. Also fetches missing ones after
-/// [`Assets::fetch_pictures`].
+/// Keeps the stored pictures in line with the catalogs. Outdated pictures are always deleted, but
+/// missing ones are downloaded only once [`Assets::fetch_pictures`] has been called.
 pub(crate) async fn run(assets: Assets) {
     let keeper = Keeper {
         assets,
@@ -75,23 +78,27 @@ struct Keeper {
 
 #[derive(Default)]
 struct State {
-    /// Charged size of each complete folder. `None` until the disk has been read.
+    /// The stored picture folders, each with the size that it counts against the limits. `None`
+    /// until the disk has been read.
     stored: Option<BTreeMap<Digest, u64>>,
     queues: BTreeMap<PublisherId, Queue>,
 }
 
-/// The pictures of one member.
+/// The download state for the pictures of one member.
 struct Queue {
-    /// The head and the charter that `sources` was read with.
+    /// The versions of the member's catalog and of the charter at the time when the list of
+    /// pictures was read.
     read_at: Option<(Rank, Digest)>,
     sources: Vec<PictureSource>,
     /// Time of the next attempt. `None` while a worker is busy with this member.
     due: Option<Instant>,
     /// Consecutive failures.
     failures: u32,
-    /// Rotates through the missing entries, so that a failing one does not block the others.
+    /// Counter that selects the next entry to download. It advances after a failure, so that one
+    /// failing entry does not block the others.
     turn: usize,
-    /// Time at which the downloads so far are within [`BYTES_PER_SECOND`].
+    /// The time at which the downloads so far would have finished if they had run at
+    /// [`BYTES_PER_SECOND`].
     paid_until: Instant,
 }
 
@@ -184,7 +191,7 @@ impl Queue {
         }
     }
 
-    /// Returns the wait that keeps the downloads within [`BYTES_PER_SECOND`].
+    /// Returns how long the next download must wait in order to stay within [`BYTES_PER_SECOND`].
     fn rate_delay(&self, now: Instant) -> Duration {
         let burst = Duration::from_secs(PUBLISHER_BYTES_MAX / BYTES_PER_SECOND);
         self.paid_until.duration_since(now).saturating_sub(burst)
@@ -242,8 +249,8 @@ impl State {
         stored.retain(|key, _| needed.contains(key) || !remove(&folder.join(key.to_string())));
     }
 
-    /// Returns the next entry to convert, or the time at which to ask again. The member that has
-    /// waited longest goes first.
+    /// Returns the next entry whose pictures should be downloaded, from the member that has waited
+    /// longest. If none is due, returns the time at which to call this again.
     fn take_next(&mut self, own: PublisherId, is_own: bool) -> Result<PictureSource, Instant> {
         let now = Instant::now();
         let idle = now + RETRY_MAX;
@@ -298,7 +305,8 @@ impl State {
     }
 }
 
-/// Returns the charged size of each complete folder, and deletes the others.
+/// Returns the size of each complete picture folder in `parent`, as counted against the limits.
+/// Deletes incomplete folders.
 fn read_folders(parent: &Path) -> BTreeMap<Digest, u64> {
     let list = |folder: &Path| fs::read_dir(folder).into_iter().flatten().flatten();
     let read = |folder: PathBuf| {
@@ -330,7 +338,7 @@ fn remove(folder: &Path) -> bool {
 }
 
 impl Assets {
-    /// Starts to fetch pictures. A node without pages needs none.
+    /// Enables the download of pictures. Call this if the node serves web pages.
     pub(crate) fn fetch_pictures(&self) {
         self.serves_pages.send_replace(true);
     }
@@ -389,7 +397,8 @@ impl Assets {
         Ok(Converted(gallery, files))
     }
 
-    /// Reads a file from the store or from a holder. The holder that sent it is moved to the front.
+    /// Reads a file from the local store, or else downloads it from one of `holders`. Moves the
+    /// node that sent the file to the front of `holders`.
     async fn small_file(
         &self,
         file: &ManifestFile,
@@ -434,7 +443,7 @@ impl Assets {
     }
 }
 
-/// Whether a file is worth fetching. Other nodes do not enforce the size limit of drafts.
+/// Whether the file's extension and size are acceptable for a picture.
 fn may_be_picture(file: &ManifestFile) -> bool {
     let path = file.path().folded();
     (1..=IMAGE_BYTES_MAX).contains(&file.size())
@@ -482,7 +491,7 @@ mod tests {
     }
 
     #[test]
-    fn one_member_occupies_one_worker() {
+    fn only_one_download_runs_per_member() {
         let mut state = state(&[1, 2]);
         let mut next = || state.take_next(id(0), false).ok();
         let members = [next(), next(), next()].map(|source| Some(source?.files.subject.0));
@@ -490,7 +499,7 @@ mod tests {
     }
 
     #[test]
-    fn quotas_apply_to_other_members_only() {
+    fn own_pictures_are_exempt_from_quota() {
         let mut state = state(&[0, 1, 2]);
         let full = [0, 1].map(|member| (Digest::of(&[member, 0]), PUBLISHER_BYTES_MAX));
         state.stored = Some(full.into());

@@ -34,7 +34,8 @@ const WRITE_CHUNK_BYTES: usize = 128 * 1024;
 pub(crate) struct FileServer {
     store: Arc<BlobStore>,
     withheld: withheld::WithheldSender,
-    /// One limiter per guest, so that a guest cannot reset the limit by opening a new stream.
+    /// The request rate limiter of each non-member. It is kept per peer, so that opening a new
+    /// stream does not reset the limit.
     guest_limiters: Arc<Mutex<BTreeMap<PeerId, RequestLimiter>>>,
     slots: Slots,
     upload_limiter: UploadLimiter,
@@ -42,7 +43,8 @@ pub(crate) struct FileServer {
 }
 
 impl FileServer {
-    /// `upload_rate` limits the total for all peers, in bytes per second.
+    /// Creates a file server. `upload_rate` limits the total upload to all peers, in bytes per
+    /// second.
     pub(crate) fn new(store: Arc<BlobStore>, upload_rate: Option<u64>) -> Self {
         Self {
             store,
@@ -54,8 +56,8 @@ impl FileServer {
         }
     }
 
-    /// Returns the channel for sending the set of withheld files. No files are served until the
-    /// first set has been sent.
+    /// Returns the channel that tells the server which files it must not serve. The server serves
+    /// no files until the first value has been sent.
     pub(crate) fn withheld(&self) -> withheld::WithheldSender {
         self.withheld.clone()
     }
@@ -99,8 +101,8 @@ struct Response {
     body: Vec<u8>,
 }
 
-/// A response with its slot. The slot stays occupied until the response is sent. Idle streams
-/// occupy no slot.
+/// A response that is ready to be sent. It counts against the limit on concurrent responses until
+/// it is dropped.
 struct PreparedResponse {
     response: Response,
     _slot: Option<Slot>,
@@ -113,7 +115,8 @@ struct Slots {
     for_guests: Arc<Semaphore>,
 }
 
-/// A global permit, plus a guest permit if the peer is a guest.
+/// The permits for one response. A response to a non-member needs the second permit in addition to
+/// the first.
 type Slot = (OwnedSemaphorePermit, Option<OwnedSemaphorePermit>);
 
 impl Slots {
@@ -333,8 +336,8 @@ fn idle_deadline() -> Instant {
     Instant::now() + Duration::from_millis(IDLE_MS_MAX)
 }
 
-/// Rate limiter for `Have` and `Manifest` requests. There is one per guest, and one for each stream
-/// that a member opens.
+/// Limits the rate of `Have` and `Manifest` requests. The limit applies per stream for members, and
+/// per peer for non-members.
 #[derive(Debug, Default)]
 struct RequestLimiter {
     since: Option<Instant>,
@@ -414,7 +417,7 @@ mod tests {
     }
 
     #[test]
-    fn reserves_slots_for_members() {
+    fn non_members_cannot_use_all_response_slots() {
         let slots = Slots::new();
         let guests: Vec<_> = (0..FILE_RESPONSES_MAX)
             .map_while(|_| slots.try_acquire(false))
@@ -432,7 +435,7 @@ mod tests {
     }
 
     #[test]
-    fn list_requests_are_rate_limited() {
+    fn metadata_requests_are_rate_limited() {
         let mut limiter = RequestLimiter::default();
         let allowed = (0..100).filter(|_| limiter.try_acquire()).count();
         assert_eq!(allowed, TRANSFER_LISTS_PER_TEN_SECONDS as usize);

@@ -24,17 +24,18 @@ use tokio::sync::mpsc;
 use tokio::task::JoinHandle;
 use tokio::time::{Instant, sleep, timeout_at};
 
-/// Capacity of the request queue. Covers all outstanding group requests and a `Have` request.
+/// Capacity of the request queue. It fits the maximum number of outstanding requests to one peer.
 const REQUESTS_MAX: usize = REQUESTS_PER_HOLDER + 4;
 /// Read buffer size. Equals yamux's initial window, so that one read can drain it.
 const READ_BUFFER_BYTES: usize = 256 * 1024;
 /// Capacity of the queue between the stream and the verifier thread.
 const CHUNKS_MAX: usize = 4;
-/// Progress is reported each time this many groups have been verified.
+/// Number of verified 16 KiB chunk groups between two progress reports.
 const REPORT_EVERY_GROUPS: u64 = 16;
 /// Timeout for dialling a peer and opening a stream.
 const DIAL_TIMEOUT: Duration = Duration::from_secs(8);
-/// Redial interval. If both sides dial simultaneously, both attempts may be dropped.
+/// Interval for dialling a peer again while waiting for a connection. If both sides dial
+/// simultaneously, both attempts may be dropped.
 const REDIAL_INTERVAL: Duration = Duration::from_secs(2);
 /// Interval for polling the connection while dialling.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
@@ -52,7 +53,7 @@ pub(super) enum SessionRequest {
     },
 }
 
-/// An event that a session reports to the fetch.
+/// An event that the stream to one peer reports to the download.
 #[derive(Debug)]
 pub(super) enum SessionEvent {
     Input(DownloadInput<PeerId>),
@@ -60,8 +61,8 @@ pub(super) enum SessionEvent {
     WriteFailed(WriteError),
 }
 
-/// An event with its peer and session number. The number identifies stale events from sessions that
-/// were dropped.
+/// An event, with the peer and the number of the session that reported it. The number lets the
+/// receiver ignore events from closed sessions.
 pub(super) type SessionReport = (PeerId, u64, SessionEvent);
 
 /// A stream to a peer, open or being opened. Dropping it closes the stream.
@@ -96,8 +97,8 @@ impl Session {
         }
     }
 
-    /// Queues a request. If the queue is full, the request is dropped and times out in the download
-    /// state machine.
+    /// Queues a request. If the queue is full, the request is dropped, and the download later
+    /// treats it as timed out.
     pub(super) fn send(&self, next: SessionRequest) {
         if self.requests.try_send(next).is_err() {
             tracing::debug!("file request queue is full; dropping request");

@@ -8,20 +8,21 @@ use kreisnetz_blobs::{BlobStore, RetainError, RetentionReason, WriteError};
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_identity::{Digest, PublisherId};
 
-/// Manifests of the spare copies, in eviction order. Shared between clones.
+/// The replicas that this node is no longer required to keep, in the order in which they are
+/// deleted to free space. Clones share the list.
 #[derive(Clone, Debug, Default)]
 pub(super) struct SpareCopies(Arc<Mutex<Vec<Digest>>>);
 
 impl SpareCopies {
-    /// Replaces the list. Each item is a manifest digest with a flag that is `true` if the
-    /// publisher is inactive. Flagged copies are evicted last.
+    /// Replaces the list of replicas that may be deleted. The flag of each manifest is `true` if
+    /// its publisher is inactive. Such replicas are deleted last.
     pub(super) fn set(&self, mut copies: Vec<(bool, Digest)>) {
         copies.sort_unstable();
         *self.lock() = copies.into_iter().map(|(_, digest)| digest).collect();
     }
 
-    /// Like [`BlobStore::retain`], but evicts spare copies if that makes the manifest fit the
-    /// quotas.
+    /// Like [`BlobStore::retain`], but deletes unneeded replicas if that frees enough quota for
+    /// `manifest`.
     pub(super) fn keep(
         &self,
         store: &BlobStore,
@@ -46,8 +47,8 @@ impl SpareCopies {
         }
     }
 
-    /// Like [`BlobStore::require_free_space`], but evicts spare copies until there is enough free
-    /// space.
+    /// Like [`BlobStore::require_free_space`], but deletes unneeded replicas until there is enough
+    /// free space.
     pub(super) fn make_space(&self, store: &BlobStore, bytes: u64) -> Result<(), WriteError> {
         loop {
             match store.require_free_space(bytes) {
@@ -60,8 +61,8 @@ impl SpareCopies {
         }
     }
 
-    /// Returns the spare copies that can be evicted, with their sizes. A copy cannot be evicted if
-    /// there is another reason to keep it.
+    /// Returns the replicas that may be deleted, with their sizes. If `owner` is given, returns
+    /// only that publisher's replicas.
     fn evictable(&self, store: &BlobStore, owner: Option<PublisherId>) -> Vec<(Digest, u64)> {
         let kept = store.retained();
         let victim = |digest: &Digest| {
@@ -99,7 +100,7 @@ mod tests {
     }
 
     #[test]
-    fn evicts_only_when_needed_and_keeps_silent_publishers_longest() {
+    fn replicas_of_inactive_publishers_are_evicted_last() {
         let folder = tempfile::tempdir().unwrap();
         let limits = Limits {
             quota_per_publisher: 100_000,

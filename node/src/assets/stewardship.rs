@@ -7,15 +7,16 @@ use kreisnetz_identity::{Digest, PublisherId};
 
 use kreisnetz_replica::files::AssetFiles;
 
-/// Maximum number of cached shortlists. Shortlists of replaced asset versions accumulate until the
-/// cache is cleared.
+/// Maximum number of assets for which the list of candidate replica holders is cached. Above this
+/// number, the cache is cleared.
 const CACHED_MAX: usize = 1 << 18;
 
 #[derive(Debug, Default)]
 pub(super) struct Stewardship {
-    /// Sorted by publisher.
+    /// The members that may be chosen to keep replicas, sorted by publisher ID.
     candidates: Vec<Candidate>,
-    /// Indices into `candidates`. Cached because a shortlist costs one hash per member.
+    /// For each asset, the members that are first in line to keep a replica, as indices into
+    /// `candidates`. This is a cache.
     shortlists: BTreeMap<(PublisherId, Digest), Vec<usize>>,
     excluded: BTreeMap<(PublisherId, Digest), BTreeSet<PublisherId>>,
 }
@@ -45,7 +46,8 @@ impl Stewardship {
         members.cloned().unwrap_or_default()
     }
 
-    /// Sets the members that fail the audits of an asset. Returns whether they changed.
+    /// Sets the members that are not chosen to keep a replica of `asset`, because they have failed
+    /// their checks. Returns whether the set changed.
     pub(super) fn set_excluded(
         &mut self,
         asset: &AssetFiles,
@@ -80,7 +82,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn substitutes_replace_failing_stewards() {
+    fn failing_replica_holders_are_replaced() {
         let candidate = |number: u8| Candidate {
             publisher: PublisherId::from_bytes([number; 32]),
             county: Some(format!("03{number:03}").parse().unwrap()),

@@ -9,7 +9,8 @@ use kreisnetz_identity::Digest;
 use kreisnetz_protocol::TransferRequest;
 use tokio::sync::watch;
 
-/// The current set, or `None` until the catalogs have been read after startup.
+/// A channel with the set of files that must not be served. The value is `None` until the catalogs
+/// have been read after startup.
 pub(crate) type WithheldSender = watch::Sender<Option<Arc<Withheld>>>;
 
 #[derive(Debug)]
@@ -19,8 +20,8 @@ pub(crate) struct Withheld {
 }
 
 impl Withheld {
-    /// Withholds `manifests` and their files. A file is still served if another stored manifest
-    /// also lists it.
+    /// Creates the set of files that must not be served, from the given `manifests`. A file is left
+    /// out if a stored manifest that may be served also lists it.
     pub(super) fn new(store: &BlobStore, manifests: BTreeSet<Digest>) -> Self {
         let files_of = |digest: &Digest| -> Vec<Blob> {
             let manifest = store.manifest(digest).ok().flatten();

@@ -18,7 +18,8 @@ use kreisnetz_home::policy;
 use kreisnetz_replica::derived::MembershipView;
 use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
-/// Debounce interval. During a sync, every incoming catalog may affect admission.
+/// Delay between a change and the recomputation of membership, so that changes in quick succession
+/// are handled together.
 const DEBOUNCE: Duration = Duration::from_secs(1);
 /// Interval for rereading the policy file.
 const POLICY_POLL_INTERVAL: Duration = Duration::from_secs(60);
@@ -32,7 +33,8 @@ pub(super) struct PolicyFile {
 }
 
 impl PolicyFile {
-    /// Rereads the policy. Keeps the previous one on error, so that a typo cannot unblock anyone.
+    /// Reads the policy file again and returns the policy. If the file is invalid, the previous
+    /// policy stays in force, so that a typo cannot unblock anyone.
     fn reread(&mut self) -> Policy {
         match policy::read(&policy::path(
             &self.home,
@@ -47,7 +49,8 @@ impl PolicyFile {
     }
 }
 
-/// Recomputes admission whenever it may have changed, until `stop` is cancelled.
+/// Recomputes which publishers are members whenever that may have changed. Runs until `stop` is
+/// cancelled.
 pub(super) async fn run(
     (store_view, storage, net, lookups): (StoreView, StorageHandle, NetworkHandle, Lookups),
     mut policy: PolicyFile,

@@ -20,17 +20,18 @@ use kreisnetz_home::config::Config;
 
 /// Interval for polling the listen addresses.
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
-/// Minimum interval between two heads that only update the addresses. Prevents a flapping address
-/// from flooding the network.
+/// Minimum interval between two catalog updates that only change this node's addresses. This keeps
+/// a flapping address from flooding the network.
 const SIGN_INTERVAL_MIN: Duration = Duration::from_secs(10 * 60);
-/// Interval for checking the `node` entry during an alarm.
+/// Interval for checking the published addresses while another machine appears to be signing in our
+/// name.
 const RECHECK_INTERVAL: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 
 /// The configured addresses at which others can reach this node.
 #[derive(Clone, Debug)]
 pub(super) struct AddressConfig {
     peer_id: String,
-    /// Proves that the peer id belongs to this publisher.
+    /// A signature by the transport key, which proves that the peer id belongs to this publisher.
     proof: Signature,
     /// Addresses from `network.external`. If any of them is an IP address, the listen addresses are
     /// not published.
@@ -68,7 +69,8 @@ impl AddressConfig {
         })
     }
 
-    /// Returns the data for the `node` entry, given the current listen addresses.
+    /// Returns the peer id and addresses to publish for this node, given the addresses that it is
+    /// listening on.
     ///
     /// A private address is included only if it is listed in `network.external` and allowed by
     /// `network.private_ranges`.
@@ -121,7 +123,7 @@ fn without_peer(address: &Multiaddr) -> Multiaddr {
         .collect()
 }
 
-/// Schedules checks of the published entry against the actual addresses.
+/// Decides when to compare this node's published addresses with its actual ones.
 #[derive(Debug, Default)]
 struct Schedule {
     /// Time of the last check. `None` after startup or an address change.
@@ -130,10 +132,10 @@ struct Schedule {
 }
 
 impl Schedule {
-    /// Whether the entry should be checked now.
+    /// Whether the published addresses should be checked now.
     ///
-    /// Checks are rare during an alarm, because a clone of this node may be running. The two nodes
-    /// would otherwise keep overwriting each other's entry.
+    /// `has_alarm` means that another machine has signed in our name. Checks are then rare, because
+    /// the two machines would otherwise keep overwriting each other's addresses.
     fn is_due(&self, now: Instant, has_alarm: bool) -> bool {
         let has_passed = |at: Option<Instant>, span| at.is_none_or(|at| now - at >= span);
         has_passed(self.signed, SIGN_INTERVAL_MIN)
@@ -141,8 +143,8 @@ impl Schedule {
     }
 }
 
-/// Keeps the peer id and addresses in the published entry up to date, starting after the first
-/// reconciliation with a peer. Retries on failure.
+/// Keeps this node's published peer id and addresses up to date. Publishes nothing until the node
+/// has synced with a peer.
 pub(super) async fn run(
     node: Node,
     net: NetworkHandle,
@@ -265,7 +267,7 @@ mod tests {
     }
 
     #[test]
-    fn entry_is_checked_less_often_during_an_alarm() {
+    fn addresses_are_rarely_republished_if_clone_is_suspected() {
         let start = Instant::now();
         assert!(Schedule::default().is_due(start, true));
         let schedule = Schedule {
@@ -279,7 +281,7 @@ mod tests {
     }
 
     #[test]
-    fn web_address_is_published_along_with_listen_addresses() {
+    fn https_address_is_published_beside_listen_addresses() {
         let listening = addresses(&["/ip4/84.200.69.80/tcp/4480"]);
         let web = "/dns/kreisnetz.landkreis-uelzen.de/tcp/443/https";
         let logged = reach(&[web, "/dns/nas.intern/tcp/443/https"], &[]).this_node(&listening);

@@ -20,19 +20,21 @@ use super::notify::Notifier;
 use super::readers::retry_while_in_use;
 use super::{Role, block_on, serve};
 
-/// A running embedded node. Dropping it stops the node.
+/// A temporary node that runs on a thread of the current process. Dropping this value stops the
+/// node.
 #[derive(Debug)]
 pub struct Embedded {
     stop: CancellationToken,
     thread: Option<JoinHandle<Result<(), Failure>>>,
 }
 
-/// The node's side of an [`Embedded`].
+/// The parameters and channels that an [`Embedded`] passes to the thread that runs the node.
 pub(super) struct Link {
     pub(super) stop: CancellationToken,
     pub(super) contacts: Vec<Contact>,
     pub(super) has_web: bool,
-    /// Reports the end of startup, with the address of the staff pages.
+    /// Channel on which the node reports that it has started. The value is the address of its web
+    /// pages, if it serves any.
     pub(super) ready: mpsc::Sender<Option<SocketAddr>>,
 }
 
@@ -57,11 +59,12 @@ impl Embedded {
         Ok((node, address))
     }
 
-    /// Stops the node, and waits until it has committed the index and released the home.
+    /// Stops the node, and waits until it has committed the search index and unlocked the home
+    /// folder.
     ///
     /// # Errors
     ///
-    /// The failure that ended the node earlier, such as `disk_full`.
+    /// If the node had already failed, returns that error, such as `disk_full`.
     pub fn stop(mut self) -> Result<(), Failure> {
         self.join()
     }

@@ -15,7 +15,8 @@ use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
 const RETRY_AFTER: Duration = Duration::from_secs(60);
 
-/// Keeps the engine's list of losing heads in sync with the store. Never returns.
+/// Keeps the network task informed of the stored catalog versions that were displaced by a
+/// conflicting version. Never returns.
 pub(super) async fn offer_losers(store_view: StoreView, net: NetworkHandle) {
     let mut changes = store_view.fork_changes();
     loop {
@@ -34,7 +35,8 @@ pub(super) async fn offer_losers(store_view: StoreView, net: NetworkHandle) {
     }
 }
 
-/// Saves lost entries at startup and after each repair. Never returns.
+/// Saves our own entries as drafts if they were overwritten when two diverging versions of our
+/// catalog were merged. Runs at startup and after each merge, and never returns.
 pub(super) async fn save_lost_entries(home: Home, store_view: StoreView, storage: StorageHandle) {
     let mut changes = store_view.fork_changes();
     loop {

@@ -36,7 +36,8 @@ pub(super) struct IsolationMonitor {
 }
 
 impl IsolationMonitor {
-    /// Never returns.
+    /// While no member is connected, periodically asks other nodes whether someone else has signed
+    /// our catalog. Never returns.
     pub(super) async fn run(self) {
         let mut interval = INITIAL_DELAY;
         loop {
@@ -85,7 +86,8 @@ impl IsolationMonitor {
         peers
     }
 
-    /// Requests our catalog from `peer`, but reads only the first frame, which contains the head.
+    /// Asks `peer` for the signed head of our own catalog, and returns it if the signature is
+    /// valid. Does not download the entries.
     async fn request_head(&self, peer: &PeerReport) -> Option<Verified<Head>> {
         let mut client = Client::connect(&self.rules, &peer.addresses).await.ok()?;
         let request = Request::Delta {

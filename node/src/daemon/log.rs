@@ -44,7 +44,7 @@ pub(super) struct LogControl {
 }
 
 impl LogControl {
-    /// Applies the log level and address masking from `settings`.
+    /// Applies the log level and the masking of IP addresses from `settings`.
     ///
     /// # Errors
     ///

@@ -61,8 +61,8 @@ impl Notifier {
         self.watchdog
     }
 
-    /// Extends the startup timeout as long as the main thread uses CPU time. Repairing a large
-    /// store can take minutes, but a hung startup should time out.
+    /// Keeps extending systemd's startup timeout until the returned guard is dropped. The timeout
+    /// is extended only while the main thread uses CPU time, so a hung startup still times out.
     pub(super) fn starting(&self) -> StartupGuard {
         let (sender, started) = mpsc::channel();
         let notifier = self.clone();

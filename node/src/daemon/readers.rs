@@ -27,7 +27,8 @@ pub(super) fn retry_while_in_use<T>(open: impl Fn() -> Result<T, Failure>) -> Re
     }
 }
 
-/// Takes the home lock. Waits, with no timeout, for commands that run an embedded node.
+/// Locks the home folder. If a command is running a temporary node there, waits without a timeout
+/// until that node has stopped.
 pub(super) fn lock_after_commands(home: &Home) -> Result<HomeLock, Failure> {
     let mut is_logged = false;
     loop {

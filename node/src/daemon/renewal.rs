@@ -12,17 +12,17 @@ use crate::service::{Node, RENEW_AFTER};
 
 const CHECK_INTERVAL: Duration = Duration::from_secs(60);
 
-/// Tracks the age of our head.
+/// Tracks how long ago our catalog was last signed.
 ///
-/// The head found at startup is dated by its `issued` field. Later heads are dated by the local
-/// clock when first seen. This keeps two copies of a node with different clocks from endlessly
-/// renewing each other's heads.
+/// For the version found at startup, the signed timestamp is used. Later versions are dated by the
+/// local clock when they are first seen. Otherwise two copies of a node with different clocks could
+/// keep re-signing each other's version.
 #[derive(Debug, Default)]
 struct HeadAge(Option<(Rank, Timestamp)>);
 
 impl HeadAge {
-    /// Returns the age in seconds. The age is an absolute difference, so a date in the future
-    /// cannot suppress renewal.
+    /// Returns the age in seconds of the catalog version `rank`. A date in the future also counts
+    /// as old, so that it cannot prevent re-signing.
     fn observe(&mut self, rank: Rank, issued: Timestamp, now: Timestamp) -> u64 {
         let since = match self.0 {
             None => issued,
@@ -34,8 +34,8 @@ impl HeadAge {
     }
 }
 
-/// Re-signs the catalog whenever its head is older than [`RENEW_AFTER`]. Starts after the first
-/// reconciliation with a peer.
+/// Signs our catalog again whenever its signature is older than [`RENEW_AFTER`]. Starts only after
+/// the node has synced with a peer.
 pub(super) async fn run(node: Node, net: NetworkHandle, stop: CancellationToken) {
     let renewing = async {
         if net.caught_up().await.is_err() {
@@ -79,7 +79,7 @@ mod tests {
     }
 
     #[test]
-    fn old_or_future_head_is_renewed_at_startup() {
+    fn old_or_postdated_catalog_is_due_at_startup() {
         for issued in [0, NOW.as_seconds() - WEEK, u64::MAX].map(Timestamp::from_seconds) {
             assert!(HeadAge::default().observe(rank(1), issued, NOW) >= WEEK);
         }
@@ -87,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn age_of_later_heads_is_measured_with_the_local_clock() {
+    fn new_versions_are_dated_by_the_local_clock() {
         for issued in [0, u64::MAX].map(Timestamp::from_seconds) {
             let mut age = HeadAge::default();
             age.observe(rank(1), NOW, NOW);

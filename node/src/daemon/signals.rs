@@ -14,8 +14,7 @@ use tokio::signal::unix::{Signal, SignalKind, signal};
 use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 
-/// Signals within this window count as one: a terminal signals the entire process group, and `sudo`
-/// may forward a duplicate.
+/// Time within which repeated signals count as one. Under `sudo`, a single Ctrl-C can arrive twice.
 const DEBOUNCE: Duration = Duration::from_secs(1);
 /// Time limit for a graceful shutdown.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(30);

@@ -16,8 +16,8 @@ const UPDATE_MIN: Duration = Duration::from_secs(1);
 /// Maximum update interval.
 const UPDATE_MAX: Duration = Duration::from_secs(60);
 
-/// Updates the line periodically, in the `ui.lang` language or in English by default. Never
-/// returns.
+/// Periodically updates the status line that `systemctl status` shows. The language is `ui.lang`,
+/// or English by default. Never returns.
 pub(super) async fn run(notifier: Notifier, node: Node, settings: SharedSettings) {
     let (mut reloads, mut wait) = (settings.subscribe(), UPDATE_MIN);
     let language = settings.borrow().loaded.config.ui.lang.parse();
@@ -35,7 +35,8 @@ pub(super) async fn run(notifier: Notifier, node: Node, settings: SharedSettings
     }
 }
 
-/// Formats the state, key statistics and the most severe failing check.
+/// Formats the status line from the node's state, a few statistics and the most severe failing
+/// health check.
 fn line(status: &StatusData, language: Language) -> String {
     let state = language.say(match status.state {
         NodeState::Ready => "status-state-ready",

@@ -23,19 +23,20 @@ use tokio::time::{Instant, sleep_until};
 use kreisnetz_home::charter_file::Update;
 use kreisnetz_replica::storage::{StorageHandle, StorageStopped, StoreView, WriteGroup};
 
-/// Maximum number of frames read ahead of a slow peer.
+/// Maximum number of response frames that are read from the store before the peer is ready to
+/// receive them.
 const FRAMES_AHEAD: usize = 1;
 
 /// Maximum number of store jobs in flight. The engine limits their total size.
 const JOBS_IN_FLIGHT_MAX: usize = 64;
 
-/// Delay before retrying an identity that was rejected because the disk was full.
+/// Delay before trying again to store a publisher's identity after the disk was full.
 const IDENTITY_RETRY_DELAY: Duration = Duration::from_secs(5);
 
-/// Forwards jobs to the storage thread until the channel closes.
+/// Forwards jobs from the network to the storage thread until the channel closes.
 ///
-/// An identity reaches the thread before any later job. Large catalogs are verified in parallel,
-/// and queued jobs are batched.
+/// Queued jobs are batched, and large catalogs are verified in parallel. A job that stores an
+/// identity always reaches the storage thread before any later job.
 pub async fn run(mut jobs: mpsc::Receiver<StoreJob>, storage: StorageHandle) {
     let mut tasks = JoinSet::new();
     // The network requests each identity only once. If the disk is too full to store an identity,
@@ -128,7 +129,8 @@ fn is_small_write(job: &StoreJob) -> bool {
     }
 }
 
-/// Waits for the write. Returns the identity for a retry if the disk was full.
+/// Waits until `identity` has been stored. If that failed because the disk was full, returns the
+/// identity so that the caller can retry.
 async fn store_identity(
     identity: Arc<Identity>,
     response: oneshot::Receiver<Result<bool, Failure>>,
@@ -240,8 +242,8 @@ impl CatalogServer {
         }
     }
 
-    /// Returns the earliest of our heads that attests to the publisher's latest head. The earliest
-    /// one gives the strongest proof of age.
+    /// Returns our earliest signed statement that we have seen the latest version of `publisher`'s
+    /// catalog. The earliest statement is the best proof of that version's age.
     fn earliest_witness(
         &self,
         publisher: &PublisherId,
@@ -262,8 +264,8 @@ impl CatalogServer {
         }
     }
 
-    /// Reads a delta for a batch response. Returns `None` if the delta is unreadable, is too large
-    /// or contains a blocked entry. The peer then requests it separately.
+    /// Reads the changes to a catalog since `since`, for inclusion in a batch response. Returns
+    /// `None` if the changes are unreadable, are too large or contain a blocked entry.
     fn read_small(&self, publisher: &PublisherId, since: Since) -> Option<SmallDelta> {
         let identity = self.identity(publisher)?;
         let mut delta = self

@@ -8,16 +8,17 @@ use tokio::time::{Instant, timeout};
 use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
 const SWEEP_INTERVAL: Duration = Duration::from_secs(5);
-/// Membership counts as settled after this long without a change. Until then, vouches for an
-/// apparent former member may still arrive.
+/// How long membership must stay unchanged before the catalogs of former members are deleted. Until
+/// then, an endorsement that restores a membership may still arrive.
 ///
-/// The timer starts after the first reconciliation with a peer.
+/// The timer starts after the node has synced with a peer.
 const SETTLE_TIME: Duration = Duration::from_secs(20);
-/// Upper bound on the settling time, so that a member cannot delay deletions by constantly changing
-/// vouches.
+/// Maximum time to wait for membership to become stable. Without this limit, a member could delay
+/// deletions forever by constantly changing whom it vouches for.
 const SETTLE_TIME_MAX: Duration = Duration::from_secs(10 * 60);
 
-/// Sweeps periodically and after each membership change, until the storage thread stops.
+/// Asks the storage thread to delete obsolete catalogs, both periodically and after each membership
+/// change.
 pub(super) async fn run(storage: StorageHandle, store_view: StoreView, net: NetworkHandle) {
     let mut memberships = store_view.membership_changes();
     let (mut caught_up, mut changed) = (None, Instant::now());

@@ -21,25 +21,24 @@ use kreisnetz_home::system::threads::cpu_time;
 use kreisnetz_replica::index::IndexView;
 use kreisnetz_replica::storage::StorageHandle;
 
-/// Number of probe rounds per watchdog timeout.
+/// Number of times that the node's components are probed within one watchdog timeout.
 const ROUNDS: u32 = 6;
-/// A part that uses CPU time but does not respond is assumed to be in an infinite loop after this
-/// many watchdog timeouts.
+/// Number of watchdog timeouts after which a component counts as stuck if it uses CPU time but
+/// never responds.
 const BUSY_TIMEOUTS_MAX: u32 = 30;
 
-/// Liveness probe for one part.
+/// Checks whether one component of the node, such as the network task, is still making progress.
 pub(super) struct Probe {
     part: &'static str,
-    /// Name prefixes of the part's threads.
+    /// Name prefixes of the threads that run the component.
     threads: &'static [&'static str],
     request: Box<dyn Fn() -> AbortOnDropHandle<()> + Send>,
-    /// The outstanding request and when it was sent. Kept across rounds so that it retains its
-    /// queue position.
+    /// The unanswered request to the component, and the time at which it was sent.
     pending: Option<(AbortOnDropHandle<()>, Instant)>,
 }
 
-/// Returns a liveness probe for each part of the node. A probe also passes if the part returns an
-/// error; exits are detected elsewhere.
+/// Returns a liveness probe for each component of the node. A probe passes on any response, even an
+/// error.
 pub(super) fn probes(
     net: NetworkHandle,
     storage: StorageHandle,
@@ -71,7 +70,8 @@ pub(super) fn probes(
     ]
 }
 
-/// Feeds a watchdog whose timeout is `limit`. Never returns.
+/// Sends keep-alive messages to systemd's watchdog as long as all `probes` pass. `limit` is the
+/// watchdog timeout. Never returns.
 pub(super) async fn feed(notifier: Notifier, limit: Duration, mut probes: Vec<Probe>) {
     loop {
         let round = sleep(limit / ROUNDS);
@@ -103,7 +103,8 @@ impl Probe {
         }
     }
 
-    /// Waits until the part has made progress. Logs a stuck part before systemd kills the node.
+    /// Waits until the component responds or uses CPU time. If it appears to be stuck, logs an
+    /// error before systemd kills the node.
     async fn wait_for_progress(&mut self, limit: Duration) {
         let (response, sent_at) = self
             .pending
@@ -141,7 +142,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn part_that_is_busy_but_never_responds_eventually_fails() {
+    async fn busy_but_unresponsive_component_eventually_fails() {
         let limit = Duration::from_millis(10);
         // The empty prefix matches all threads, so the test's own thread makes the part look busy.
         let mut probe = Probe::new("storage", &[""], (), |()| std::future::pending());

@@ -19,7 +19,7 @@ use tokio::time::timeout;
 
 use super::{PORT_HTTPS, Target};
 
-/// Maximum number of addresses probed per route.
+/// Maximum number of addresses that are probed for each way of connecting, such as TCP or HTTPS.
 const PROBES_PER_ROUTE_MAX: usize = 4;
 
 /// Timeout for requests that should complete immediately.
@@ -28,7 +28,7 @@ const SHORT_TIMEOUT: Duration = Duration::from_secs(12);
 /// Timeout for a 25 s long poll or an upload over a slow link.
 const LONG_TIMEOUT: Duration = Duration::from_secs(33);
 
-/// An outbound route from the local network.
+/// A way of connecting from the local network to another node.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(super) enum Route {
     Tcp,
@@ -48,7 +48,7 @@ impl Route {
         Self::Https,
     ];
 
-    /// Returns the id of the route's check.
+    /// Returns the id of the diagnostic check for this way of connecting.
     pub(super) const fn as_str(self) -> &'static str {
         match self {
             Self::Tcp => "tcp",
@@ -77,9 +77,9 @@ impl Route {
 pub(super) struct ProbeResults {
     /// Host and port of the proxy.
     pub(super) proxy: Option<String>,
-    /// An address requested through the proxy, and the outcome.
+    /// The address to which the proxy was asked to connect, and the outcome.
     pub(super) proxy_test: Option<(String, Result<(), ProxyError>)>,
-    /// A host name that must resolve locally, and whether it did.
+    /// The host name that was looked up to test DNS, and whether it resolved.
     pub(super) name: Option<(String, bool)>,
     pub(super) dials: Vec<DialResult>,
     pub(super) web: Option<WebResult>,
@@ -101,7 +101,8 @@ pub(super) struct DialResult {
 pub(super) struct WebResult {
     pub(super) address: String,
     pub(super) greeting: io::Result<Visit>,
-    /// Results of the upload and long-poll probes. `None` unless a node responded to the greeting.
+    /// Results of the upload test and the long-poll test. `None` unless a node responded to the
+    /// first request.
     pub(super) follow_up: Option<[io::Result<Visit>; 2]>,
 }
 
@@ -212,8 +213,8 @@ async fn test_proxy(
     (!results.is_empty()).then(|| results.swap_remove(best.unwrap_or_default()))
 }
 
-/// Sends a greeting to each web server, then runs the remaining probes against the first node that
-/// responds.
+/// Sends a simple request to each web server. Then tests uploads and long polls against the first
+/// server at which a node responded.
 async fn probe_web(probe: &Probe, addresses: &[&Multiaddr]) -> Option<WebResult> {
     let with_timeout = async |limit, address: &Multiaddr, test| {
         let visit = timeout(limit, probe.visit(address, test)).await;

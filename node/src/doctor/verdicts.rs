@@ -23,12 +23,13 @@ const SKEW_TOLERANCE_SECONDS: u64 = 60;
 /// Collects the checks.
 struct CheckBuilder {
     language: Language,
-    /// Whether the home is uninitialised, so there are no settings to change yet.
+    /// Whether the node has not been set up yet. The wording of some hints depends on this.
     is_uninitialised: bool,
     checks: Vec<Check>,
 }
 
-/// Returns the checks, ordered by the stages of establishing a connection.
+/// Converts the probe results into diagnostic checks, in the order of the steps needed to establish
+/// a connection.
 pub(super) fn checks(
     results: &ProbeResults,
     is_uninitialised: bool,
@@ -76,8 +77,8 @@ pub(super) fn checks(
     builder.checks
 }
 
-/// Builds the inbound reachability check. `expects_inbound` is true if an external address is
-/// configured.
+/// Builds the check of whether this node is reachable from outside. `expects_inbound` is true if an
+/// external address is configured.
 pub(super) fn reachability_check(
     data: &ReachData,
     expects_inbound: bool,
@@ -132,7 +133,7 @@ pub(super) fn reachability_check(
 }
 
 impl CheckBuilder {
-    /// Adds a check. Its hint, if any, is the message with the same id and the suffix `-hint`.
+    /// Adds a check whose localised message and hint are selected by `id` and `outcome`.
     fn add(&mut self, id: &str, outcome: &str, level: Level, args: &Args) {
         let key = format!("doctor-{id}-{outcome}");
         let mut args = args.clone();
@@ -331,7 +332,8 @@ impl CheckBuilder {
     }
 }
 
-/// Selects the hint for a failed dial, using the results of other probes of the same address.
+/// Returns the most likely cause of a failed dial, taking other probes of the same address into
+/// account. The cause selects the hint that is shown.
 fn cause(failure: DialFailure, address: &str, results: &ProbeResults) -> &'static str {
     let web = results.web.as_ref().filter(|web| web.address == address);
     if let Some(Err(error)) = web.map(|web| &web.greeting)
@@ -470,7 +472,7 @@ mod tests {
     }
 
     #[test]
-    fn dial_back_hint_depends_on_the_kind_of_failure() {
+    fn reachability_hint_depends_on_kind_of_failure() {
         let unreached = |address: &str, reason: &str| {
             vec![UnreachablePeer {
                 address: Some(address.to_owned()),

@@ -40,7 +40,8 @@ pub(crate) fn reply(
     reply
 }
 
-/// Responds with an attachment that `write` produces on a blocking thread. An error truncates it.
+/// Responds with an attachment whose content the function `write` produces on a blocking thread. If
+/// `write` fails, the body ends early.
 pub(crate) fn stream(
     permit: impl Send + 'static,
     write: impl FnOnce(&mut ChunkWriter) -> Result<(), Failure> + Send + 'static,

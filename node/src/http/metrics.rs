@@ -57,10 +57,10 @@ pub(crate) async fn serve(
     http::serve(listener, router, CONNECTIONS_MAX, stop).await;
 }
 
-/// Rejects unknown host names to prevent DNS rebinding.
+/// Middleware that rejects requests for unknown host names, to prevent DNS rebinding.
 ///
-/// Requests without `Host` are allowed: browsers always send it, but simple HTTP/1.0 monitors do
-/// not.
+/// Requests without a `Host` header are allowed. Browsers always send that header, but simple
+/// HTTP/1.0 monitors do not.
 async fn check_host(State(hosts): State<Arc<Hosts>>, request: Request, next: Next) -> Response {
     match request
         .headers()
@@ -109,8 +109,8 @@ async fn live() -> StatusCode {
     StatusCode::OK
 }
 
-/// Returns the node's state and checks in the language given by `?lang=`. A degraded node counts as
-/// ready.
+/// Handles `/health/ready`. Returns the node's state and health checks in the language given by
+/// `?lang=`. A degraded node counts as ready.
 async fn ready(State(shared): SharedState, uri: Uri) -> Response {
     let request = match StatusRequest::from_uri(&[], uri.query().unwrap_or_default()) {
         Ok(request) => request,

@@ -40,11 +40,13 @@ use crate::service::Node;
 
 /// Maximum number of concurrent connections. Further ones wait.
 const CONNECTIONS_MAX: usize = 256;
-/// Maximum number of concurrent harvester requests. Further ones get `node_busy`.
+/// Maximum number of concurrent requests from data portals that harvest the catalog. Further
+/// requests get `node_busy`.
 const HARVESTS_MAX: usize = 16;
-/// Maximum number of concurrent harvester downloads. Each occupies a thread.
+/// Maximum number of concurrent file downloads by data portals. Each download occupies a thread.
 const DOWNLOADS_MAX: usize = 4;
-/// Prefix of the routes that use the error format of the Developers Italia API.
+/// Path prefix of the routes that imitate the software catalog API of Developers Italia, including
+/// its error format.
 const API_PREFIX: &str = "/api/";
 const DCAT_PREFIX: &str = "/dcat/";
 /// State shared by all routes.
@@ -106,7 +108,8 @@ fn routes(shared: Arc<Shared>) -> Router {
         .with_state(shared)
 }
 
-/// Middleware that checks host, client and method, and limits harvester requests.
+/// Middleware that checks the host name, the client's address and the method. It also limits
+/// concurrent requests from data portals.
 async fn guard(State(shared): SharedState, request: Request, next: Next) -> Response {
     let host = access::host(&request);
     let is_staff_page = !is_for_harvesters(request.uri());

@@ -10,7 +10,8 @@ use kreisnetz_replica::bundle::chunks::Chunk;
 use serde::Serialize;
 use tokio::sync::mpsc;
 
-/// Header on RDF responses: the number of files omitted because they cannot be downloaded.
+/// Header of RDF responses that gives the number of files that were omitted because they cannot be
+/// downloaded.
 pub const LEFT_OUT_HEADER: HeaderName = HeaderName::from_static("kreisnetz-left-out");
 pub(crate) const JSON_LINES: &str = "application/jsonl";
 const JSON: &str = "application/json";
@@ -19,11 +20,12 @@ const RETRY_AFTER_SECONDS: u64 = 1;
 
 pub(crate) type Reply = Response<Body>;
 
-/// A response type of the endpoint table.
+/// A value that an API endpoint can return as its HTTP response.
 pub(crate) trait IntoReply: Sized {
     fn into_reply(self) -> Reply;
 
-    /// Responds with JSON lines if the type supports them. `command` names the stream.
+    /// Converts the value to a response in JSON Lines format, if the type supports that. `command`
+    /// is the name of the command that produced the value.
     fn into_lines(self, _command: &str) -> Reply {
         self.into_reply()
     }

@@ -16,15 +16,17 @@ use kreisnetz_home::{FOLDER_MODE, create_folder};
 
 /// Maximum length of a socket path: Linux's `sun_path` without the trailing NUL.
 const SOCKET_PATH_BYTES_MAX: usize = 107;
-/// Mode of a socket that its group may use.
+/// File mode of a socket that its owner and its Unix group may use.
 pub(crate) const GROUP_MODE: u32 = 0o660;
 /// Interval for checking that the socket file still exists. Cleanup tools may delete it.
 const CHECK_INTERVAL: Duration = Duration::from_secs(1);
 /// Back-off after `accept` fails, for example because of too many open files.
 const ACCEPT_BACKOFF: Duration = Duration::from_secs(1);
 
-/// Listens on `path`, which is the value of the setting `key`. If the directory is setgid, the
-/// socket file inherits the directory's group.
+/// Listens on the Unix socket `path`. `key` is the name of the setting that contains the path, for
+/// use in error messages.
+///
+/// If the directory is setgid, the socket file inherits the directory's group.
 pub(crate) async fn open(path: PathBuf, key: &str, mode: u32) -> Result<SocketListener, Failure> {
     let length = path.as_os_str().len();
     if length > SOCKET_PATH_BYTES_MAX {

@@ -26,9 +26,10 @@ const INDENT: &str = "  | ";
 
 pub(super) struct Composer {
     pub(super) language: Language,
-    /// Unix time, in seconds.
+    /// The current Unix time, in seconds.
     pub(super) now: u64,
-    /// Names the node in subjects, since one mailbox may serve several counties.
+    /// The node's name, which appears in the subject line because one mailbox may serve several
+    /// counties.
     node: String,
     /// URL of the staff page, without a trailing slash.
     page: Option<String>,
@@ -143,7 +144,8 @@ impl Composer {
         }
     }
 
-    /// Titles and authors of proposals stay behind the login.
+    /// Returns the section that says how many proposals await approval. It omits titles and
+    /// authors, which only signed-in users may see.
     pub(super) fn proposals(&self, count: u64) -> Section {
         Section {
             heading: (self.language).text("mail-proposals", &args!["count" => count]),
@@ -232,8 +234,8 @@ fn wrap(text: &str) -> Vec<String> {
     lines
 }
 
-/// Brackets the characters by which mail clients recognise URLs, host names and network shares, as
-/// in `https[:]//example[.]org`. Plain email addresses are kept.
+/// Puts brackets into URLs, host names and network paths, as in `https[:]//example[.]org`, so that
+/// mail clients do not turn them into links. Email addresses are not changed.
 fn defang(text: &str) -> String {
     let defang_word = |word: &str| {
         if is_email(word.trim_end_matches([',', '.'])) {

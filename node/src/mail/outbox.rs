@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use kreisnetz_home::config::Config;
 use serde::{Deserialize, Serialize};
 
-/// Maximum number of queued messages per audience.
+/// Maximum number of queued messages for each group of recipients (staff or admins).
 pub(super) const MESSAGES_MAX: usize = 100;
 
-/// The recipients of a message. They are resolved at delivery, so that a corrected address gets
-/// the waiting messages and a removed one gets none.
+/// The group that receives a message. Its addresses are looked up at delivery, so that changed
+/// settings also apply to queued messages.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub(super) enum Audience {
     Staff,
@@ -41,18 +41,18 @@ pub(super) struct Message {
     pub(super) delivered_to: BTreeSet<String>,
 }
 
-/// One event in a message.
+/// The part of a message that describes one event.
 #[derive(Clone, Debug, Default, Deserialize, Serialize)]
 pub(super) struct Section {
     pub(super) heading: String,
-    /// Paragraphs that may contain foreign text.
+    /// The paragraphs of the section. They may contain untrusted text from other publishers.
     pub(super) details: Vec<String>,
-    /// A link to our staff page, or a command.
+    /// The suggested next step: either a link to our staff pages or a command to run.
     pub(super) next: Option<String>,
     pub(super) origin: Option<Origin>,
 }
 
-/// The source of a section's foreign text.
+/// The item from which a section quotes another publisher's text.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 pub(super) enum Origin {
     /// The id of an inbox item.
@@ -76,8 +76,8 @@ impl Outbox {
 
     /// Queues a message. Returns `false` if the outbox is full.
     ///
-    /// A full outbox first evicts a message that has reached some mailbox, so that one refused
-    /// mailbox cannot block the others.
+    /// To make room, a message that has already reached at least one of its recipients may be
+    /// dropped. This keeps one broken mailbox from blocking all mail.
     pub(super) fn push(&mut self, message: Message) -> bool {
         let is_rival = |other: &Message| other.audience == message.audience;
         if self.0.iter().filter(|it| is_rival(it)).count() >= MESSAGES_MAX {
@@ -116,8 +116,8 @@ impl Outbox {
             .retain(|it| !it.audience.mailboxes(config).is_subset(&it.delivered_to));
     }
 
-    /// Replaces the details of each section whose origin is gone by `note`. This keeps erased and
-    /// blocked text out of delayed messages.
+    /// Replaces the text of a queued section with `note` if the item that it quotes no longer
+    /// exists. This keeps erased and blocked text out of delayed messages.
     pub(super) fn redact(&mut self, note: &str, exists: impl Fn(&Origin) -> bool) {
         for section in self.0.iter_mut().flat_map(|message| &mut message.sections) {
             if section.origin.take_if(|origin| !exists(origin)).is_some() {

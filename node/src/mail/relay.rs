@@ -31,10 +31,11 @@ const IMPLICIT_TLS_PORT: u16 = 465;
 const QUIT_TIMEOUT: Duration = Duration::from_secs(2);
 const EXIT_POLL_INTERVAL: Duration = Duration::from_millis(20);
 
-/// Limits the delivery threads, including abandoned ones.
+/// Limits the number of threads that send mail, including threads whose delivery has timed out.
 static THREADS: Semaphore = Semaphore::const_new(8);
 
-/// Whether the error may be specific to one message or mailbox.
+/// Whether the relay refused this particular message or recipient, so that other deliveries may
+/// still succeed.
 pub(super) fn is_refusal(error: &MailError) -> bool {
     error.cause == "refused"
 }
@@ -56,7 +57,7 @@ struct Smtp {
     host: String,
     port: u16,
     has_tls: bool,
-    /// Only set if `has_tls` is.
+    /// The credentials for the relay. Always `None` without TLS.
     login: Option<Credentials>,
 }
 
@@ -79,7 +80,8 @@ impl Relay {
         Ok(Self { from, transport })
     }
 
-    /// Returns once the relay has accepted the message, or after `limit`.
+    /// Sends `message` to `mailbox`. Fails if the relay has not accepted the message within
+    /// `limit`.
     pub(super) async fn send(
         &self,
         message: &Message,
@@ -153,8 +155,8 @@ impl Smtp {
         })
     }
 
-    /// Reports the result to `done` before it ends the session. `timeout` applies to each read and
-    /// write.
+    /// Sends `email` over SMTP, and reports the result to `done` before closing the connection.
+    /// `timeout` applies to each read and write.
     fn send(
         &self,
         from: &Address,
@@ -206,7 +208,8 @@ fn read_login(path: &Path) -> Result<Credentials, MailError> {
     Ok(Credentials::new(name.to_owned(), password.to_owned()))
 }
 
-/// Runs sendmail, and kills it at the deadline. lettre's own transport would wait forever.
+/// Passes `email` to the sendmail `program`, and kills the program if it is still running at
+/// `deadline`.
 fn sendmail(
     program: &Path,
     from: &Address,

@@ -14,11 +14,13 @@ use super::outbox::{Outbox, Section};
 
 const HOUR: u64 = 60 * 60;
 const DAY: u64 = 24 * HOUR;
-/// Time of day at which a digest falls due, in UTC. That is 6:00 or 7:00 in Germany.
+/// Time of day at which the digest is sent, in seconds after midnight UTC. That is 6:00 or 7:00 in
+/// Germany.
 const DIGEST_TIME: u64 = 5 * HOUR;
-/// Number of alerts per day that one county can cause without delay.
+/// Number of urgent messages about one county that are sent without delay each day.
 pub(super) const ALERT_BURST: usize = 5;
-/// Minimum interval between a county's further alerts.
+/// Minimum interval between urgent messages about a county that has used up its daily allowance, in
+/// seconds.
 const ALERT_INTERVAL: u64 = 6 * HOUR;
 /// Maximum number of inbox items in one message.
 const ITEMS_MAX: usize = 60;
@@ -27,9 +29,10 @@ const ITEMS_PER_VOICE: usize = 10;
 /// Maximum number of hits per saved search in a digest.
 const HITS_MAX: usize = 10;
 const HITS_PER_VOICE: usize = 3;
-/// Time after which a check counts as recovered, or a transient check as failing.
+/// How long a health check must keep its result before the result counts as stable, in seconds.
 const SETTLE_TIME: u64 = 15 * 60;
-/// Checks that fail briefly in normal operation.
+/// Health checks that fail briefly in normal operation. They are only reported if the failure
+/// lasts.
 const TRANSIENT: [CheckId; 7] = [
     CheckId::IndexRebuilding,
     CheckId::ReloadNeeded,
@@ -39,7 +42,8 @@ const TRANSIENT: [CheckId; 7] = [
     CheckId::Lag,
     CheckId::Mail,
 ];
-/// Checks whose cause is mailed as an alert or in the digest.
+/// Health checks that get no message of their own, because another message already reports their
+/// cause.
 const COVERED: [CheckId; 4] = [
     CheckId::ForeignHead,
     CheckId::Recalled,
@@ -50,11 +54,11 @@ const COVERED: [CheckId; 4] = [
 /// The result of a saved search.
 pub(super) struct Hits {
     pub(super) entries: Vec<Entry>,
-    /// If the result was truncated, the time of its oldest hit.
+    /// If the search had too many results to list, the update time of the oldest listed result.
     pub(super) horizon: Option<Moment>,
 }
 
-/// The result of a saved search at the last digest.
+/// The results that a saved search had when the last digest was sent.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 struct KnownHits {
     references: BTreeSet<String>,
@@ -75,32 +79,37 @@ struct CheckState {
     mailed_at: Option<u64>,
     /// Whether the current failure has been reported.
     is_reported: bool,
-    /// Whether the check fails, and since when. Not stored, because downtime does not count.
+    /// Whether the check is failing, and since when it has had that result. This is not saved, so
+    /// that time while the node is stopped does not count.
     #[serde(skip)]
     observed: Option<(bool, u64)>,
 }
 
-/// The record of reported events, and the outbox. Times are Unix seconds.
+/// The persistent mail state: the events that were already reported, and the unsent messages. Times
+/// are Unix seconds.
 #[derive(Clone, Debug, Default, Deserialize, Serialize)]
 pub(super) struct Schedule {
     pub(super) outbox: Outbox,
-    /// `None` before the first pass.
+    /// When the last digest was due. `None` until the mail task has run for the first time.
     last_digest: Option<u64>,
     /// Ids of the urgent inbox items that were reported.
     alerted: BTreeSet<String>,
-    /// Ids of the inbox items at the last digest.
+    /// Ids of the items that were in the inbox when the last digest was sent.
     digested: BTreeSet<String>,
-    /// Times of the alerts of the last day, by county.
+    /// For each county, the times of the urgent messages about it in the last 24 hours.
     alert_times: BTreeMap<String, Vec<u64>>,
     checks: BTreeMap<String, CheckState>,
-    /// Digest of the foreign head that raised the last reported alarm.
+    /// Hash of the catalog version that was last reported as signed in our name by another machine.
     alarm: Option<String>,
     searches: BTreeMap<String, KnownHits>,
 }
 
 impl Schedule {
-    /// Reports a new alarm, and each check that has begun to fail. A check is reported at most once
-    /// a day. `alarm` identifies the first unacknowledged foreign head.
+    /// Queues a message about the health checks that have begun to fail. Each check is reported at
+    /// most once a day.
+    ///
+    /// `alarm` identifies a version of our catalog that another machine has signed, if there is
+    /// one. Each new alarm is reported immediately.
     pub(super) fn report_health(
         &mut self,
         composer: &Composer,
@@ -145,8 +154,8 @@ impl Schedule {
         }
     }
 
-    /// Reports the new urgent items, in one message per county. The first pass treats everything as
-    /// history except recalls that still affect us.
+    /// Queues messages about the urgent inbox items that are new, one message per county. On the
+    /// very first call, only recalls count as new.
     pub(super) fn alert(&mut self, composer: &Composer, items: &[InboxItem]) {
         let now = composer.now;
         if self.last_digest.is_none() {
@@ -233,7 +242,8 @@ impl Schedule {
         self.searches.contains_key(words)
     }
 
-    /// Records the present hits of newly saved searches, so that only later ones are reported.
+    /// Records the current results of newly saved searches, so that the digest reports only later
+    /// results.
     pub(super) fn start_searches(&mut self, searches: &BTreeMap<String, Hits>) {
         for (words, hits) in searches {
             (self.searches.entry(words.clone())).or_insert_with(|| hits.into());
@@ -245,8 +255,7 @@ impl Schedule {
     }
 }
 
-/// Whether items of this kind are mailed at once. An unverified recall is not, because any member
-/// can cause one.
+/// Whether inbox items of this kind are mailed immediately instead of in the digest.
 const fn is_urgent(kind: InboxKind) -> bool {
     matches!(
         kind,
@@ -267,7 +276,8 @@ fn ids<'a>(items: impl Iterator<Item = &'a InboxItem>) -> BTreeSet<String> {
     items.map(|item| item.id.clone()).collect()
 }
 
-/// Selects the first items within both limits. Also returns the number of omitted items.
+/// Selects up to `total` items in order, and at most `per_voice` from any one county. `voice`
+/// returns the county of an item. Also returns the number of omitted items.
 fn fair_share<'a, T: 'a>(
     items: impl Iterator<Item = &'a T>,
     voice: impl Fn(&'a T) -> &'a str,

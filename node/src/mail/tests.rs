@@ -79,7 +79,7 @@ fn started() -> Schedule {
 }
 
 #[test]
-fn first_pass_reports_only_recalls_in_force() {
+fn first_run_reports_only_active_recalls() {
     let items = ["recall", "all_clear", "adoption"].map(|what| item(what, "a", what));
     let mut schedule = Schedule::default();
     schedule.alert(&at(0), &items);
@@ -91,7 +91,7 @@ fn first_pass_reports_only_recalls_in_force() {
 }
 
 #[test]
-fn flood_of_recalls_delays_only_its_author() {
+fn alert_limit_applies_to_each_county_separately() {
     let (mut schedule, mut items) = (started(), Vec::new());
     for second in 0..50 {
         items.push(item("recall", "a", second));
@@ -106,7 +106,7 @@ fn flood_of_recalls_delays_only_its_author() {
 }
 
 #[test]
-fn recall_that_returns_is_reported_again() {
+fn recall_is_reported_again_after_all_clear() {
     let mut schedule = started();
     for what in ["recall", "recall", "all_clear", "recall"] {
         schedule.alert(&at(1), &[item(what, "a", 0)]);
@@ -134,7 +134,7 @@ fn lasting_failure_is_reported_once() {
 }
 
 #[test]
-fn each_alarm_is_reported_at_once() {
+fn each_suspected_key_misuse_is_reported_immediately() {
     let mut schedule = started();
     for (alarm, mails) in [(Some("a"), 1), (Some("a"), 0), (None, 0), (Some("b"), 1)] {
         schedule.report_health(&at(0), &check("foreign_head", alarm.is_some()), alarm);
@@ -150,7 +150,7 @@ fn digest_is_due_in_the_morning() {
 }
 
 #[test]
-fn digest_limits_each_county_and_repeats_only_proposals() {
+fn digest_limits_counties_and_skips_reported_items() {
     let mut items = Vec::from_iter((0..500).map(|id| item("feedback", "a", id)));
     items.push(item("feedback", "b", 0));
     let mut schedule = started();
@@ -165,7 +165,7 @@ fn digest_limits_each_county_and_repeats_only_proposals() {
 }
 
 #[test]
-fn full_outbox_defers_events() {
+fn events_wait_while_the_outbox_is_full() {
     let mut schedule = started();
     let items = Vec::from_iter((0..=MESSAGES_MAX).map(|id| item("recall", &id.to_string(), 0)));
     for mails in [MESSAGES_MAX, 1, 0] {
@@ -175,7 +175,7 @@ fn full_outbox_defers_events() {
 }
 
 #[test]
-fn delayed_message_drops_vanished_text() {
+fn erased_text_is_removed_from_queued_messages() {
     let mut schedule = started();
     schedule.alert(&at(1), &[item("recall", "a", 0)]);
     schedule.outbox.redact("outdated", |_| false);
@@ -184,7 +184,7 @@ fn delayed_message_drops_vanished_text() {
 }
 
 #[test]
-fn foreign_text_cannot_fake_a_line_or_link() {
+fn untrusted_text_cannot_forge_lines_or_links() {
     let mut item = item("feedback", "a", 0);
     let padding = "\u{2003}".repeat(80);
     let title = format!(
@@ -257,7 +257,7 @@ async fn password_is_never_sent_in_cleartext() {
 }
 
 #[tokio::test]
-async fn sendmail_gets_the_message_and_a_deadline() {
+async fn sendmail_receives_message_or_times_out() {
     let (folder, mut config) = (tempfile::tempdir().unwrap(), config());
     let output = folder.path().join("output");
     for (name, script, limit, cause) in [

@@ -34,7 +34,7 @@ fn jpeg_claiming(width: u16, height: u16) -> Vec<u8> {
 }
 
 #[test]
-fn keeps_only_pixels() {
+fn reencoding_removes_metadata_and_transparency() {
     let clear = RgbaImage::from_pixel(400, 200, Rgba([0, 0, 255, 0]));
     let mut png = file(clear, ImageFormat::Png);
     png.splice(33..33, chunk(b"tEXt", b"Author\0evil"));
@@ -47,7 +47,7 @@ fn keeps_only_pixels() {
 }
 
 #[test]
-fn applies_and_removes_exif() {
+fn exif_rotation_is_applied_and_exif_removed() {
     let mut jpeg = file(RgbImage::new(64, 16), ImageFormat::Jpeg);
     // Rotated by 90 degrees, followed by the markers of a thumbnail.
     let exif = b"Exif\0\0MM\0*\0\0\0\x08\0\x01\x01\x12\0\x03\0\0\0\x01\0\x06\0\0\xff\xc0\xff\xda";
@@ -63,7 +63,7 @@ fn applies_and_removes_exif() {
 }
 
 #[test]
-fn noise_is_shrunk_to_the_size_limit() {
+fn incompressible_picture_is_shrunk_to_size_limit() {
     let mut state = 1_u32;
     let noise = RgbImage::from_fn(480, 400, |_, _| {
         state = state.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
@@ -77,7 +77,7 @@ fn noise_is_shrunk_to_the_size_limit() {
 }
 
 #[test]
-fn thin_pictures_keep_one_row() {
+fn thin_picture_stays_one_pixel_high() {
     let line = file(RgbImage::new(4000, 1), ImageFormat::Png);
     assert_eq!(reencode(line, Role::Logo).unwrap().height, 1);
 }

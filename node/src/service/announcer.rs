@@ -18,18 +18,19 @@ use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::derived::copies;
 use kreisnetz_replica::storage::{PublishedHead, StoreView};
 
-/// Capacity of the announcement queue. It fills slowly, since each head requires a disk write.
+/// Capacity of the queue of catalog updates that are waiting to be announced.
 const HEADS_MAX: usize = 64;
-/// Delay before checking which peers have a new head. The result is used in the status report. Most
-/// peers have the head after this delay.
+/// Delay between announcing a catalog update and first checking which peers have received it.
 const CHECK_DELAY_MIN: Duration = Duration::from_secs(5);
-/// Maximum delay between checks of which peers have our head. The delay doubles after each check.
-/// Beyond this limit, regular reconciliation takes over.
+/// Maximum delay between two checks of which peers have our latest catalog version. The delay
+/// doubles after each check, and the checks stop when it exceeds this value.
 const CHECK_DELAY_MAX: Duration = Duration::from_secs(80);
-/// Interval for reconciling with all peers while a caller waits for confirmations.
+/// Interval for asking all peers whether they have our latest catalog version, while a caller is
+/// waiting for that.
 const RECONCILE_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Forwards our heads to the network task.
+/// Announces new versions of our catalog to the network, and tracks which peers have received the
+/// latest one.
 #[derive(Clone, Debug)]
 pub(crate) struct Announcer {
     heads: mpsc::Sender<Command>,
@@ -46,7 +47,7 @@ enum Command {
     Reconcile,
 }
 
-/// Connected peers that have confirmed our latest head.
+/// The connected peers that have confirmed that they have the latest version of our catalog.
 #[derive(Debug, Default)]
 struct Holders {
     peers: BTreeSet<PeerId>,

@@ -75,7 +75,7 @@ impl Node {
     }
 }
 
-/// Stores parts of a bundle durably, then notifies the network of the new heads and identities.
+/// Durably stores a batch of catalogs from a bundle, and then tells the network task about them.
 async fn store_batch(
     storage: &StorageHandle,
     net: &NetworkHandle,

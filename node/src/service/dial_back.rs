@@ -12,7 +12,8 @@ use kreisnetz_protocol::DialBackResult;
 
 /// Maximum number of peers asked to dial back.
 const PEERS_MAX: usize = 4;
-/// Failures that are caused by the dialling peer. They say nothing about our reachability.
+/// Dial failures that are caused by the peer that tried to dial us. They say nothing about our
+/// reachability.
 const PEER_SIDE_FAILURES: [DialFailure; 8] = [
     DialFailure::ProxyPassword,
     DialFailure::ProxyRefused,

@@ -12,13 +12,14 @@ use tokio_util::sync::CancellationToken;
 
 use super::Node;
 
-/// Requests are handled one at a time, so that a page shows a single state of its proposal.
+/// Maximum number of concurrent editing requests. It is one, so that a proposal cannot change while
+/// its page is rendered.
 const RENDERING_MAX: usize = 1;
 
 pub(super) struct Editing {
     proposals: Proposals,
     slots: Semaphore,
-    /// Ends the owner's current session.
+    /// The token that ends the operator's current editing session when it is cancelled.
     session: Mutex<CancellationToken>,
 }
 
@@ -83,8 +84,9 @@ impl Node {
         .await
     }
 
-    /// Ends the owner's session and starts a new one below `base_path`. Returns the node that
-    /// renders its pages, and a token that is cancelled when the next session starts.
+    /// Starts a new editing session for the operator and ends the previous one. Returns a handle
+    /// that renders pages below `base_path`, and a token that is cancelled when the next session
+    /// starts.
     pub(crate) fn start_session(
         &self,
         base_path: &str,

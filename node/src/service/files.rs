@@ -21,7 +21,8 @@ impl Handler for ManifestRequest {
 }
 
 impl Node {
-    /// Performs or plans a fetch of an asset's files, reporting to `progress`.
+    /// Downloads an asset's files and reports to `progress`. For a dry run, only reports what would
+    /// be downloaded.
     pub(crate) async fn fetch(
         &self,
         request: FetchRequest,
@@ -44,7 +45,8 @@ impl Node {
         Ok(self.respond(data))
     }
 
-    /// Must be called by every listener that serves pages.
+    /// Enables the download of logos and screenshots. Every listener that serves web pages must
+    /// call this.
     pub(crate) fn fetch_pictures(&self) {
         self.assets.fetch_pictures();
     }
@@ -61,7 +63,8 @@ impl Node {
         self.assets.open_archive(asset).await
     }
 
-    /// Resolves a reference to an asset. `entry` optionally selects a specific revision by digest.
+    /// Looks up the asset that `reference` names. If `entry` is given, it is the digest of the
+    /// revision to use.
     async fn asset(&self, reference: String, entry: Option<String>) -> Result<NamedAsset, Failure> {
         let digest = entry
             .map(|digest| {

@@ -17,14 +17,16 @@ use tokio::time::{Instant, timeout_at};
 use super::{Handler, Node, RENEW_AFTER, stopping};
 use crate::assets::Uploads;
 
-/// Timeout for the peers' responses in one comparison.
+/// How long to wait for peers to report whether they have our latest catalog version.
 const COMPARE_TIMEOUT: Duration = Duration::from_secs(5);
-/// How long a comparison waits for further peers after one has confirmed the head.
+/// How long to wait for further peers once one has confirmed that it has our latest catalog
+/// version.
 const COMPARE_GRACE: Duration = Duration::from_millis(300);
-/// Minimum interval between greetings, which peers limit to ten a minute.
+/// Minimum interval between two prompts to peers to download our catalog. A peer accepts ten such
+/// prompts per minute.
 const GREET_INTERVAL: Duration = Duration::from_secs(15);
 
-/// The state of handing over one head.
+/// The progress of copying one version of our catalog, and its files, to other members.
 #[derive(Debug)]
 pub(super) struct Handover {
     rank: Rank,
@@ -68,10 +70,8 @@ impl Handler for HandoverRequest {
 }
 
 impl Node {
-    /// Updates the `node` entry and renews the weekly head, if due. A long-running node does both
-    /// in the background.
-    ///
-    /// Stewards need the `node` entry to tell which county runs this node.
+    /// Publishes this node's peer id and addresses if they have changed, and re-signs the catalog
+    /// if its signature is a week old. A long-running node does both in the background.
     async fn sign_automatic_heads(&self) -> Result<(), Failure> {
         self.update_node_entry().await?;
         if let Some(head) = self.own_head()
@@ -82,8 +82,8 @@ impl Node {
         Ok(())
     }
 
-    /// Checks which peers have our head. If no peer has it, sends a greeting to prompt the peers to
-    /// pull it.
+    /// Asks the peers whether they have our latest catalog version. If none has it, prompts them to
+    /// download it.
     async fn offer_head(&self, handover: &mut Handover) -> Result<(), NetworkStopped> {
         // Until the engine has the new head, a confirmation would refer to the previous one.
         let own = self.store_view.membership().own;

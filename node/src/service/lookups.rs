@@ -7,7 +7,8 @@ use tokio::sync::watch;
 
 const LOOKUPS_MAX: usize = 16;
 
-/// Publishers that local users looked up by id and that no member has vouched for.
+/// The IDs of unknown publishers that local users have asked for. Their identity documents are
+/// requested from peers.
 #[derive(Clone, Debug)]
 pub(crate) struct Lookups(pub(crate) watch::Sender<VecDeque<PublisherId>>);
 

@@ -11,7 +11,7 @@ use kreisnetz_home::policy;
 use super::{BODY_BYTES_MAX, Handler, Node};
 
 impl Handler for CharterOperation {
-    /// Large enough for a charter file in hexadecimal, plus the other fields.
+    /// Maximum size of the request body. It fits a hex-encoded charter file and the other fields.
     const BODY_BYTES_MAX: usize = 2 * CHAIN_BYTES_MAX + BODY_BYTES_MAX;
 
     async fn handle(self, node: &Node) -> ApiResult<CharterData> {

@@ -17,7 +17,7 @@ use crate::network_memory;
 
 /// Maximum duration of a long poll in seconds, as documented on `EventsRequest::wait`.
 const EVENTS_WAIT_MAX: u64 = 60;
-/// Timeout for collecting witnesses. The network layer's own timeout is shorter.
+/// Timeout for collecting the peers' statements that they have seen a catalog.
 const WITNESSES_TIMEOUT: Duration = Duration::from_secs(5);
 
 impl Handler for VersionRequest {
@@ -65,10 +65,11 @@ impl Handler for EventsRequest {
 }
 
 impl Handler for ProofRequest {
-    /// Asks peers for witnesses, then builds the proof. A witness is a head in which a peer attests
-    /// that it has seen a head of the publisher.
+    /// Builds the proof for an entry. First asks the peers for signed statements that they have
+    /// seen the publisher's catalog.
     ///
-    /// If the peers time out, the proof uses only the stored witnesses.
+    /// If the peers do not respond in time, the proof uses only the statements that are already
+    /// stored.
     async fn handle(self, node: &Node) -> Result<Cbor, Failure> {
         let reference = self.reference.clone();
         let publisher = node

@@ -48,7 +48,7 @@ impl Node {
         .await
     }
 
-    /// Renders a public page. With `text`, it is the page that shows this file.
+    /// Renders a page of the public site. If `text` is given, the page displays that text file.
     pub(crate) async fn public_page(
         &self,
         views: &Arc<PublicViews>,
@@ -102,8 +102,8 @@ impl Node {
         self.assets.archive(&asset.await?).await
     }
 
-    /// Like `read`, but bypasses the limit on concurrent queries. The public page has its own
-    /// limit.
+    /// Runs `read` on a blocking thread, with a view that contains only public data. The call does
+    /// not count against the limit on concurrent queries.
     pub(crate) async fn read_in_public<T: Send + 'static>(
         &self,
         views: &Arc<PublicViews>,

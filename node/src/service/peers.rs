@@ -97,8 +97,8 @@ const fn transport(carrier: Carrier) -> PeerTransport {
     }
 }
 
-/// Converts a peer's standing into offence points. Standing decreases from 0 with each offence,
-/// whereas points are positive.
+/// Converts a peer's reputation, which is zero or negative, into the positive number of penalty
+/// points that the API reports.
 fn points(standing: f64) -> u64 {
     let lost = (-standing).max(0.0).round();
     // Standing is bounded, so this is at most 100.
@@ -111,7 +111,7 @@ mod tests {
     use kreisnetz_net::dial_failure::DialFailure;
 
     #[test]
-    fn dial_failures_are_translated() {
+    fn every_dial_failure_has_a_localised_message() {
         for (language, reason) in Language::ALL
             .into_iter()
             .flat_map(|language| DialFailure::ALL.map(|reason| (language, reason)))

@@ -18,13 +18,16 @@ use kreisnetz_home::{FOLDER_MODE, create_folder};
 use kreisnetz_replica::files::AssetFiles;
 use kreisnetz_replica::storage::StoreView;
 
-/// How long to retry a fetch. Holders refuse to serve a former member's files until our new head,
-/// which references them, has reached the holders.
+/// How long to keep retrying the download of files that we take over from a former member. Peers
+/// serve these files only after they have received our updated catalog.
 const RETRY_TIMEOUT: Duration = Duration::from_secs(20);
 const RETRY_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Completes the publication. The entries are already signed, so failures are returned as warnings.
-/// Rerunning the command resumes the work.
+/// Downloads the files of the entries that `publish --from` has taken over, and writes their
+/// drafts.
+///
+/// The entries are already published, so failures are returned as warnings. Running the command
+/// again resumes the work.
 pub(super) async fn complete(
     entries: Vec<Entry>,
     assets: &Assets,

@@ -29,31 +29,31 @@ use super::{Handler, Node, stopping};
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
 /// Interval for repeating requests while there is no progress.
 const RETRY_INTERVAL: Duration = Duration::from_secs(2);
-/// Maximum wait for further peers once nothing is missing.
+/// Maximum time to wait for further peers to respond once all known catalogs are stored.
 const PATIENCE_MAX: Duration = Duration::from_secs(1);
-/// Maximum time without progress, as documented on the endpoint. Exceeds the timeout of a dial or
-/// a request, so that another peer can take over.
+/// Time without progress after which a sync fails. It exceeds the timeouts of dials and requests,
+/// so that another peer can take over from a stalled one.
 const STALL_TIMEOUT: Duration = Duration::from_secs(30);
 /// Maximum duration, so that peers cannot prolong a sync forever.
 const TOTAL_TIMEOUT: Duration = Duration::from_mins(30);
-/// Minimum number of fully synced peers needed to complete a sync after another peer has failed to
-/// deliver.
+/// Minimum number of peers that must have nothing new before a sync can end despite a peer that
+/// failed to deliver.
 const QUORUM: usize = 2;
 /// Interval between syncs on a long-running read-only node.
 const READER_INTERVAL: Duration = Duration::from_mins(15);
 
 #[derive(Debug, Default)]
 pub(super) struct SyncState {
-    /// Serialises syncs.
+    /// Lock that allows only one sync at a time.
     turn: Arc<tokio::sync::Mutex<()>>,
     progress: Mutex<Progress>,
 }
 
 #[derive(Debug, Default)]
 struct Progress {
-    /// The stored heads before the sync.
+    /// The version of each stored catalog before the sync started.
     baseline: BTreeMap<PublisherId, Rank>,
-    /// Whether the next sync keeps `baseline`.
+    /// Whether `baseline` was recorded at startup, so that the next sync must not overwrite it.
     has_preset_baseline: bool,
     is_embedded: bool,
     peers: usize,
@@ -78,12 +78,12 @@ impl Drop for Turn {
     }
 }
 
-/// Counts what the peers offer that is not stored yet.
+/// Summary of the catalogs that peers offer and that are not stored yet.
 #[derive(Debug, Default, Eq, PartialEq)]
 struct Tally {
     /// Number of peers that offer nothing new.
     exhausted: usize,
-    /// Number of peers whose offers are still expected.
+    /// Number of peers from which we still expect data.
     delivering: usize,
     /// Number of peers that failed to deliver what they offered.
     failed: usize,
@@ -92,8 +92,8 @@ struct Tally {
 }
 
 impl Tally {
-    /// Counts `offers`. A non-member's catalog counts only if `is_awaited` returns `true` for it,
-    /// meaning that the publisher may turn out to be a member.
+    /// Summarises `offers`. The catalog of a non-member is counted only if `is_awaited` returns
+    /// `true` for its publisher.
     fn new(offers: &[PeerOffer], is_awaited: impl Fn(&PublisherId) -> bool) -> Self {
         let (mut tally, mut missing) = (Self::default(), BTreeSet::<&PublisherId>::new());
         for offer in offers {
@@ -112,8 +112,8 @@ impl Tally {
         tally
     }
 
-    /// Whether the sync is complete. Offers are unverified, so undelivered offers are ignored if
-    /// most peers have nothing new.
+    /// Whether the sync is complete. A peer may offer a catalog that does not exist, so failed
+    /// downloads are ignored if most peers have nothing new.
     fn is_complete(&self) -> bool {
         let needed = match self.failed {
             0 => 1,
@@ -139,10 +139,11 @@ impl Handler for SyncProgressRequest {
 }
 
 impl Node {
-    /// Marks the node as embedded in a command. This has two effects:
+    /// Marks the node as temporary, which means that it runs for only one command. This has two
+    /// effects:
     ///
     /// - The first sync also counts the catalogs that arrived before it was requested.
-    /// - Every sync also runs the housekeeping for files.
+    /// - Every sync also deletes the files that are no longer needed.
     pub(crate) fn mark_embedded(&self) {
         *self.progress() = Progress {
             baseline: ranks(&self.store_view.derived()),
@@ -209,7 +210,7 @@ impl Node {
         Ok(response)
     }
 
-    /// Compares with peers and waits until their offers are stored.
+    /// Asks the peers which newer catalogs they have, and waits until those catalogs are stored.
     async fn fetch_offered(&self) -> Result<Tally, Failure> {
         let start = Instant::now();
         let mut command = Some(SyncCommand::Start);
@@ -287,8 +288,8 @@ impl Node {
         Err(timeout_failure(&self.progress(), &network))
     }
 
-    /// Passes the charter, addresses and members to the network without the delays of the
-    /// background tasks.
+    /// Passes the current charter, peer addresses and members to the network task immediately,
+    /// instead of waiting for the background tasks to do so.
     async fn forward(&self, membership: Arc<MembershipView>) -> Result<(), Failure> {
         let (book, view) = (self.book.clone(), Arc::clone(&membership));
         let read = spawn_blocking(move || (book.contacts(), book.owners(&view))).await;
@@ -388,19 +389,19 @@ mod tests {
     }
 
     #[test]
-    fn needs_a_peer() {
+    fn sync_is_incomplete_without_a_peer() {
         assert!(!is_complete(&[]));
         assert!(is_complete(&[PeerOffer::default()]));
     }
 
     #[test]
-    fn stale_peers_do_not_outvote_one_that_delivers() {
+    fn sync_waits_while_any_peer_is_delivering() {
         let stale = PeerOffer::default;
         assert!(!is_complete(&[stale(), stale(), stale(), offering(false)]));
     }
 
     #[test]
-    fn only_a_majority_outweighs_an_undelivered_offer() {
+    fn failed_download_is_ignored_if_most_peers_are_done() {
         let (done, failed) = (PeerOffer::default, || offering(true));
         assert!(!is_complete(&[failed()]));
         assert!(!is_complete(&[done(), failed()]));
@@ -409,7 +410,7 @@ mod tests {
     }
 
     #[test]
-    fn waits_for_charters_and_vouched_identities() {
+    fn sync_waits_for_charters_and_prospective_members() {
         let charter = PeerOffer {
             has_other_charter: true,
             ..PeerOffer::default()

@@ -10,7 +10,8 @@ use crate::quota::Taken;
 use crate::{Announcement, MessageError, Notice, Output, Reason, SmallDelta, Verdict};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Validates a gossip message. Announcements are only hints and are never trusted.
+    /// Validates a gossip message and reports the verdict. If the message announces a newer
+    /// catalog, that catalog is fetched.
     pub(super) fn head_gossip(&mut self, peer: P, token: u64, bytes: &[u8]) {
         let digest = Digest::of(bytes);
         let verdict = if bytes.len() > GOSSIP_RECEIVED_BYTES_MAX {
@@ -153,7 +154,7 @@ impl<P: Clone + Ord> Engine<P> {
         });
     }
 
-    /// Adds a stored head to the frontier and serves the requests that were waiting for its
+    /// Records a newly stored catalog head, and answers the requests that were waiting for that
     /// catalog. Returns whether the head is newer than the previous one.
     pub(super) fn advance(&mut self, head: Verified<Head>) -> bool {
         let (publisher, rank): (PublisherId, _) = (head.publisher, head.rank());

@@ -16,7 +16,10 @@ use crate::relays::Relay;
 use crate::{Announcement, Output, Reason, SmallDelta, StoreOutcome, Verdict};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Validates a gossiped change of size `bytes`. Returns `None` if the verdict is deferred.
+    /// Validates a catalog change that arrived in a gossip message of `bytes` bytes.
+    ///
+    /// Returns the verdict, or `None` if the verdict has to wait until the store has verified the
+    /// change.
     pub(super) fn change_gossip(
         &mut self,
         peer: &P,
@@ -73,9 +76,10 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Announces this node's new head. Includes the change if peers can apply it.
+    /// Announces this node's new catalog head by gossip. The message includes `change` if it is
+    /// small and applies to the previous head.
     ///
-    /// Call this before adding the head to the frontier.
+    /// Call this before the engine records the new head.
     pub(super) fn announce_own(&mut self, head: &Verified<Head>, change: Option<SmallDelta>) {
         let message = change
             .filter(|change| self.is_member(&head.publisher) && self.follows_held(head, change))
@@ -96,8 +100,8 @@ impl<P: Clone + Ord> Engine<P> {
         })
     }
 
-    /// Handles the store's result for a gossiped change. A stored change is scheduled for relaying.
-    /// Any other change is dropped.
+    /// Schedules the relaying of a gossiped change once the store has processed it. If the store
+    /// did not accept the change, only its signed head will be relayed.
     pub(super) fn schedule_relay(&mut self, publisher: &PublisherId, outcome: &StoreOutcome) {
         let Some(relay) = self.relays.storing(publisher) else {
             return;
@@ -109,7 +113,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Relays the changes that are due. If a change was not stored, only its head is relayed.
+    /// Relays the gossiped changes whose delay has passed. For a change that could not be stored,
+    /// only the signed catalog head is relayed.
     pub(super) fn relay_due(&mut self) {
         for relay in self.relays.take_due(self.now.millis) {
             self.report_verdict(relay);

@@ -15,7 +15,8 @@ use crate::limits::{
 use crate::requests::{Pool, Purpose};
 use crate::{Hello, Output, Reason, Request, Response};
 
-/// Queue index for members' nodes. Guests have a separate queue so that they cannot delay members.
+/// Index of the request queue for members' nodes. Other peers have a separate queue, so that they
+/// cannot delay members.
 const MEMBERS: usize = 0;
 const GUESTS: usize = 1;
 
@@ -23,13 +24,13 @@ const GUESTS: usize = 1;
 #[derive(Debug)]
 pub(super) struct Charters<P> {
     chain: Option<Arc<Chain>>,
-    /// Connected peers that have not been greeted since the charter changed.
+    /// Connected peers that still need a handshake to learn which charter version we have.
     pub(super) to_greet: BTreeSet<P>,
     queues: [Queue<P>; 2],
 }
 
-/// Peers that we will query. They are queried one at a time, since verifying a response is
-/// expensive.
+/// A queue of peers to ask for newer charter versions. Only one peer is asked at a time, because
+/// verifying a response is expensive.
 #[derive(Debug)]
 struct Queue<P> {
     waiting: VecDeque<P>,
@@ -53,7 +54,8 @@ impl<P: Ord> Charters<P> {
         self.chain.as_deref()
     }
 
-    /// Returns the first 8 bytes of the current charter's digest, as sent in a greeting.
+    /// Returns the first 8 bytes of the current charter's digest. Peers compare this value in the
+    /// handshake.
     pub(super) fn prefix(&self) -> Option<u64> {
         prefix_of(self.chain.as_ref()?.digest())
     }
@@ -64,8 +66,8 @@ impl<P: Ord> Charters<P> {
         digests.any(|digest| prefix_of(digest) == Some(prefix))
     }
 
-    /// Builds a response with the versions that the peer lacks. Includes as many versions as fit in
-    /// one frame.
+    /// Builds the response to a charter request. `held` lists the versions that the peer has. The
+    /// response contains as many of the missing versions as fit in one frame.
     pub(super) fn response(&self, held: &[Digest]) -> Response {
         // The list and each version take up to five bytes of framing.
         let mut size = 5;
@@ -110,8 +112,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Queues a charter request if the peer's charter differs from ours. The peer's charter may be
-    /// older or newer.
+    /// Schedules a charter request if the peer's handshake shows a different charter version than
+    /// ours.
     pub(super) fn compare_charter(&mut self, peer: &P, hello: &Hello) {
         self.record_greeting(peer, hello.charter);
         let charters = hello.charter.zip(self.charters.prefix());
@@ -132,8 +134,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Returns when a queue may send its next request. Returns `None` if the queue is empty or
-    /// already has a request in flight.
+    /// Returns the time at which the queue `index` may send its next charter request. Returns
+    /// `None` if the queue is empty or has a request in flight.
     fn next_charter_request(&self, index: usize) -> Option<u64> {
         let queue = &self.charters.queues[index];
         let can_send = !queue.waiting.is_empty() && self.requests.is_idle(Pool::Charter(index));
@@ -178,11 +180,11 @@ impl<P: Clone + Ord> Engine<P> {
         Ok(Flow::Close)
     }
 
-    /// Extends the charter with versions from a peer. The result takes effect once it is stored.
-    /// Returns `false` if the peer sent unknown versions and none of them was usable.
+    /// Adds the charter versions from a peer to our chain and asks the caller to store the result.
+    /// Returns `false` if the peer sent new versions but none was usable.
     ///
-    /// Missing signatures are not penalised, because the peer's administrator may have installed
-    /// the version manually.
+    /// A version that lacks signatures does not count against the peer, because its administrator
+    /// may have installed that version manually.
     fn extend_charter(&mut self, peer: &P, mut versions: Vec<Vec<u8>>) -> bool {
         let Some(mut chain) = self.charters.chain().cloned() else {
             return false;

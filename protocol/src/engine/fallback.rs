@@ -13,7 +13,8 @@ use crate::limits::{
 };
 use crate::reconcile::ReconcileStep;
 
-/// Timer for requesting an outstanding catalog from members.
+/// A timer for a catalog that has not arrived yet. When it expires, the catalog is requested from
+/// members instead.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Fallback {
     due: u64,
@@ -33,7 +34,8 @@ impl<P: Clone + Ord> Engine<P> {
             && self.sessions.peers().any(|peer| self.is_members_node(peer))
     }
 
-    /// Switches an active pull from a guest to `peer`, if `peer` is a member's node.
+    /// Requests a catalog from `peer` instead of its current source, if `peer` belongs to a member
+    /// and the current source does not.
     pub(super) fn prefer_member(&mut self, publisher: PublisherId, peer: &P) {
         let active_source = self.fetches.active_source(&publisher);
         if active_source.is_some_and(|other| self.is_deprioritised(other))
@@ -43,12 +45,11 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Starts a timer after which a gossiped catalog is requested from members. The timer is
-    /// started in two cases:
+    /// Starts a timer if the source of an announced catalog might stall. When the timer expires,
+    /// the catalog is requested from members instead.
     ///
-    /// - One of the catalog's sources is a guest.
-    /// - The catalog starts a new epoch. An attacker with the old key could pose as a member and
-    ///   withhold the catalog.
+    /// Any non-member might stall. If the publisher has just changed its signing key, no source is
+    /// trusted, because a thief with the old key could pose as a member.
     pub(super) fn plan_fallback(&mut self, publisher: PublisherId, peer: &P, not_before: u64) {
         let has_guest = self
             .fetches
@@ -73,7 +74,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Falls back to members for catalogs that a guest has not delivered in time.
+    /// Handles the expired fallback timers by requesting the overdue catalogs from members.
     pub(super) fn run_fallbacks(&mut self) {
         let now = self.now.millis;
         let due = self
@@ -108,8 +109,9 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Reconciles with all guests. A member's node has a new peer ID after a key recovery, so it
-    /// may look like a guest.
+    /// Reconciles with all peers that do not appear to belong to a member.
+    ///
+    /// A member that has replaced its keys may be among them, because its node has a new peer ID.
     fn compare_with_guests(&mut self) {
         let guests = self
             .sessions
@@ -120,9 +122,11 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Reconciles with a member to confirm a head that we cannot verify yet.
+    /// Reconciles with a member to find out whether an announced catalog really exists. This is
+    /// needed if the announcement cannot be verified yet.
     ///
-    /// Runs at most once per [`LATE_MS`], because anyone can trigger it with a forged head.
+    /// It runs at most once per [`LATE_MS`], because anyone can trigger it with a forged
+    /// announcement.
     fn compare_with_member(&mut self, publisher: PublisherId) {
         if self.now.millis >= self.next_fallback_comparison {
             self.next_fallback_comparison = self.now.millis + LATE_MS;
@@ -139,7 +143,8 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Requests a catalog from its publisher's node and from random members.
     ///
-    /// Requires a verified head, so that forged heads cannot make us exhaust our request quotas.
+    /// Does nothing unless the catalog's announcement has been verified. Forged announcements could
+    /// otherwise use up our request quota at those members.
     pub(super) fn fetch_from_members(&mut self, publisher: PublisherId, except: Option<&P>) {
         if !self.announced.contains_key(&publisher) || self.catch_up.is_active() {
             return;

@@ -67,7 +67,8 @@ impl<P: Clone + Ord> Engine<P> {
         Ok(Flow::Close)
     }
 
-    /// Handles a frame of a catalog, and extends the deadline in proportion to `frame_bytes`.
+    /// Handles one frame of a response to a catalog request. The more bytes the frame has, the
+    /// further the request's deadline is extended.
     pub(super) fn delta_response(
         &mut self,
         sent: &Sent<P>,
@@ -105,7 +106,8 @@ impl<P: Clone + Ord> Engine<P> {
         ))
     }
 
-    /// Schedules a retry after `Absent` or `Busy`. Any other response is an error.
+    /// Schedules a retry if the peer answered a request with `Absent` or `Busy`. Any other response
+    /// is an error.
     fn fetch_declined(&mut self, peer: &P, publisher: PublisherId, response: &Response) -> Handled {
         let now = self.now.millis;
         match response {
@@ -120,8 +122,8 @@ impl<P: Clone + Ord> Engine<P> {
         Ok(Flow::Ended)
     }
 
-    /// Handles a rejected head in a pull response. The peer is not penalised if an honest peer
-    /// could have sent the same head.
+    /// Handles a catalog response whose signed head was rejected for `reason`. The peer is
+    /// penalised only if no honest peer would have sent that head.
     fn pulled_head_rejected(&mut self, publisher: PublisherId, reason: Reason) -> Handled {
         use Reason::{Known, NeedIdentity, Old, Rate, Unadmitted};
         if !matches!(reason, NeedIdentity | Old | Known | Unadmitted | Rate) {
@@ -134,7 +136,8 @@ impl<P: Clone + Ord> Engine<P> {
         Ok(Flow::Close)
     }
 
-    /// Validates the head of a requested delta and the base sequence number `since`.
+    /// Validates the start of a catalog response: the signed head, and the sequence number `since`
+    /// that the changes are relative to.
     pub(super) fn check_pulled(
         &mut self,
         publisher: PublisherId,
@@ -176,8 +179,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Passes a delta that arrived in a single message to the store. The same limits apply as for a
-    /// pull. Returns whether the delta was passed on.
+    /// Passes a catalog update from gossip or from a batch to the store. Returns `false` if the
+    /// update is not needed, downloads are paused, or the publisher's quota is used up.
     pub(super) fn store_small(&mut self, peer: &P, delta: Box<Delta>) -> bool {
         let now = self.now.millis;
         let is_accepted = self.is_pulling_enabled

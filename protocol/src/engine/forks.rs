@@ -12,7 +12,8 @@ use crate::requests::{Pool, Purpose, Sent};
 use crate::{Notice, Output, Progress, Pull, Reason, Request, Response, StoreOutcome};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Checks whether a verified head indicates a fork. The head must differ from the stored head.
+    /// Checks whether a verified head shows that its publisher's catalog has forked. The caller
+    /// must not pass the head that is currently stored.
     pub(super) fn observe(&mut self, peer: &P, head: &Verified<Head>) {
         let held = self.knowledge.head(&head.publisher).map(AsRef::as_ref);
         let mut known = held.into_iter().chain(self.announced.get(&head.publisher));
@@ -55,7 +56,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Verifies a conflict received from a peer.
+    /// Verifies and records a peer's proof that `publisher` has signed two conflicting catalog
+    /// heads.
     pub(super) fn conflict_received(
         &mut self,
         peer: &P,
@@ -94,8 +96,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Sends the offers that are due. Each offers a catalog that lost a fork to its publisher's
-    /// nodes, dialling them if necessary.
+    /// Offers each catalog that lost a fork to its publisher, so that the publisher can merge it.
+    /// Only offers that are due are sent. The publisher's nodes are dialled if necessary.
     pub(super) fn offer_losers(&mut self) {
         for (publisher, head) in self.offers.take_due(self.now.millis) {
             if self.own() == Some(publisher) {
@@ -111,7 +113,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Handles a peer's offer of a catalog that lost a fork.
+    /// Handles a peer's offer to send us a version of our own catalog that lost a fork.
     pub(super) fn offered(&mut self, peer: &P, bytes: &[u8]) {
         let head = match self.validator().validate(bytes) {
             Ok(head) => head,
@@ -147,7 +149,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Handles a response frame of a catalog that lost a fork. `loser` is the catalog's head.
+    /// Handles one frame of a response that delivers the losing side of a fork. `loser` is the
+    /// signed head of that catalog.
     pub(super) fn loser_response(
         &mut self,
         sent: &Sent<P>,

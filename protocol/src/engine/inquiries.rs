@@ -10,7 +10,8 @@ use crate::requests::Purpose;
 use crate::{Notice, Output, Reason, Request, Response};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Queues an inquiry, unless it is already queued or in flight.
+    /// Queues a small request to `peer` about `publisher`, unless the same request is already
+    /// queued or in flight.
     pub(super) fn inquire(&mut self, peer: &P, publisher: PublisherId, kind: InquiryKind) {
         let inquiry = Inquiry { publisher, kind };
         let is_in_flight = (self.requests.inquiries()).any(|other| other == (peer, inquiry));
@@ -23,8 +24,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Asks connected peers for witnesses, i.e. signed evidence that they have seen this
-    /// publisher's head.
+    /// Asks the connected peers for signed evidence (witnesses) that they have seen the catalog of
+    /// `publisher`.
     pub(super) fn seek_witnesses(&mut self, publisher: PublisherId) {
         let peers = Vec::from_iter(self.sessions.peers().take(WITNESS_PEERS_MAX).cloned());
         if peers.is_empty() {
@@ -77,7 +78,8 @@ impl<P: Clone + Ord> Engine<P> {
         Ok(Flow::Close)
     }
 
-    /// Reports when the last witness inquiry for a publisher has completed or failed.
+    /// Handles the end of an inquiry. If it was the last open request for witnesses of a publisher,
+    /// the caller is notified.
     pub(super) fn inquiry_ended(&mut self, inquiry: Inquiry) {
         if inquiry.kind == InquiryKind::Witness
             && !self.inquiries.contains(inquiry)

@@ -18,8 +18,8 @@ use crate::reconcile::ReconcileStep;
 pub(super) struct Unreadable {
     heads: Recent<Digest>,
     inceptions: Recent<PublisherId>,
-    /// Members whose newest head has an unsupported format. Each maps to the rank of the head that
-    /// we had stored at the time.
+    /// Members whose newest catalog uses an unsupported format. The value identifies the older
+    /// version that was stored when we noticed this.
     catalogs: BTreeMap<PublisherId, Option<Rank>>,
     has_charter: bool,
 }
@@ -66,20 +66,21 @@ impl<P: Clone + Ord> Engine<P> {
         catalogs.count() + identities.count() + usize::from(self.unreadable.has_charter)
     }
 
-    /// Whether an inception still has to be fetched. Returns `false` if the inception is known to
-    /// be unreadable.
+    /// Whether the identity document of `publisher` still has to be fetched. Returns `false` if
+    /// that document is known to use an unsupported format.
     pub(super) fn lacks_identity(&self, publisher: &PublisherId) -> bool {
         self.identity(publisher).is_none() && !self.unreadable.inceptions.items.contains(publisher)
     }
 
-    /// Whether a head or its publisher's inception is known to be unreadable.
+    /// Whether `head` or the identity document of `publisher` is known to use an unsupported
+    /// format.
     pub(super) fn is_unreadable(&self, publisher: &PublisherId, head: Rank) -> bool {
         self.unreadable.inceptions.items.contains(publisher)
             || self.unreadable.heads.items.contains(&head.digest)
     }
 
-    /// Like [`Self::is_unreadable`], but also records an unreadable head in the count of skipped
-    /// catalogs.
+    /// Whether to skip a catalog because it uses an unsupported format. Unlike
+    /// [`Self::is_unreadable`], this also counts the catalog as skipped.
     pub(super) fn skips_unreadable(
         &mut self,
         publisher: PublisherId,
@@ -96,10 +97,10 @@ impl<P: Clone + Ord> Engine<P> {
         is_unreadable
     }
 
-    /// Handles a pulled head that has an unsupported format.
+    /// Handles a catalog response whose signed head uses an unsupported format.
     ///
-    /// Cancels the pull only if this is the head that we wanted. Otherwise any peer could cancel a
-    /// pull by sending such a head.
+    /// The fetch is cancelled only if the head is exactly the one we were looking for. Otherwise
+    /// any peer could cancel a fetch by sending unreadable data.
     pub(super) fn unreadable_received(&mut self, publisher: PublisherId, peer: &P, head: &[u8]) {
         let digest = Digest::of(head);
         self.unreadable.heads.insert(digest);
@@ -113,16 +114,18 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Marks an inception as unreadable. The sender need not be trusted, because the publisher ID
-    /// is the inception's digest.
+    /// Records that the identity document of `publisher` uses an unsupported format, and stops
+    /// fetching it.
+    ///
+    /// A peer cannot fake this, because a publisher's ID is the digest of its identity document.
     pub(super) fn unreadable_inception(&mut self, publisher: PublisherId) {
         self.unreadable.inceptions.insert(publisher);
         self.unknown_identities.known(&publisher);
         self.cancel_fetch(&publisher);
     }
 
-    /// Reconciles with the sender of unreadable gossip, since the message does not reveal which
-    /// publisher changed.
+    /// Reconciles with a member's node that has sent gossip in an unsupported format. Reconciling
+    /// reveals which catalog the message was about.
     pub(super) fn unreadable_gossip(&mut self, peer: &P) {
         if self.is_members_node(peer) && self.sessions.allow_reverse_sync(peer, self.now.millis) {
             self.reconciles.plan(peer, ReconcileStep::List);

@@ -7,11 +7,11 @@ use crate::reconcile::ReconcileStep;
 use crate::requests::{DeltaPull, Pending, Purpose, Sent};
 use crate::{Failure, MessageError, Notice, Output, Reason, Request, RequestId, Response};
 
-/// What happens to a request after a valid frame.
+/// The next step for a request after a valid response frame has arrived.
 pub(super) enum Flow {
     /// Wait for another frame until this deadline.
     Continue(u64),
-    /// The response has ended, and the peer closes the stream.
+    /// The response is complete. The peer will close the stream.
     Ended,
     /// No further frame is needed, so we close the stream.
     Close,
@@ -45,7 +45,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.out(Output::Cancel { request });
     }
 
-    /// Passes a response frame to the handler for the request's purpose.
+    /// Decodes a response frame and passes it to the handler for that kind of request.
     pub(super) fn received(&mut self, id: RequestId, frame: &[u8]) {
         // Unknown frames are skipped without extending the deadline.
         if Response::is_unknown(frame) {
@@ -119,7 +119,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Reports a failure, and penalises timeouts and oversized frames.
+    /// Ends a failed request and reports the failure. The peer may be penalised for a timeout or an
+    /// oversized frame.
     fn fail(&mut self, Pending { sent, purpose, .. }: &Pending<P>, failure: Failure) {
         self.abort(sent, purpose, Abort::Failed(failure));
         let (peer, publisher) = (&sent.peer, purpose.publisher());

@@ -21,7 +21,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.start_loser_pull();
     }
 
-    /// Records a completed reconciliation for the startup state.
+    /// Advances the startup phase if this was the first completed reconciliation.
     pub(super) fn record_comparison(&mut self) {
         if matches!(self.startup, Startup::Comparing) {
             self.startup = Startup::Pulling(self.now.millis + CAUGHT_UP_MS_MAX);
@@ -76,8 +76,10 @@ impl<P: Clone + Ord> Engine<P> {
         self.reconcile_with_followed();
     }
 
-    /// Reconciles with the nodes of followed publishers, dialling them if necessary. Relying on
-    /// random peers is not enough, since all of them could withhold a recall.
+    /// Reconciles with the publishers whose entries are in use on this node, dialling them if
+    /// necessary.
+    ///
+    /// Asking the publisher directly ensures that other peers cannot hide the recall of an entry.
     pub(super) fn reconcile_with_followed(&mut self) {
         for peer in self.followed.round() {
             if self.sessions.is_connected(&peer) {

@@ -110,8 +110,10 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Responds to a greeting. If the frontiers differ, the response includes our frontier or its
-    /// bucket fingerprints. We then also request the peer's frontier.
+    /// Responds to a handshake.
+    ///
+    /// If the peer's version vector differs from ours, the response includes our vector, or a
+    /// summary if the vector is large. We then request the peer's vector in return.
     fn handle_hello(&mut self, peer: &P, stream: StreamToken, hello: &Hello) {
         let ours = self.hello();
         if hello.network != ours.network {
@@ -143,10 +145,11 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Serves a delta. If we are still fetching the catalog, the request waits until we have it.
+    /// Serves a request for catalog changes. If we are still fetching that catalog, the response is
+    /// delayed until it arrives.
     ///
-    /// To avoid a deadlock, a request never waits if it comes from the peer that we are fetching
-    /// from.
+    /// The peer that we are fetching from gets an immediate response, because waiting for each
+    /// other would deadlock.
     fn handle_delta_request(
         &mut self,
         peer: &P,
@@ -170,7 +173,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Serves the parked requests for a catalog from the currently stored version.
+    /// Answers the requests that were waiting for the catalog of `publisher`, using the version
+    /// that is stored now.
     pub(super) fn serve_parked(&mut self, publisher: &PublisherId) {
         for parked in self.parked_requests.take(publisher) {
             self.serve_delta(parked.stream, *publisher, parked.since);
@@ -187,8 +191,8 @@ impl<P: Clone + Ord> Engine<P> {
         });
     }
 
-    /// Returns the base of the delta to send to a peer whose head has the rank `theirs`. Returns
-    /// `None` if we have nothing newer.
+    /// Returns the version from which to send changes to a peer that has the catalog version
+    /// `theirs`. Returns `None` if we have nothing newer.
     pub(super) fn served_since(
         &self,
         publisher: &PublisherId,
@@ -204,7 +208,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Whether the frontier is large enough to compare bucket fingerprints first.
+    /// Whether our version vector is too large to send as a list. In that case, peers first compare
+    /// a hash of each bucket.
     pub(super) fn is_long(&self) -> bool {
         self.knowledge.frontier.len() > PLAIN_LIST_MAX
     }

@@ -23,8 +23,10 @@ impl<P: Clone + Ord> Engine<P> {
         self.relay_due();
     }
 
-    /// Charges the publisher's quota. Call this only for verified catalogs. Otherwise any peer
-    /// could exhaust the quota.
+    /// Counts `bytes` against the publisher's daily download quota.
+    ///
+    /// Call this only for verified catalogs. Otherwise any peer could use up the publisher's quota
+    /// with fake data.
     pub(super) fn count_intake(&mut self, head: &Head, bytes: u64) {
         let publisher = head.publisher;
         if self
@@ -63,10 +65,11 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Handles a catalog that failed verification.
+    /// Handles a catalog that failed verification, and penalises the sender if it is clearly at
+    /// fault.
     ///
-    /// The sender is penalised for a root mismatch only if it sent a full catalog. With a delta,
-    /// our stored catalog may be the cause.
+    /// The sender is at fault if `is_certain` is set or if it sent the full catalog. An incremental
+    /// update can also fail because our stored copy has forked.
     fn verification_failed(&mut self, publisher: PublisherId, is_certain: bool) {
         if let Some((peer, was_full)) = self.fetches.not_stored(&publisher, self.now.millis)
             && (was_full || is_certain)

@@ -18,11 +18,12 @@ use crate::requests::{Pool, Purpose};
 /// A snapshot of the current sync.
 #[derive(Clone, Debug)]
 pub struct SyncStatus {
-    /// One offer for each peer whose frontier has been compared with ours.
+    /// The newer data that each peer claims to have. Only includes peers whose catalog versions
+    /// have been compared with ours.
     pub peers: Vec<PeerOffer>,
-    /// Number of connected peers whose frontiers have not been compared with ours yet.
+    /// Number of connected peers whose catalog versions have not been compared with ours yet.
     pub awaited: usize,
-    /// Whether a catalog is being received. Peers that have failed during this sync are ignored.
+    /// Whether a catalog is being received from a peer that has not failed during this sync.
     pub is_receiving: bool,
     /// The network's membership at the time of this snapshot.
     pub admission: Arc<Admission>,
@@ -54,10 +55,10 @@ pub(super) struct Syncing<P> {
 #[derive(Debug, Default)]
 struct Peer {
     is_greeted: bool,
-    /// Prefix of the digest of the peer's charter. Cleared if the peer sends only versions that we
-    /// cannot use.
+    /// First 8 bytes of the digest of the peer's charter. `None` once the peer has no charter
+    /// version that we can use.
     charter: Option<u64>,
-    /// The peer's heads that were newer than ours at the last comparison.
+    /// The catalogs of which the peer had a newer version at the last comparison.
     heads: Option<Vec<(PublisherId, Rank)>>,
     has_failed: bool,
 }
@@ -70,15 +71,15 @@ impl<P: Ord> Syncing<P> {
         }
     }
 
-    /// Records a failed request or a disconnect.
+    /// Marks `peer` as failed, after a failed request or a disconnect.
     pub(super) fn failed(&mut self, peer: &P) {
         if let Some(state) = self.get_mut(peer) {
             state.has_failed = true;
         }
     }
 
-    /// Records that a peer lacks a publisher's inception. Marks the peer as failed if it has
-    /// offered that publisher's catalog.
+    /// Records that `peer` does not have the identity document of `publisher`. If the peer has
+    /// offered that publisher's catalog, it is marked as failed.
     pub(super) fn lacks(&mut self, peer: &P, publisher: PublisherId) {
         if let Some(state) = self.get_mut(peer) {
             state.has_failed |= state.heads.iter().flatten().any(|(id, _)| *id == publisher);
@@ -158,14 +159,15 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Records the charter prefix in a peer's greeting.
+    /// Records a peer's handshake. `charter` identifies the charter version that the peer has.
     pub(super) fn record_greeting(&mut self, peer: &P, charter: Option<u64>) {
         if let Some(state) = self.sync_peer(peer) {
             (state.is_greeted, state.charter) = (true, charter);
         }
     }
 
-    /// Records which heads in a peer's frontier are newer than ours.
+    /// Records the catalogs of which `peer` has a newer version. `items` is the peer's version
+    /// vector.
     pub(super) fn record_offer(&mut self, peer: &P, items: &[FrontierItem]) {
         if self.sync_peer(peer).is_none() {
             return;
@@ -177,8 +179,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Schedules pulls for the catalogs that peers have offered. Only covers members for which
-    /// `is_wanted` returns `true`.
+    /// Schedules fetching the newer catalogs that peers have offered. A catalog is fetched only if
+    /// its publisher is a member and `is_wanted` returns `true`.
     pub(super) fn want_offered(&mut self, is_wanted: impl Fn(&Self, &PublisherId) -> bool) {
         let mut wanted = Vec::new();
         for (peer, state) in self.syncing.iter() {
@@ -204,8 +206,9 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Whether a peer may take part in the sync. It must be a member's node or a peer that we
-    /// dialled, because anybody can connect to us.
+    /// Whether `peer` may take part in the sync.
+    ///
+    /// Anybody can connect to us, so an inbound peer takes part only if it belongs to a member.
     fn may_sync_with(&self, peer: &P) -> bool {
         self.syncing.has_capacity(peer)
             && (self.syncing.dialled.contains(peer) || self.is_members_node(peer))

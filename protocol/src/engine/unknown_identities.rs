@@ -14,7 +14,8 @@ use crate::requests::Purpose;
 use crate::{Output, Reason, Request, Response};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Replaces the set of publishers whose inceptions we want, and fetches the missing inceptions.
+    /// Sets the publishers whose identity documents this node needs, and fetches the missing
+    /// documents.
     pub(super) fn want_identities(&mut self, publishers: Vec<PublisherId>) {
         let unknown: Vec<_> = publishers
             .iter()
@@ -29,8 +30,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.unknown_identities.want(unknown);
     }
 
-    /// Registers all stored non-members as newcomers at startup. A newcomer's identity can be
-    /// evicted.
+    /// Marks the stored identities of non-members as candidates for eviction. Called at startup.
     pub(super) fn restore_newcomers(&mut self) {
         let strangers: Vec<_> = self.knowledge.identities.keys().copied().collect();
         for publisher in strangers {
@@ -38,8 +38,10 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Registers a non-member as a newcomer, which may evict another newcomer. Does nothing if the
-    /// publisher has a stored head.
+    /// Marks the identity of a non-member as a candidate for eviction. If there are too many
+    /// candidates, an older one is evicted.
+    ///
+    /// Does nothing if the publisher's catalog is stored.
     pub(super) fn newcomer_arrived(&mut self, publisher: PublisherId, block: u64) {
         let has_catalog = self.knowledge.strangers.head(&publisher).is_some();
         if has_catalog || self.is_member(&publisher) || self.own() == Some(publisher) {
@@ -51,7 +53,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Verifies and stores the inception that a peer has sent for a publisher.
+    /// Verifies and stores the identity document of `publisher`, which `peer` has sent.
     pub(super) fn inception_received(
         &mut self,
         publisher: PublisherId,
@@ -79,8 +81,8 @@ impl<P: Clone + Ord> Engine<P> {
         Ok(())
     }
 
-    /// Handles a non-member's announcement. Fetches the non-member's inception, but not its
-    /// catalog.
+    /// Handles the announcement of a non-member's catalog. Only the publisher's identity document
+    /// is fetched, not the catalog.
     pub(super) fn non_member_announced(&mut self, peer: &P, publisher: PublisherId, rank: Rank) {
         if self.announced_too_early.len() >= STRANGERS_WANTED_MAX {
             self.announced_too_early.clear();
@@ -94,8 +96,10 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Pulls the catalogs that new members announced before their admission. A greeting is not
-    /// enough: a publisher that only the local policy admits does not list its own head.
+    /// Fetches the catalogs that were announced before their publishers became members.
+    ///
+    /// Reconciliation would miss a publisher that only our allowlist admits, because that publisher
+    /// leaves itself out of its version vector.
     pub(super) fn want_announced_too_early(&mut self) {
         let announced = self.announced_too_early.iter();
         let admitted: Vec<_> = announced
@@ -107,7 +111,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Handles a submitted inception, under the same limits as a non-member's announcement.
+    /// Handles a request in which a peer submits a publisher's identity document. These requests
+    /// share a rate limit with the announcements of non-members.
     pub(super) fn introduced(&mut self, peer: &P, inception: &[u8]) -> Response {
         if !self.sessions.allow_self_announcement(peer, self.now.millis) {
             return Response::Busy(SELF_ANNOUNCE_MS_MIN);
@@ -122,8 +127,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Periodically announces our head while this node is not a member. Peers then fetch our
-    /// identity, so that their operators can vouch for it.
+    /// Announces this node's catalog if the node is not a member and the next announcement is due.
+    /// Peers then fetch its identity, so that their operators can vouch for it.
     pub(super) fn announce_self(&mut self) {
         let now = self.now.millis;
         let Some(own) = self

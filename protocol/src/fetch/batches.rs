@@ -8,8 +8,8 @@ use crate::requests::Sent;
 use crate::sources::Reservation;
 
 impl<P: Ord + Clone> Fetches<P> {
-    /// Combines the request `start` with other catalogs that are queued for the same peer. Returns
-    /// `None` if a batch would not save a request.
+    /// Returns the catalogs to request in one batch: the one in `start`, and others that are queued
+    /// for the same peer. Returns `None` if batching would not save a request.
     pub(crate) fn gather(&self, start: &Start<P>, now: u64) -> Option<Vec<PublisherId>> {
         let fits = |publisher: &PublisherId, not_before: u64| {
             !self.urgent.contains(publisher)
@@ -37,7 +37,7 @@ impl<P: Ord + Clone> Fetches<P> {
         (publishers.len() > 1 || start.kind == FetchKind::Identity).then_some(publishers)
     }
 
-    /// Records a sent batch, which occupies one of the peer's slots.
+    /// Records that the catalogs in `batch` have been requested.
     pub(crate) fn batch_started(&mut self, sent: &Sent<P>, batch: &[PublisherId]) {
         for publisher in batch {
             self.sources.suspend(publisher);
@@ -47,7 +47,8 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Ends a batch whose response has arrived, and grows the batch size.
+    /// Ends a batch request whose response has arrived, and raises the size limit for later
+    /// batches.
     pub(crate) fn batch_received(&mut self, sent: &Sent<P>, batch: &[PublisherId], now: u64) {
         self.frame_received(sent);
         let is_late = now >= sent.late_at();
@@ -56,7 +57,7 @@ impl<P: Ord + Clone> Fetches<P> {
         self.end_batch(sent, batch);
     }
 
-    /// Ends a batch and requeues its catalogs.
+    /// Ends a batch request and puts its catalogs back in the queue.
     pub(crate) fn end_batch(&mut self, sent: &Sent<P>, batch: &[PublisherId]) {
         self.window.ended(sent.id, sent.late_at());
         self.sources.release(&sent.peer, Reservation::Nothing);
@@ -87,10 +88,10 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Prefers other sources for the `omitted` catalogs, which did not fit in a batch response.
+    /// Handles catalogs that did not fit in a batch response. Other peers are asked for them first.
     ///
-    /// If the response was late, they are no longer batched, so that a slow peer cannot stall them
-    /// all.
+    /// If the response was slow, these catalogs are requested individually from now on, so that one
+    /// slow peer cannot stall them all.
     pub(crate) fn batch_truncated(&mut self, sent: &Sent<P>, omitted: &[PublisherId], now: u64) {
         for publisher in omitted {
             self.sources.defer(publisher, now + 1, Some(&sent.peer));

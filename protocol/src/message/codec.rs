@@ -9,7 +9,7 @@ use serde_bytes::{ByteBuf, Bytes};
 /// Error decoding a message.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum MessageError {
-    /// The message type is unknown to this version. Not an offence.
+    /// This software does not know the message type. The sender is not penalised.
     #[error("unknown message type {0}; upgrade kreisnetz")]
     UnknownType(u64),
     /// The message is not valid deterministic CBOR for its type, or exceeds a limit.
@@ -17,16 +17,21 @@ pub enum MessageError {
     Malformed(String),
 }
 
-/// Defines a message enum with its `encode` and `decode`. Each row has the form
+/// Defines a message enum together with its `encode` and `decode` methods. Each variant is declared
+/// as:
 ///
 /// ```text
 /// TYPE => Variant, bytes <= LIMIT, if CONDITION, policy = POLICY;
 /// ```
 ///
-/// The variant has no fields (body `[]`), one field (the body itself) or two (an array), whose
-/// types implement [`Field`]. The clauses after it are optional. A message is malformed if it
-/// exceeds `bytes`, which defaults to the limit of the enum, or violates the condition. The
-/// condition and the policy can refer to the fields.
+/// A variant may have up to two fields, whose types must implement [`Field`]. A single field is
+/// encoded as the message body. Zero or two fields are encoded as an array.
+///
+/// The remaining clauses are optional:
+///
+/// - `bytes` sets a lower size limit than that of the enum.
+/// - `if` is a condition on the fields that a valid message must meet.
+/// - `policy` is the value that the generated `policy` method returns. It may refer to the fields.
 macro_rules! messages {
     (@body) => { [0_u64; 0] };
     (@body $($field:ident)+) => { ($($field.to_wire()),+) };
@@ -100,7 +105,7 @@ pub(super) trait Field {
     fn to_wire(&self) -> impl Serialize;
 }
 
-/// Marks a [`Field`] whose serde representation is its wire format.
+/// Marker trait for a [`Field`] that is sent on the wire exactly as serde serialises it.
 pub(super) trait Plain: Serialize + DeserializeOwned {}
 
 impl Plain for u64 {}
@@ -122,7 +127,7 @@ impl<T: Plain> Field for T {
     }
 }
 
-/// The body of a variant without fields.
+/// Encoded as an empty array.
 impl Field for () {
     type Wire = [u64; 0];
 
@@ -157,7 +162,7 @@ impl<T: Field> Field for Vec<T> {
     }
 }
 
-/// A byte string.
+/// Encoded as a CBOR byte string.
 impl Field for Vec<u8> {
     type Wire = ByteBuf;
 
@@ -170,7 +175,7 @@ impl Field for Vec<u8> {
     }
 }
 
-/// Unix seconds.
+/// Encoded as seconds since the Unix epoch.
 impl Field for Timestamp {
     type Wire = u64;
 
@@ -198,7 +203,7 @@ impl Field for Option<Rank> {
     }
 }
 
-/// CBOR `[]` or `[epoch, seq, digest]`.
+/// The wire format of an `Option<Rank>`: the CBOR array `[]` or `[epoch, seq, digest]`.
 #[derive(Deserialize, Serialize)]
 #[serde(untagged, try_from = "RankRow")]
 pub(super) enum OptionalRank {

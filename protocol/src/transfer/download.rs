@@ -19,11 +19,11 @@ use crate::output::{Offence, Reason};
 /// An event reported to a download.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum DownloadInput<P> {
-    /// A potential holder was found.
+    /// A peer that may have the files was found.
     Holder { peer: P },
     /// A peer reported which files it has.
     Has { peer: P, have: Have },
-    /// Groups were received, verified and written.
+    /// Some groups (16 KiB pieces) of a file were received, verified and written.
     Verified {
         peer: P,
         request: TransferId,
@@ -33,7 +33,7 @@ pub enum DownloadInput<P> {
     Completed { peer: P, request: TransferId },
     /// A peer does not have the requested groups.
     Absent { peer: P, request: TransferId },
-    /// A peer sent a group that failed verification.
+    /// A peer sent file data that failed verification.
     WrongGroup { peer: P },
     /// A peer responded with BUSY and will not serve its outstanding requests.
     Busy {
@@ -43,7 +43,8 @@ pub enum DownloadInput<P> {
     },
     /// A peer is unreachable, or its stream broke.
     Lost { peer: P },
-    /// Asks idle holders again which files they have, since they may have received more data.
+    /// Makes the download ask its idle peers again which files they have. They may have received
+    /// more data in the meantime.
     Refresh,
     /// [`Download::deadline`] has passed.
     DeadlineReached,
@@ -54,7 +55,7 @@ pub enum DownloadInput<P> {
 pub enum DownloadOutput<P> {
     /// Ask a peer which files it has.
     RequestHave { peer: P },
-    /// Request groups from a peer.
+    /// Request some groups (16 KiB pieces) of a file from a peer.
     Request {
         peer: P,
         /// Identifies the request in later inputs.
@@ -77,9 +78,9 @@ pub enum DownloadOutput<P> {
 #[derive(Clone, Debug)]
 struct WantedFile {
     size: u64,
-    /// Groups not received yet.
+    /// The groups (16 KiB pieces) of the file that have not been received yet.
     missing: Groups,
-    /// Missing groups that have not been requested.
+    /// The missing groups of the file that have not been requested yet.
     unrequested: Groups,
 }
 
@@ -88,7 +89,8 @@ struct WantedFile {
 pub struct Download<P> {
     files: Vec<WantedFile>,
     holders: BTreeMap<P, Holder>,
-    /// Files with unrequested groups, as `(number of holders, file index)`.
+    /// The files that still have data to request, rarest first. Each element is `(number of peers
+    /// that have the file, file index)`.
     rarest: BTreeSet<(usize, usize)>,
     rarity: Vec<usize>,
     missing: u64,
@@ -99,7 +101,8 @@ pub struct Download<P> {
 }
 
 impl<P: Copy + Ord> Download<P> {
-    /// Creates a download from the size and missing groups of each file in the manifest.
+    /// Creates a download. `files` gives the size and the missing groups (16 KiB pieces) of each
+    /// file in the manifest.
     #[must_use]
     pub fn new(files: impl IntoIterator<Item = (u64, Groups)>) -> Self {
         let files: Vec<WantedFile> = files
@@ -184,8 +187,8 @@ impl<P: Copy + Ord> Download<P> {
         self.missing
     }
 
-    /// Whether the download is incomplete and stuck: no holder is sending, being queried or waiting
-    /// for a retry.
+    /// Whether the download is incomplete and cannot continue, because no peer is sending data,
+    /// being queried or waiting for a retry.
     #[must_use]
     pub fn is_starved(&self) -> bool {
         let is_pending = |holder: &Holder| {
@@ -197,7 +200,7 @@ impl<P: Copy + Ord> Download<P> {
         !self.is_complete() && self.outbox.is_empty() && !self.holders.values().any(is_pending)
     }
 
-    /// Returns the ready holders that have some of the data.
+    /// Returns the peers that have some of the files and are available for requests.
     pub fn sources(&self) -> impl Iterator<Item = P> + '_ {
         self.holders
             .iter()
@@ -255,7 +258,8 @@ impl<P: Copy + Ord> Download<P> {
         self.update_rarest(file);
     }
 
-    /// Requeues any groups that the response did not deliver.
+    /// Ends a request whose response is complete. Any data that it did not deliver will be
+    /// requested again.
     fn completed(&mut self, peer: P, request: TransferId) {
         let Some(pending) = self
             .holders
@@ -357,7 +361,7 @@ impl<P: Copy + Ord> Download<P> {
         }
     }
 
-    /// Applies a small penalty to a slow holder and retries it later.
+    /// Gives a slow peer a small penalty, and retries it later.
     fn slow(&mut self, peer: P) {
         self.release(peer);
         let until = self.now + 4 * TRANSFER_BACKOFF_MS;
@@ -368,11 +372,11 @@ impl<P: Copy + Ord> Download<P> {
         });
     }
 
-    /// Whether to move a peer's requests to another holder. All of these must hold:
+    /// Whether to move the requests of `peer` to another peer. All of these must be true:
     ///
-    /// - No groups are left to assign.
-    /// - The peer's oldest request has been pending for too long.
-    /// - An idle holder has the data.
+    /// - All missing data has already been requested.
+    /// - The oldest request to `peer` has been pending for too long.
+    /// - An idle peer has the data.
     fn should_steal(&self, peer: P) -> bool {
         let oldest = self.holders.get(&peer).and_then(Holder::oldest);
         self.rarest.is_empty()
@@ -380,8 +384,8 @@ impl<P: Copy + Ord> Download<P> {
             && self.is_available_elsewhere(peer, true)
     }
 
-    /// Whether another holder has any of the groups that we are waiting for from `peer`. Stalled
-    /// holders do not count.
+    /// Whether a responsive peer has some of the data that we are waiting for from `peer`. If
+    /// `only_idle` is set, only peers without open requests count.
     fn is_available_elsewhere(&self, peer: P, only_idle: bool) -> bool {
         let Some(holder) = self.holders.get(&peer) else {
             return false;
@@ -411,8 +415,8 @@ impl<P: Copy + Ord> Download<P> {
         }
     }
 
-    /// Requeues all outstanding requests of a peer. Returns `false` if it is unknown or already
-    /// dropped.
+    /// Takes back all outstanding requests from `peer`, so that they can be assigned again. Returns
+    /// `false` if the peer is unknown or already dropped.
     fn release(&mut self, peer: P) -> bool {
         let Some(holder) = self
             .holders
@@ -443,7 +447,8 @@ impl<P: Copy + Ord> Download<P> {
         self.update_rarest(pending.file);
     }
 
-    /// Updates a file's entry in `rarest`.
+    /// Adds a file to the rarest-first queue or removes it, depending on whether any of its data is
+    /// still unrequested.
     fn update_rarest(&mut self, file: usize) {
         let key = (self.rarity[file], file);
         if self.files[file].unrequested.is_empty() {
@@ -453,8 +458,7 @@ impl<P: Copy + Ord> Download<P> {
         };
     }
 
-    /// Recomputes the rarity of all files. Needed when a holder changes, but not when groups
-    /// arrive.
+    /// Recounts how many peers have each file, and rebuilds the rarest-first queue.
     fn rank(&mut self) {
         self.rarest.clear();
         for file in 0..self.files.len() {
@@ -470,7 +474,7 @@ impl<P: Copy + Ord> Download<P> {
         }
     }
 
-    /// Assigns requests to holders round-robin until none can accept more.
+    /// Sends requests to the available peers in turn, until none of them can take more.
     fn fill(&mut self) {
         loop {
             let can = |holder: &Holder| {

@@ -7,12 +7,12 @@ use kreisnetz_catalog::groups::Groups;
 use super::Have;
 use crate::limits::{TRANSFER_FAILURES_MAX, TRANSFER_RATE_MIN, TRANSFER_RATE_MS};
 
-/// State of a holder.
+/// The state of a peer that serves files in a download.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(super) enum HolderState {
-    /// Waiting for its `Have` response.
+    /// The peer has not yet said which files it has.
     AwaitingHave,
-    /// Available for group requests.
+    /// The peer can take requests for file data.
     Ready,
     /// Backing off until the given time.
     BackingOff { until: u64 },
@@ -20,7 +20,7 @@ pub(super) enum HolderState {
     Dropped,
 }
 
-/// A request with groups still outstanding.
+/// A request for file data that has not been fully answered yet.
 #[derive(Clone, Debug)]
 pub(super) struct PendingRequest {
     pub(super) file: usize,
@@ -33,9 +33,10 @@ pub(super) struct Holder {
     pub(super) state: HolderState,
     pub(super) have: Have,
     pub(super) pending: BTreeMap<TransferId, PendingRequest>,
-    /// When the holder last made progress. Reset when an idle holder gets a new request.
+    /// Time at which the peer last delivered data. If the peer was idle, sending it a request also
+    /// resets this time.
     pub(super) last_progress: u64,
-    /// Number of failures since the last delivered group.
+    /// Number of failures since the peer last delivered data.
     pub(super) failures: u32,
     /// Start of the current rate measurement and the bytes received since.
     measured: (u64, u64),
@@ -77,7 +78,8 @@ impl Holder {
         std::mem::replace(&mut self.measured, (now, 0)).1 < enough
     }
 
-    /// Records a failure. Too many consecutive failures drop the holder.
+    /// Records a failure and backs off until `until`. After too many consecutive failures, the peer
+    /// is dropped.
     pub(super) fn failed(&mut self, until: u64) {
         self.failures += 1;
         self.state = if self.failures >= TRANSFER_FAILURES_MAX {
@@ -87,7 +89,7 @@ impl Holder {
         };
     }
 
-    /// Returns the number of outstanding groups.
+    /// Returns the number of 16 KiB groups that have been requested from the peer but not received.
     pub(super) fn pending_groups(&self) -> u64 {
         self.pending
             .values()
@@ -101,6 +103,6 @@ impl Holder {
     }
 }
 
-/// Identifies a group request within one download. Never sent on the wire.
+/// Identifies a request for file data within one download. Never sent on the wire.
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct TransferId(pub(super) u64);

@@ -22,13 +22,14 @@ pub enum TransferRequest {
         /// Digest of the manifest.
         digest: Digest,
     },
-    /// Requests groups of a file.
+    /// Requests some groups (16 KiB pieces) of a file.
     Groups {
         /// BLAKE3 root of the file.
         root: [u8; 32],
         /// File size in bytes.
         size: u64,
-        /// Between 1 and [`GROUPS_PER_REQUEST`] groups, all within the file.
+        /// The groups to send. There must be between 1 and [`GROUPS_PER_REQUEST`] of them, all
+        /// within the file.
         groups: Groups,
     },
 }
@@ -36,8 +37,7 @@ pub enum TransferRequest {
 /// The header frame of a response.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum TransferResponse {
-    /// The number of raw bytes that follow this frame. They contain the requested manifest or
-    /// groups.
+    /// The requested manifest or file data follows this frame. The value is its length in bytes.
     Follows(u64),
     /// Lists which of the manifest's files the peer has.
     Have(Have),
@@ -47,12 +47,12 @@ pub enum TransferResponse {
     Busy(u64),
 }
 
-/// Lists which of a manifest's files a peer has, by index. The peer may have more than it reports.
+/// The files of a manifest that a peer has, identified by their index. The list may be incomplete.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Have {
     /// Indices of the complete files.
     pub whole: Groups,
-    /// Available groups of each incomplete file.
+    /// The available groups (16 KiB pieces) of each incomplete file.
     pub partial: BTreeMap<u64, Groups>,
 }
 
@@ -169,7 +169,8 @@ impl TransferResponse {
 }
 
 impl Have {
-    /// Returns the available groups of a file with the given size.
+    /// Returns the groups (16 KiB pieces) that the peer has of the file with index `file`. `size`
+    /// is the file's size in bytes.
     #[must_use]
     pub fn groups(&self, file: u64, size: u64) -> Groups {
         if self.whole.contains(file) {
@@ -190,8 +191,8 @@ impl Have {
         self.partial.insert(file, left);
     }
 
-    /// Shrinks the message until it fits in a frame, by omitting partial files. The most fragmented
-    /// files are omitted first.
+    /// Drops incomplete files from the list until it fits in one frame. The most fragmented files
+    /// are dropped first.
     #[must_use]
     pub fn fitting(mut self) -> Self {
         let mut parts: Vec<(usize, u64)> = self
@@ -220,7 +221,8 @@ fn flat(groups: &Groups) -> Vec<u64> {
         .collect()
 }
 
-/// Parses a flat list of ranges. All values must be less than `end`.
+/// Parses a list of ranges that is encoded as `[start, count, start, count, …]`. No range may
+/// extend beyond `end`.
 fn set(flat: &[u64], end: u64) -> Result<Groups, MessageError> {
     let wrong = || MessageError::Malformed("expected ascending, non-adjacent ranges".into());
     let (pairs, rest) = flat.as_chunks::<2>();

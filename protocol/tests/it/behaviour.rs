@@ -24,7 +24,8 @@ fn uelzen() -> Engine<usize> {
     engine_of(&County::new(UELZEN))
 }
 
-/// Creates the engine of one of three founders, with all three identities known.
+/// Creates an engine for `county` in a network of three members. The engine knows all three
+/// identities.
 pub(crate) fn engine_of(county: &County) -> Engine<usize> {
     let identities =
         [UELZEN, COESFELD, LOERRACH].map(|number| County::new(number).identity().clone());
@@ -134,7 +135,7 @@ fn relays_and_fetches_new_head_once() {
 }
 
 #[test]
-fn pulls_are_deferred_while_intake_is_closed() {
+fn no_catalog_is_requested_while_fetching_is_paused() {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     connect(&mut engine, COESFELD);
     outputs(&mut engine, Input::Intake { is_open: false });
@@ -158,7 +159,7 @@ fn pulls_are_deferred_while_intake_is_closed() {
 }
 
 #[test]
-fn shorter_interval_applies_immediately() {
+fn shorter_reconciliation_interval_applies_immediately() {
     let mut engine = uelzen();
     let hour = 3_600_000;
     outputs(&mut engine, Input::ReconcileEvery { millis: hour });
@@ -256,7 +257,7 @@ fn relaying_of_heads_is_rate_limited() {
 }
 
 #[test]
-fn equal_frontiers_need_one_round_trip() {
+fn equal_nodes_reconcile_in_one_round_trip() {
     let mut engine = uelzen();
     let sent = outputs(
         &mut engine,
@@ -388,7 +389,7 @@ pub(crate) fn store(engine: &mut Engine<usize>, head: &Verified<Head>) {
 }
 
 #[test]
-fn examines_old_head_once() {
+fn old_head_is_checked_for_forks_only_once() {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     let first = coesfeld.publish(vec![put("kuubu", "kuubu")]);
     let second = coesfeld.publish(vec![put("huhu", "huhu")]);
@@ -431,7 +432,7 @@ fn holding(count: usize) -> Engine<usize> {
 }
 
 #[test]
-fn long_frontiers_are_compared_by_their_buckets_in_two_round_trips() {
+fn large_networks_reconcile_in_two_round_trips() {
     const COUNT: usize = 620;
     let mut ahead = holding(COUNT);
     let mut behind = holding(COUNT);
@@ -497,7 +498,7 @@ fn long_frontiers_are_compared_by_their_buckets_in_two_round_trips() {
 }
 
 #[test]
-fn reports_when_witnesses_are_gathered() {
+fn witness_search_ends_when_all_peers_have_answered() {
     let (mut engine, publisher) = (uelzen(), coesfeld().publisher());
     let all = outputs(&mut engine, Input::WitnessesWanted { publisher });
     assert!(
@@ -545,7 +546,7 @@ fn reports_when_witnesses_are_gathered() {
 }
 
 #[test]
-fn imported_head_is_announced_once_and_its_fetch_is_cancelled() {
+fn importing_announces_catalog_and_cancels_its_fetch() {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     let head = first_head(&mut coesfeld);
     gossip(&mut engine, LOERRACH, head.bytes());
@@ -576,7 +577,8 @@ fn imported_head_is_announced_once_and_its_fetch_is_cancelled() {
     );
 }
 
-/// Returns an engine that has parked a request for a catalog that it is still pulling.
+/// Returns an engine that is holding back a request for a catalog that it is still fetching, and
+/// the head of that catalog.
 fn asked_too_early() -> (Engine<usize>, Verified<Head>) {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     connect(&mut engine, COESFELD);
@@ -603,7 +605,7 @@ fn asked_too_early() -> (Engine<usize>, Verified<Head>) {
 }
 
 #[test]
-fn serves_parked_request_after_pull() {
+fn waiting_request_is_served_once_catalog_is_fetched() {
     let (mut engine, head) = asked_too_early();
     let stored = Input::Stored {
         publisher: head.publisher,
@@ -623,7 +625,7 @@ fn serves_parked_request_after_pull() {
 }
 
 #[test]
-fn serves_parked_request_after_import() {
+fn waiting_request_is_served_once_catalog_is_imported() {
     let (mut engine, head) = asked_too_early();
     let all = outputs(&mut engine, Input::Imported { head });
     assert!(
@@ -658,7 +660,7 @@ fn mutual_requests_do_not_deadlock() {
 }
 
 #[test]
-fn parked_request_gets_absent_response_when_it_expires() {
+fn waiting_request_gets_absent_response_after_timeout() {
     let (mut engine, _) = asked_too_early();
     let all = outputs_at(
         &mut engine,
@@ -669,14 +671,15 @@ fn parked_request_gets_absent_response_when_it_expires() {
     assert!(all.iter().any(|output| matches!(output, Output::Respond { stream: StreamToken(9), frames } if absent(frames))), "{all:?}");
 }
 
-/// Returns the input that makes an engine follow `publisher`, whose node is `peer`.
+/// Returns the input that tells an engine that entries of `publisher` are in use, and that `peer`
+/// is that publisher's node.
 fn following(publisher: PublisherId, peer: usize) -> Input<usize> {
     Input::Followed {
         nodes: BTreeMap::from([(publisher, BTreeSet::from([peer]))]),
     }
 }
 
-/// Answers each sent greeting with a matching frontier.
+/// Answers each handshake in `sent` as a peer with the same catalogs would.
 fn answer_in_step(engine: &mut Engine<usize>, now: u64, sent: &[Output<usize>]) {
     for output in sent {
         let Output::Request { request, bytes, .. } = output else {
@@ -707,7 +710,7 @@ fn answer_in_step(engine: &mut Engine<usize>, now: u64, sent: &[Output<usize>]) 
 }
 
 #[test]
-fn greets_followed_publisher_every_round() {
+fn contacts_followed_publisher_in_every_round() {
     let mut engine = uelzen();
     let others = 10..40;
     for peer in others.clone() {

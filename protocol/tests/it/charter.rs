@@ -24,8 +24,8 @@ fn amended(chain: &Chain, name: &str, signers: usize) -> Chain {
     next
 }
 
-/// Connects two engines and exchanges messages until both are idle. Returns their final chains and
-/// the number of offences.
+/// Connects two engines with the given charters and runs them until both are idle. Returns their
+/// final charters and the number of penalties.
 fn meet(chains: [Chain; 2]) -> ([Chain; 2], usize) {
     let mut chains = chains.map(Arc::new);
     let mut engines = [0, 1].map(|number| engine_of(&County::new(number)));
@@ -135,7 +135,7 @@ fn charter_request(outputs: &[Output<usize>]) -> Option<RequestId> {
 }
 
 #[test]
-fn requests_to_guests_are_paused_after_useless_versions() {
+fn unusable_charter_pauses_requests_to_non_members() {
     let mut engine = engine_of(&County::new(0));
     let chain = Arc::new(founded());
     outputs(&mut engine, Input::CharterChanged { chain });

@@ -29,7 +29,7 @@ fn uelzen(network: NetworkId) -> Identity {
     Identity::verify(&inception, network).unwrap()
 }
 
-/// Returns the documented values for Uelzen's catalog, in hex.
+/// Computes the hex values that docs/protocol.md shows for its example catalog.
 fn catalog() -> Vec<String> {
     let entries = [("kuubu", "kuubu"), ("landraeume", "LandRäume")].map(|(slug, title)| {
         let bytes = entry(slug, title);
@@ -48,7 +48,7 @@ fn catalog() -> Vec<String> {
     shown
 }
 
-/// Returns the documented values for Uelzen's first head.
+/// Computes the hex values that docs/protocol.md shows for its example head.
 fn head(identity: &Identity) -> Vec<String> {
     let bytes = golden("head-1");
     let head = verify_head(parse_head(&bytes).unwrap(), identity).unwrap();
@@ -98,7 +98,8 @@ fn requests(identity: &Identity) -> Vec<String> {
     requests.into_iter().flat_map(frame).collect()
 }
 
-/// Extracts strings of at least eight hex digits, which may contain an ellipsis.
+/// Returns the hex strings in `text` that have at least eight digits. A string may be shortened
+/// with an ellipsis.
 fn examples(text: &str) -> impl Iterator<Item = &str> {
     let is_digit = |character: char| matches!(character, '0'..='9' | 'a'..='f');
     text.split(move |character| !is_digit(character) && character != '…')
@@ -155,7 +156,7 @@ fn examples_match_code() {
     assert!(text.contains(&identity.publisher().check_digits().to_string()));
 }
 
-/// Catches file paths in the documentation that went stale when code moved.
+/// Checks that every file path mentioned in the documentation exists.
 #[test]
 fn documented_paths_exist() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");

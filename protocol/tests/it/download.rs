@@ -22,7 +22,8 @@ fn groups(ranges: &[Range<u64>]) -> Groups {
     ranges.iter().cloned().collect()
 }
 
-/// Creates an empty download. `files` gives the number of groups in each file.
+/// Creates a download that has received nothing yet. `files` gives the size of each file in 16 KiB
+/// groups.
 fn download(files: &[u64]) -> Download<County> {
     Download::new(
         files
@@ -42,7 +43,7 @@ fn outputs(download: &mut Download<County>) -> Vec<Out<County>> {
     std::iter::from_fn(|| download.next_output()).collect()
 }
 
-/// Adds a holder and returns the resulting requests.
+/// Adds a peer that has the files in `have`, and returns the requests that the download then sends.
 fn join(download: &mut Download<County>, now: u64, peer: County, have: Have) -> Vec<Asked> {
     download.handle(now, In::Holder { peer });
     assert!(outputs(download).contains(&Out::RequestHave { peer }));
@@ -95,7 +96,7 @@ fn deliver(download: &mut Download<County>, now: u64, asked: &Asked) {
 }
 
 #[test]
-fn unreachable_holders_free_their_slots() {
+fn unreachable_peers_make_room_for_others() {
     const AWAY: [County; HOLDERS_MAX] = [
         "ahrweiler",
         "aurich",
@@ -260,7 +261,7 @@ fn requests_rarest_file_first() {
 }
 
 #[test]
-fn partial_holder_is_asked_only_for_groups_that_it_has() {
+fn requests_only_data_that_the_peer_has() {
     let mut download = download(&[100, 100]);
     let asked = join(
         &mut download,
@@ -385,7 +386,7 @@ fn reassigns_work_of_stalled_holder() {
 }
 
 #[test]
-fn idle_holder_steals_last_groups() {
+fn idle_peer_takes_over_the_last_requests() {
     let mut download = download(&[64]);
     let of_slow = join(&mut download, 0, FOE, everything(1));
     assert!(join(&mut download, 0, UELZEN, everything(1)).is_empty());
@@ -418,7 +419,7 @@ fn idle_holder_steals_last_groups() {
 }
 
 #[test]
-fn drops_sole_holder_below_minimum_rate() {
+fn too_slow_peer_is_dropped_even_without_alternative() {
     let mut download = download(&[4_000]);
     let asked = join(&mut download, 0, FOE, everything(1));
     let mut now = 0;
@@ -494,7 +495,7 @@ fn resumes_until_failure_limit_is_reached() {
 }
 
 #[test]
-fn reassigns_absent_groups() {
+fn data_missing_at_one_peer_is_requested_elsewhere() {
     let mut download = download(&[64, 64]);
     let asked = join(&mut download, 0, COESFELD, everything(2));
     download.handle(
@@ -519,7 +520,7 @@ fn reassigns_absent_groups() {
 }
 
 #[test]
-fn refreshing_queries_empty_holders_again() {
+fn refresh_asks_peers_without_files_again() {
     let mut download = download(&[64]);
     assert!(join(&mut download, 0, COESFELD, Have::default()).is_empty());
     assert!(download.is_starved());
@@ -569,7 +570,7 @@ fn scales_to_ten_thousand_files() {
 }
 
 #[test]
-fn slow_holders_do_not_steal_forever() {
+fn requests_do_not_bounce_between_slow_peers_forever() {
     let mut download = download(&[8]);
     let mut open = (0, join(&mut download, 0, UELZEN, everything(1)).remove(0));
     join(&mut download, 0, COESFELD, everything(1));

@@ -48,7 +48,7 @@ fn ask(engine: &mut Engine<usize>, peer: usize, request: &Request) -> Outputs {
     )
 }
 
-/// Delivers frames for the first request among the outputs.
+/// Delivers `frames` as the response to the first request in `asked`.
 pub(crate) fn answer(engine: &mut Engine<usize>, asked: &Outputs, frames: Vec<Vec<u8>>) -> Outputs {
     let request = asked.iter().find_map(|output| match output {
         Output::Request { request, .. } => Some(*request),
@@ -61,7 +61,7 @@ pub(crate) fn answer(engine: &mut Engine<usize>, asked: &Outputs, frames: Vec<Ve
         .collect()
 }
 
-/// Has `other` respond to the first request among the outputs.
+/// Sends the first request in `asked` to the engine `other`, and delivers its response.
 pub(crate) fn exchange(
     engine: &mut Engine<usize>,
     asked: &Outputs,
@@ -226,7 +226,8 @@ fn dialling_stops_after_offers_are_acknowledged() {
     assert!(outputs_at(&mut uelzen, OFFER_MS_MIN, Input::DeadlineReached).is_empty());
 }
 
-/// Offers the head of `loser` to the engine, then simulates the store's `Examined` reply.
+/// Offers the catalog of `loser` to the engine as a lost fork, and simulates the store's check of
+/// that catalog.
 fn offered(coesfeld: &mut Engine<usize>, loser: &County, is_unmerged: bool) -> Outputs {
     connect(coesfeld, UELZEN);
     let offer = Request::Offer(head(loser).bytes().to_vec());
@@ -245,7 +246,7 @@ fn offered(coesfeld: &mut Engine<usize>, loser: &County, is_unmerged: bool) -> O
 }
 
 #[test]
-fn merges_loser_and_announces_repair() {
+fn losing_fork_is_merged_and_result_announced() {
     let [loser, mut winner] = clones();
     let mut coesfeld = holding(COESFELD, head(&winner));
     assert_eq!(requests(&offered(&mut coesfeld, &loser, false)), []);
@@ -278,7 +279,7 @@ fn penalises_peer_whose_catalog_differs_from_its_offer() {
 }
 
 #[test]
-fn examines_foreign_head_before_pull() {
+fn head_from_another_machine_is_examined_before_fetching() {
     let county = County::new(COESFELD);
     let (_, all) = gossip(
         &mut engine_of(&county),

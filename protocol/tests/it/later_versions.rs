@@ -38,7 +38,7 @@ fn coesfeld() -> PublisherId {
     County::new(COESFELD).publisher()
 }
 
-/// Uelzen's engine, connected to a guest and to Lörrach's node.
+/// Returns an engine that is connected to one member and one non-member.
 fn uelzen() -> Engine<usize> {
     let mut engine = engine_of(&County::new(UELZEN));
     let owners = [(LOERRACH, County::new(LOERRACH).publisher())];
@@ -49,7 +49,8 @@ fn uelzen() -> Engine<usize> {
     engine
 }
 
-/// Reconciles with a peer that lists these heads at epoch 1, `seq` 1.
+/// Reconciles with a peer that claims to have `heads`, each as its publisher's first catalog
+/// version.
 fn offer(
     engine: &mut Engine<usize>,
     peer: usize,
@@ -168,7 +169,7 @@ fn unreadable_head_does_not_fail_batch() {
 }
 
 #[test]
-fn unreadable_inception_is_counted_while_it_has_a_vouch() {
+fn unreadable_identity_is_reported_only_while_wanted() {
     let (mut engine, inception) = (uelzen(), later(65_000));
     let wanted = || Input::IdentitiesWanted {
         publishers: vec![Digest::of(&inception).into()],

@@ -10,7 +10,8 @@ use crate::behaviour::{
     COESFELD, UELZEN, admission, connect, engine_of, gossip, outputs, requests,
 };
 
-/// Returns an engine that has Coesfeld's first head. Coesfeld is no longer a member.
+/// Returns an engine that has stored a catalog of `coesfeld`, after that county has lost its
+/// membership.
 fn after_lapse(coesfeld: &County) -> Engine<usize> {
     let mut engine = engine_of(&County::new(UELZEN));
     let (head, admission) = (coesfeld.head_at(1), Arc::new(admission([UELZEN])));
@@ -38,7 +39,7 @@ fn catalog_of_former_member_is_pulled_but_not_relayed() {
 }
 
 #[test]
-fn skips_blocked_or_deleted_catalog() {
+fn blocked_or_deleted_catalog_is_not_fetched() {
     let coesfeld = County::new(COESFELD);
     let publisher = coesfeld.publisher();
     let mut register = Register::default();
@@ -56,7 +57,7 @@ fn skips_blocked_or_deleted_catalog() {
 }
 
 #[test]
-fn greets_peers_after_storing_newcomer() {
+fn peers_are_notified_of_new_members_catalog() {
     let (mut engine, coesfeld) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
     let members = |count| Input::AdmissionChanged {
         admission: Arc::new(admission(0..count)),

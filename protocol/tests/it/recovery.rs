@@ -29,7 +29,7 @@ fn ignores_old_key_without_penalty() {
 }
 
 #[test]
-fn empty_node_ignores_its_own_former_epoch() {
+fn empty_node_ignores_catalog_from_its_old_key() {
     let (verdict, _) = gossip(
         &mut engine_of(&recovered()),
         THIEF,
@@ -54,7 +54,7 @@ fn old_key_cannot_claim_a_later_epoch() {
 }
 
 #[test]
-fn recovery_bypasses_stalled_pull_and_rate_limit() {
+fn new_key_bypasses_stalled_fetch_and_rate_limit() {
     let (mut uelzen, thief) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
     connect(&mut uelzen, THIEF);
     connect(&mut uelzen, LOERRACH);
@@ -73,7 +73,7 @@ fn recovery_bypasses_stalled_pull_and_rate_limit() {
 }
 
 #[test]
-fn skips_old_epoch_during_recovery() {
+fn old_keys_catalog_is_ignored_after_key_change() {
     let (mut uelzen, mut thief) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
     thief.publish(vec![put("kuubu", "forged")]);
     connect(&mut uelzen, THIEF);
@@ -87,7 +87,7 @@ fn skips_old_epoch_during_recovery() {
 }
 
 #[test]
-fn conflict_ends_with_its_epoch() {
+fn key_change_clears_recorded_conflict() {
     let (mut uelzen, thief) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
     let heads = [
         thief.head_at(1),

@@ -14,7 +14,8 @@ const MEMBER: usize = 50;
 const OTHER_MEMBER: usize = 51;
 const GUEST: usize = 0;
 
-/// Returns an engine connected to a guest and a member, plus a head that the engine lacks.
+/// Returns an engine that is connected to one member and one non-member, and a catalog head that
+/// the engine does not have.
 fn engine(knows_identity: bool) -> (Engine<usize>, Verified<Head>) {
     let mut county = County::new(0);
     let identities = knows_identity.then(|| Arc::clone(county.signer.identity()));
@@ -69,7 +70,7 @@ fn answer(
 }
 
 #[test]
-fn member_replaces_stalled_guest() {
+fn member_replaces_stalled_non_member() {
     let (mut engine, head) = engine(true);
     let (peer, stalled) = pull(&announce(&mut engine, GUEST, &head)).unwrap();
     assert_eq!((peer, engine.deadline()), (GUEST, GUEST_PULL_MS));
@@ -83,7 +84,7 @@ fn member_replaces_stalled_guest() {
 }
 
 #[test]
-fn guest_gets_full_timeout_if_it_is_the_only_source() {
+fn non_member_gets_full_timeout_as_only_source() {
     let (mut engine, head) = engine(true);
     announce(&mut engine, GUEST, &head);
     let later = outputs_at(&mut engine, GUEST_PULL_MS, Input::DeadlineReached);
@@ -101,7 +102,7 @@ fn guest_gets_full_timeout_if_it_is_the_only_source() {
 }
 
 #[test]
-fn member_takes_precedence_over_many_guests() {
+fn member_is_preferred_to_many_non_members() {
     let (mut engine, _) = engine(true);
     let mut county = County::new(0);
     let mut next_head = |number: usize| county.publish(vec![put("kuubu", &number.to_string())]);

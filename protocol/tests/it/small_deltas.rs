@@ -123,7 +123,7 @@ fn greet(engine: &mut Engine<usize>, peer: usize) {
     answer(engine, &list, &Response::End);
 }
 
-/// Uelzen's engine, connected to two nodes.
+/// Returns an engine that has stored the catalogs in `held` and is connected to two peers.
 fn uelzen(members: usize, held: &[Published]) -> Engine<usize> {
     let identities = held
         .iter()
@@ -141,7 +141,7 @@ fn uelzen(members: usize, held: &[Published]) -> Engine<usize> {
     engine
 }
 
-/// Returns Uelzen's engine with one stored catalog, and the next change to that catalog.
+/// Returns an engine with one stored catalog, and the next change to that catalog.
 fn before_a_change(text: &str) -> (Engine<usize>, Published) {
     let mut first = first_catalogs(1, "first");
     (
@@ -176,7 +176,7 @@ fn answer(engine: &mut Engine<usize>, asked: &Outputs, frame: &Response) -> Outp
     )
 }
 
-/// Runs a reconciliation in which `peer` lists these catalogs.
+/// Runs a reconciliation in which `peer` claims to have the catalogs in `all`.
 fn compare(engine: &mut Engine<usize>, peer: usize, all: &[Published]) -> Outputs {
     let asked = outputs(engine, Input::ReconcileNow { peer });
     let items = all
@@ -221,7 +221,8 @@ fn offences(all: &Outputs) -> Vec<(usize, Reason)> {
         .collect()
 }
 
-/// Asserts that only the head of a change is announced, exactly at time `millis`.
+/// Asserts that at time `millis`, and no earlier, the engine relays the signed head of `change`
+/// without its content.
 fn assert_head_alone(engine: &mut Engine<usize>, change: &Published, millis: u64) {
     assert_eq!(
         verdict(&outputs_at(engine, millis - 1, Input::DeadlineReached)),
@@ -252,7 +253,8 @@ fn relays_change_only_after_storing() {
     );
 }
 
-/// Returns the relay delays, in milliseconds, of 40 changes on a node with `peers` peers.
+/// Gossips 40 changes to a node that has `peers` peers. Returns how many milliseconds the node
+/// waited before relaying each change.
 fn relay_delays(peers: usize, text: &str, is_first_hand: bool) -> Vec<u64> {
     let all = first_catalogs(40, "first");
     let mut uelzen = uelzen(all.len(), &all);
@@ -345,7 +347,7 @@ fn does_not_relay_blocked_entry() {
 }
 
 #[test]
-fn only_head_is_relayed_while_intake_is_closed() {
+fn only_head_is_relayed_while_fetching_is_paused() {
     let (mut uelzen, change) = before_a_change("second");
     outputs(&mut uelzen, Input::Intake { is_open: false });
     let heard = hear(&mut uelzen, COESFELD, &change.message());
@@ -354,7 +356,7 @@ fn only_head_is_relayed_while_intake_is_closed() {
 }
 
 #[test]
-fn forged_leaves_do_not_suppress_head() {
+fn head_is_relayed_even_if_change_is_forged() {
     let (mut uelzen, change) = before_a_change("second");
     let empty =
         SmallDelta::collect(&change.head, Since::Seq(1), &[], usize::MAX, |_| None).unwrap();
@@ -467,7 +469,7 @@ fn reassigns_batch_on_timeout_or_disconnect() {
 }
 
 #[test]
-fn silent_guests_cannot_disable_batching() {
+fn silent_non_members_cannot_disable_batching() {
     let first = first_catalogs(16, "first");
     let mut uelzen = uelzen(16, &first);
     let changes: Vec<_> = first
@@ -516,7 +518,7 @@ fn node_reconciles_instead_of_gossiping_during_catch_up() {
 }
 
 #[test]
-fn reassigns_rest_of_truncated_batch() {
+fn catalogs_missing_from_batch_are_requested_elsewhere() {
     let (mut uelzen, all) = (uelzen(9, &[]), first_catalogs(9, "first"));
     let asked = compare(&mut uelzen, COESFELD, &all);
     compare(&mut uelzen, LOERRACH, &all);
@@ -543,7 +545,7 @@ fn awaiting_two_changes() -> (Engine<usize>, Outputs, Vec<Published>) {
 }
 
 #[test]
-fn stale_batch_is_no_offence() {
+fn outdated_batch_response_is_not_penalised() {
     let (mut uelzen, asked, mut changes) = awaiting_two_changes();
     hear(&mut uelzen, COESFELD, &changes[0].message());
     outputs(&mut uelzen, changes[0].stored());
@@ -589,7 +591,7 @@ fn relays_last_head_of_burst() {
 }
 
 #[test]
-fn head_is_withheld_until_stored_during_catch_up() {
+fn catching_up_node_relays_head_only_after_storing() {
     for (members, is_relayed) in [(2, true), (2 * CATCH_UP_AFTER, false)] {
         let (mut uelzen, all) = (uelzen(members, &[]), first_catalogs(2, "first"));
         let asked = compare(&mut uelzen, COESFELD, &all);

@@ -47,7 +47,7 @@ fn offered_stranger() -> (Engine<usize>, County) {
 }
 
 #[test]
-fn pulls_new_member_without_another_comparison() {
+fn offered_catalog_is_fetched_once_publisher_is_admitted() {
     let (mut engine, loerrach) = offered_stranger();
     let publisher = loerrach.publisher();
     assert_eq!(engine.sync_status().peers[0].strangers, [publisher]);
@@ -59,7 +59,7 @@ fn pulls_new_member_without_another_comparison() {
 }
 
 #[test]
-fn offer_outlives_the_connection() {
+fn peers_offer_is_remembered_after_disconnect() {
     let (mut engine, loerrach) = offered_stranger();
     assert!(!engine.sync_status().peers[0].has_failed);
     outputs(&mut engine, Input::Disconnected { peer: COESFELD });
@@ -69,7 +69,7 @@ fn offer_outlives_the_connection() {
 }
 
 #[test]
-fn does_not_wait_for_guests() {
+fn sync_does_not_wait_for_inbound_non_members() {
     let mut engine = engine_of(&County::new(UELZEN));
     connect(&mut engine, LOERRACH);
     let sent = outputs(&mut engine, Input::Sync(SyncCommand::Start));

@@ -15,8 +15,10 @@ pub(crate) struct Arguments {
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
-    /// Measures the initial sync and the sync of one change between two nodes with durable stores.
-    /// Compares with iroh-docs.
+    /// Measures the initial sync between two nodes, and the sync of a single change. Compares with
+    /// iroh-docs.
+    ///
+    /// Both nodes use durable stores.
     Sync(Sync),
     /// Measures the cost of changing one entry as the number of stored entries grows.
     Growth(Growth),
@@ -54,8 +56,9 @@ pub(crate) struct Sync {
     /// node chooses.
     #[arg(long, value_enum, default_value_t = Transport::Both)]
     pub(crate) transport: Transport,
-    /// Repeats each run with indexing paused on the second node, to measure how much indexing slows
-    /// the initial sync.
+    /// Repeats each run with search indexing paused on the receiving node.
+    ///
+    /// The difference shows how much indexing slows down the initial sync.
     #[arg(long)]
     pub(crate) beside_index: bool,
     /// Skips iroh-docs.
@@ -67,10 +70,11 @@ pub(crate) struct Sync {
 
 /// Number of single-entry changes measured after the initial sync. The median is reported.
 pub(crate) const CHANGES: u64 = 9;
-/// Maximum number of measured changes. All heads of a run, including those signed before the
-/// measurement, must fit within the receiving node's burst limit.
+/// Maximum number of changes that a run can measure without hitting the receiving node's rate
+/// limit.
 const CHANGES_MAX: u64 = HEADS_BURST as u64 - 1 - CHANGES_BEFORE;
-/// Number of single-entry changes made while the index is still being built.
+/// Number of single-entry changes that are made before the main measurement, while the search index
+/// is still being built.
 pub(crate) const CHANGES_BEFORE: u64 = 2;
 
 /// Options for `growth`.
@@ -79,8 +83,9 @@ pub(crate) struct Growth {
     /// Comma-separated numbers of stored entries to benchmark.
     #[arg(long, value_delimiter = ',', default_values_t = [1_000, 10_000, 100_000, 1_000_000])]
     pub(crate) held: Vec<usize>,
-    /// Number of consecutive single-entry changes. Above the maximum, the second node would
-    /// rate-limit the first.
+    /// Number of consecutive single-entry changes to measure.
+    ///
+    /// The number is capped so that the receiving node does not rate-limit the sender.
     #[arg(long, default_value_t = CHANGES_MAX, value_parser = clap::value_parser!(u64).range(1..=CHANGES_MAX))]
     pub(crate) changes: u64,
     #[command(flatten)]
@@ -115,7 +120,7 @@ pub(crate) struct Common {
     pub(crate) folder: Option<PathBuf>,
 }
 
-/// Transports on which the second node can reach the first.
+/// The transports over which the receiving node can reach the sending node.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, ValueEnum)]
 pub(crate) enum Transport {
     /// QUIC only.

@@ -56,7 +56,7 @@ impl Own {
 pub(crate) enum LocalFile {
     /// Measures the redb and SHA-256 baselines.
     Line(Material),
-    /// Fills the given homes with the other publishers' catalogs.
+    /// Stores the catalogs of the synthetic publishers in the given home directories.
     Fill(Rebuilding),
     /// Serves files with iroh-blobs.
     Give(iroh_blobs::Give),
@@ -64,7 +64,7 @@ pub(crate) enum LocalFile {
     Take(iroh_blobs::Take),
 }
 
-/// Working directory and catalog sizes.
+/// Arguments of the internal subcommands: the working directory and the catalog sizes.
 #[derive(Args, Debug)]
 pub(crate) struct Material {
     #[arg(long)]
@@ -80,7 +80,8 @@ pub(crate) struct Rebuilding {
     /// Names of the home directories inside `--folder`.
     #[arg(long, value_delimiter = ',')]
     homes: Vec<String>,
-    /// Number of single-entry changes to store and measure in the last home.
+    /// Number of single-entry changes whose storage cost is measured. They are stored in the last
+    /// home directory.
     #[arg(long, default_value_t = 0)]
     changes: usize,
 }
@@ -124,9 +125,9 @@ pub(crate) fn line(folder: &Path, sizes: &Sizes) -> anyhow::Result<Line> {
     Ok(serde_json::from_str(&call("line", folder, sizes, &[])?)?)
 }
 
-/// Fills `homes` with the other publishers' catalogs.
+/// Stores the catalogs of the synthetic publishers in each of the `homes`, using a child process.
 ///
-/// Returns those publishers, and the cost of storing a single-entry change in the last home.
+/// Returns the publishers' IDs, and the cost of storing a single-entry change in the last home.
 pub(crate) fn filled(
     folder: &Path,
     sizes: &Sizes,

@@ -96,10 +96,10 @@ pub(crate) struct Workspace {
 }
 
 impl Workspace {
-    /// Warms up memory by writing and deleting a file as large as the transfer.
+    /// Warms up the machine's memory by writing and deleting a file as large as the transfer.
     ///
-    /// In a virtual machine, writing to memory that has been idle for a few seconds is ten times
-    /// slower. That would penalize the implementation that takes longer to set up.
+    /// In a virtual machine, the first write to memory that has been idle is ten times slower.
+    /// Without the warm-up, the implementation with the longer setup would be at a disadvantage.
     fn warm(&self) -> anyhow::Result<()> {
         let path = self.folder.join("warm");
         let mut file = File::create(&path)?;

@@ -20,8 +20,8 @@ impl Sizes {
         Ok(Self((0..catalogs).map(size).collect()))
     }
 
-    /// Puts `own` entries in the first catalog and spreads the rest evenly across further catalogs,
-    /// for a total of `held` entries.
+    /// Distributes `held` entries over catalogs. The first catalog gets `own` entries, and the rest
+    /// are spread evenly over as few catalogs as possible.
     pub(crate) fn beside(own: usize, held: usize) -> anyhow::Result<Self> {
         let rest = held.saturating_sub(own);
         let others = if rest == 0 {

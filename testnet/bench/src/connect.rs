@@ -44,7 +44,7 @@ pub(crate) struct Connect {
 struct Row {
     connect_seconds: f64,
     search_seconds: f64,
-    /// Peak memory of `connect`, excluding file-backed pages.
+    /// Peak memory usage of the `connect` command in MiB, excluding file-backed pages.
     connect_mib: f64,
     empty_sync_seconds: f64,
     clone_seconds: f64,

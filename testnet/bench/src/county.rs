@@ -36,7 +36,7 @@ use crate::args::Transport;
 /// Timeout for events and search results.
 const PATIENCE: Duration = Duration::from_secs(600);
 
-/// Handle of the network task. Await it on shutdown to close the connections, which would otherwise
+/// Handle of the network task. It must be awaited on shutdown, so that leftover connections do not
 /// count against the peer's connection limit.
 type JoinDriver = tokio::task::JoinHandle<Result<NetworkMemory, driver::DriverError>>;
 
@@ -251,7 +251,8 @@ impl County {
             .context("nothing came within ten minutes")?
     }
 
-    /// Repeats a search for `words` until the hits include `slug`, and returns that instant.
+    /// Repeats a search for `words` until the entry `slug` is among the hits. Returns the time at
+    /// which it was found.
     pub(crate) fn found(&self, words: &str, slug: &str) -> anyhow::Result<Instant> {
         let query = Query {
             text: words.to_owned(),

@@ -5,8 +5,8 @@ use serde::Serialize;
 
 /// Encoded size of each entry.
 pub(crate) const ENTRY_BYTES: usize = 1_200;
-/// Number of distinct words. Comparable to a natural language, because the cost of an index depends
-/// on the size of its vocabulary.
+/// Number of distinct words in the generated texts. The vocabulary is about as large as a natural
+/// one, because its size affects the cost of indexing.
 const VOCABULARY: u64 = 20_000;
 const SENTENCE_WORDS: u64 = 12;
 
@@ -16,7 +16,8 @@ struct German {
     de: String,
 }
 
-/// Fields are declared in canonical order: by the length of the name, then alphabetically.
+/// A benchmark entry. The fields are declared in canonical CBOR order: by name length, then
+/// alphabetically.
 #[derive(Serialize)]
 struct Asset {
     v: u64,

@@ -61,7 +61,8 @@ pub(crate) fn charter(founders: impl IntoIterator<Item = PublisherId>) -> anyhow
     Ok(Chain::found(network_id(), terms)?)
 }
 
-/// Creates a publisher for every catalog except the first.
+/// Creates one synthetic publisher per catalog in `sizes`. The first catalog is skipped, because it
+/// belongs to the node itself.
 pub(crate) fn publishers(sizes: &Sizes) -> Vec<Publisher> {
     let network = network_id();
     (1..sizes.count())
@@ -69,8 +70,8 @@ pub(crate) fn publishers(sizes: &Sizes) -> Vec<Publisher> {
         .collect()
 }
 
-/// Stores the other publishers' catalogs in each home, as if pulled from a peer. All homes get the
-/// same heads.
+/// Signs a catalog for each of `publishers` and stores it in all `homes`, as if it had been fetched
+/// from a peer.
 pub(crate) fn fill(
     homes: &[Home],
     publishers: &mut [Publisher],

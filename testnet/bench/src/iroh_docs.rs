@@ -263,8 +263,8 @@ fn key(catalog: usize, number: usize) -> String {
     format!("{catalog:04}/{}", entries::slug(number))
 }
 
-/// Records the time at which a node reports that a blob has arrived. A separate task consumes the
-/// events, so the benchmark never blocks the node.
+/// A listener that records when a node reports the arrival of a blob. It consumes the events in a
+/// separate task, so the node is never blocked.
 struct Heard(Arc<Mutex<Word>>);
 
 struct Word {
@@ -274,7 +274,7 @@ struct Word {
 }
 
 impl Heard {
-    /// Must be called inside the node's runtime.
+    /// Starts listening to `events`. Must be called inside the node's runtime.
     fn of(
         mut events: impl Stream<Item = anyhow::Result<LiveEvent>> + Send + Unpin + 'static,
     ) -> Self {

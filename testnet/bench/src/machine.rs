@@ -11,8 +11,8 @@ pub(crate) struct Machine {
     /// One-minute load average before the run. A value above about 0.5 means that the machine was
     /// not idle.
     pub(crate) load_before: f64,
-    /// Whether the run had its own network namespace. If not, wire bytes include all loopback
-    /// traffic on the machine.
+    /// Whether the run had its own network namespace. If not, the traffic figures include all other
+    /// loopback traffic on the machine.
     pub(crate) own_network: bool,
 }
 

@@ -19,15 +19,14 @@ pub(crate) struct Mark {
 
 /// Loopback traffic as counted by the kernel, including IP, UDP and TCP headers.
 ///
-/// Each packet is counted once. A large packet that a real network would split contributes only one
-/// set of headers.
+/// Loopback does not split large packets, so the header overhead is lower than on a real network.
 #[derive(Clone, Copy, Debug, Default, Serialize)]
 pub(crate) struct Wire {
     pub(crate) bytes: u64,
     pub(crate) packets: u64,
 }
 
-/// The difference between two marks.
+/// The time, CPU time and traffic used between two snapshots.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Cost {
     pub(crate) time: Duration,
@@ -52,8 +51,8 @@ impl Mark {
         self.cost_at(Instant::now())
     }
 
-    /// Returns the cost since this mark. Elapsed time is measured up to `end`, but CPU time and
-    /// traffic are measured up to now.
+    /// Returns the resources used since this snapshot. The elapsed time is measured up to `end`.
+    /// CPU time and traffic are measured up to the present.
     pub(crate) fn cost_at(&self, end: Instant) -> anyhow::Result<Cost> {
         let now = Self::now()?;
         let wire = Wire {

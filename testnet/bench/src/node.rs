@@ -11,9 +11,9 @@ use serde_json::Value;
 
 use crate::beside::PROGRAM;
 
-/// Timeout for `ask_until`.
+/// Timeout for `poll_until`.
 const PATIENCE: Duration = Duration::from_secs(300);
-/// Polling interval for `ask_until`.
+/// Polling interval for `poll_until`.
 const ASK_EVERY: Duration = Duration::from_millis(100);
 
 /// A node process and its home. The process is killed on drop.

@@ -7,11 +7,12 @@ use crate::metering::cpu;
 
 /// Interval for sampling CPU time.
 const LOOK: Duration = Duration::from_millis(250);
-/// Number of consecutive idle intervals required.
+/// Number of consecutive idle intervals after which the process counts as idle.
 const BY_SKELETON: u32 = 4;
-/// Maximum CPU time in an idle interval. Allows for keep-alives and timers.
+/// Maximum CPU time that an interval may use and still count as idle. This leaves room for
+/// keep-alives and timers.
 const IDLE: Duration = Duration::from_millis(8);
-/// After this timeout, `wait` prints a warning and returns.
+/// Time after which `wait` gives up and prints a warning.
 const PATIENCE: Duration = Duration::from_secs(300);
 
 /// Blocks until this process is idle.

@@ -67,8 +67,10 @@ impl BlobsDocument {
     }
 }
 
-/// Results for one file count. Rates and CPU times are medians. Memory figures come from the run
-/// with the largest increase.
+/// Results of the file transfer benchmark for one number of files.
+///
+/// Rates and CPU times are medians over all runs. Memory usage is taken from the run in which it
+/// grew most.
 #[derive(Clone, Debug, Serialize)]
 pub(crate) struct BlobsRow {
     pub(crate) bytes: u64,
@@ -140,14 +142,14 @@ impl BlobsRow {
     }
 }
 
-/// Results for one entry count, as medians over the runs.
+/// Results of the sync benchmark for one number of entries. The values are medians over all runs.
 #[derive(Clone, Debug, Serialize)]
 pub(crate) struct Row {
     pub(crate) entries: usize,
     pub(crate) catalogs: usize,
     pub(crate) runs: usize,
-    /// Rate of the initial sync, timed from dialing until the second node has durably stored every
-    /// catalog.
+    /// Entries per second during the initial sync. The time runs from dialing until the receiving
+    /// node has durably stored every catalog.
     pub(crate) kreisnetz_entries_per_s: f64,
     pub(crate) kreisnetz_seconds: Vec<f64>,
     /// Combined CPU time of both nodes.
@@ -156,17 +158,18 @@ pub(crate) struct Row {
     pub(crate) kreisnetz_payload_bytes: u64,
     #[serde(flatten)]
     pub(crate) line: Line,
-    /// Sync rate as a fraction of redb's insert rate with keys in random order.
+    /// Sync rate divided by the rate at which plain redb inserts the same entries in random order.
     pub(crate) share_of_redb_bulk: f64,
     pub(crate) one_change_kreisnetz_ms: f64,
-    /// Delay between storing a change on the second node and finding it in a search there.
+    /// Milliseconds from the receiving node storing a change until a search on that node finds it.
     pub(crate) one_change_kreisnetz_found_ms: f64,
     pub(crate) one_change_kreisnetz_wire_bytes: u64,
     /// Bytes of requests and responses on kreisnetz streams.
     pub(crate) one_change_kreisnetz_payload_bytes: u64,
     pub(crate) one_change_kreisnetz_gossip_bytes: u64,
     pub(crate) one_change_kreisnetz_pulls: u64,
-    /// Round trips per change: 0.5 for the announcement, plus 1 for each pull.
+    /// Number of network round trips per change. The announcement counts as 0.5, and each request
+    /// as 1.
     pub(crate) one_change_kreisnetz_round_trips: f64,
     #[serde(flatten)]
     pub(crate) unindexed: Option<Unindexed>,

@@ -56,12 +56,12 @@ struct Speed {
     entries: usize,
     p50_ms: f64,
     p99_ms: f64,
-    /// 99th percentile of the first round, in which every query is new.
+    /// 99th percentile of the latency when each query runs for the first time.
     first_p99_ms: f64,
     build_seconds: f64,
     index_bytes: u64,
     text_bytes: u64,
-    /// The slowest queries, excluding the first round.
+    /// The slowest queries, ignoring the warm-up round.
     slowest: Vec<Slow>,
 }
 
@@ -216,11 +216,10 @@ fn document(slug: &str, title: &str, summary: &str, description: &str, publisher
     }
 }
 
-/// Computes recall over all hits, and precision over the top ten.
+/// Measures the search quality of one engine. Recall is computed over all hits, and precision over
+/// the top ten.
 ///
-/// If a query returns no hits:
-/// - Its precision is 1 if none were expected, and 0 otherwise.
-/// - It is left out of `precision_of_answers`, which thus favors engines that often return nothing.
+/// A query without hits has a precision of 1 if no hits were expected, and 0 otherwise.
 fn measured(
     name: &'static str,
     queries: &[Judged],
@@ -329,10 +328,10 @@ fn asked(connection: &Connection, text: &str, limit: usize) -> anyhow::Result<Ve
     Ok(found.collect::<Result<_, _>>()?)
 }
 
-/// Generates documents of about 1 kB each by cycling through `titles`.
+/// Generates `entries` documents of about 1 kB each from `titles`.
 ///
-/// Each description is built from other titles, which preserves word frequencies. Two compound
-/// words are appended, so that the vocabulary grows with the corpus as in a natural language.
+/// The descriptions are built from other titles, so that word frequencies stay realistic. Each also
+/// gets two compound words, so that the vocabulary grows with the corpus.
 fn many(titles: &[[String; 3]], entries: usize) -> Vec<Document> {
     let title = |number: usize| &titles[number % titles.len()];
     let sentence = |number: usize| format!("{}. {} ", title(number)[1], title(number)[2]);
@@ -409,8 +408,7 @@ fn speeds(
 
 /// Query latencies.
 struct Times {
-    /// Latencies in the first round. This round warms the caches, so that later rounds resemble a
-    /// running node.
+    /// Latencies in the first round of queries, which warms up the caches.
     first: Vec<Duration>,
     /// Latencies in the remaining rounds.
     later: Vec<Duration>,

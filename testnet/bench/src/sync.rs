@@ -19,7 +19,8 @@ use crate::metering::{Cost, Mark};
 use crate::report::{Document, Row};
 use crate::{beside, entries, home, iroh_docs, quiet, table};
 
-/// Pause between runs, so that the first node's rate limit (`DELTAS_PER_TEN_SECONDS`) resets.
+/// Pause between two runs, which lets the serving node's rate limit (`DELTAS_PER_TEN_SECONDS`)
+/// reset.
 const QUOTAS_FULL: Duration = Duration::from_secs(10);
 
 /// Results of one run between two kreisnetz nodes.
@@ -101,7 +102,7 @@ fn iroh(folder: &Path, sizes: &Sizes, runs: usize) -> anyhow::Result<Vec<iroh_do
 pub(crate) struct Runs {
     /// Runs with indexing enabled.
     pub(crate) indexed: Vec<Outcome>,
-    /// The runs during which indexing was paused. Each ran directly after the corresponding run in
+    /// Runs with indexing paused. Each one directly followed the run at the same position in
     /// `indexed`.
     pub(crate) unindexed: Vec<Outcome>,
     /// The redb and SHA-256 baselines, measured just before each run.
@@ -162,8 +163,8 @@ fn kreisnetz(folder: &Path, sizes: &Sizes, arguments: &args::Sync) -> anyhow::Re
     Ok(runs)
 }
 
-/// Starts an empty node and measures its initial sync from `uelzen`. Then measures several
-/// single-entry changes and stops the node.
+/// Starts an empty node and measures its initial sync from the running node `uelzen`. Then measures
+/// several single-entry changes and stops the new node.
 fn measure(
     uelzen: &County,
     home: &Home,
@@ -247,7 +248,8 @@ fn one_change(
 }
 
 impl Pair {
-    /// Computes the traffic between two status snapshots. The pulling node must be at index 1.
+    /// Computes the traffic between the snapshots `before` and `after`. In both arrays, the second
+    /// element must belong to the receiving node.
     pub(crate) fn between(before: &[NetworkStatus; 2], after: &[NetworkStatus; 2]) -> Self {
         let of =
             |read: fn(&TrafficStats) -> u64| read(&after[1].traffic) - read(&before[1].traffic);

@@ -17,7 +17,8 @@ use crate::failure::Failure;
 use crate::measurement::Measurement;
 
 const CONNECTIONS: u16 = 8;
-/// How long a guest stays connected before it reconnects with a new key and a new conflict.
+/// Time for which an attacker stays connected before it returns with a new key and a new pair of
+/// conflicting heads.
 const VISIT: Duration = Duration::from_secs(1);
 const TIMEOUT: Duration = Duration::from_secs(30);
 

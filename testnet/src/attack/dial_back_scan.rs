@@ -16,7 +16,8 @@ use super::victims::{Victims, network_id};
 use crate::failure::Failure;
 use crate::measurement::Measurement;
 
-/// An intranet IP address, disguised as a host name in a notation that resolvers accept.
+/// An intranet IP address in an unusual notation. It looks like a host name, but resolvers accept
+/// it as an address.
 const DISGUISED_IP: &str = "10.9.0.0x6";
 /// Timeout for the first dial-back result.
 const TIMEOUT: Duration = Duration::from_secs(60);

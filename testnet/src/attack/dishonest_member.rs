@@ -20,16 +20,18 @@ use crate::node::Node;
 use catalogs::{MARK, PRODUCT, PRODUCT_URL, REPOSITORY, WORD};
 
 const TIMEOUT: Duration = Duration::from_secs(60);
-/// Evaluations per identity. Together they exceed the 1,000 messages of an inbox.
+/// Number of evaluations that each of the attacker's three identities publishes. Together they
+/// exceed the inbox limit of 1,000 messages.
 const STUDIES: usize = 350;
-/// A short attack still exceeds every share, but is indexed at once.
+/// Number of evaluations per identity in a short attack. It exceeds the per-publisher limits but is
+/// quick to index.
 const STUDIES_SHORT: usize = 12;
 const SHORT_BELOW: Duration = Duration::from_secs(10);
 const PORTAL: &str = "uelzen/portal";
-/// The attacker's county, and one of its municipalities.
+/// Municipality code of the attacker's county.
 const COUNTY: &str = "09374";
 const MUNICIPALITY: &str = "09374111";
-/// The yearly and the one-off cost that each honest user pays for either solution, in euros.
+/// The costs that the two honest counties report, in euros, as `(yearly, one-off)`.
 const HONEST_COSTS: [(u64, u64); 2] = [(3_900, 4_000), (4_800, 4_500)];
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
@@ -67,8 +69,8 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     Ok(figures)
 }
 
-/// Publishes the solutions, their adoptions, an evaluation and a recall. Returns a reference to the
-/// product.
+/// Makes the honest counties publish their entries: two programs, adoptions, an evaluation and a
+/// recall. Returns the reference of the bought product that they use.
 fn publish_honest_entries(victims: &Victims) -> Result<String, Failure> {
     let members = &victims.network.testnet.nodes;
     let run = |index: usize, arguments: &[&str]| {
@@ -118,7 +120,8 @@ fn publish_honest_entries(victims: &Victims) -> Result<String, Failure> {
     })?)
 }
 
-/// Checks that the flood, the claims and the bridge leave both solutions visible and apart.
+/// Checks that a search still shows both honest solutions with the right number of users. Also
+/// checks that the attacker's lookalike entries do not take over those users.
 fn search(node: &Node, partner: &str) -> Result<Vec<Measurement>, Failure> {
     let found = node.json(&["search", WORD, "--limit", "10"], TIMEOUT)?;
     let hits = list(&found["items"]);
@@ -144,7 +147,8 @@ fn search(node: &Node, partner: &str) -> Result<Vec<Measurement>, Failure> {
     ])
 }
 
-/// Checks the proposed amounts of both papers, and the quotations about the portal.
+/// Checks that the attacker does not distort the output of the `paper` command: neither the
+/// proposed budgets nor the quoted opinions.
 fn papers(node: &Node, product: &str) -> Result<Vec<Measurement>, Failure> {
     let [(year_min, once_min), (year_max, once_max)] = HONEST_COSTS;
     let honest = [
@@ -213,7 +217,7 @@ fn require(condition: bool, otherwise: &str) -> Result<(), String> {
     condition.then_some(()).ok_or_else(|| otherwise.to_owned())
 }
 
-/// Returns the draft of a program.
+/// Returns the TOML draft of a software entry.
 fn software(title: &str, repository: &str) -> String {
     let description =
         "Das Programm hilft der Kreisverwaltung bei ihrer täglichen Arbeit. ".repeat(3);

@@ -32,13 +32,15 @@ pub(super) struct Downloads<'a> {
     /// Id of the hostile member, in hex.
     pub(super) member: String,
     page: SocketAddr,
-    /// Counter for creating a new guest per request, which avoids the per-address connection limit.
+    /// Number of the next attacking peer. Each request uses a new peer and address to avoid the
+    /// per-address connection limit.
     guest: Cell<u16>,
     _attacker: JoinSet<()>,
 }
 
 impl<'a> Downloads<'a> {
-    /// Starts the nodes and waits until the first one, as a steward, has fetched the last asset.
+    /// Starts the nodes and the hostile member. Waits until the first node has fetched a copy of
+    /// the last of the `assets`.
     pub(super) fn start(stage: &'a Stage, assets: &[Asset]) -> Result<Self, Failure> {
         let member = Publisher::new(network_id(), "files");
         let mut victims = Victims::found(stage, std::slice::from_ref(&member))?;
@@ -77,9 +79,10 @@ impl<'a> Downloads<'a> {
         format!("{}/{}", self.member, asset.slug)
     }
 
-    /// Requests the asset in five ways and returns how many succeed:
-    /// - the file, through the web page, the control API and the peer protocol
-    /// - the manifest, through the control API and the peer protocol
+    /// Tries to download the asset in five ways, and returns how many of them succeed:
+    ///
+    /// - The file through the web page, the control API and the peer protocol.
+    /// - The manifest through the control API and the peer protocol.
     pub(super) fn count(&self, asset: &Asset) -> Result<u64, Failure> {
         let entry = format!("/entries/{}", self.reference(asset));
         let socket = self.victims.network.testnet.nodes[0]
@@ -100,7 +103,8 @@ impl<'a> Downloads<'a> {
         })
     }
 
-    /// Polls until the count equals `expected` or `GRACE` elapses, and returns the last count.
+    /// Waits until the asset can be downloaded in exactly `expected` ways, or until a timeout.
+    /// Returns the number of ways that last worked.
     pub(super) fn settle(&self, asset: &Asset, expected: u64) -> Result<u64, Failure> {
         let deadline = Instant::now() + GRACE;
         loop {

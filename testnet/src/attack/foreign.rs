@@ -64,8 +64,8 @@ impl Visitor {
         self.key.sign(&statement).ok()
     }
 
-    /// Creates an honest newcomer. Each gets its own /16 so that per-subnet limits do not group it
-    /// with the attackers.
+    /// Creates an honest peer. Each one gets an address in its own /16 subnet, so that it does not
+    /// share rate limits with the attackers.
     pub(crate) fn newcomer(number: u8) -> Self {
         Self {
             from: Ipv4Addr::new(127, 100 + number, 0, 1),

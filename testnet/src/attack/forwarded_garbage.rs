@@ -21,8 +21,8 @@ use crate::measurement::Measurement;
 /// [`REFILL_SECONDS`].
 const BURST: u64 = 40;
 const REFILL_SECONDS: u64 = 3;
-/// A zero mask byte followed by the multistream-select header. The node echoes the header if it
-/// accepts the connection.
+/// The first bytes of a connection: a zero mask byte, then the multistream-select header. The node
+/// echoes the header if it accepts the connection.
 const GREETING: &[u8] = b"\0\x13/multistream/1.0.0\n";
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {

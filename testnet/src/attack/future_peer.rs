@@ -108,8 +108,8 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     ])
 }
 
-/// Builds entries that stay readable despite an unknown kind, unknown terms or invalid optional
-/// fields.
+/// Builds three entries that a node must still be able to read. They have an unknown kind, unknown
+/// vocabulary terms, and invalid optional fields, respectively.
 fn readable_entries([plan, table, template]: &[Asset; 3]) -> [Entry; 3] {
     let kind = "time-table";
     let link = cbor::map([("rel", "portal".into()), ("url", "javascript:x".into())]);
@@ -135,7 +135,7 @@ fn readable_entries([plan, table, template]: &[Asset; 3]) -> [Entry; 3] {
     ]
 }
 
-/// Adds unknown fields to an entry and its body, and overrides `fields`.
+/// Returns `entry` with unknown fields added and with the given `fields` replaced.
 fn edited<const N: usize>(entry: Entry, fields: [(&str, Value); N]) -> Entry {
     let mut root = cbor::decode(&entry.bytes);
     for (key, value) in root.as_map_mut().into_iter().flatten() {
@@ -161,7 +161,8 @@ struct Peer {
     unreadable: Vec<(Publisher, Vec<u8>)>,
     /// Number of requests for the unreadable heads.
     pulls: Count,
-    /// A readable head and the request handler that serves its catalog.
+    /// The peer's own catalog, as a signed head that current nodes can read and a handler that
+    /// serves it.
     own: Option<(Vec<u8>, Handler)>,
 }
 
@@ -175,7 +176,8 @@ impl Peer {
         }
     }
 
-    /// Signs the first or second head of `member`, and returns its digest.
+    /// Signs a catalog of `member` and starts serving it. Returns the digest of the new head.
+    /// `prev` is the digest of the first head, or `None` to sign the first one.
     fn publish(
         &mut self,
         target: &Target,
@@ -232,7 +234,8 @@ impl Peer {
         })
     }
 
-    /// Connects, announces all heads, sends messages of an unknown type, then sends a greeting.
+    /// Connects to `target`, announces all catalogs, sends messages of an unknown type, and then
+    /// performs a handshake.
     async fn visit(&self, target: &Target) -> io::Result<(Connection, Gossip)> {
         let connection = Connection::open(target, &self.visitor, self.handler(target)).await?;
         let mut gossip = Gossip::join(&connection, &target.network).await?;
@@ -251,7 +254,7 @@ impl Peer {
     }
 }
 
-/// Extends each frame and inserts a frame of unknown type before it.
+/// Adds unknown elements to each frame, and inserts a frame of unknown type before each one.
 fn extended(frames: sync::Frames) -> sync::Frames {
     let unknown = sync::message(UNKNOWN_TYPE, "later".into());
     Box::new(frames.flat_map(move |frame| [unknown.clone(), extend_frame(&frame)]))

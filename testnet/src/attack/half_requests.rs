@@ -43,7 +43,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     Ok(figures)
 }
 
-/// Sends a partial request, and repeats whenever the node closes the connection.
+/// Sends an incomplete HTTP request, and sends another one whenever the node closes the connection.
 async fn begin(address: SocketAddr, begun: Count) {
     loop {
         if let Ok(mut stream) = TcpStream::connect(address).await

@@ -51,7 +51,8 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     Ok(figures)
 }
 
-/// Like nginx, opens a new connection to the node for each request.
+/// Forwards requests from `tunnel` to `listener`. It opens a new connection for each request, as
+/// nginx does.
 async fn forward(mut tunnel: Tunnel, listener: SocketAddr) -> std::io::Result<()> {
     let head = read_head(&mut tunnel).await?;
     let head = head.replacen("\r\n", "\r\nConnection: close\r\n", 1);

@@ -13,7 +13,7 @@ use crate::failure::Failure;
 use crate::measurement::Measurement;
 
 const GUESTS: u64 = 32;
-/// Time for all guests to connect before the first newcomer does.
+/// Time that the attackers get to connect before the first honest peer tries.
 const ARRIVAL: Duration = Duration::from_secs(2);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {

@@ -15,9 +15,10 @@ use crate::failure::Failure;
 use crate::measurement::Measurement;
 
 const PROTOCOL: &str = "/kreisnetz/files/1";
-/// Number of guests. Each opens two streams, and a node serves 32 streams across all peers.
+/// Number of attacking peers. Each opens two streams, which in total exceeds the node's limit of
+/// 32.
 const GUESTS: u16 = 20;
-/// Time for the guests to open their streams.
+/// Time that the attackers get to open their streams.
 const ARRIVAL: Duration = Duration::from_secs(2);
 const ASSET: &str = "foerderprogramme";
 const ADOPT_MAX: Duration = Duration::from_secs(5);

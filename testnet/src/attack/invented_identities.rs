@@ -12,12 +12,12 @@ use crate::failure::Failure;
 use crate::measurement::Measurement;
 
 const CONNECTIONS: u16 = 8;
-/// Number of identities that each visitor introduces. Matches a node's limit of four lookups per
+/// Number of fake identities that each attacking peer announces. A node looks up at most four per
 /// peer and minute.
 const EACH: u16 = 4;
-/// Total number of visitors, enough for the longest attack.
+/// Total number of attacking peers. This is enough for the longest attack.
 const VISITORS: u16 = 16_000;
-/// Time limit for a newcomer to be listed as pending.
+/// Time within which the node must list an honest newcomer as waiting for admission.
 const SEEN_MAX: Duration = Duration::from_secs(5);
 const TIMEOUT: Duration = Duration::from_secs(20);
 
@@ -41,7 +41,8 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     Ok(figures)
 }
 
-/// Introduces identities until all visitors are used up.
+/// Announces fake identities to `target`, each batch from a new peer, until all attacking peers
+/// have been used.
 async fn fill(target: Target, attacker: u16, taken: Count) {
     for visitor in (attacker..VISITORS).step_by(CONNECTIONS.into()) {
         let publishers: Vec<Publisher> = (0..EACH)
@@ -58,7 +59,8 @@ async fn fill(target: Target, attacker: u16, taken: Count) {
     }
 }
 
-/// Introduces an honest newcomer and measures how long it takes to be listed as pending.
+/// Announces an honest newcomer, and measures how long the node takes to list it as waiting for
+/// admission.
 fn newcomer_is_seen(
     stage: &Stage,
     victims: &Victims,

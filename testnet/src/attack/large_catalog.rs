@@ -58,8 +58,8 @@ pub(super) async fn offer(target: Target, member: Publisher, catalog: Catalog, a
     offer_from(0, target, member, catalog, announced).await;
 }
 
-/// Like [`offer`], starting with the visitor `first`. Members that attack together need different
-/// transport keys.
+/// Like [`offer`], but numbers the attacking peers starting at `first`. This gives concurrent
+/// attackers distinct transport keys.
 pub(super) async fn offer_from(
     first: u16,
     target: Target,

@@ -25,21 +25,22 @@ const PUBLISH_MAX: Duration = Duration::from_secs(2);
 pub(super) const PROPAGATION_MAX: Duration = Duration::from_secs(2);
 /// Maximum memory growth during the second half of a long attack, in MiB.
 const GROWTH_MAX: u64 = 4;
-/// Attacks shorter than this are not checked for memory growth, because gossipsub's caches take two
-/// minutes to fill.
+/// Minimum length of an attack for memory growth to be checked. In shorter attacks, gossipsub's
+/// caches are still filling up.
 const LONG_ATTACK: Duration = Duration::from_secs(300);
-/// Timeout for publishing, replication and greetings.
+/// Timeout for publishing, replication and handshakes.
 const TIMEOUT: Duration = Duration::from_secs(30);
 const NEWCOMERS: u8 = 20;
 const GREETING_MAX: Duration = Duration::from_secs(5);
-/// Minimum interval between publications. Nodes accept a burst of ten gossiped heads per county.
+/// Minimum interval between two publications, so that the counties stay within the nodes' rate
+/// limit.
 const PUBLISH_EVERY: Duration = Duration::from_secs(2);
 const PUBLICATIONS_MAX: u32 = 24;
 /// Memory sampling interval.
 const SAMPLE_INTERVAL: Duration = Duration::from_millis(50);
 
-/// Takes measurements during an attack. The counties publish in turn while twenty newcomers connect
-/// to the first node.
+/// Measures how the nodes perform during an attack. The counties take turns publishing, and twenty
+/// honest peers connect to the first node.
 ///
 /// # Errors
 ///
@@ -94,8 +95,8 @@ pub(crate) fn observe(stage: &Stage, victims: &Victims) -> Result<Vec<Measuremen
     Ok(figures)
 }
 
-/// Returns the growth during the second half of the samples: the median of the last tenth minus the
-/// median of the sixth tenth.
+/// Returns how much the values grew during the second half of `samples`. The values at the midpoint
+/// and at the end are each smoothed with a median.
 fn growth(samples: &[u64]) -> u64 {
     let median_of_tenth = |tenth: usize| {
         let mut part =
@@ -106,8 +107,8 @@ fn growth(samples: &[u64]) -> u64 {
     median_of_tenth(9).saturating_sub(median_of_tenth(5))
 }
 
-/// Returns the maximum publish latency and the maximum propagation time. Each is `None` if that
-/// step failed in any round.
+/// Makes the counties publish in turn. Returns the longest time to publish and the longest time to
+/// propagate. A value is `None` if that step ever failed.
 fn publish_in_turn(
     stage: &Stage,
     victims: &Victims,
@@ -149,7 +150,8 @@ fn publish_in_turn(
     Ok((Some(publishing), Some(spreading)))
 }
 
-/// Prints `failure` and returns `figures`, so that the run continues with a failed measurement.
+/// Prints `failure` and returns `Ok(figures)`, so that the run can continue. Fails only if the
+/// launcher was interrupted.
 fn report_failure<T>(stage: &Stage, failure: Failure, figures: T) -> Result<T, Failure> {
     if interrupt::is_pending() {
         return Err(Failure::Interrupted);
@@ -158,11 +160,8 @@ fn report_failure<T>(stage: &Stage, failure: Failure, figures: T) -> Result<T, F
     Ok(figures)
 }
 
-/// Connects newcomers at intervals throughout the attack, and sends the duration of each successful
-/// greeting to `greeted`.
-///
-/// The newcomers connect one after another. On a busy machine the attack thus takes longer, but
-/// handshakes do not pile up.
+/// Connects honest peers to `target`, one after another, spread over `length`. Sends the duration
+/// of each successful handshake to `greeted`.
 async fn connect_newcomers(target: Target, length: Duration, greeted: mpsc::Sender<Duration>) {
     for number in 0..NEWCOMERS {
         let pause = sleep(length / u32::from(NEWCOMERS));

@@ -17,7 +17,7 @@ use crate::measure::propagation;
 use crate::measurement::Measurement;
 
 const CONNECTIONS: u16 = 8;
-/// Number of offers before a guest reconnects with a new key.
+/// Number of forked catalogs that an attacker offers before it reconnects with a new key.
 const OFFERS: u64 = 100;
 const TIMEOUT: Duration = Duration::from_secs(30);
 

@@ -30,8 +30,10 @@ pub(super) struct Proxy {
 }
 
 impl Proxy {
-    /// Starts the proxy and configures one node to use it. For each `CONNECT` request, `serve`
-    /// receives the host name and returns the web server to emulate.
+    /// Starts the proxy and configures one node to use it.
+    ///
+    /// For each `CONNECT` request, `serve` is called with the host name. It returns a function that
+    /// plays the web server.
     pub(super) fn start<S, F>(
         stage: &Stage,
         victims: &Victims,
@@ -69,7 +71,7 @@ impl Proxy {
         })
     }
 
-    /// Starts the victims, trusting the proxy's certificate.
+    /// Starts the nodes under attack, and makes them trust the proxy's certificate.
     pub(super) fn run(&self, victims: &mut Victims) -> Result<(), Failure> {
         victims.run_with(&[("SSL_CERT_FILE", &self.authority.path().to_string_lossy())])
     }

@@ -15,7 +15,8 @@ use super::victims::{Victims, network_id};
 use crate::failure::Failure;
 use crate::measurement::Measurement;
 
-/// Number of rounds. Low enough that the nodes do not rate-limit the publisher's heads.
+/// Number of times that the attack is repeated. It is low enough that the nodes do not rate-limit
+/// the publisher.
 const ROUNDS: u16 = 8;
 const TIMEOUT: Duration = Duration::from_secs(30);
 

@@ -14,9 +14,10 @@ use super::victims::Victims;
 use crate::failure::Failure;
 use crate::measurement::Measurement;
 
-/// Number of guests. Exceeds the number of sources that a node tracks per catalog.
+/// Number of attacking peers. There are more of them than the sources that a node remembers per
+/// catalog.
 const GUESTS: u16 = 10;
-/// How long a guest stays connected before reconnecting with a new key.
+/// Time for which an attacking peer stays connected before it reconnects with a new key.
 const VISIT: Duration = Duration::from_secs(20);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {

@@ -27,17 +27,18 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     attack(stage, &Victims::start(stage)?, Flood::Heads)
 }
 
-/// Floods from a private address range, in which guests are never banned.
+/// Runs the flood from a private address range. Nodes never ban peers from such a range.
 pub(super) fn from_private_range(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     attack(stage, &trusting_loopback(stage)?, Flood::Heads)
 }
 
-/// Floods an unknown topic, for which gossipsub applies no message size limit.
+/// Runs the flood on an unknown gossip topic, for which gossipsub does not limit the message size.
 pub(super) fn on_foreign_topic(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     attack(stage, &trusting_loopback(stage)?, Flood::ForeignTopic)
 }
 
-/// Floods with messages of a future version, which may be up to 64 KiB and incur no penalty.
+/// Runs the flood with messages in a future format. Nodes accept up to 64 KiB of such a message
+/// without penalising the sender.
 pub(super) fn with_large_messages(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     attack(stage, &trusting_loopback(stage)?, Flood::Large)
 }

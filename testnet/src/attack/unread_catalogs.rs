@@ -21,7 +21,8 @@ const GUESTS: u16 = 30;
 const STREAMS: usize = 10;
 /// Number of entries in the catalog. They total 1.5 MiB, far more than a stream's receive window.
 const ENTRIES: u64 = 48;
-/// Number of bytes that fill yamux's initial receive window, leaving room for the request.
+/// Number of padding bytes to send after a request. Together with the request, they almost fill
+/// yamux's initial receive window.
 const FILLER_BYTES: usize = 250 * 1024;
 /// The node's timeout for stalled readers.
 const HOLD: Duration = Duration::from_secs(15);

@@ -38,7 +38,8 @@ impl Victims {
         Ok(victims)
     }
 
-    /// Creates the nodes' homes. The `hostile` publishers become members of the network too.
+    /// Creates the home directories of the nodes, in a network in which the `hostile` publishers
+    /// are also members.
     ///
     /// # Errors
     ///

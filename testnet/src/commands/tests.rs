@@ -4,7 +4,7 @@ use super::*;
 use crate::node::Node;
 use crate::wait::{STALL_MAX, retry};
 
-/// Stops the nodes even if the test fails.
+/// A guard that stops the nodes on drop, even if the test fails.
 struct Running(Network);
 
 impl Drop for Running {

@@ -238,7 +238,7 @@ fn texts_are_bilingual() {
 }
 
 #[test]
-fn states_have_required_fields() {
+fn drafts_have_the_fields_their_state_requires() {
     for draft in all_drafts() {
         let path = draft.path.display();
         let has = |key: &str| draft.table.contains_key(key);
@@ -359,7 +359,7 @@ fn county_profiles_match_official_list() {
 }
 
 #[test]
-fn mail_addresses_are_example_role_mailboxes() {
+fn mail_addresses_are_fictional_and_not_personal() {
     for draft in all_drafts() {
         let mut all_texts = Vec::new();
         collect_strings(&Value::Table(draft.table.clone()), &mut all_texts);
@@ -378,7 +378,7 @@ fn mail_addresses_are_example_role_mailboxes() {
 }
 
 #[test]
-fn only_drafts_that_refer_to_other_counties_are_delayed() {
+fn detects_drafts_that_refer_to_other_counties() {
     let waiting: Vec<String> = all_drafts()
         .iter()
         .filter(|draft| draft.has_foreign_references())

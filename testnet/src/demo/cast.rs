@@ -5,5 +5,5 @@ pub(super) const AUTHOR: &str = "uelzen";
 pub(super) const SLUG: &str = "kuubu";
 pub(super) const REFERENCE: &str = "uelzen/kuubu";
 pub(super) const VERSION: &str = "2.1.0";
-/// The county that finds and adopts the entry. It was not funded by Smarte.Land.Regionen.
+/// The county that finds and adopts the demo's main entry.
 pub(super) const READER: &str = "luechow-dannenberg";

@@ -24,7 +24,8 @@ const AUTHORS: [&str; 5] = [
     "luechow-dannenberg",
 ];
 
-/// A characteristic, the command that demonstrates it, and a check of that command's JSON output.
+/// One characteristic of the funding programme, with the command that demonstrates it and a check
+/// of that command's JSON output.
 struct Characteristic {
     name: &'static str,
     command: &'static [&'static str],
@@ -95,7 +96,8 @@ const CHARACTERISTICS: [Characteristic; 10] = [
     },
 ];
 
-/// Publishes the drafts and shows each characteristic.
+/// Publishes the programme's example entries, and runs the command that demonstrates each
+/// characteristic.
 pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
     for county in AUTHORS {
         let drafts = story.member(county)?.home.join("drafts");
@@ -160,7 +162,8 @@ fn expect_non_empty(output: &Value, key: &str) -> Result<(), String> {
     }
 }
 
-/// Checks that the strategy's first measure links to the `kuubu` service and its pilot.
+/// Checks that the first measure of the example strategy links to the expected service and its
+/// pilot project.
 fn check_strategy(output: &Value) -> Result<(), String> {
     let refs = pluck_strings(&output["measures_list"][0]["refs"], "ref");
     let expected = [
@@ -183,8 +186,8 @@ fn check_support(output: &Value) -> Result<(), String> {
     }
 }
 
-/// Checks the funding values against the programme's own table, including the cells that the table
-/// leaves blank.
+/// Checks that the funding figures in `output` match the table that the programme has published,
+/// including its blank cells.
 fn check_funding(output: &Value) -> Result<(), String> {
     let rows = output["rows"].as_array().map_or(&[][..], Vec::as_slice);
     let row = |key: &str| {

@@ -16,7 +16,7 @@ use crate::wait::STALL_MAX;
 use crate::{content, join};
 
 const DAYS: u32 = 3 * 365 + 1;
-/// The county that looks for the first time after those years.
+/// The county that first searches the network after the demo has skipped three years.
 const LATECOMER: &str = "heidekreis";
 
 pub(super) fn run(story: &mut Story) -> Result<(), Failure> {

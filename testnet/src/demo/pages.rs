@@ -9,11 +9,12 @@ use crate::step::Story;
 use crate::terminal::Tone;
 use crate::wait::{STALL_MAX, retry};
 
-/// Checks that all nodes are connected and serve their pages, and returns the closing lines.
+/// Returns the closing text of the demo. First checks that all nodes are connected and serve their
+/// web pages.
 ///
 /// # Errors
 ///
-/// Fails if a page does not find the demo's entry, or there is no link for editing.
+/// Fails if a web page cannot find the demo's entry, or if no link for editing is available.
 pub(super) fn ending(story: &Story) -> Result<String, Failure> {
     let network = &story.network;
     network.for_each(&network.all(), |member, node| {

@@ -120,7 +120,8 @@ fn publish_update(story: &mut Story) -> Result<String, StepError> {
     ))
 }
 
-/// Ends with the all-clear, so that kuubu can still be adopted after the demo.
+/// Recalls a version of the demo's entry and shows the warning that its adopter gets. The recall is
+/// then lifted, so that the entry stays usable after the demo.
 fn recall(story: &mut Story) -> Result<String, StepError> {
     let [reason, all_clear] = story.text(
         [
@@ -145,7 +146,8 @@ fn recall(story: &mut Story) -> Result<String, StepError> {
     ))
 }
 
-/// Waits for a message about kuubu, and shows the inbox.
+/// Waits until the adopting county has a message of type `what` about the demo's entry, and shows
+/// its inbox.
 fn wait_for_message(story: &Story, what: &str) -> Result<(), StepError> {
     story
         .node(READER)?

@@ -35,20 +35,22 @@ const HOLDERS: [&str; 5] = [
     CORRUPT_HOLDER,
     STALLED_HOLDER,
 ];
-/// The holder that sends corrupt data. This requires a build with debug assertions.
+/// The county that serves corrupt file data. Sending corrupt data requires a build with debug
+/// assertions.
 const CORRUPT_HOLDER: &str = "potsdam-mittelmark";
 const CORRUPT_ENV: (&str, &str) = ("KREISNETZ_TEST_FILES", "corrupt");
-/// The holder that freezes mid-transfer without closing its connections.
+/// The county whose node freezes during the transfer without closing its connections.
 const STALLED_HOLDER: &str = "vorpommern-greifswald";
-/// Settings that disable prefetching and limit the upload rate, so that the transfer can be
-/// interrupted. They are passed as environment variables, so a restart clears them.
+/// Environment variables that disable prefetching and limit the upload rate. They make the transfer
+/// slow enough to be interrupted.
 const THROTTLE_ENV: [(&str, &str); 2] = [
     ("KREISNETZ_ASSETS__STEWARD", "false"),
     ("KREISNETZ_ASSETS__UPLOAD_RATE", "8MiB"),
 ];
 const ADOPT: [&str; 4] = ["adopt", REFERENCE, "--yes", "--no-input"];
 
-/// Runs the step, then restarts the affected nodes with normal settings even if it failed.
+/// Runs the file transfer step. Afterwards, the affected nodes are restarted with normal settings,
+/// even if the step failed.
 pub(super) fn run(story: &mut Story) -> Result<String, StepError> {
     let target = tempfile::tempdir().map_err(Failure::at_file(std::env::temp_dir()))?;
     let author = story.network.find(AUTHOR)?;
@@ -91,8 +93,8 @@ fn indices<'a>(
         .collect()
 }
 
-/// Restarts the `throttled` nodes with throttling, and makes one of them send corrupt data. Then
-/// publishes the asset and lets the holders adopt it.
+/// Prepares the transfer. Restarts the `throttled` nodes with a limited upload rate, and makes one
+/// of them send corrupt data. Then publishes the asset and lets the serving counties adopt it.
 fn prepare(story: &mut Story, throttled: &[usize]) -> Result<(), StepError> {
     story.network.stop(throttled)?;
     let corrupt = story.network.find(CORRUPT_HOLDER)?;
@@ -189,7 +191,8 @@ fn fetch_with_faults(story: &mut Story, to: &Path) -> Result<String, StepError> 
     ))
 }
 
-/// Runs `adopt` for as long as it makes progress. Retries if the node gives up on slow holders.
+/// Runs the `adopt` command and waits as long as it makes progress. The command is retried if the
+/// node gives up on slow peers.
 fn adopt(
     node: &Node,
     arguments: &[&str],

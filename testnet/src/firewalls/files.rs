@@ -25,8 +25,8 @@ const LARGE_BYTES: u64 = 200_000_000;
 /// Time limit from publication to completed adoption.
 const ADOPT_TIMEOUT: Duration = Duration::from_secs(180);
 
-/// Transfers two assets. The county behind the proxy sends one and receives the other. If
-/// `restart_proxy` is set, restarts the proxy during the second transfer.
+/// Transfers one asset from the county behind the proxy, and another asset to it. If
+/// `restart_proxy` is set, the proxy is restarted during the second transfer.
 ///
 /// # Errors
 ///

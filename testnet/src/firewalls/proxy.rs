@@ -38,8 +38,8 @@ pub(super) struct Proxy {
 }
 
 impl Proxy {
-    /// Starts Squid on `host`. Squid uses the CA `own` to sign the certificates that it generates.
-    /// It verifies upstream servers against the CA `trusted`.
+    /// Starts Squid on `host`. `own` is the CA that signs the certificates that Squid generates.
+    /// `trusted` is the CA against which Squid verifies upstream servers.
     ///
     /// # Errors
     ///

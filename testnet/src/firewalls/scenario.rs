@@ -17,7 +17,8 @@ use crate::state::{Folder, Member, Testnet};
 use crate::terminal::Terminal;
 use crate::{binary, parallel, up};
 
-/// Working directory. Only root can create it, which prevents symlink attacks.
+/// The working directory. It is in a location that only root can write to, which prevents symlink
+/// attacks.
 const FOLDER: &str = "/var/lib/kreisnetz-firewalls";
 const SEED: u64 = 24;
 /// The namespace of the proxy.
@@ -34,7 +35,7 @@ pub(super) struct Scenario {
     cleanup: CleanupGuard,
 }
 
-/// Cleans up on drop, even after a partial setup.
+/// A guard that removes the scenario on drop, even after a partial setup.
 #[derive(Debug)]
 struct CleanupGuard {
     /// The locked working directory. The lock prevents concurrent runs from using the same
@@ -73,8 +74,8 @@ fn lock() -> Result<File, Failure> {
     Ok(folder)
 }
 
-/// Removes the namespaces and empties the working directory. The directory itself stays, because
-/// it carries the lock.
+/// Removes the namespaces and empties the working directory. The directory itself is kept, because
+/// it serves as the lock.
 fn clean() -> Result<(), Failure> {
     namespaces::remove_all()?;
     for entry in fs::read_dir(FOLDER).map_err(Failure::at_file(FOLDER))? {
@@ -174,7 +175,8 @@ fn create_namespaces(sites: &[Site], obstacles: Obstacles) -> Result<(), Failure
     namespaces::create(&hosts, &hosts_file)
 }
 
-/// Creates all homes, with a charter that lists the addresses of the open counties.
+/// Creates the home directories of all counties, and a charter that lists the addresses of those
+/// that accept inbound connections.
 fn found_network(
     network: &mut Network,
     sites: &[Site],

@@ -13,9 +13,9 @@ pub(super) const PROXY_ADDRESS: Ipv4Addr = address(100);
 /// The traffic that a county's firewall allows.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(super) enum Access {
-    /// All traffic. The node is also reachable through a web server.
+    /// All traffic is allowed, and the node is reachable through a web server as well.
     WebServer,
-    /// All traffic. The node also listens on TCP port 443.
+    /// All traffic is allowed, and the node listens on TCP port 443 as well.
     Open,
     /// Outbound traffic only.
     Outgoing,
@@ -57,8 +57,8 @@ pub(super) fn all() -> Vec<Site> {
         .collect()
 }
 
-/// Returns a public-looking address in its own /16. The scenario is isolated, so no traffic reaches
-/// the address's real owner.
+/// Returns a public IP address in a separate /16 subnet for each `number`. No traffic reaches the
+/// real owner of the address, because the scenario is isolated.
 const fn address(number: u8) -> Ipv4Addr {
     Ipv4Addr::new(46, number, 0, 1)
 }
@@ -76,10 +76,10 @@ impl Access {
         }
     }
 
-    /// Returns the nft(8) ruleset.
+    /// Returns the firewall rules for nft(8).
     ///
-    /// Like an external firewall, the rules drop packets silently. They avoid the `output` chain,
-    /// where a drop would return an error to the node.
+    /// The rules drop packets silently, as an external firewall would. They do not use the `output`
+    /// chain, because the node would get an error for packets dropped there.
     pub(super) fn rules(self) -> String {
         let out = match self {
             Self::WebServer | Self::Open => return String::new(),

@@ -15,15 +15,16 @@ use crate::progress::Progress;
 use crate::state::Member;
 use crate::terminal::Terminal;
 
-/// Time to let a change propagate, so that our queries do not slow it down.
+/// Time to wait after publishing before the nodes are queried, so that the queries do not slow down
+/// propagation.
 const PROPAGATION_WAIT: Duration = Duration::from_secs(5);
 /// Timeout for a change to reach a node.
 const TIMEOUT: Duration = Duration::from_secs(60);
 /// Slug of the entry published for the measurement.
 const SLUG: &str = "messung";
 
-/// Text that explains the test entry to readers. It also pads the description to the minimum of 150
-/// characters.
+/// Description of the entry that is published for the measurement. It is long enough to meet the
+/// minimum of 150 characters.
 const EXPLANATION: &str = "Dieser Eintrag steht in einem Testnetz, das auf einem einzigen Rechner läuft. Er wird bei jeder Messung neu veröffentlicht, \
                    damit sich ablesen lässt, wann welcher Knoten die Änderung hatte.";
 
@@ -32,11 +33,12 @@ const EXPLANATION: &str = "Dieser Eintrag steht in einem Testnetz, das auf einem
 pub(crate) struct Propagation {
     /// Number of changes published.
     pub(crate) rounds: usize,
-    /// Milliseconds until a node received the head, per node and round.
+    /// Milliseconds until a node received the announcement of a change. There is one sample per
+    /// node and change.
     pub(crate) head: Samples,
-    /// Milliseconds until a node stored the entry, per node and round.
+    /// Milliseconds until a node stored a change. There is one sample per node and change.
     pub(crate) entry: Samples,
-    /// Milliseconds until the last node stored the entry, per round.
+    /// Milliseconds until all nodes had stored a change. There is one sample per change.
     pub(crate) everywhere: Samples,
     /// Total traffic of all nodes during the changes.
     pub(crate) traffic: Traffic,
@@ -148,8 +150,8 @@ pub(crate) fn publish(
     })
 }
 
-/// Like [`publish`], but also returns the time until the change was stored durably. This excludes
-/// the wait for the first replica.
+/// Like [`publish`], but also returns how long the publishing node took to store the change
+/// durably. The time does not include replication to other nodes.
 ///
 /// # Errors
 ///
@@ -257,7 +259,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn time_of_first_sighting_defaults_to_time_of_storing() {
+    fn first_seen_time_defaults_to_storage_time() {
         let response = json!({"heads": [{"seq": 3, "received_unix_ms": 900, "heard_unix_ms": null}, {"seq": 2, "received_unix_ms": 1}]});
         assert_eq!(timestamps(&response, 3).unwrap(), (900, 900));
         let response =

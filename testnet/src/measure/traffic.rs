@@ -12,8 +12,8 @@ use crate::network::Network;
 /// Timeout for querying a node's counters.
 const QUERY_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Cumulative counters, summed over all nodes. Loopback counters start at boot, the others at node
-/// startup.
+/// Cumulative traffic counters, summed over all nodes. The loopback counters count since boot. The
+/// others count since each node started.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub(crate) struct Traffic {
     /// Number of nodes queried.

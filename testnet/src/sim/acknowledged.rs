@@ -7,8 +7,8 @@ use kreisnetz_catalog::Leaf;
 use super::cast::NodeId;
 use super::invariants::Invariant;
 
-/// The acknowledged changes of all counties, oldest first. Also records which changes lost a merge
-/// and were reported to their county.
+/// A log of all changes whose publication was confirmed to a county's user, oldest first. It also
+/// records which changes were discarded by a merge and reported to the county.
 #[derive(Debug, Default)]
 pub(crate) struct Acknowledged {
     changes: Vec<Change>,
@@ -19,9 +19,10 @@ pub(crate) struct Acknowledged {
 struct Change {
     county: NodeId,
     leaf: Leaf,
-    /// Whether this change replaced a recall that its author had seen.
+    /// Whether this change republishes a recalled entry, and its author knew about the recall.
     ends_recall: bool,
-    /// False if the node crashed between committing the change and acknowledging it.
+    /// Whether the node confirmed the change to its user. `false` if the node crashed right after
+    /// committing the change.
     is_acknowledged: bool,
 }
 
@@ -43,23 +44,23 @@ impl Acknowledged {
         }));
     }
 
-    /// Records leaves that lost a merge and were reported to the county. Live entries are reported
-    /// as drafts, and withdrawals by their slug.
+    /// Records that a merge has discarded the changes in `lost`, and that the county was told about
+    /// it.
     pub(crate) fn reported(&mut self, county: NodeId, lost: &[Leaf]) {
         self.reported
             .extend(lost.iter().map(|leaf| (county, leaf.clone())));
     }
 
-    /// Returns the number of leaves that lost a merge.
+    /// Returns the number of changes that merges have discarded and reported.
     pub(crate) fn reported_count(&self) -> usize {
         self.reported.len()
     }
 
-    /// Returns the first acknowledged change that was silently lost, which means:
-    /// - The change is missing from the county's final catalog.
-    /// - The loss was not reported to the county.
-    /// - No later change superseded it. To supersede a recall, the author must have seen the
-    ///   recall.
+    /// Returns the first confirmed change of `county` that was lost without notice. `last` is the
+    /// county's final catalog.
+    ///
+    /// A change is not lost if it is in that catalog, was reported as discarded, or was replaced by
+    /// a later change. A recall can only be replaced by an author who knew about it.
     pub(crate) fn first_lost(&self, county: NodeId, last: &[Leaf]) -> Option<(Invariant, &Leaf)> {
         let changes: Vec<&Change> = self
             .changes
@@ -111,7 +112,7 @@ mod tests {
     }
 
     #[test]
-    fn overwritten_change_must_be_reported() {
+    fn change_discarded_by_merge_must_be_reported() {
         let mut acknowledged = Acknowledged::default();
         acknowledged.published(UELZEN, &live(1), &live(5), true);
         acknowledged.published(UELZEN, &live(1), &live(2), true);
@@ -122,7 +123,7 @@ mod tests {
     }
 
     #[test]
-    fn recall_can_only_be_lifted_by_author_who_has_seen_it() {
+    fn lifting_a_recall_requires_having_seen_it() {
         let slug = "kuubu".parse().unwrap();
         let recall = [Leaf::withdrawn(slug, "asset".into(), 2, "recall".into())];
         let mut acknowledged = Acknowledged::default();

@@ -18,13 +18,13 @@ use crate::counties;
 
 /// Number of low bits of a [`NodeId`] that contain the node index.
 const NODE_BITS: u32 = 20;
-/// Epoch number used to derive the root key. Real epochs are never 0.
+/// Epoch number from which a publisher's root key is derived. Signing keys never use this number.
 const ROOT: u64 = 0;
 
-/// Index of a node, and of its publisher, in the cast.
+/// The index of a simulated node and its publisher.
 ///
-/// The same type serves as the peer ID. In a peer ID, the high bits count how often the node has
-/// rotated its transport key.
+/// The type also serves as a peer ID. In that case, its high bits count how often the node has
+/// replaced its transport key.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) struct NodeId(pub(crate) u32);
 
@@ -48,22 +48,22 @@ impl NodeId {
     }
 }
 
-/// A publisher in the cast.
+/// One simulated publisher with its identity and keys.
 #[derive(Debug)]
 pub(crate) struct Part {
     pub(crate) name: String,
     pub(crate) identity: Arc<Identity>,
     /// The signer at the start of the run.
     pub(crate) signer: Arc<Signer>,
-    /// Signers of earlier epochs.
+    /// The signing keys that the publisher had replaced before the run began.
     pub(crate) former: Vec<Arc<Signer>>,
     number: usize,
 }
 
-/// The attributes claimed by an identity.
+/// The name and municipality code that a publisher claims in its identity.
 #[derive(Clone, Debug)]
 pub(crate) struct Claims {
-    /// Empty for a partner.
+    /// The municipality code, or an empty string for a partner organisation.
     pub(crate) ags: String,
     pub(crate) name: String,
 }
@@ -72,31 +72,30 @@ pub(crate) struct Claims {
 #[derive(Debug)]
 pub(crate) struct Cast {
     pub(crate) network: NetworkId,
-    /// The first charter, if the nodes run admission.
+    /// The network's first charter. `None` if the scenario does not simulate admission by vouches.
     pub(crate) charter: Option<Arc<Chain>>,
-    /// The initial members. These are the founders, or all real publishers if admission is
-    /// disabled.
+    /// The initial members. If the scenario simulates admission by vouches, these are the founders.
+    /// Otherwise all real publishers are members.
     pub(crate) admission: Arc<Admission>,
-    /// Maps nodes to their publishers. Every node knows this mapping. A cloned node shares the peer
-    /// ID of its original.
+    /// The publisher that each peer belongs to. All nodes know this mapping from the start.
     pub(crate) owners: NodeOwners<NodeId>,
-    /// Number of real publishers. False identities and guests come after them.
+    /// Number of real publishers. Fake identities and non-member peers have higher indices.
     real: usize,
     /// Number of publishers active from the start. The others are started by a script.
     initial: usize,
-    /// Number of guests. They are the last elements of `parts`.
+    /// Number of non-member peers that publish nothing. They have the highest indices.
     guests: usize,
     parts: Vec<Part>,
-    /// The original of each cloned node.
+    /// For each cloned node, the node that it was cloned from.
     copies: Vec<NodeId>,
     numbers: BTreeMap<PublisherId, NodeId>,
 }
 
 impl Cast {
-    /// Builds the cast of a scenario.
+    /// Creates all participants of a scenario.
     ///
-    /// The order is: demo counties, remaining counties by AGS, municipalities, false identities,
-    /// guests. In `decade`, each county has a second identity.
+    /// They are ordered as follows: demo counties, other counties, municipalities, fake identities,
+    /// and non-member peers. In a multi-year scenario, each county also gets a spare identity.
     ///
     /// # Errors
     ///
@@ -201,22 +200,24 @@ impl Cast {
         self.part(node).identity.ags()
     }
 
-    /// Returns the first two digits of a publisher's AGS.
+    /// Returns the code of a publisher's federal state, which is the first two digits of its
+    /// municipality code.
     pub(crate) fn land(&self, node: NodeId) -> Option<String> {
         self.ags(node).map(|ags| ags.land().to_owned())
     }
 
-    /// Returns whether `node` is a false identity or a guest, rather than a real publisher.
+    /// Whether `node` is a fake identity or a non-member peer, rather than a real publisher.
     pub(crate) const fn is_false(&self, node: NodeId) -> bool {
         node.index() >= self.real
     }
 
-    /// Returns whether a node is a guest. A guest publishes nothing, and no publisher lists it.
+    /// Whether `node` is a guest: a peer that publishes nothing and belongs to no publisher.
     pub(crate) fn is_guest(&self, node: NodeId) -> bool {
         (self.parts.len() - self.guests..self.parts.len()).contains(&node.index())
     }
 
-    /// Maps each node's peer ID to the node's publisher. Guests are left out.
+    /// Returns the mapping from peer IDs to publishers. `peer_id` gives the peer ID of each
+    /// publisher's node.
     pub(crate) fn owners_with(&self, peer_id: impl Fn(NodeId) -> NodeId) -> NodeOwners<NodeId> {
         self.all()
             .filter(|node| !self.is_guest(*node))
@@ -297,12 +298,12 @@ impl Part {
         }
     }
 
-    /// Delegates to a new signing key, as `recover` does.
+    /// Creates the publisher's signing key for `epoch`, as the `recover` command does.
     pub(crate) fn delegate(&self, epoch: u64) -> Arc<Signer> {
         delegate(self.number, &self.identity, epoch)
     }
 
-    /// Returns the root key, as printed on the recovery sheet.
+    /// Returns the publisher's root key.
     pub(crate) fn root_key(&self) -> SecretKey {
         numbered_key(self.number, ROOT)
     }
@@ -313,7 +314,7 @@ impl Part {
     }
 }
 
-/// Returns the claims of the first `size` publishers.
+/// Returns the names and municipality codes of the first `size` publishers.
 fn claims(size: usize) -> Vec<Claims> {
     let counties = counties::first(size);
     let claim = |number: usize| match counties.get(number) {
@@ -334,7 +335,7 @@ fn delegate(number: usize, identity: &Arc<Identity>, epoch: u64) -> Arc<Signer> 
     Arc::new(signer(identity, &root, key, epoch))
 }
 
-/// Returns a made-up eight-digit municipal AGS.
+/// Returns a made-up eight-digit municipality code.
 fn municipal_key(number: usize) -> String {
     format!("{:02}{number:06}", 1 + number % 16)
 }

@@ -25,8 +25,9 @@ pub(crate) type Frames = Arc<[Arc<[u8]>]>;
 pub(crate) struct CatalogCache {
     by_head: BTreeMap<Digest, Arc<SignedCatalog>>,
     applied: BTreeMap<(Digest, Option<Digest>), Applied>,
-    /// Cached responses, keyed by head, base and entry count. The count can differ for the same
-    /// head, because nodes delete blocked entries.
+    /// Cached responses, keyed by head digest, starting sequence number and number of entries.
+    ///
+    /// The number of entries is part of the key because some nodes have deleted blocked entries.
     responses: BTreeMap<(Digest, u64, usize), DeltaResponse>,
 }
 
@@ -42,7 +43,8 @@ struct Applied {
 #[derive(Clone, Debug)]
 pub(crate) struct DeltaResponse {
     pub(crate) frames: Frames,
-    /// Number of live entries, for accounting at their nominal size.
+    /// Number of entries in the response. Traffic accounting counts each at the scenario's nominal
+    /// entry size.
     pub(crate) entries: u64,
 }
 

@@ -8,15 +8,14 @@ use super::cast::NodeId;
 use super::signed_catalog::SignedCatalog;
 use super::world::World;
 
-/// A catalog that differs between the runs, identified by its publisher and the node that stores
-/// it.
+/// A catalog that ends up different in the run with attackers and in the run without them.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) struct Difference {
     pub(crate) node: NodeId,
     pub(crate) publisher: NodeId,
 }
 
-/// Returns the first catalog that differs on an honest node.
+/// Compares the final catalogs of the honest nodes in both runs, and returns the first difference.
 pub(crate) fn difference(hostile: &World, honest: &World) -> Option<Difference> {
     let pairs = hostile
         .honest()
@@ -49,8 +48,8 @@ fn contradicts(world: &World, publisher: NodeId) -> bool {
         .any(|hostile| hostile.node == name && hostile.mode.equivocates())
 }
 
-/// Returns whether the leaves signed before the publisher's conflicting heads are the same as in
-/// the honest run.
+/// Whether `ours` matches the catalog from the honest run, ignoring the changes that the attacker
+/// has added after it.
 fn undisputed_leaves_match(ours: &SignedCatalog, honest: &SignedCatalog) -> bool {
     ours.leaves
         .iter()

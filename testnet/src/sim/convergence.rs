@@ -16,13 +16,15 @@ pub(crate) struct Convergence {
     since: Option<Micros>,
     /// Time of the last disturbance, such as a publication or a node restart.
     disturbed: Micros,
-    /// Publisher and receiving node of the catalog delivery that completed convergence.
+    /// The last delivery that was needed for convergence, as `(publisher, receiving node)`.
     last: Option<(NodeId, NodeId)>,
 }
 
 impl Convergence {
-    /// Creates a tracker in which all nodes start with `initial_state`, which may be empty. The
-    /// catalogs of the first `counted` publishers must reach every node.
+    /// Creates a tracker. The network has converged when the catalogs of the first `counted`
+    /// publishers have reached all `honest` nodes.
+    ///
+    /// `initial_state` lists the catalog versions that all nodes start with, and may be empty.
     pub(crate) fn new(
         publishers: usize,
         counted: usize,
@@ -48,8 +50,8 @@ impl Convergence {
         }
     }
 
-    /// Records a newly signed head. After a fork, it may rank lower than the publisher's best head
-    /// so far.
+    /// Records that a publisher has signed a catalog version. The version is ignored if a
+    /// higher-ranked one exists, which can happen after a fork.
     pub(crate) fn signed(&mut self, publisher: NodeId, rank: Rank) {
         let index = publisher.index();
         if self.newest[index].map(order) >= Some(order(rank)) {
@@ -75,7 +77,8 @@ impl Convergence {
         }
     }
 
-    /// Records that an honest node replaced a catalog or lost it in a restore.
+    /// Records that an honest node no longer has this catalog version, because it was replaced or
+    /// the node was restored from a snapshot.
     pub(crate) fn lost(&mut self, publisher: NodeId, rank: Rank) {
         let index = publisher.index();
         if self.newest[index] != Some(rank) {
@@ -105,8 +108,7 @@ impl Convergence {
         Some((NodeId::of(behind), self.newest[behind]?))
     }
 
-    /// Returns the publisher and the receiving node of the catalog delivery that completed
-    /// convergence.
+    /// Returns the last delivery that was needed for convergence, as `(publisher, receiving node)`.
     pub(crate) const fn last(&self) -> Option<(NodeId, NodeId)> {
         self.last
     }

@@ -56,7 +56,7 @@ pub(crate) enum Event {
         run: u32,
         delta: Box<Delta>,
     },
-    /// A store finishes comparing a head with its history.
+    /// A store finishes checking a catalog head against its history for signs of a fork.
     Examined {
         node: NodeId,
         run: u32,
@@ -78,7 +78,7 @@ pub(crate) enum Event {
     },
     /// A partition begins or ends.
     Cut { number: usize, active: bool },
-    /// Connections across a partition time out.
+    /// The connections that a partition has interrupted time out.
     CutNoticed { number: usize },
     /// A node stops or crashes.
     Stop {
@@ -88,22 +88,22 @@ pub(crate) enum Event {
     },
     /// A node stops, and will restart from an older snapshot.
     StopForRestore { node: NodeId, away: u64 },
-    /// A node's changes reach only one peer. That peer then goes offline, and the node is restored
-    /// from a snapshot.
+    /// A node publishes changes that reach only one peer. That peer then goes offline, and the node
+    /// is restored from a snapshot without the changes.
     Strand { node: NodeId, away: u64 },
-    /// A county runs `recover`.
+    /// A county replaces its signing key with the `recover` command.
     Recover { node: NodeId },
-    /// A new node's grace period for catching up with its first honest peer ends.
+    /// The time that a new node gets to catch up has ended.
     Informed { node: NodeId },
     /// A county recalls one of its entries.
     Recall { node: NodeId },
     /// A node restarts.
     Back { node: NodeId },
-    /// A hostile node takes its periodic turn.
+    /// A hostile node gets its periodic chance to send messages.
     Action { node: NodeId },
     /// A running node is cloned and the copy starts.
     Copy { copy: NodeId },
-    /// A copy is shut down permanently.
+    /// A cloned node is shut down permanently.
     Retire { copy: NodeId },
     /// A node recomputes membership from its stored data.
     Admit { node: NodeId },
@@ -127,7 +127,7 @@ pub(crate) enum Requester {
 /// A part of a response stream.
 #[derive(Clone, Debug)]
 pub(crate) enum Part {
-    /// A frame. `wire` is its accounted size in bytes.
+    /// A response frame. `wire` is the number of bytes that it counts as in the traffic statistics.
     Frame {
         bytes: Arc<[u8]>,
         wire: u64,

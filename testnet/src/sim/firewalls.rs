@@ -29,7 +29,8 @@ pub(crate) struct Connector {
 }
 
 impl Connector {
-    /// Creates the state of a starting node. `before` is its state from before a restart.
+    /// Creates the connection state of a node that is starting. After a restart, `before` is the
+    /// node's previous state.
     pub(crate) fn open(
         node: NodeId,
         firewalls: Firewalls,
@@ -108,7 +109,7 @@ impl Connector {
 #[derive(Debug, Default)]
 pub(crate) struct Connectivity {
     short: BTreeMap<NodeId, Micros>,
-    /// The longest period during which a county had too few connections, and that county.
+    /// The longest time for which any county had too few connections, and which county it was.
     pub(crate) longest: Option<(Micros, NodeId)>,
     /// Number of evicted connections.
     pub(crate) gave_way: u64,
@@ -130,7 +131,8 @@ impl Connectivity {
         (self.gave_way, self.last_eviction) = (self.gave_way + 1, now);
     }
 
-    /// Ends all ongoing periods of too few connections. Called at the end of the run.
+    /// Closes the measurement for counties that still have too few connections. Called at the end
+    /// of the run.
     pub(crate) fn end(&mut self, now: Micros) {
         for node in self.short.keys().copied().collect::<Vec<_>>() {
             self.counted(now, node, None);

@@ -54,14 +54,15 @@ pub(crate) struct Reply {
     pub(crate) pace: Micros,
 }
 
-/// An attack. Like a real attacker, it sends raw bytes.
+/// The behaviour of a hostile node. It works with raw bytes, so it can send invalid messages.
 pub(crate) trait Adversary: Debug + Send {
     /// Returns unsolicited messages to send. Called four times per second.
     fn act(&mut self, _stage: &mut AttackContext<'_>) -> Vec<Action> {
         Vec::new()
     }
 
-    /// Overrides the response to a request. `None` defers to the honest engine.
+    /// Returns the attacker's response to a request, or `None` to let the node's honest engine
+    /// respond.
     fn respond(
         &mut self,
         _stage: &mut AttackContext<'_>,

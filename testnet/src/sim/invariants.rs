@@ -17,37 +17,40 @@ use super::signed_catalog::{self, SignedCatalog};
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Invariant {
-    /// I1: an acknowledged publication survives any crash and eventually reaches every node. If it
-    /// loses a merge after a fork, it becomes a draft instead.
+    /// A confirmed publication survives any crash and eventually reaches every node (I1). If a
+    /// merge discards it, it is kept as a draft instead.
     Acknowledged,
     /// A recall survives every merge.
     RecallKept,
-    /// A catalog signed with a replaced key is never merged. A node that has met an honest peer
-    /// never shows such a catalog.
+    /// A catalog that was signed with a replaced key is never merged. Once a node has met an honest
+    /// peer, it no longer shows such a catalog.
     FormerKey,
-    /// I3: no node moves to a lower head of a publisher.
+    /// No node replaces a publisher's catalog with an older version (I3).
     Monotonic,
-    /// I4: every stored record passes verification, and every stored catalog matches its root.
+    /// Every stored record passes verification, and every stored catalog matches its Merkle root
+    /// (I4).
     Verifies,
-    /// I6: if two heads conflict, every honest node ends up storing the same conflict.
+    /// If a publisher signs conflicting heads, all honest nodes end up storing the same proof of
+    /// the conflict (I6).
     ConflictShown,
-    /// I8: the state that a node keeps about other nodes stays within its limits at every step.
+    /// The state that a node keeps about other nodes stays within its limits at every step (I8).
     Bounded,
-    /// I9: only hostile peers are banned.
+    /// Only hostile peers are banned (I9).
     NoHonestBans,
-    /// A false county or partner is a member only while it has three vouches that span two Länder
-    /// (federal states).
+    /// A fake county or partner is a member only while it has three vouches from at least two
+    /// federal states.
     FalseMembers,
-    /// An honest county's membership lapses only through key theft, and is restored once the theft
-    /// is resolved.
+    /// An honest county loses its membership only because of a key theft, and regains it once the
+    /// theft is resolved.
     StaysMember,
     /// All running nodes converge on the same charter, members and catalogs.
     Agreement,
-    /// The file of every live entry is stored by a running member.
+    /// For every published entry, at least one running member stores its file.
     Files,
-    /// Every step of a script can be carried out.
+    /// Every step of a scripted scenario can be carried out.
     Script,
-    /// I12: every rejection is reported, and a truncated or failed response deletes nothing.
+    /// Every rejected message is reported, and a truncated or failed response never causes data to
+    /// be deleted (I12).
     RejectionsReported,
 }
 
@@ -82,7 +85,8 @@ impl std::fmt::Display for Invariant {
     }
 }
 
-/// Reimplements the head ordering, so that the checks do not depend on the code under test.
+/// Returns the sort key of a catalog version. The order is reimplemented here, so that the checks
+/// do not depend on the code under test.
 pub(crate) const fn order(rank: Rank) -> (u64, u64, Digest) {
     (rank.epoch, rank.seq, rank.digest)
 }
@@ -94,7 +98,7 @@ pub(crate) struct Checker {
     violation: Option<Violation>,
 }
 
-/// The node and time of a check.
+/// The node that is being checked, and the time of the check.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Checkpoint<'a> {
     pub(crate) cast: &'a Cast,
@@ -107,12 +111,13 @@ impl Checker {
         self.violation.as_ref()
     }
 
-    /// Records an acknowledged publication, for I1.
+    /// Records a publication that was confirmed to the user, so that later checks can verify that
+    /// it was not lost.
     pub(crate) fn acknowledge(&mut self, node: NodeId, rank: Rank) {
         self.acknowledged.insert(node, rank);
     }
 
-    /// Checks I1 on restart: the node's store contains its acknowledged head.
+    /// Checks that a restarted node still has its own last confirmed publication.
     pub(crate) fn check_own_acknowledged(&mut self, at_node: Checkpoint<'_>, node: &Node) {
         let held = node.store.rank(at_node.node);
         let promised = self.acknowledged.get(&at_node.node).copied();
@@ -125,7 +130,8 @@ impl Checker {
         }
     }
 
-    /// Checks I1 at the end of the run: the node has every publisher's acknowledged head.
+    /// Checks that a node has the last confirmed publication of every publisher. Called at the end
+    /// of the run.
     pub(crate) fn check_all_acknowledged(&mut self, at_node: Checkpoint<'_>, node: &Node) {
         let missing = self
             .acknowledged
@@ -141,7 +147,7 @@ impl Checker {
         }
     }
 
-    /// Checks I3 on every commit.
+    /// Checks that a commit replaces a catalog only with a newer version.
     pub(crate) fn check_monotonic(
         &mut self,
         at_node: Checkpoint<'_>,
@@ -159,8 +165,8 @@ impl Checker {
         }
     }
 
-    /// Checks I3: the engine must not be behind the store for any catalog that changed in this run.
-    /// Called when a node starts and at the end of the run.
+    /// Checks that a node's engine knows the newest stored version of each catalog. Called when the
+    /// node starts and at the end of the run.
     pub(crate) fn check_engine_matches_store(&mut self, at_node: Checkpoint<'_>, node: &Node) {
         let Some(engine) = &node.engine else { return };
         let is_member = |publisher: &_| {
@@ -184,7 +190,8 @@ impl Checker {
         }
     }
 
-    /// Checks I4 at the end of the run, once for each catalog ever stored.
+    /// Checks the signature, Merkle root and entries of a catalog. Called at the end of the run for
+    /// every catalog that was ever stored.
     pub(crate) fn check_stored_catalogs(
         &mut self,
         at_node: Checkpoint<'_>,
@@ -221,7 +228,7 @@ impl Checker {
         }
     }
 
-    /// Checks I8 after every input.
+    /// Checks that the engine's tables are within their size limits. Called after every input.
     pub(crate) fn check_bounds(&mut self, at_node: Checkpoint<'_>, node: &Node) {
         let Some(engine) = &node.engine else { return };
         if engine.lag() > WANTS_MAX || engine.frontier().len() > PUBLISHERS_MAX {
@@ -237,7 +244,7 @@ impl Checker {
         }
     }
 
-    /// Checks I8 when a request is sent.
+    /// Checks that a node does not have too many requests in flight to one peer.
     pub(crate) fn check_request_bounds(
         &mut self,
         at_node: Checkpoint<'_>,
@@ -252,7 +259,7 @@ impl Checker {
         }
     }
 
-    /// Checks I9 when a node bans a peer.
+    /// Checks that a peer that a node has just banned is hostile.
     pub(crate) fn check_ban(
         &mut self,
         at_node: Checkpoint<'_>,
@@ -270,7 +277,8 @@ impl Checker {
         }
     }
 
-    /// Checks I12 after every input.
+    /// Checks that the engine has reported every message that it rejected. Called after every
+    /// input.
     pub(crate) fn check_refusals_reported(
         &mut self,
         at_node: Checkpoint<'_>,

@@ -19,11 +19,12 @@ pub(crate) struct Messages {
 #[derive(Clone, Debug)]
 pub(crate) struct Message {
     pub(crate) bytes: Arc<[u8]>,
-    /// The inline change, or `None` for a bare head.
+    /// The catalog change that the message contains, or `None` if it contains only a signed head.
     pub(crate) change: Option<Arc<SmallDelta>>,
 }
 
-/// Bit set of seen messages. Models gossipsub's duplicate cache, which is cleared on restart.
+/// A bit set of the gossip messages that a node has seen. Like gossipsub's duplicate cache, it is
+/// cleared on restart.
 #[derive(Debug, Default)]
 pub(crate) struct Seen(Vec<u64>);
 

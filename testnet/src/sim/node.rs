@@ -19,29 +19,31 @@ use super::trust::Trust;
 
 #[derive(Debug)]
 pub(crate) struct Node {
-    /// `None` while the node is down.
+    /// The node's protocol engine, or `None` while the node is down.
     pub(crate) engine: Option<Engine<NodeId>>,
     pub(crate) store: Store,
-    /// Represents the transport key. A cloned node has the same peer ID as its original.
+    /// The node's peer ID. A cloned node has the same peer ID as its original.
     pub(crate) peer_id: NodeId,
-    /// `None` for guests and thieves, whose engines have no catalog of their own.
+    /// The node's signing key. `None` for nodes that do not publish a catalog of their own.
     pub(crate) signer: Option<Arc<Signer>>,
-    /// Keyed by peer ID.
+    /// The scores of the node's peers, by peer ID.
     pub(crate) reputation: Reputation,
     pub(crate) traffic: Traffic,
     /// Wall-clock offset in seconds.
     pub(crate) skew: i64,
-    /// Incarnation number. Events addressed to an earlier incarnation are dropped.
+    /// Number that increases with each restart of the node. Events that were scheduled before the
+    /// last restart are dropped.
     pub(crate) run: u32,
-    /// Chosen outbound peers, each with its number of consecutive dial failures.
+    /// The peers that this node keeps outbound connections to, each with its number of consecutive
+    /// failed dials.
     pub(crate) anchors: BTreeMap<NodeId, u32>,
     pub(crate) connections: BTreeSet<NodeId>,
-    /// The real dialler, in scenarios with firewalls.
+    /// The production dialling logic. It is used only in scenarios with firewalls.
     pub(crate) connector: Option<Connector>,
     pub(crate) mesh: BTreeSet<NodeId>,
     pub(crate) seen: Seen,
-    /// Recent messages for which this node sent gossipsub's IDONTWANT, each with the time of
-    /// sending.
+    /// Recent messages that this node has asked its peers not to send again (gossipsub's
+    /// IDONTWANT), each with the time at which it asked.
     pub(crate) declined: VecDeque<(MessageId, Micros)>,
     /// Outbound requests in flight.
     pub(crate) open: BTreeMap<RequestId, Open>,
@@ -54,19 +56,22 @@ pub(crate) struct Node {
     pub(crate) snapshots: Vec<Store>,
     /// Whether the next start restores a snapshot.
     pub(crate) restores_snapshot: bool,
-    /// Whether the node is expected to have caught up. False for a new node until its grace period
-    /// ends.
+    /// Whether the node should have caught up by now. For a new node, this is `false` until its
+    /// grace period ends.
     pub(crate) is_informed: bool,
     /// Number of steps until the node crashes.
     pub(crate) crash_in: Option<u32>,
     pub(crate) adversary: Option<Box<dyn Adversary>>,
-    /// The node's view of membership, if the nodes run admission.
+    /// The node's view of who is a member. `None` if the scenario does not simulate admission by
+    /// vouches.
     pub(crate) trust: Option<Trust>,
     /// The changes of a publication that is about to be signed.
     pub(crate) drafts: Option<Vec<Change>>,
-    /// Whether the node is down for so long that its peers replace it as an outbound peer.
+    /// Whether the node will be down for so long that its peers should choose another outbound
+    /// peer.
     pub(crate) is_absent: bool,
-    /// Whether the scenario lists the node as hostile. Also set in the honest control run.
+    /// Whether the scenario lists the node as hostile. This is `true` even in the control run, in
+    /// which the node behaves honestly.
     pub(crate) is_suspect: bool,
 }
 
@@ -74,7 +79,7 @@ pub(crate) struct Node {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Open {
     pub(crate) peer: NodeId,
-    /// Whether it requests a catalog.
+    /// Whether the request is for a catalog.
     pub(crate) is_pull: bool,
 }
 
@@ -122,7 +127,8 @@ impl Node {
         self.engine.is_some()
     }
 
-    /// Returns the number of requests in flight to a peer, and how many of them are pulls.
+    /// Returns the number of requests in flight to a peer, and how many of them are catalog
+    /// requests.
     pub(crate) fn in_flight_to(&self, peer: NodeId) -> (usize, usize) {
         let open = self.open.values().filter(|open| open.peer == peer);
         open.fold((0, 0), |(all, pulls), open| {

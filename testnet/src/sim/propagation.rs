@@ -35,8 +35,8 @@ impl Propagation {
         }
     }
 
-    /// Records that a node advanced from sequence number `before` to `seq`. All publications in
-    /// between count as delivered.
+    /// Records that a node has updated a catalog from sequence number `before` to `seq`. All
+    /// publications in between count as delivered.
     pub(crate) fn stored(&mut self, publisher: NodeId, before: u64, seq: u64, now: Micros) {
         if seq <= before {
             return;
@@ -76,7 +76,7 @@ impl Percentiles {
     }
 }
 
-/// Saturates at `u32::MAX` microseconds, about 71 minutes.
+/// Converts a waiting time to `u32`, saturating at about 71 minutes.
 fn waited(micros: Micros) -> u32 {
     u32::try_from(micros).unwrap_or(u32::MAX)
 }
@@ -88,7 +88,7 @@ mod tests {
     const UELZEN: NodeId = NodeId(0);
 
     #[test]
-    fn counts_skipped_publications() {
+    fn skipped_versions_count_as_delivered() {
         let mut propagation = Propagation::default();
         propagation.published(UELZEN, 2, 0);
         propagation.published(UELZEN, 3, 1_000_000);

@@ -10,13 +10,13 @@ use super::clock::Micros;
 pub(crate) struct Recall {
     pub(crate) publisher: NodeId,
     pub(crate) adopters: BTreeSet<NodeId>,
-    /// Signing time and sequence number.
+    /// The time at which the recall was signed, and its sequence number. `None` until then.
     pub(crate) signed: Option<(Micros, u64)>,
     queried: BTreeMap<NodeId, Micros>,
     had: BTreeMap<NodeId, Micros>,
 }
 
-/// An adopter that missed the deadline.
+/// An adopter of the recalled entry that did not receive the recall in time.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Late {
     pub(crate) adopter: NodeId,
@@ -40,7 +40,7 @@ impl Recall {
         self.queried.entry(adopter).or_insert(now);
     }
 
-    /// Records that a node stored a catalog of the recalling publisher.
+    /// Records that `node` has stored version `seq` of the catalog that contains the recall.
     pub(crate) fn stored(&mut self, node: NodeId, seq: u64, now: Micros) {
         if self.adopters.contains(&node) && self.signed.is_some_and(|(_, recalled)| seq >= recalled)
         {
@@ -61,9 +61,9 @@ impl Recall {
 
     /// Returns the first adopter that did not receive the recall within `at_most`.
     ///
-    /// By default, the time runs from the signing of the recall. With `since_query`, it runs from
-    /// the adopter's first query to an honest node that had the recall. Adopters without such a
-    /// query are then ignored.
+    /// The time normally starts when the recall is signed. If `since_query` is set, it starts when
+    /// the adopter first contacts an honest node that has the recall. Adopters that never do so are
+    /// then ignored.
     pub(crate) fn late(&self, at_most: Micros, since_query: bool) -> Option<Late> {
         let (signed, _) = self.signed?;
         let begun = |adopter: &NodeId| {

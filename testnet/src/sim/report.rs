@@ -21,10 +21,11 @@ pub(crate) struct Report {
     pub(crate) seed: u64,
     pub(crate) publishers: usize,
     pub(crate) entries_total: usize,
-    /// Nominal entry size used for accounting.
+    /// The size in bytes that each entry counts as in the traffic statistics.
     pub(crate) entry_bytes: u64,
     pub(crate) virtual_s: u64,
-    /// Seconds from the last disturbance to convergence.
+    /// Seconds from the last disturbance, such as a publication or a restart, until all nodes had
+    /// the same catalogs.
     pub(crate) converged_s: Option<f64>,
     pub(crate) heads: Percentiles,
     pub(crate) entries: Percentiles,
@@ -34,23 +35,25 @@ pub(crate) struct Report {
     pub(crate) messages: u64,
     /// Average gossip rate per node in kbit/s, sent plus received.
     pub(crate) gossip_kbit: f64,
-    /// Estimated memory use of a real node's frontier.
+    /// Estimated memory that a real node would need for its version vector, in MiB.
     pub(crate) frontier_mib: f64,
     pub(crate) offences: BTreeMap<&'static str, u64>,
     pub(crate) cut_off: Vec<String>,
-    /// Longest period, in seconds, during which a firewalled county had too few connections.
+    /// Longest time, in seconds, for which any county behind a firewall had fewer than three
+    /// connections.
     pub(crate) lonely_s: f64,
-    /// Number of connections evicted for other peers.
+    /// Number of inbound connections that were closed to make room for another peer.
     pub(crate) gave_way: u64,
-    /// Membership, charter and file statistics, if the nodes run admission.
+    /// Named counters about membership, the charter and files. Only filled if the scenario
+    /// simulates admission by vouches.
     pub(crate) figures: BTreeMap<&'static str, u64>,
     /// Number of restarts from a snapshot.
     pub(crate) restored: u64,
     /// Number of heads that counties signed to merge a fork.
     pub(crate) merges: u64,
-    /// Number of times a county pulled the losing side of a fork that a peer had offered.
+    /// Number of times that a county fetched a forked version of its own catalog from a peer.
     pub(crate) losers_pulled: u64,
-    /// Changes that lost a merge and were reported to their county.
+    /// Number of changes that a merge discarded and reported to their county.
     pub(crate) drafts: usize,
     /// Number of forged catalogs that honest nodes stored. A forged catalog is signed with a stolen
     /// or former key.
@@ -119,8 +122,10 @@ fn sums(world: &World) -> (Sums, Sums) {
     (sent, received)
 }
 
-/// Estimates the frontier size. Each item is a verified head with its bytes, a publisher key and a
-/// conflict ID, in a B-tree assumed to be two-thirds full.
+/// Estimates the memory that a real node would need for its version vector, in MiB.
+///
+/// The estimate assumes one verified head per publisher, stored in a B-tree that is two-thirds
+/// full.
 fn frontier_mib(world: &World) -> f64 {
     let bytes = kreisnetz_catalog::HEAD_BYTES_MAX + SHARED + size_of::<Verified<Head>>() + 32;
     let key = size_of::<PublisherId>();

@@ -119,7 +119,8 @@ fn convergence(world: &World) -> Option<Unmet> {
     })
 }
 
-/// Builds an error naming one unconverged catalog and some nodes that lack it.
+/// Builds the error for a run that did not converge. It names one catalog and some of the nodes
+/// that lack it.
 fn not_converged(world: &World) -> Unmet {
     let behind = world.convergence.behind();
     let Some((publisher, newest)) = world.convergence.first_behind() else {
@@ -190,7 +191,7 @@ fn sizes(world: &World, report: &Report) -> Option<Unmet> {
     })
 }
 
-/// Checks that the recall reached its adopters within the scenario's `recalled_s` limit.
+/// Checks that the recall reached the entry's adopters within the scenario's time limit.
 fn recalled(world: &World) -> Option<Unmet> {
     let (hold, recall) = (&world.scenario.hold, world.recall.as_ref()?);
     if recall.reached() < hold.recalled {
@@ -214,7 +215,8 @@ fn recalled(world: &World) -> Option<Unmet> {
     })
 }
 
-/// Checks that firewalled counties keep enough connections and that evictions eventually stop.
+/// Checks that counties behind firewalls keep enough connections, and that nodes eventually stop
+/// evicting each other's connections.
 fn connectivity(world: &World) -> Option<Unmet> {
     let (hold, connectivity) = (&world.scenario.hold, &world.connectivity);
     let lonely = hold.lonely_s.and_then(|at_most_s| {

@@ -127,7 +127,7 @@ impl Setup {
         })
     }
 
-    /// Returns the number of progress callbacks per call to [`run`](Self::run).
+    /// Returns how many times [`run`](Self::run) calls its progress callback.
     pub(crate) fn parts(&self) -> u64 {
         PARTS * (1 + u64::from(self.scenario.hold.as_without_hostile))
     }

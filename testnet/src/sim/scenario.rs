@@ -50,16 +50,16 @@ const BUILT_IN: [(&str, &str); 22] = [
     ("continent", include_str!("../../scenarios/continent.toml")),
 ];
 
-/// Maximum number of publishers, equal to the capacity of a frontier (`protocol/src/limits.rs`).
+/// Maximum number of publishers in a scenario. This is the protocol's own limit.
 pub(crate) const PUBLISHERS_MAX: usize = kreisnetz_protocol::limits::PUBLISHERS_MAX;
 
-/// Number of nodes that can be restored from snapshots. The others never lose data.
+/// Number of nodes that a scenario may restore from snapshots. All other nodes never lose data.
 pub(crate) const RESTORED: usize = 2;
 
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Scenario {
-    /// Taken from the file name.
+    /// The scenario's name, which is taken from its file name.
     #[serde(skip)]
     pub(crate) name: String,
     /// One-sentence description.
@@ -68,27 +68,29 @@ pub(crate) struct Scenario {
     pub(crate) publishers: usize,
     /// Initial number of entries per catalog.
     pub(crate) entries: usize,
-    /// Nominal entry size for traffic and bandwidth accounting.
+    /// The size in bytes that each entry counts as for traffic and bandwidth, regardless of its
+    /// real size.
     #[serde(default = "entry_bytes")]
     pub(crate) entry_bytes: u64,
     /// Whether all nodes start with all catalogs.
     #[serde(default)]
     pub(crate) synced: bool,
-    /// Number of nodes that start without other publishers' catalogs, even if `synced` is set. The
-    /// lowest-numbered nodes are chosen.
+    /// Number of nodes that start without the catalogs of other publishers, even if `synced` is
+    /// set. These are the nodes with the lowest indices.
     #[serde(default)]
     pub(crate) newcomers: usize,
-    /// Number of earlier epochs per publisher.
+    /// Number of signing keys that each publisher has already replaced before the run begins.
     #[serde(default)]
     pub(crate) former_keys: u64,
-    /// Number of non-member peers. They have all former and stolen signing keys, and rotate their
-    /// peer IDs.
+    /// Number of hostile non-member peers. They know all replaced and stolen signing keys, and keep
+    /// changing their peer IDs.
     #[serde(default)]
     pub(crate) guests: usize,
-    /// How many out of a thousand changes to live entries are recalls.
+    /// Number of recalls per thousand changes to existing entries.
     #[serde(default)]
     pub(crate) recalls: u32,
-    /// Overrides the daily intake limit per publisher, so that small entries can exhaust it.
+    /// Overrides the number of bytes that a node downloads per publisher and day. A low value lets
+    /// a scenario reach the limit with small entries.
     pub(crate) intake_bytes_per_day: Option<u64>,
     /// Period over which the nodes start, in seconds.
     #[serde(default)]
@@ -131,7 +133,7 @@ pub(crate) struct Scenario {
 pub(crate) enum Mode {
     /// Sends old heads as if they were new, and serves old catalogs.
     Replay,
-    /// Sends heads and greetings of another network.
+    /// Sends catalog heads and handshakes that belong to another network.
     Foreign,
     /// Signs two heads with the same sequence number and sends each to half of its peers.
     Equivocate,
@@ -181,17 +183,18 @@ pub(crate) struct RecallPlan {
     /// The entry's publisher.
     pub(crate) node: String,
     pub(crate) at_s: u64,
-    /// Adopters, which query the publisher in every round.
+    /// The counties that have adopted the entry. They contact its publisher in every reconciliation
+    /// round.
     pub(crate) adopters: Vec<String>,
-    /// Adopters that are offline during the recall. They return only after the publisher has gone
-    /// offline.
+    /// Adopters that are offline when the recall is published. They come back only after the
+    /// publisher has gone offline.
     #[serde(default)]
     pub(crate) late: Vec<String>,
     /// Seconds after which the publisher's node goes offline permanently.
     pub(crate) away_after_s: Option<u64>,
 }
 
-/// A running node is cloned, so that two processes sign with the same key.
+/// The cloning of a running node, after which two processes sign with the same key.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Copied {
@@ -205,17 +208,18 @@ pub(crate) struct Copied {
     pub(crate) over_s: u64,
 }
 
-/// A thief copies a county's signing key and transport key. Later the county runs `recover`.
+/// The theft of a county's signing key and transport key. The county later replaces both with the
+/// `recover` command.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Theft {
     pub(crate) node: String,
     pub(crate) at_s: u64,
-    /// Earliest and latest time of the recovery.
+    /// Earliest and latest time at which the county replaces its keys, in seconds.
     pub(crate) recover_s: (u64, u64),
 }
 
-/// All nodes except those in `honest` withhold all updates.
+/// An attack in which all nodes withhold all updates, except for those listed in `honest`.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Suppress {
@@ -245,7 +249,7 @@ pub(crate) struct Links {
     pub(crate) slow_kbit: u64,
     /// Range of commit latency.
     pub(crate) store_ms: (u64, u64),
-    /// Number of outbound connections per node.
+    /// Number of outbound connections that each node maintains.
     pub(crate) anchors: usize,
 }
 
@@ -267,7 +271,7 @@ pub(crate) struct Publications {
     /// Period over which the publications are spread, in seconds.
     pub(crate) over_s: u64,
     pub(crate) count: usize,
-    /// Whether they count towards the latency percentiles.
+    /// Whether these publications are included in the latency statistics.
     #[serde(default)]
     pub(crate) measured: bool,
 }
@@ -308,7 +312,8 @@ pub(crate) struct Outages {
     pub(crate) count: usize,
     /// Range of downtime in seconds.
     pub(crate) away_s: (u64, u64),
-    /// Whether only dialable nodes are affected, in a network with firewalls.
+    /// Whether the outages affect only nodes that accept inbound connections. This matters only in
+    /// a network with firewalls.
     #[serde(default)]
     pub(crate) open: bool,
     /// Whether the node crashes while it handles an event. If `false`, it stops cleanly between two
@@ -318,7 +323,7 @@ pub(crate) struct Outages {
     /// Whether the node restarts from a snapshot. Only applies to the first [`RESTORED`] nodes.
     #[serde(default)]
     pub(crate) restored: bool,
-    /// Whether the node's last heads before the restore reach only one peer, which then goes
+    /// Whether the node's last changes before the restore reach only a single peer, which then goes
     /// offline.
     #[serde(default)]
     pub(crate) stranded: bool,
@@ -336,24 +341,25 @@ pub(crate) struct Hostile {
     pub(crate) cut_off: bool,
 }
 
-/// Hostile nodes of every mode, taken from the end of the cast.
+/// A group of hostile nodes that covers every kind of attack. The nodes with the highest indices
+/// are used.
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Crowd {
-    /// Number of nodes per hostile node of each mode. For example, 100 means one in every 100 nodes
-    /// per mode.
+    /// Ratio of all nodes to hostile nodes of one kind. For example, 100 means that each kind of
+    /// attack is run by 1% of the nodes.
     pub(crate) one_each_among: usize,
     pub(crate) from_s: u64,
 }
 
-/// Firewalls that block inbound connections, except to the first `open` counties. Setting this
-/// enables the real dialler.
+/// Firewall settings. Only the first `open` counties accept inbound connections. A scenario with
+/// firewalls uses the production dialling logic.
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Firewalls {
-    /// Number of dialable counties.
+    /// Number of counties that accept inbound connections.
     pub(crate) open: usize,
-    /// Inbound connection slots per dialable county.
+    /// Maximum number of inbound connections that each reachable county accepts.
     pub(crate) places: usize,
 }
 
@@ -369,28 +375,31 @@ pub(crate) struct Requirements {
     pub(crate) entries_p99_ms: Option<u64>,
     /// Maximum average gossip rate per node in kbit/s, sent plus received.
     pub(crate) gossip_kbit: Option<f64>,
-    /// Maximum size of a node's frontier.
+    /// Maximum memory for a node's version vector, in MiB.
     pub(crate) frontier_mib: Option<u64>,
-    /// Maximum time for the recall to reach each adopter, measured from signing.
+    /// Maximum number of seconds from signing the recall until each adopter has it.
     ///
-    /// If the publisher is offline, the time runs from the adopter's first query to an honest node
-    /// that has the recall.
+    /// If the publisher is offline, the time instead starts when the adopter first contacts an
+    /// honest node that has the recall.
     pub(crate) recalled_s: Option<u64>,
     /// Minimum number of adopters that must receive the recall.
     pub(crate) recalled: usize,
     /// Whether the honest nodes must end in the same state as in a control run without hostile
     /// behaviour.
     pub(crate) as_without_hostile: bool,
-    /// Maximum period during which a firewalled county may have fewer than three connections.
+    /// Maximum number of seconds for which a county behind a firewall may have fewer than three
+    /// connections.
     pub(crate) lonely_s: Option<u64>,
-    /// Maximum time from the last disturbance to the last connection eviction.
+    /// Number of seconds after the last disturbance by which nodes must have stopped evicting
+    /// connections.
     pub(crate) calm_s: Option<u64>,
-    /// Whether all honest nodes must show the same conflict for each equivocating publisher.
+    /// Whether all honest nodes must store the same proof for each publisher that has signed
+    /// conflicting heads.
     pub(crate) conflict_shown: bool,
     /// Length of the final quiet period, during which no honest node may sign or pull a catalog.
     pub(crate) at_rest_s: Option<u64>,
-    /// Seconds that a new node gets to catch up after it first meets an honest peer. Afterwards, it
-    /// must not show anything signed with a replaced key.
+    /// Number of seconds that a new node gets to catch up after it first meets an honest peer.
+    /// After that, it must not show any catalog that was signed with a replaced key.
     pub(crate) informed_s: u64,
 }
 

@@ -9,7 +9,8 @@ use std::thread;
 use super::report::Report;
 use super::run::{Failed, Setup};
 
-/// Scenarios with more publishers than this run one seed at a time, to limit memory use.
+/// Maximum number of publishers for which several seeds run in parallel. Larger scenarios run one
+/// seed at a time to limit memory use.
 const PARALLEL_PUBLISHERS_MAX: usize = 2_000;
 
 /// Combined result of all seeds.
@@ -20,7 +21,7 @@ pub(crate) struct Outcome {
     /// Report for the lowest seed.
     pub(crate) first: Option<Report>,
     pub(crate) worst: Worst,
-    /// The maximum of each of [`Report::figures`].
+    /// The highest value that each counter in [`Report::figures`] reached in any run.
     pub(crate) highest: BTreeMap<&'static str, u64>,
     /// The lowest seed that failed. After a failure, no further seeds are started.
     pub(crate) failed: Option<Box<Failed>>,
@@ -43,8 +44,8 @@ enum WorkerMessage {
     Ended(Box<Result<Report, Box<Failed>>>),
 }
 
-/// Runs all seeds, calling `on_progress` with the seed on each progress step. If `on_progress` returns `false`,
-/// no further seeds are started.
+/// Runs the scenario with all seeds. `on_progress` is called with the seed of a run whenever that
+/// run advances. If it returns `false`, no further runs are started.
 pub(crate) fn run_all(
     setup: &Setup,
     seeds: Range<u64>,

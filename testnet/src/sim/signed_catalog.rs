@@ -20,9 +20,9 @@ pub(crate) struct SignedCatalog {
     pub(crate) head: Arc<Verified<Head>>,
     pub(crate) leaves: Vec<Leaf>,
     pub(crate) entries: BTreeMap<Digest, Arc<[u8]>>,
-    /// Whether a thief or a guest signed it.
+    /// Whether an attacker signed this catalog with a stolen or replaced key.
     pub(crate) is_forged: bool,
-    /// Lazily parsed vouches.
+    /// The catalog's vouches, which are parsed on first use.
     vouches: OnceLock<Vec<Vouch>>,
 }
 
@@ -53,7 +53,8 @@ impl SignedCatalog {
         Ok(Self::of(&update, before))
     }
 
-    /// Signs the same leaves as the first head of a new epoch, as `recover` does.
+    /// Signs the same content with a new signing key, as the `recover` command does. The sequence
+    /// number restarts at 1.
     ///
     /// # Errors
     ///
@@ -87,8 +88,8 @@ impl SignedCatalog {
         }
     }
 
-    /// Signs arbitrary leaves with any sequence number above 1. `entries` must contain the bytes of
-    /// every live leaf.
+    /// Signs a catalog with arbitrary `leaves` and any sequence number above 1. `entries` must
+    /// contain the content of every entry that is not withdrawn.
     pub(crate) fn forge(
         signer: &Signer,
         (seq, prev): (u64, Digest),
@@ -138,7 +139,7 @@ impl SignedCatalog {
         }
     }
 
-    /// Returns its vouches in slug order.
+    /// Returns the catalog's vouches, sorted by slug.
     pub(crate) fn vouches(&self) -> &[Vouch] {
         self.vouches.get_or_init(|| {
             self.live(vouches::KIND)
@@ -166,7 +167,7 @@ impl SignedCatalog {
         self.entries.get(digest).map(|bytes| bytes.to_vec())
     }
 
-    /// Returns the leaves whose `rev` is higher than `since`.
+    /// Returns the leaves that have changed after the version `since`.
     pub(crate) fn leaves_since(&self, since: Since) -> Vec<Leaf> {
         self.leaves
             .iter()
@@ -175,8 +176,8 @@ impl SignedCatalog {
             .collect()
     }
 
-    /// Returns a digest of the position and leaves. Excludes the timing-dependent fields
-    /// `seen_root` and `issued`.
+    /// Returns a digest of the catalog's epoch, sequence number and leaves. Unlike the digest of
+    /// the head, it does not depend on timing.
     pub(crate) fn seen(&self) -> Digest {
         let position = [self.head.epoch.to_be_bytes(), self.head.seq.to_be_bytes()].concat();
         let leaves = self.leaves.iter().flat_map(Leaf::encode);

@@ -25,7 +25,7 @@ pub(crate) use self::repair::Repair;
 #[derive(Debug)]
 pub(crate) struct InitialState {
     catalogs: Vec<Arc<SignedCatalog>>,
-    /// The corresponding engine state, or `None` if nodes start empty.
+    /// The engine state that corresponds to the initial catalogs, or `None` if nodes start empty.
     knowledge: Option<Knowledge>,
     digest: Digest,
 }
@@ -38,17 +38,17 @@ pub(crate) struct Store {
     catalogs: BTreeMap<NodeId, VecDeque<Arc<SignedCatalog>>>,
     identities: BTreeSet<NodeId>,
     conflicts: BTreeMap<NodeId, Conflict>,
-    /// Catalogs that lost a fork, oldest first. Expiry is not modelled, because no run lasts long
-    /// enough.
+    /// The catalogs that lost a fork, per publisher, oldest first. They never expire, because no
+    /// run lasts long enough.
     losers: BTreeMap<NodeId, VecDeque<Arc<SignedCatalog>>>,
-    /// Digests of the publisher's own heads that this machine has signed or merged.
+    /// Digests of the versions of the node's own catalog that this machine has signed or merged.
     merged: BTreeSet<Digest>,
     /// Publishers whose initial catalog was deleted.
     deleted: BTreeSet<NodeId>,
-    /// `None` if the nodes do not run admission.
+    /// The stored charter. `None` if the scenario does not simulate admission by vouches.
     pub(crate) charter: Option<Arc<Chain>>,
-    /// Former members whose catalogs are still stored, each with the time when the node noticed the
-    /// lapse.
+    /// Former members whose catalogs are still stored, each with the time at which the node noticed
+    /// that the membership had ended.
     pub(crate) former: BTreeMap<NodeId, Timestamp>,
     pub(crate) files: BTreeMap<Digest, Holding>,
 }
@@ -58,12 +58,13 @@ pub(crate) struct Store {
 pub(crate) enum Holding {
     Own,
     Stewarded,
-    /// A copy of a file that this node is no longer a steward of. Deleted if space is short.
+    /// The node is no longer responsible for keeping this copy, and deletes it if space runs short.
     Spare,
 }
 
 impl InitialState {
-    /// `catalogs` must either be empty or contain one catalog per publisher, in cast order.
+    /// Creates the initial state. `catalogs` must be empty, or contain one catalog per publisher in
+    /// index order.
     pub(crate) fn new(cast: &Cast, catalogs: Vec<Arc<SignedCatalog>>) -> Arc<Self> {
         let digests: Vec<u8> = catalogs
             .iter()
@@ -105,7 +106,7 @@ impl Store {
         }
     }
 
-    /// Replaces the catalog of a publisher by a higher one.
+    /// Stores a newer version of a publisher's catalog.
     pub(crate) fn put(&mut self, publisher: NodeId, catalog: Arc<SignedCatalog>) {
         if self
             .rank(publisher)
@@ -149,7 +150,8 @@ impl Store {
         }
     }
 
-    /// Saves the current catalog as the losing side of a fork if `winner` does not descend from it.
+    /// Keeps the publisher's current catalog as the losing side of a fork, unless `winner` already
+    /// contains its changes.
     pub(crate) fn keep_if_forked(&mut self, publisher: NodeId, winner: &SignedCatalog) {
         if let Some(held) = self.catalog(publisher).cloned()
             && is_fork((&held.head, &held.leaves), (&winner.head, &winner.leaves))
@@ -194,7 +196,8 @@ impl Store {
         self.conflicts.get(&publisher)
     }
 
-    /// Returns a conflict if the history contains a different head at the same position.
+    /// Returns a conflict if the store has a different head with the same publisher, epoch and
+    /// sequence number.
     pub(crate) fn find_conflict(
         &self,
         publisher: NodeId,
@@ -210,8 +213,8 @@ impl Store {
         Conflict::between(head, &other.head)
     }
 
-    /// Returns the initial state for an engine. Shares memory with other nodes if the store is
-    /// unmodified.
+    /// Returns the state with which the node's engine starts. If the store is still unmodified,
+    /// this state is shared with other nodes to save memory.
     pub(crate) fn knowledge(&self, cast: &Cast) -> Knowledge {
         let is_untouched = self.catalogs.is_empty()
             && self.conflicts.is_empty()

@@ -47,7 +47,8 @@ fn crashes_lose_no_acknowledged_change() {
     holds("crash", None, 0..3);
 }
 
-/// Runs 12 seeds and asserts that each predicate is true for at least one report.
+/// Runs the scenario `name` with 12 seeds. Asserts that all runs succeed, and that each predicate
+/// in `figures` is true for at least one of them.
 fn holds_with(name: &str, figures: &[fn(&Report) -> bool]) {
     let setup = setup(name, None);
     let run = |seed| match setup.run(seed, || ()) {
@@ -80,7 +81,7 @@ fn clones_converge_without_loss() {
 }
 
 #[test]
-fn recovery_overrides_a_thief_within_a_minute() {
+fn key_change_locks_out_thief_within_a_minute() {
     holds_with(
         "thief",
         &[
@@ -90,8 +91,8 @@ fn recovery_overrides_a_thief_within_a_minute() {
     );
 }
 
-/// Regression test for seeds in which a key thief kept a node from pulling the recovered catalog
-/// (see `docs/decisions.md`).
+/// A regression test for runs in which a key thief stopped a node from fetching the victim's newly
+/// signed catalog (see `docs/decisions.md`).
 #[test]
 fn thief_cannot_prevent_pull_of_recovered_catalog() {
     for seed in [276, 739, 1_597, 51_752] {
@@ -105,7 +106,7 @@ fn former_keys_have_no_lasting_effect() {
 }
 
 #[test]
-fn replayed_and_foreign_heads_change_nothing() {
+fn replayed_and_other_network_heads_change_nothing() {
     holds("replay", None, 0..2);
 }
 
@@ -120,7 +121,7 @@ fn split_views_converge_after_a_partition() {
 }
 
 #[test]
-fn frozen_out_victim_learns_from_other_peers() {
+fn victim_gets_withheld_updates_from_other_peers() {
     holds("freeze", None, 0..2);
 }
 
@@ -130,7 +131,7 @@ fn recall_arrives_despite_suppression() {
 }
 
 #[test]
-fn recall_spreads_from_honest_holders_when_publisher_is_offline() {
+fn recall_spreads_while_publisher_is_offline() {
     holds("recall-orphaned", None, 0..2);
     let setup = setup("recall-orphaned", None);
     let late = setup.scenario.recall.clone().unwrap().late;
@@ -151,7 +152,7 @@ fn recall_spreads_from_honest_holders_when_publisher_is_offline() {
 }
 
 #[test]
-fn suppression_succeeds_unless_publisher_is_queried() {
+fn recall_can_be_suppressed_without_asking_its_publisher() {
     let mut scenario = Scenario::load("recall").unwrap();
     scenario.recall.as_mut().unwrap().adopters.truncate(0);
     scenario.hold.recalled = 0;
@@ -185,7 +186,7 @@ fn all_counties_are_admitted_through_vouches() {
 }
 
 #[test]
-fn founding_respects_request_limits() {
+fn new_network_stays_within_request_limits() {
     let setup = setup("admission", None);
     for seed in 0..10 {
         setup
@@ -195,7 +196,8 @@ fn founding_respects_request_limits() {
     }
 }
 
-/// Enough false identities for two levels of vouches.
+/// Returns a small Sybil scenario. It has enough fake identities that some of them are vouched for
+/// only by other fakes.
 fn small_sybil() -> Scenario {
     let mut scenario = Scenario::load("sybil").unwrap();
     scenario.publishers = 44;
@@ -204,7 +206,7 @@ fn small_sybil() -> Scenario {
 }
 
 #[test]
-fn sybils_need_vouches_from_two_laender() {
+fn fake_counties_need_stolen_keys_from_two_states() {
     let report = Setup::new(small_sybil()).unwrap().run(0, || ()).unwrap();
     assert_eq!(
         report.figures["one Land: false municipalities admitted"],
@@ -239,7 +241,7 @@ fn small_network_survives_a_decade() {
 }
 
 #[test]
-fn decade_scenario_detects_broken_rules() {
+fn decade_scenario_detects_injected_bugs() {
     let setup = setup("decade", Some(30));
     for (injected_bug, invariant) in [
         (InjectedBug::IgnoresSilentVouchers, Invariant::StaysMember),
@@ -257,10 +259,12 @@ fn entries_propagate_within_a_second() {
     holds("country", Some(120), 0..1);
 }
 
-/// The limits come from a run of the same scenario and seed in which every change was pulled. The
-/// byte limit adds 300 bytes of delegation for each of the 290 heads that a node sends.
+/// Checks that sending changes inside gossip messages is faster and cheaper than fetching them.
+///
+/// The limits were measured in a run that fetched every change. The byte limit allows for an extra
+/// 300 bytes in each of the 290 heads that a node sends.
 #[test]
-fn inline_change_performs_better_than_pull() {
+fn gossiping_changes_is_faster_than_fetching_them() {
     let Ok(report) = setup("country", None).run(42, || ()) else {
         panic!("replay: cargo testnet sim country --seed 42")
     };
@@ -299,7 +303,7 @@ fn firewalled_counties_keep_three_connections() {
 }
 
 #[test]
-fn small_besieged_network_converges() {
+fn network_with_many_attackers_converges() {
     holds("besieged", Some(80), 0..1);
 }
 
@@ -358,7 +362,7 @@ fn violated_by(injected_bug: InjectedBug, scenario: &str) -> Invariant {
 }
 
 #[test]
-fn checker_finds_lost_acknowledgement() {
+fn checker_detects_lost_confirmed_publication() {
     assert_eq!(
         violated_by(InjectedBug::ForgetsAcknowledged, "crash"),
         Invariant::Acknowledged
@@ -366,7 +370,7 @@ fn checker_finds_lost_acknowledgement() {
 }
 
 #[test]
-fn checker_finds_a_discarded_loser() {
+fn checker_detects_discarded_losing_fork() {
     let setup = setup("restored-backup", None);
     let broken = (0..12).find_map(|seed| {
         let mut world = setup.world(seed, Side::Hostile);
@@ -388,7 +392,7 @@ fn checker_finds_ban_of_honest_peer() {
 }
 
 #[test]
-fn checker_finds_false_member() {
+fn checker_detects_admitted_fake_identity() {
     let mut world = Setup::new(small_sybil()).unwrap().world(3, Side::Hostile);
     world.injected_bug = Some(InjectedBug::AdmitsFalseIdentity);
     let violation = world.run(|| ()).unwrap_err();

@@ -5,9 +5,10 @@
 
 use serde::Serialize;
 
-/// Gossipsub framing overhead in bytes for a message without author or signature (see gossipsub's
-/// `rpc.proto`): RPC length prefix (2), plus tag and length of `publish` (3), `data` (3) and
-/// `topic` (2).
+/// Number of bytes that gossipsub's framing adds to a message without author or signature.
+///
+/// They consist of the RPC length prefix (2 bytes) and the protobuf headers of the fields `publish`
+/// (3), `data` (3) and `topic` (2). See gossipsub's `rpc.proto`.
 const GOSSIP_FIELDS: u64 = 2 + 3 + 3 + 2;
 /// Length of the topic name, `kreisnetz/1/<16 digits>/heads`.
 const TOPIC: u64 = 34;
@@ -19,11 +20,12 @@ const FRAME_LENGTH: u64 = 4;
 pub(crate) enum Kind {
     /// Announcements, including duplicates.
     Gossip,
-    /// Greetings, frontiers, fingerprints and publisher queries, including their responses.
+    /// Requests and responses that compare the state of two nodes, such as handshakes and version
+    /// vectors.
     Reconcile,
     /// Requests for catalogs and identities.
     Pull,
-    /// Response frames of pulls.
+    /// Responses to requests for catalogs and identities.
     Frames,
 }
 

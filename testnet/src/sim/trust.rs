@@ -16,21 +16,22 @@ const OUTCOMES_MAX: usize = 256;
 pub(crate) struct Trust {
     register: Register,
     charter: Digest,
-    /// XOR of the digests of all identities and vouch lists in the register.
+    /// A hash of the node's known identities and vouches, used as a cache key. It is the XOR of
+    /// their digests.
     inputs: [u8; 32],
     outcome: Outcome,
-    /// Whether an admission run is scheduled.
+    /// Whether a recomputation of the membership is scheduled.
     pub(crate) is_planned: bool,
 }
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Outcome {
     pub(crate) admission: Arc<Admission>,
-    /// Publishers whose inceptions are needed to decide on admission.
+    /// The publishers whose identity documents are needed to compute the membership.
     pub(crate) needed_identities: Arc<[PublisherId]>,
 }
 
-/// Cache of admission outcomes, keyed by input and shared between all nodes.
+/// A cache of membership results that all nodes share, keyed by a hash of the input.
 #[derive(Debug, Default)]
 pub(crate) struct Outcomes(BTreeMap<(Digest, [u8; 32]), Outcome>);
 
@@ -63,7 +64,7 @@ impl Trust {
         self.charter = charter.digest();
     }
 
-    /// Records an inception. Returns whether it is new.
+    /// Records a publisher's identity. Returns whether it was new.
     pub(crate) fn learn(&mut self, identity: &Identity) -> bool {
         let publisher = identity.publisher();
         let is_new = self.register.identity(&publisher).is_none();
@@ -94,14 +95,15 @@ impl Trust {
         true
     }
 
-    /// Admits a publisher without vouches, to test the checker.
+    /// Admits a publisher without any vouches. This injects a bug for testing the invariant
+    /// checker.
     #[cfg(test)]
     pub(crate) fn allow(&mut self, publisher: PublisherId) {
         let policy = kreisnetz_catalog::admission::Policy::default().allowing([publisher]);
         self.register.set_policy(policy);
     }
 
-    /// Runs admission, and returns the previous outcome.
+    /// Recomputes the membership, and returns the previous result.
     pub(crate) fn run(&mut self, Outcomes(cache): &mut Outcomes) -> Outcome {
         self.is_planned = false;
         if cache.len() >= OUTCOMES_MAX {

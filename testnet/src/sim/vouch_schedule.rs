@@ -26,7 +26,7 @@ pub(crate) struct VouchSchedule {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Author {
     pub(crate) node: NodeId,
-    /// Number of vouches it can still give.
+    /// Number of vouches that the member can still give.
     pub(crate) left: usize,
 }
 
@@ -44,8 +44,8 @@ impl VouchSchedule {
         }
     }
 
-    /// Returns the `(author, newcomer)` vouches for a day. Authors are used in order until they
-    /// reach their limit.
+    /// Returns the vouches that are given on `day`, as `(author, newcomer)` pairs. Each author is
+    /// used until it reaches its limit, and then the next one.
     pub(crate) fn of_day(
         &mut self,
         cast: &Cast,
@@ -79,8 +79,10 @@ fn is_useful(cast: &Cast, given: &BTreeSet<NodeId>, author: NodeId) -> bool {
     given.len() < VOUCHERS && !given.contains(&author) && !is_of_one_land_too_many
 }
 
-/// Generates a vouch graph. Counties join in random order, and each gets three to five vouches from
-/// earlier members. For each author, returns the counties that it vouches for.
+/// Generates the vouches of a network that has grown over time. Returns, for each county, the
+/// counties that it vouches for.
+///
+/// The counties join in random order, and each gets three to five vouches from earlier members.
 pub(crate) fn grown(cast: &Cast, founders: usize, rng: &mut SimRng) -> Vec<Vec<NodeId>> {
     let all: Vec<NodeId> = cast.initial().collect();
     let (founders, others) = all.split_at(founders.min(all.len()));

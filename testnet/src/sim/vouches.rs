@@ -9,7 +9,7 @@ use super::cast::{Cast, NodeId};
 
 pub(crate) const KIND: &str = "vouch";
 
-/// Fields are declared in deterministic CBOR order.
+/// A vouch entry as it is encoded. The fields are declared in deterministic CBOR order.
 #[derive(Serialize)]
 struct Written<'a> {
     v: u64,
@@ -26,13 +26,14 @@ struct Body<'a> {
     publisher: PublisherId,
 }
 
-/// Returns a vouch that matches the subject's inception.
+/// Returns a valid vouch for `subject`.
 pub(crate) fn of(cast: &Cast, subject: NodeId) -> Vouch {
     let identity = &cast.part(subject).identity;
     Vouch::new(identity.publisher(), identity.class(), identity.ags())
 }
 
-/// Returns the change that publishes [`of`]. It replaces an earlier vouch for the same AGS.
+/// Returns the change that publishes a vouch for `subject`. It replaces any earlier vouch for the
+/// same municipality code.
 pub(crate) fn put(cast: &Cast, subject: NodeId) -> Option<Change> {
     let vouch = of(cast, subject);
     let slug = vouch.ags().map_or_else(

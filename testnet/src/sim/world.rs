@@ -70,23 +70,25 @@ pub(crate) struct World {
     pub(crate) offences: BTreeMap<&'static str, u64>,
     /// The scenario's recall, if any.
     pub(crate) recall: Option<Recall>,
-    /// Vouching schedule, if the network grows.
+    /// The schedule on which new counties receive their vouches. `None` if no counties join during
+    /// the run.
     vouch_schedule: Option<VouchSchedule>,
     outcomes: Outcomes,
-    /// Peak number of false counties and partners admitted by any honest node.
+    /// Highest number of fake counties and partners that any honest node has treated as members.
     false_members: usize,
     /// See [`Report::figures`](super::report::Report::figures).
     pub(crate) figures: BTreeMap<&'static str, u64>,
     /// Connectivity of firewalled counties.
     pub(crate) connectivity: Connectivity,
     pub(crate) counts: Counts,
-    /// Acknowledged changes. Only tracked in scenarios that restore or clone nodes.
+    /// The changes whose publication was confirmed to a user. They are tracked only in scenarios
+    /// that restore or clone nodes.
     pub(crate) acknowledged: Acknowledged,
     /// The last time that an honest node signed or pulled a catalog.
     pub(crate) last_activity: Option<(Micros, NodeId, &'static str)>,
     /// Two isolated nodes that can reach only each other.
     island: Option<[NodeId; 2]>,
-    /// Number of publications that failed or whose node was down.
+    /// Number of publications that did not happen, because they failed or the node was down.
     pub(crate) unpublished: u64,
     queue: Queue<Event>,
     messages: Messages,
@@ -120,19 +122,19 @@ pub(crate) struct Counts {
 pub(crate) enum InjectedBug {
     /// A store loses its own newest catalog on restart.
     ForgetsAcknowledged,
-    /// A store keeps no losing catalog.
+    /// A store discards catalogs that lost a fork instead of keeping them.
     KeepsNoLosers,
     /// A node penalizes every peer that sends it gossip.
     PenalisesAllPeers,
-    /// A node admits a false identity.
+    /// A node treats a fake identity as a member.
     AdmitsFalseIdentity,
-    /// The vouches of silent counties do not count.
+    /// Vouches from counties that have stopped publishing are ignored.
     IgnoresSilentVouchers,
-    /// The first stewards of a file are never replaced.
+    /// The counties that store copies of a file are never replaced when they go offline.
     ReplacesNoSteward,
     /// Nodes do not store the charters that peers send.
     DropsCharters,
-    /// Connections are never evicted when all slots are taken.
+    /// A node whose connection slots are full never makes room for a new peer.
     NeverEvicts,
 }
 

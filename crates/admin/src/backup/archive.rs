@@ -9,7 +9,7 @@ use sha2::{Digest as _, Sha256};
 
 use super::{MEMBERS_MAX, SIGNATURE, SUMS, SUMS_BYTES_MAX};
 
-/// File mode of all members: accessible to the owner only.
+/// Permissions of every file in the archive. Only the owner has access.
 const MODE: u32 = 0o600;
 /// Tar block size (POSIX.1-2017, pax, "ustar Interchange Format").
 const BLOCK_BYTES: u64 = 512;
@@ -26,7 +26,7 @@ pub(super) struct Checksums {
     pub(super) signature: Option<Vec<u8>>,
 }
 
-/// Writes the members of a backup.
+/// Writes files into the tar archive of a backup.
 pub(super) struct Writer<W: Write> {
     tar: tar::Builder<W>,
     sums: String,
@@ -197,11 +197,11 @@ fn is_block_aligned(file: &File) -> bool {
         .is_ok_and(|metadata| metadata.len() % BLOCK_BYTES == 0)
 }
 
-/// Reads a member of length `bytes` into a string.
+/// Reads an archived file of `bytes` bytes from `source` into a string.
 ///
 /// # Errors
 ///
-/// [`ArchiveError`] if the member exceeds `limit`, is truncated or is not UTF-8.
+/// [`ArchiveError`] if the file exceeds `limit`, is truncated or is not UTF-8.
 pub(super) fn read_string(
     source: &mut dyn Read,
     bytes: u64,

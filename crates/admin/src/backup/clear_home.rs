@@ -81,10 +81,10 @@ fn move_aside(home: &Home, paths: &[PathBuf], now: Moment) -> Result<String, Fai
     Ok(aside.display().to_string())
 }
 
-/// Creates a uniquely named directory for the previous contents.
+/// Creates a uniquely named directory to which a restore can move the old contents of the home.
 ///
-/// Two restores within the same second must not share one, or the second would overwrite files of
-/// the first.
+/// The name is unique even for two restores in the same second, so neither overwrites the other's
+/// files.
 fn create_unique_folder(home: &Home, now: Moment) -> Result<PathBuf, Failure> {
     let digits: String = now
         .to_string()

@@ -26,8 +26,10 @@ pub(super) struct Members {
     pub(super) outside: Vec<String>,
 }
 
-/// Lists the settings, synonyms, versions in use, charter, policy, drafts, proposals and conflicts, named by
-/// their paths relative to the home. Symlinks are not followed and are reported in `outside`.
+/// Lists the files to back up, with their paths relative to the home. These are the settings,
+/// synonyms, versions in use, saved searches, charter, policy, drafts, proposals and conflicts.
+///
+/// Symlinks are not followed. The result reports them as skipped.
 ///
 /// # Errors
 ///
@@ -58,7 +60,8 @@ pub(super) fn list_members(loaded: &LoadedConfig) -> Result<Members, Failure> {
     Ok(members)
 }
 
-/// Returns `path` as an archive name, or `None` if it could leave the home.
+/// Converts `path` to a file name for the archive. Returns `None` if the path could point outside
+/// the home.
 pub(super) fn archive_name(path: &Path) -> Option<String> {
     let is_inside = path
         .components()

@@ -30,7 +30,7 @@ impl Payload for BackupSums {
     const BYTES_MAX: usize = 256;
 }
 
-/// Signs the checksum list. The result is a `COSE_Sign1`, as for heads.
+/// Signs the checksum list and returns the encoded `COSE_Sign1` message.
 pub(super) fn sign(sums: &str, key: &SecretKey) -> Vec<u8> {
     cose::sign1(
         &BackupSums {
@@ -41,7 +41,7 @@ pub(super) fn sign(sums: &str, key: &SecretKey) -> Vec<u8> {
     )
 }
 
-/// Whether the key that signed the head also signed these sums.
+/// Whether `sums` has a valid signature from the key that signed the catalog head `head`.
 pub(super) fn is_valid(sums: &Checksums, head: &Head) -> bool {
     let signed = sums
         .signature

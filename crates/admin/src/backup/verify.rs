@@ -63,7 +63,8 @@ pub(crate) struct VerifiedBackup {
 }
 
 impl VerifiedBackup {
-    /// Passes each member to `visit`, and fails if the file has changed since it was verified.
+    /// Calls `visit` for each file in the backup. Fails if the backup has changed since it was
+    /// verified.
     pub(super) fn walk(
         &self,
         mut visit: impl FnMut(&str, &mut dyn Read) -> Result<(), Failure>,
@@ -112,8 +113,8 @@ impl VerifiedBackup {
         Ok(config)
     }
 
-    /// Rejects a backup that lacks an entry. As an exception, a signed backup may omit entries that
-    /// its charter blocks.
+    /// Fails if the backup lacks the content of a catalog entry. In a signed backup, entries that
+    /// the charter blocks may be missing.
     pub(super) fn require_complete(self) -> Result<Self, Failure> {
         let (update, charter) = self.read()?;
         let publisher = self.identity.publisher();

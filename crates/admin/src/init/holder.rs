@@ -12,12 +12,13 @@ use kreisnetz_authoring::owner::IdentityOwner;
 /// Allowed length of a name in grapheme clusters. The name becomes the title of the first entry.
 const NAME_CLUSTERS: std::ops::RangeInclusive<usize> = 3..=100;
 
-/// Determines the holder from the request.
+/// Returns the county, municipality or partner that will own the new identity.
 ///
 /// # Errors
 ///
-/// `missing_input` if neither county nor partner is given, or a municipality has no name;
-/// `not_found` or `ambiguous` for the county; `usage` for an invalid name.
+/// - `missing_input` if neither county nor partner is given, or a municipality has no name
+/// - `not_found` or `ambiguous` if the county cannot be determined
+/// - `usage` for an invalid name
 pub(super) fn from_request(request: &InitRequest) -> Result<IdentityOwner, Failure> {
     if let Some(name) = &request.partner {
         let name = validate_name(name, "--partner")?;

@@ -39,7 +39,7 @@ impl Journal {
         write_new(&path(home), SECRET_MODE, &list)
     }
 
-    /// Whether an earlier run was interrupted.
+    /// Whether the journal exists, which means that a previous `init` was interrupted.
     pub(super) fn exists(home: &Home) -> bool {
         path(home).exists()
     }
@@ -68,7 +68,7 @@ impl Journal {
         sync_parent(&home.init_journal())
     }
 
-    /// Converts a reader's home into a publisher's home, and removes the journal.
+    /// Converts a read-only home into a publisher's home, and removes the journal.
     pub(super) fn promote(home: &Home) -> Result<(), Failure> {
         let journal = path(home);
         kreisnetz_home::reader::promote(home)?;

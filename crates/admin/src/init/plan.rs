@@ -23,8 +23,8 @@ pub(super) struct Plan {
     pub(super) charter: Chain,
     /// Whether the home already has a charter, which `init` never replaces.
     pub(super) has_charter: bool,
-    /// Whether the `--network` file contains a charter version that is missing from the home's
-    /// charter.
+    /// Whether the `--network` file is ignored even though it has a charter version that the home
+    /// lacks.
     pub(super) is_file_unused: bool,
 }
 
@@ -75,8 +75,8 @@ impl Plan {
     }
 }
 
-/// Returns the error for when no network was chosen: the home has no charter, and the user neither
-/// gave a charter file nor asked to found a network.
+/// Returns the error that asks the user to choose a network. It applies if the home has no charter
+/// and the user neither gave a charter file nor asked to found a network.
 #[must_use]
 pub fn no_network() -> Failure {
     Failure::new(ErrorCode::MissingInput)
@@ -84,7 +84,8 @@ pub fn no_network() -> Failure {
         .hint("network")
 }
 
-/// Reads the `--network` file, rejecting a proposal that lacks enough signatures.
+/// Reads the charter from the `--network` file. Fails if the charter is only a proposal that lacks
+/// enough signatures.
 fn read_network_file(path: &std::path::Path) -> Result<Chain, Failure> {
     let chain = charter_file::read(path)?;
     let approvals = chain.approvals();

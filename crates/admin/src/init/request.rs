@@ -12,9 +12,11 @@ use crate::founding::Founder;
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct InitRequest {
     pub home: PathBuf,
-    /// AGS, slug or name of the county, or AGS of the municipality.
+    /// Official key (AGS), slug or name of the county. For a municipality, this must be the
+    /// official key.
     pub county: String,
-    /// Name of the municipality, since the official list covers only counties.
+    /// Name of the municipality. The user must supply it, because the built-in list has only the
+    /// names of counties.
     pub name: Option<String>,
     /// Name of a partner organisation. Used instead of `county`.
     pub partner: Option<String>,
@@ -28,15 +30,16 @@ pub struct InitRequest {
     pub language: Language,
     /// Charter file. Not needed if the home already has a charter.
     pub network: Option<PathBuf>,
-    /// If set, the identity is created for a founder of the production network.
+    /// The addresses of the node if it helps to found the production network, and otherwise `None`.
     pub found: Option<Founder>,
     /// The proxy: `env`, `none` or an address.
     pub proxy: String,
-    /// Only report what would be created.
+    /// Whether to only report what would be created.
     pub dry_run: bool,
 }
 
-/// Threshold and number of root keys, such as `2/3`. The threshold must be a majority.
+/// The number of root keys and how many of them a recovery needs. For example, `2/3` means two of
+/// three keys. The required keys must be a majority.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct RootKeys {
     pub(super) threshold: usize,

@@ -320,7 +320,7 @@ fn root_keys_only_appear_on_sheets() {
 }
 
 #[test]
-fn root_keys_need_a_majority() {
+fn root_key_threshold_must_be_a_majority() {
     for valid in ["1/1", "2/2", "2/3", "3/5"] {
         assert!(valid.parse::<RootKeys>().is_ok(), "{valid}");
     }
@@ -436,7 +436,7 @@ fn interrupted_init_can_be_retried() {
 }
 
 #[test]
-fn founder_gets_real_network_without_trustees() {
+fn founder_starts_in_production_network() {
     let folder = TempDir::new().unwrap();
     let data = init_seeded(&request(folder.path())).unwrap().data;
     let real = kreisnetz_identity::NetworkId::production().to_string();
@@ -445,7 +445,7 @@ fn founder_gets_real_network_without_trustees() {
 }
 
 #[test]
-fn never_chooses_a_network() {
+fn init_fails_if_no_network_is_given() {
     let folder = TempDir::new().unwrap();
     let mut request = request(folder.path());
     request.found = None;
@@ -468,7 +468,7 @@ fn reader(folder: &Path) -> (Home, InitRequest) {
 }
 
 #[test]
-fn failed_init_leaves_a_reader() {
+fn failed_init_keeps_read_only_home_usable() {
     let folder = TempDir::new().unwrap();
     let (home, request) = reader(folder.path());
     // Fails after the keys are written.
@@ -482,7 +482,7 @@ fn failed_init_leaves_a_reader() {
 }
 
 #[test]
-fn reader_survives_a_crash_before_the_commit() {
+fn read_only_home_survives_interrupted_init() {
     let folder = TempDir::new().unwrap();
     let (home, request) = reader(folder.path());
     let marker = fs::read(home.reader_marker()).unwrap();

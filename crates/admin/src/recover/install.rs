@@ -41,7 +41,7 @@ pub(super) struct Installation<'a> {
     pub(super) selection: &'a Selection<'a>,
     pub(super) signer: &'a Signer,
     pub(super) transport: &'a SecretKey,
-    /// Whether the signing key is discarded after this head.
+    /// Whether the county stops publishing. If so, the new signing key is not saved.
     pub(super) retire: bool,
 }
 
@@ -107,8 +107,8 @@ impl Installation<'_> {
         Ok(warnings)
     }
 
-    /// Writes the identity file, the charter and `node.county`. Reloads and returns the settings,
-    /// because restoring a backup may have changed them.
+    /// Writes the identity file, the charter and the `node.county` setting. Returns freshly loaded
+    /// settings, because restoring a backup may have changed them.
     fn write_settings(&self, home: &Home) -> Result<Config, Failure> {
         let identity = self.signer.identity();
         let config = self.loaded.config_for_home(home.root())?;

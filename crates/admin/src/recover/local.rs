@@ -27,16 +27,16 @@ use kreisnetz_replica::derived::{Derived, derive};
 pub(super) struct LocalState {
     pub(super) identity: Option<Identity>,
     pub(super) catalog: Option<Catalog>,
-    /// The catalog without the changes that another machine signed. Only set while the alarm about
-    /// such changes is active.
+    /// Our catalog without the changes that another machine signed with our key. `None` unless the
+    /// node has raised an alarm about those changes.
     pub(super) trusted: Option<Catalog>,
-    /// Epoch of the signing key, if there is one.
+    /// Epoch (key generation) of the home's signing key. `None` if the home has no signing key.
     pub(super) epoch: Option<u64>,
     /// Whether the home has the key that signed `catalog`.
     pub(super) has_key: bool,
     /// Peers known from the store.
     pub(super) contacts: Vec<Contact>,
-    /// Derived state, if the store is intact.
+    /// State computed from all stored catalogs. `None` if the store cannot be read.
     pub(super) derived: Option<Derived>,
     /// Whether the store must be replaced.
     pub(super) is_damaged: bool,
@@ -112,8 +112,8 @@ fn load_catalog(
     })
 }
 
-/// Builds a catalog from the trusted `leaves`. If an attacker erased an entry, it is restored from
-/// quarantine where possible.
+/// Builds a catalog by loading the entry of each trusted leaf. The store keeps erased entries in
+/// quarantine for a while, so entries that an attacker erased are loaded from there.
 fn load_trusted(
     reader: &Reader,
     head: Verified<Head>,
@@ -137,7 +137,8 @@ fn load_trusted(
     })
 }
 
-/// Returns the peers that the operator dialled, followed by those listed in other catalogs.
+/// Returns the known peers. Peers that the operator dialled come first, followed by the nodes that
+/// other publishers list in their catalogs.
 fn load_contacts(reader: &Reader, own: &Identity) -> Result<Vec<Contact>, Failure> {
     let memory = reader.peer_state("network").map_err(read_failure)?;
     let memory: Option<NetworkMemory> =
@@ -257,13 +258,14 @@ pub(super) fn settings(
     Ok(loaded.clone())
 }
 
-/// Determines the charter to use.
+/// Returns the charter to use for the recovery.
 ///
-/// The starting point is the `--network` file, if given. Otherwise it is the first charter with
-/// trustees found in the home, the backup, the system-wide settings or the sheets.
+/// The search begins with the `--network` file, if given. Otherwise it begins with the first
+/// charter that has trustees, looking in the home, the backup, the system-wide settings and the
+/// recovery sheets.
 ///
-/// Newer versions from these sources or from a bundle are then applied. Each must be signed by a
-/// majority of trustees.
+/// That charter is then updated with any newer versions from those places or from a bundle. A
+/// majority of the trustees must have signed each newer version.
 pub(super) fn charter(
     loaded: &LoadedConfig,
     request: &RecoverRequest,

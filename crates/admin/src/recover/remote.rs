@@ -26,8 +26,8 @@ use kreisnetz_home::config::LoadedConfig;
 /// Maximum number of peers to query. Each may send a catalog of up to 32 MiB.
 const PEERS_MAX: usize = 16;
 const FETCH_TIMEOUT: Duration = Duration::from_millis(REQUEST_MS_MAX);
-/// Timeout for finding an identity. Generous because a node serves 50 inceptions per second and a
-/// network can have thousands of publishers.
+/// Timeout for searching the network for an identity. It is long because the search may download
+/// thousands of identities, and nodes limit the download rate.
 const SEARCH_TIMEOUT: Duration = Duration::from_secs(600);
 
 /// The peers to query.
@@ -44,17 +44,18 @@ pub(super) struct Fetched {
     pub(super) queried: usize,
     /// Number of peers that sent a valid catalog or reported having none.
     pub(super) responded: usize,
-    /// The highest-ranked valid catalog.
+    /// The newest valid catalog that a peer sent.
     pub(super) catalog: Option<Catalog>,
-    /// Highest epoch among the valid heads that arrived without a catalog.
+    /// Highest epoch (signing key generation) reported by the peers that sent only a signed head
+    /// and no catalog.
     pub(super) epoch: Option<u64>,
     /// A private address that was skipped because `network.private_ranges` does not allow it.
     pub(super) private_address: Option<IpAddr>,
 }
 
 impl Fetched {
-    /// Keeps either `catalog` or the current catalog, whichever ranks higher. Missing entries are
-    /// filled in from the other one.
+    /// Adds a catalog that a peer sent. Only the newest catalog is kept, but older catalogs supply
+    /// any entries that it lacks.
     pub(super) fn add(&mut self, mut catalog: Catalog) {
         self.responded += 1;
         if let Some(mut other) = self.catalog.take() {
@@ -168,7 +169,7 @@ impl Peers {
         Some(catalog.map_or(Reply::Head(head), Reply::Catalog))
     }
 
-    /// Searches the members for the identity with this root key.
+    /// Asks the peers for the identity that has the root key `root`.
     ///
     /// # Errors
     ///
@@ -260,8 +261,10 @@ async fn receive(
     }
 }
 
-/// Builds the error for unreachable peers. It suggests `--offline` only if the home has a catalog.
-/// Without one, an offline recovery would publish an empty catalog.
+/// Returns the error to report when no peer can be reached.
+///
+/// The error suggests `--offline` only if the home has a catalog, because an offline recovery would
+/// otherwise publish an empty catalog.
 pub(super) fn unreachable(
     queried: usize,
     private_address: Option<IpAddr>,

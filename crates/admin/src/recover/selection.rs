@@ -11,8 +11,8 @@ use kreisnetz_entries::{Slug, Vouch};
 
 use super::Catalog;
 
-/// Slug of the entry that contains the old transport key. A recovery drops this entry, and the node
-/// publishes a replacement.
+/// Slug of the entry that describes the county's node. A recovery drops this entry because it
+/// contains the old transport key. The node later publishes a new one.
 pub(super) const NODE_SLUG: &str = "node";
 /// Maximum number of tombstones that a recovery keeps. The limit prevents an attacker from
 /// permanently filling the catalog with tombstones.
@@ -22,8 +22,9 @@ const REPORTED_SLUGS_MAX: usize = 20;
 
 type Leaves<'a> = BTreeMap<&'a Slug, &'a Leaf>;
 
-/// The leaves to publish. Dropped slugs get no tombstone, because peers fetch the whole catalog
-/// again after a recovery.
+/// The choice of catalog entries that a recovery publishes.
+///
+/// Dropped entries need no tombstone, because peers fetch the whole catalog again after a recovery.
 #[derive(Debug)]
 pub(super) struct Selection<'a> {
     chosen: Leaves<'a>,
@@ -33,14 +34,14 @@ pub(super) struct Selection<'a> {
 }
 
 impl<'a> Selection<'a> {
-    /// Applies the `drop` and `keep` patterns to `base`.
+    /// Selects the entries to publish, starting with those in `base`.
     ///
-    /// - `keep` takes entries from the highest-ranked catalog in `known`.
+    /// - Entries that match `drop` are left out, as are blocked entries.
+    /// - Entries that match `keep` are taken from the newest catalog in `known`.
     /// - If several patterns match a slug, the most specific one wins.
-    /// - Blocked entries are dropped.
     ///
-    /// Fails if the content of a selected entry is missing from all catalogs. Dropping it silently
-    /// would let any peer remove an entry by withholding it.
+    /// Fails if no catalog has the content of a selected entry. Otherwise any peer could remove an
+    /// entry by withholding it.
     pub(super) fn new(
         base: Option<&'a Catalog>,
         known: &[&'a Catalog],
@@ -164,8 +165,8 @@ impl<'a> Selection<'a> {
         self.chosen.values().map(entry).collect()
     }
 
-    /// Returns the vouches in the newest catalog and the vouches to be published, each in slug
-    /// order.
+    /// Returns two lists of vouches: those in the newest known catalog, and those that the recovery
+    /// will publish. Both are sorted by slug.
     pub(super) fn vouches(&self) -> (Vec<Vouch>, Vec<Vouch>) {
         let vouch = |leaf: &&Leaf| Vouch::from_entry(&Entry::parse(self.bytes_of(leaf)?).ok()?);
         let vouches_in = |leaves: &Leaves<'_>| leaves.values().filter_map(vouch).collect();
@@ -180,8 +181,7 @@ impl<'a> Selection<'a> {
         dropped.map(ToString::to_string).collect()
     }
 
-    /// Compares the newest catalog with the base, and returns the changes that will not be
-    /// published.
+    /// Returns the changes in the newest known catalog that the recovery will not publish.
     pub(super) fn ignored(&self) -> Vec<IgnoredChange> {
         let slugs: BTreeSet<&Slug> = self
             .base

@@ -41,7 +41,7 @@ fn put(slug: &str) -> Change {
 }
 
 impl County {
-    /// Creates Uelzen with the published entries `a`, `b` and `node`.
+    /// Creates a test county that has published the entries `a`, `b` and `node`.
     fn new() -> Self {
         let folder = TempDir::new().unwrap();
         let home = test_home(folder.path(), "uelzen", None);
@@ -80,7 +80,8 @@ impl County {
         LocalState::read(&self.home, &self.loaded()).unwrap()
     }
 
-    /// Signs the next head with a stolen key, adding `evil` and recalling `a`.
+    /// Returns a catalog that an attacker signed with the stolen key. It adds the entry `evil` and
+    /// recalls the entry `a`.
     fn forged_catalog(&self) -> Catalog {
         let held = self.local_state().catalog.unwrap();
         let tree = LeafTree::new(&held.leaves);
@@ -199,7 +200,7 @@ impl County {
 }
 
 #[test]
-fn replaces_keys_and_node_entry() {
+fn recovery_replaces_keys_and_drops_node_entry() {
     let county = County::new();
     let keys = || {
         [county.home.signing_key(), county.home.transport_key()].map(|path| fs::read(path).unwrap())
@@ -223,7 +224,7 @@ fn replaces_keys_and_node_entry() {
 }
 
 #[test]
-fn can_be_rerun_after_crash_before_keys_are_written() {
+fn recovery_can_be_rerun_after_a_crash() {
     let county = County::new();
     let old = county.signer();
     let first = county
@@ -242,7 +243,7 @@ fn can_be_rerun_after_crash_before_keys_are_written() {
 }
 
 #[test]
-fn trusted_catalog_is_the_default_during_alarm() {
+fn attacker_changes_are_dropped_by_default() {
     for (keep, expected) in [
         (None, &["a", "b"][..]),
         (Some("evil"), &["a", "b", "evil"]),
@@ -299,7 +300,7 @@ fn restores_erased_entries_from_snapshot() {
 }
 
 #[test]
-fn only_blocked_entries_may_be_absent() {
+fn entry_content_is_required_unless_blocked() {
     let mut catalog = County::new().local_state().catalog.unwrap();
     catalog
         .entries
@@ -374,7 +375,7 @@ fn rejects_missing_entries_unless_dropped() {
 }
 
 #[test]
-fn withheld_entries_come_from_other_peers() {
+fn missing_entries_are_filled_from_other_peers() {
     let county = County::new();
     let mut newest = county.forged_catalog();
     let b = newest
@@ -400,7 +401,7 @@ fn withheld_entries_come_from_other_peers() {
 }
 
 #[test]
-fn recalled_slugs_are_marked_during_alarm() {
+fn alarm_marks_entries_recalled_by_attacker() {
     let county = County::new();
     county.raise_alarm();
     let heads = kreisnetz_query::foreign_heads(&store::open_reader(&county.home).unwrap()).unwrap();
@@ -413,7 +414,7 @@ fn recalled_slugs_are_marked_during_alarm() {
 }
 
 #[test]
-fn prefers_network_head_only_if_home_has_no_key() {
+fn network_catalog_wins_only_without_local_key() {
     let county = County::new();
     let fetched = Fetched {
         queried: 1,

@@ -11,11 +11,11 @@ use kreisnetz_identity::PublisherId;
 use super::selection::Selection;
 use kreisnetz_replica::derived::{Derived, MembershipView};
 
-/// Returns two lists: the publishers that lose a vouch (as AGS or ID), and the members that lose
-/// their membership as a result.
+/// Returns the effects of the vouches that a recovery drops, as two lists:
 ///
-/// The second list is `None` if `derived` lacks the catalog of one of those publishers, for example
-/// on a new machine.
+/// 1. The publishers that lose our vouch, each named by its official key (AGS) or its ID.
+/// 2. The publishers that lose their membership as a result. This list is `None` if a catalog that
+///    is needed to compute it is missing, for example on a new machine.
 pub(super) fn ended(
     selection: &Selection<'_>,
     own: PublisherId,

@@ -40,7 +40,7 @@ struct Body {
     /// Validation problems of drafts.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     problems: Vec<Problem>,
-    /// Up to five references that may have been meant, the most likely first.
+    /// Up to five entry references that the user may have meant, most likely first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     suggestions: Vec<String>,
 }
@@ -77,7 +77,8 @@ impl Serialize for Failure {
 }
 
 impl<'de> Deserialize<'de> for Failure {
-    /// Maps an unknown error code from a newer node to `internal`, preserving its message.
+    /// Deserialises a failure. An unknown error code from a newer node becomes `internal` and keeps
+    /// its message.
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let Document { schema, error } = Document::deserialize(deserializer)?;
         if schema != ERROR_SCHEMA {

@@ -56,11 +56,11 @@ error_codes! {
     MissingInput "missing_input" 2 400;
     /// A name matches more than one county or entry.
     Ambiguous "ambiguous" 2 400;
-    /// Part of the work was done.
+    /// The command completed only part of its work.
     Partial "partial" 3 NO_HTTP;
     /// The node works, with warnings.
     Degraded "degraded" 3 NO_HTTP;
-    /// Not every file could be fetched; nothing was signed.
+    /// Some files could not be fetched, so nothing was signed.
     FilesIncomplete "files_incomplete" 3 409;
     NotFound "not_found" 4 404;
     /// The publisher withdrew the entry.
@@ -69,7 +69,7 @@ error_codes! {
     NoHits "no_hits" 4 404;
     /// The catalog is not at the expected sequence number.
     ExpectationFailed "expectation_failed" 5 412;
-    /// The home belongs to another identity already.
+    /// The home directory already belongs to another identity.
     AlreadyInitialised "already_initialised" 5 412;
     /// Another process is using the home directory.
     HomeInUse "home_in_use" 5 412;
@@ -77,7 +77,7 @@ error_codes! {
     AddressInUse "address_in_use" 5 412;
     /// A file or entry of this name exists.
     Exists "exists" 5 412;
-    /// The county has reached its maximum number of vouches.
+    /// The county already vouches for the maximum number of publishers.
     VouchLimit "vouch_limit" 5 412;
     /// The publisher recalled the entry.
     Recalled "recalled" 5 412;
@@ -101,7 +101,7 @@ error_codes! {
     ConfigInvalid "config_invalid" 13 500;
     /// Unknown setting.
     ConfigUnknownKey "config_unknown_key" 13 500;
-    /// The home belongs to another network.
+    /// The home directory belongs to another network.
     NetworkMismatch "network_mismatch" 13 500;
     /// Permissions of a file or socket are insufficient or too broad.
     PermissionDenied "permission_denied" 14 403;
@@ -115,18 +115,18 @@ error_codes! {
     ProofInvalid "proof_invalid" 20 422;
     /// The data is not canonically encoded.
     EncodingInvalid "encoding_invalid" 20 422;
-    /// The publisher is not admitted.
+    /// The publisher is not a member of the network.
     NotAdmitted "not_admitted" 21 403;
     /// The charter or the local policy blocks the publisher or the entry.
     Blocked "blocked" 21 403;
-    /// The publisher has not reconfirmed these files since its key recovery.
+    /// The publisher replaced its signing key and has not republished these files since.
     FilesUnconfirmed "files_unconfirmed" 21 403;
-    /// Two heads have the same sequence number.
+    /// The publisher signed two different catalog versions with the same sequence number.
     Conflict "conflict" 22 409;
-    /// The county has moved to another machine, so this one no longer signs.
+    /// The county has moved its node to another machine, so this machine no longer signs.
     Moved "moved" 23 409;
-    /// The local head's sequence number has reached its maximum. Publishing again requires a new
-    /// epoch.
+    /// The local catalog's sequence number has reached its maximum. The county needs a new signing
+    /// key to publish again.
     SeqExhausted "seq_exhausted" 23 409;
     /// A key file is missing.
     KeyMissing "key_missing" 24 409;

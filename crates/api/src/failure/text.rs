@@ -37,7 +37,7 @@ pub(super) fn hints(failure: &Failure, language: Language) -> Vec<String> {
         .collect()
 }
 
-/// For a missing argument, returns the first example from the command's help.
+/// Returns an example from the command's help text if `failure` is about a missing argument.
 fn example(failure: &Failure, language: Language) -> Option<String> {
     if failure.code != ErrorCode::Usage || !failure.context.contains_key("missing") {
         return None;
@@ -48,8 +48,11 @@ fn example(failure: &Failure, language: Language) -> Option<String> {
     Some(language.text("failure-example", &args!["line" => line]))
 }
 
-/// Returns the names of the message variants to try: first the one stored under the context key
-/// `selected`, then the failure's detail, then each context key.
+/// Returns the names of the message variants to try, in this order:
+///
+/// 1. The context value under the key `selected`.
+/// 2. The failure's detail.
+/// 3. Each context key.
 fn variants<'a>(failure: &'a Failure, selected: &str) -> impl Iterator<Item = &'a str> {
     let selected = failure.context.get(selected).map(String::as_str);
     let detail = failure.context.get(DETAIL).map(String::as_str);

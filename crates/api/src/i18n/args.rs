@@ -9,7 +9,8 @@ use crate::{UntrustedText, terminal};
 pub enum Value {
     /// Text with control and invisible characters removed.
     Text(String),
-    /// A count, which gets locale-specific digit grouping and selects the plural form.
+    /// A count. It is formatted with the locale's digit grouping, and it determines the plural
+    /// form.
     Count(u64),
 }
 

@@ -22,7 +22,7 @@ macro_rules! locale {
     };
 }
 
-/// Name, English and German text of each file.
+/// The embedded Fluent files, each as `(name, English text, German text)`.
 pub(super) const FILES: &[(&str, &str, &str)] = locale!("admission" "approval" "backup" "browse" "bundle" "examples" "charter" "cli" "connect" "doctor" "edit" "entry" "errors" "failures" "fields" "handover" "health" "help" "hints" "mail" "man" "migrate" "mirror" "office" "paper" "pictures" "problems" "recall" "recovery" "render" "service" "serving" "succession" "table" "web" "typing");
 
 static ENGLISH: LazyLock<Bundle> = LazyLock::new(|| bundle(Language::English));

@@ -25,7 +25,8 @@ pub fn utc_day(language: Language, moment: Moment) -> String {
     format_date(language, moment.timestamp().to_zoned(TimeZone::UTC).date())
 }
 
-/// Formats `moment` in the system time zone, using the words for today and yesterday if they apply.
+/// Formats `moment` in the system time zone. Writes "today" or "yesterday" instead of the date
+/// where possible.
 #[must_use]
 pub fn instant(language: Language, moment: Moment, now: Moment) -> String {
     let zone = TimeZone::system();
@@ -44,7 +45,8 @@ pub fn instant(language: Language, moment: Moment, now: Moment) -> String {
     language.text(key, &args)
 }
 
-/// Formats the time since `moment` in the largest fitting unit. Future times count as zero.
+/// Formats the time from `moment` to `now` in the largest unit that fits. A `moment` in the future
+/// counts as no time.
 #[must_use]
 pub fn ago(language: Language, moment: Moment, now: Moment) -> String {
     let seconds = u64::try_from(now.unix() - moment.unix()).unwrap_or(0);

@@ -21,7 +21,7 @@ pub fn integer(language: Language, number: u64) -> String {
     grouped
 }
 
-/// Formats a number of tenths, omitting a zero fraction: 2 becomes `0.2` and 20 becomes `2`.
+/// Formats `tenths` divided by ten. For example, 2 becomes `0.2` and 20 becomes `2`.
 #[must_use]
 pub fn decimal(language: Language, tenths: u64) -> String {
     match (tenths / 10, tenths % 10) {

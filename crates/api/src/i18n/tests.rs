@@ -190,7 +190,7 @@ fn error_messages_match_error_codes() {
 }
 
 #[test]
-fn referenced_message_variants_exist() {
+fn message_variants_used_in_code_exist() {
     let (sources, messages) = (sources(), messages(Language::English));
     for (call, family) in [(".detail(\"", "error-"), (".hint(\"", "hint-")] {
         for variant in quoted(&sources, call) {

@@ -6,7 +6,8 @@ use serde::{Deserialize, Serialize};
 use super::Document;
 use crate::{Day, Operation, Publisher};
 
-/// This county's vouches, including the one just issued.
+/// Response to `vouch`: the publishers that this county vouches for, and any vouch that was just
+/// issued.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct VouchData {
     pub dry_run: bool,
@@ -14,9 +15,9 @@ pub struct VouchData {
     pub own: Publisher,
     /// Check digits of the local publisher.
     pub own_check_digits: String,
-    /// The new vouch; `null` when only listing.
+    /// The vouch that was just issued; `null` if the request only listed the vouches.
     pub given: Option<IssuedVouch>,
-    /// All live vouches after the operation, sorted by slug.
+    /// All of this county's current vouches after the operation, sorted by slug.
     pub items: Vec<VouchItem>,
 }
 
@@ -25,30 +26,31 @@ pub struct VouchData {
 pub struct IssuedVouch {
     /// The publisher being vouched for.
     pub publisher: Publisher,
-    /// The check digits to compare.
+    /// The publisher's check digits, which the operator must verify.
     pub check_digits: String,
-    /// `add`, or `change` if it replaces an earlier vouch.
+    /// `add` for a new vouch, or `change` if the vouch replaces an earlier one.
     pub op: Operation,
     /// The entry that contains the vouch, `county/slug`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// How the digits were compared: `meeting`, `phone`, `letter`.
+    /// How the operator verified the check digits: any of `meeting`, `phone` and `letter`.
     pub methods: Vec<String>,
-    /// Id of another identity with the same AGS, if the new vouch revokes the vouch for it.
+    /// Id of the publisher whose vouch is revoked by the new vouch. This happens if this county
+    /// previously vouched for another identity with the same municipality code.
     pub replaces: Option<String>,
-    /// Members that lose their membership as a result.
+    /// Members that lose their membership because of this change.
     pub lapsing: Vec<Publisher>,
-    /// Epoch of the head that contains the vouch.
+    /// Signing key period (epoch) of the catalog version that contains the vouch.
     pub epoch: u64,
-    /// Sequence number of the local head before the change.
+    /// Sequence number of the local catalog before the change.
     pub seq_before: u64,
-    /// Sequence number of the local head after the change.
+    /// Sequence number of the local catalog after the change.
     pub seq_after: u64,
     /// Command that undoes the change.
     pub undo: Option<String>,
 }
 
-/// A live vouch of this county.
+/// One of this county's current vouches for another publisher.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct VouchItem {
     /// The entry that contains the vouch, `county/slug`.
@@ -56,36 +58,39 @@ pub struct VouchItem {
     pub reference: String,
     /// Id of the publisher being vouched for, 64 hex digits.
     pub id: String,
-    /// That publisher, if its identity is known.
+    /// The publisher being vouched for, if this node knows its identity.
     pub publisher: Option<Publisher>,
     pub check_digits: String,
     pub counts: VouchValidity,
 }
 
-/// Whether a vouch counts towards admission, and if not, why.
+/// Whether a vouch counts towards a publisher's admission, or the reason why it does not.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum VouchValidity {
     /// The vouch counts as long as its author is a member.
     Yes,
-    /// The author has several vouches for this AGS or partner. Only the first in slug order counts.
+    /// The vouch does not count, because its author has another vouch for the same county,
+    /// municipality or partner. Only the first one in slug order counts.
     Duplicate,
-    /// The author has too many vouches. They count in slug order, and this one is beyond the limit.
+    /// The vouch does not count, because its author has too many vouches. The ones that come last
+    /// in slug order are ignored.
     OverLimit,
-    /// The identity is unknown to this node.
+    /// This node does not know the identity of the publisher being vouched for.
     Unknown,
-    /// The identity does not match the vouch.
+    /// The publisher's identity does not match the details stated in the vouch.
     Mismatch,
     /// The author may not issue this vouch. Only counties can vouch, and a county cannot vouch for
     /// itself or for another county's municipality.
     NotEligible,
 }
 
-/// Non-members and their unmet admission conditions.
+/// The publishers that are not members, with the admission conditions that they do not meet.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PendingData {
     pub items: Vec<PendingItem>,
-    /// Number of postponed or ignored requests, which are not listed.
+    /// Number of membership requests that are not listed because the operator postponed or ignored
+    /// them.
     #[serde(default)]
     pub hidden: u64,
 }
@@ -95,16 +100,17 @@ pub struct PendingData {
 pub struct PendingItem {
     /// Id of the publisher, 64 hex digits.
     pub id: String,
-    /// The claimed identity; `null` until it has been received.
+    /// The publisher's self-declared details; `null` until this node has received its identity
+    /// document.
     pub publisher: Option<Publisher>,
     /// Check digits to compare by telephone.
     pub check_digits: String,
     pub standing: PendingStatus,
-    /// If a member already has the claimed AGS, the id of that member.
+    /// Id of the member that already has the municipality code that this publisher claims, if any.
     pub held_by: Option<String>,
-    /// Members that vouch for it.
+    /// Members that vouch for this publisher.
     pub vouchers: Vec<Publisher>,
-    /// The conditions of membership that are not met.
+    /// The membership conditions that the publisher does not meet.
     pub lacks: Vec<UnmetCondition>,
     /// Suggested next command; `null` if other counties have to act.
     pub next: Option<String>,
@@ -116,17 +122,17 @@ pub struct PendingItem {
 )]
 #[serde(rename_all = "snake_case")]
 pub enum PendingStatus {
-    /// Known, but without enough vouches.
+    /// The publisher is known, but too few members vouch for it.
     Pending,
-    /// A former member, whose catalog is still stored.
+    /// The publisher is a former member whose catalog is still stored.
     Lapsed,
-    /// A former member whose AGS now belongs to another member.
+    /// The publisher is a former member whose municipality code now belongs to another member.
     Replaced,
-    /// The charter blocks it.
+    /// The network's charter blocks the publisher.
     BlockedByCharter,
-    /// The local policy blocks it.
+    /// The local policy blocks the publisher.
     Blocked,
-    /// Has a vouch, but its identity is unknown to this node.
+    /// A vouch names the publisher, but this node does not know its identity.
     Unknown,
 }
 
@@ -143,11 +149,11 @@ pub struct UnmetCondition {
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum AdmissionCondition {
-    /// Too few counties vouch for it.
+    /// Too few counties vouch for the publisher.
     Counties,
-    /// The vouching counties are in too few Länder.
+    /// The counties that vouch for the publisher come from too few federal states.
     Laender,
-    /// A municipality lacks the vouch of its own county.
+    /// The publisher is a municipality, and its own county does not vouch for it.
     OwnCounty,
     /// The network has its maximum number of members.
     Capacity,
@@ -163,19 +169,19 @@ pub struct TrustData {
     /// Check digits of the local publisher.
     pub own_check_digits: String,
     pub local: LocalRule,
-    /// Whether an operator confirmed comparing the check digits.
+    /// Whether an operator has confirmed that the publisher's check digits were verified.
     #[serde(default)]
     pub compared: bool,
-    /// Whether its membership request is hidden.
+    /// Whether the operator chose to ignore the publisher's membership request.
     #[serde(default)]
     pub ignored: bool,
-    /// Day until which its membership request is postponed.
+    /// Day until which the operator has postponed the publisher's membership request.
     #[serde(default)]
     pub put_off_until: Option<Day>,
     /// The decision: `allow`, `block`, `confirm`, `ignore`, `later` or `forget`.
     #[serde(default)]
     pub decided: Option<String>,
-    /// Other publishers that lose their membership on this node as a result.
+    /// Other publishers that this node no longer treats as members because of the decision.
     #[serde(default)]
     pub lapsing: Vec<Publisher>,
     /// Path of the local policy file.

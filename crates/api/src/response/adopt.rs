@@ -9,34 +9,38 @@ use crate::{FetchData, File, Publisher, UntrustedText};
 /// An adoption that was signed, or that a dry run would sign.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct AdoptData {
-    /// `county/slug` of the adopted entry. For a product, that of the adoption.
+    /// Reference (`county/slug`) to the adopted entry. If the adopted product has no entry, this
+    /// refers to the adoption itself.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// Name of the product, if the adoption names one instead of an entry.
+    /// Name of the adopted product, if the product has no entry.
     pub product: Option<UntrustedText>,
     /// The version in use, if known.
     pub version: Option<UntrustedText>,
-    /// Whether the adoption states the version. Otherwise it is recorded only on this machine.
+    /// Whether the published adoption states the version in use. If not, the version is recorded
+    /// only on this machine.
     #[serde(default)]
     pub version_public: bool,
-    /// Whether the signed adoption stays as it is.
+    /// Whether the request leaves the published adoption unchanged.
     #[serde(default)]
     pub unchanged: bool,
     /// The publisher's current version, if it differs from the one in use.
     pub offered: Option<UntrustedText>,
     /// SHA-256 of the adopted entry; empty if it is not known.
     pub digest: String,
-    /// Digest of the adoption and the version in use, for use as the request's `shown`.
+    /// Digest of the adoption and the version in use. Pass it as `shown` in the next request to
+    /// sign exactly this adoption.
     pub entry: String,
     /// Stage of the adoption, such as `operation`.
     pub stage: String,
     /// `county/slug` of the adoption.
     pub adoption_ref: String,
-    /// Epoch of the head that signs the adoption.
+    /// Signing key period (epoch) of the catalog version that contains the adoption.
     pub epoch: u64,
-    /// Sequence number of the head that signs the adoption. In a dry run, this is a prediction.
+    /// Sequence number of the catalog version that contains the adoption. In a dry run, this is a
+    /// prediction.
     pub seq: u64,
-    /// Digest of the head that signs the adoption; `null` in a dry run.
+    /// Digest of the signed catalog head that covers the adoption; `null` in a dry run.
     pub head: Option<String>,
     /// Files that were fetched and verified.
     pub files: Vec<File>,
@@ -58,7 +62,7 @@ pub struct AdoptData {
 }
 
 impl AdoptData {
-    /// Merges in the result of the fetch that preceded signing.
+    /// Copies the file list and the download statistics from `fetched`.
     pub fn merge_fetch(&mut self, fetched: FetchData) {
         (self.total_bytes, self.fetched_bytes, self.resumed_bytes) = (
             fetched.total_bytes,

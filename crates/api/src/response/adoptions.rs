@@ -26,16 +26,18 @@ pub struct AdoptionItem {
     pub stage: String,
     /// Day on which this stage began.
     pub since: Option<Day>,
-    /// The version in use, if known. Not public unless the county published it.
+    /// The version that this county uses, if known. Other counties see it only if this county
+    /// published it.
     pub version: Option<UntrustedText>,
     /// The publisher's current version.
     pub latest_version: Option<UntrustedText>,
-    /// Whether another version is offered than the one in use. Always false for a discontinued entry.
+    /// Whether the publisher offers a version that differs from the one in use. Always false for a
+    /// discontinued entry.
     pub newer: bool,
     /// Deadline for confirming that the solution is still in operation.
     pub confirm_by: Option<Day>,
     pub note: Option<UntrustedText>,
-    /// Name of the product, if the adoption names one instead of an entry.
+    /// Name of the adopted product, if the product has no entry.
     pub product: Option<UntrustedText>,
     #[serde(flatten)]
     pub contract: Contract,
@@ -44,23 +46,27 @@ pub struct AdoptionItem {
     pub held_bytes: u64,
     /// Total size of the entry's files.
     pub total_bytes: u64,
-    /// Whether the adopted files may be forged: their publisher replaced its key and has not
-    /// reconfirmed them since.
+    /// Whether the adopted files may be forged. That is the case if their publisher replaced its
+    /// signing key and has not republished the files since.
     pub files_unconfirmed: bool,
-    /// State of the adopted entry. Besides the entry's own states, this can be `withdrawn`,
-    /// `not_admitted` (the publisher is no longer a member) or `blocked` (by the charter or the
-    /// local policy).
+    /// Lifecycle state of the adopted entry, or one of these values:
+    ///
+    /// - `withdrawn`: the entry was withdrawn.
+    /// - `not_admitted`: the publisher is no longer a member.
+    /// - `blocked`: the charter or the local policy blocks the entry.
     pub provider_state: Option<String>,
-    /// Date of the publisher's last head if that is older than 30 days, otherwise `null`.
+    /// Time at which the publisher last signed its catalog; `null` unless that was more than 30
+    /// days ago.
     #[serde(default)]
     pub silent_since: Option<Moment>,
-    /// Notices about support and succession, read or unread.
+    /// Messages saying that the adopted entry is losing support or has a successor. Messages that
+    /// were already read are included.
     #[serde(default)]
     pub notices: Vec<InboxItem>,
 }
 
 impl AdoptionItem {
-    /// Whether a recall affects the version in use, or may do so.
+    /// Whether the version in use is, or may be, affected by a recall.
     #[must_use]
     pub fn is_recalled(&self) -> bool {
         self.provider_state.as_deref() == Some("recalled")

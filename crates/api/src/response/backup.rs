@@ -17,16 +17,16 @@ pub struct BackupData {
     pub check_digits: String,
     /// Slug of the backup's publisher.
     pub slug: String,
-    /// Whether the entire backup is signed with the publisher's delegated key. If not, settings,
-    /// policy and drafts may be forged.
+    /// Whether the entire backup is signed with the publisher's signing key. If it is not, the
+    /// settings, policy and drafts in the backup may be forged.
     pub signed: bool,
-    /// Whether the backup was restored into a temporary directory and opened there as a trial.
+    /// Whether the backup was tested by restoring it into a temporary directory and opening it.
     #[serde(default)]
     pub rehearsed: bool,
     pub created: Option<Moment>,
-    /// Epoch of the backed-up head.
+    /// Signing key period (epoch) of the catalog in the backup.
     pub epoch: u64,
-    /// Sequence number of the backed-up head.
+    /// Sequence number of the catalog in the backup.
     pub seq: u64,
     /// Number of live entries.
     pub entries: u64,
@@ -34,7 +34,7 @@ pub struct BackupData {
     pub members: u64,
     /// Configured paths outside the home directory, which are not backed up.
     pub outside: Vec<String>,
-    /// Older backups deleted according to `backup.keep`.
+    /// Older backups that were deleted because of the `backup.keep` setting.
     pub removed: Vec<String>,
     /// Home directory into which the backup was restored.
     pub home: Option<String>,
@@ -51,7 +51,7 @@ impl Document for BackupData {
 /// The backups in a directory.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct BackupListData {
-    /// Newest first.
+    /// The backups, newest first.
     pub items: Vec<BackupItem>,
 }
 

@@ -60,19 +60,20 @@ pub struct ImportData {
     /// Bytes read from the bundle.
     pub bytes: u64,
     pub refused: Vec<RejectedCatalog>,
-    /// Catalogs that are new or newer.
+    /// Catalogs in the bundle that this node did not have, or had only in an older version.
     pub stored: Vec<StoredCatalog>,
-    /// Catalogs skipped because a newer version is stored. Counted as `held`.
+    /// Catalogs that were skipped because this node has a newer version. They are included in the
+    /// `held` count.
     pub old: Vec<OutdatedCatalog>,
     pub end: BundleIntegrity,
 }
 
-/// Number of catalogs per outcome.
+/// Number of imported catalogs for each outcome.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct ImportCounts {
-    /// New or newer, and now stored.
+    /// Number of catalogs that were stored because they were new or newer than the local copy.
     pub stored: u64,
-    /// Already stored in the same or a newer version.
+    /// Number of catalogs that this node already had in the same or a newer version.
     pub held: u64,
     pub refused: u64,
 }
@@ -84,17 +85,18 @@ pub struct RejectedCatalog {
     pub publisher: Option<Publisher>,
     /// The claimed publisher id, if it can be parsed.
     pub id: Option<String>,
-    /// Identifies the Fluent message `refused-<reason>`.
+    /// Identifier of the reason for refusing the catalog. The localised message has the Fluent key
+    /// `refused-<reason>`.
     pub reason: String,
     /// The English message.
     pub message: String,
 }
 
-/// A catalog that is new or newer.
+/// An imported catalog that this node did not have, or had only in an older version.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct StoredCatalog {
     pub publisher: Publisher,
-    /// Sequence number of its head.
+    /// Sequence number of the imported catalog.
     pub seq: u64,
 }
 
@@ -102,13 +104,13 @@ pub struct StoredCatalog {
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct OutdatedCatalog {
     pub publisher: Publisher,
-    /// Epoch of the head in the bundle.
+    /// Signing key period (epoch) of the catalog in the bundle.
     pub epoch: u64,
-    /// Sequence number of the head in the bundle.
+    /// Sequence number of the catalog in the bundle.
     pub seq: u64,
-    /// Epoch of the stored head.
+    /// Signing key period (epoch) of the catalog that this node has.
     pub held_epoch: u64,
-    /// Sequence number of the stored head.
+    /// Sequence number of the catalog that this node has.
     pub held_seq: u64,
 }
 

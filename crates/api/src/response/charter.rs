@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use super::Document;
 use crate::Publisher;
 
-/// `GET /v1/charter`: the current charter.
+/// Request for the network's current charter (`GET /v1/charter`).
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct CharterRequest {
@@ -20,13 +20,14 @@ pub struct CharterRequest {
 pub enum CharterOperation {
     /// Describes a charter file and the effect of applying it.
     Examine(String),
-    /// Returns an unsigned successor of the current charter. Nothing is stored.
+    /// Returns an unsigned proposal for the next version of the charter. Nothing is stored.
     Propose(CharterProposal),
     /// Applies a charter file.
     Take(ApplyCharter),
 }
 
-/// Proposed changes to the charter. Publishers are identified by slug, AGS, name or id.
+/// Proposed changes to the charter. Publishers are identified by slug, municipality code (AGS),
+/// name or id.
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct CharterProposal {
@@ -36,13 +37,14 @@ pub struct CharterProposal {
     pub trustee: Vec<String>,
     /// Identity files of additional trustees.
     pub identities: Vec<String>,
-    /// Trustees to demote to former trustees.
+    /// Trustees to remove. They stay in the charter as former trustees.
     pub remove_trustee: Vec<String>,
-    /// Publishers that should no longer be members without vouches.
+    /// Publishers to remove from the charter. They then need vouches to remain members.
     pub drop: Vec<String>,
-    /// `TRUSTEE=MULTIADDR`. Replaces all addresses of the trustee; `TRUSTEE=` clears them.
+    /// New network addresses of trustees, each as `TRUSTEE=MULTIADDR`. They replace all previous
+    /// addresses of that trustee. `TRUSTEE=` removes the addresses.
     pub address: Vec<String>,
-    /// Publishers, or entries as `PUBLISHER/SLUG`, to block.
+    /// Publishers or entries to block. An entry is written as `PUBLISHER/SLUG`.
     pub block: Vec<String>,
     /// Publishers to unblock.
     pub unblock: Vec<String>,
@@ -56,10 +58,10 @@ pub struct CharterProposal {
 pub struct ApplyCharter {
     /// The file, in hexadecimal.
     pub contents: String,
-    /// Confirms a manual replacement of the node's charter. Must be that charter's digest, as
-    /// reported in [`CharterEffect::held`].
+    /// Digest of the node's current charter, from [`CharterEffect::held`]. Passing it confirms that
+    /// the operator wants to replace that charter manually.
     pub replaces: Option<String>,
-    /// Whether to accept the file without a majority of signatures.
+    /// Whether to accept the file even if it is not signed by a majority of the trustees.
     pub without_majority: bool,
     pub dry_run: bool,
 }
@@ -75,19 +77,23 @@ pub struct CharterData {
     pub name: String,
     /// Version number, starting at 1.
     pub version: u64,
-    /// 8 groups of 4 digits, to compare by telephone. Signatures do not change them.
+    /// Check digits of this charter version, as 8 groups of 4 digits to compare by telephone.
+    /// Adding signatures does not change the digits.
     pub check_digits: String,
-    /// Empty until the network is founded.
+    /// The current trustees. The list is empty until the network is founded.
     pub trustees: Vec<CharterTrustee>,
-    /// Former trustees that need no vouches.
+    /// Former trustees, which remain members without needing vouches.
     pub former_trustees: Vec<CharterParty>,
     pub blocked: Vec<CharterParty>,
     pub blocked_entries: Vec<CharterEntry>,
-    /// Direct predecessors. There are several after a merge or after resolving a rival version.
+    /// The charter versions that this version directly follows. There are several if this version
+    /// merges two networks or two competing versions.
     pub predecessors: Vec<CharterPredecessor>,
-    /// A competing version that was also signed by a majority of earlier trustees.
+    /// A charter version that competes with this one. It branches off an older version, and a
+    /// majority of that older version's trustees signed it.
     pub rival: Option<CharterVersion>,
-    /// Effect of the file on this node. `null` for the current charter, or if there is no node.
+    /// The effect that applying the charter file has on this node; `null` if the current charter is
+    /// shown or if there is no node.
     pub effect: Option<CharterEffect>,
     /// The charter file in hexadecimal. Only included in a proposal or if requested.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -97,11 +103,12 @@ pub struct CharterData {
 /// A publisher listed in a charter.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CharterParty {
-    /// 64 hex digits.
+    /// The publisher's id, 64 hex digits.
     pub id: String,
-    /// Check digits of its identity.
+    /// Check digits of the publisher's identity.
     pub check_digits: String,
-    /// `null` if neither the node nor the file has its identity.
+    /// The publisher's details; `null` if its identity is neither stored on the node nor included
+    /// in the charter file.
     pub publisher: Option<Publisher>,
 }
 
@@ -109,7 +116,7 @@ pub struct CharterParty {
 pub struct CharterTrustee {
     #[serde(flatten)]
     pub party: CharterParty,
-    /// Multiaddresses of its node.
+    /// Multiaddresses of the trustee's node.
     pub addresses: Vec<String>,
 }
 
@@ -130,7 +137,7 @@ pub struct CharterVersion {
     pub trustees: u64,
 }
 
-/// A preceding version of the charter, and which of its trustees have approved the new version.
+/// A charter version that the described version follows, with the approval status of its trustees.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CharterPredecessor {
     #[serde(flatten)]
@@ -148,13 +155,13 @@ pub struct CharterPredecessor {
 /// A difference between two versions.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CharterChange {
-    /// `name`, `trustee_added`, `trustee_removed`, `address_added`, `address_removed`,
-    /// `start_added`, `start_dropped`, `blocked`, `unblocked`, `entry_blocked` or
-    /// `entry_unblocked`.
+    /// Type of the change: `name`, `trustee_added`, `trustee_removed`, `address_added`,
+    /// `address_removed`, `start_added`, `start_dropped`, `blocked`, `unblocked`, `entry_blocked`
+    /// or `entry_unblocked`.
     pub kind: String,
     /// The publisher concerned.
     pub party: Option<CharterParty>,
-    /// The name, address or slug.
+    /// The network name, address or entry slug that the change concerns.
     pub value: Option<String>,
 }
 
@@ -167,12 +174,13 @@ pub struct CharterEffect {
     pub relation: CharterRelation,
     /// Whether applying the file requires the operator's confirmation.
     pub by_hand: bool,
-    /// Changes relative to the node's current charter. Left empty if the file directly succeeds
-    /// that charter, or if the network is not founded yet.
+    /// Differences between the file and the node's current charter. The list is empty if the file
+    /// directly follows that charter, or if the network is not founded yet.
     pub changes: Vec<CharterChange>,
-    /// Members that would no longer be members.
+    /// Members that would lose their membership if the file were applied.
     pub lapsing: Vec<Publisher>,
-    /// Whether a trustee has this node's AGS but a different identity.
+    /// Whether the charter lists a trustee that has this node's municipality code but a different
+    /// identity.
     pub other_identity: bool,
 }
 
@@ -180,15 +188,15 @@ pub struct CharterEffect {
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum CharterRelation {
-    /// The current version or an earlier one.
+    /// The file contains the current version or an earlier one.
     Held,
-    /// A successor signed by a majority.
+    /// The file contains a later version that a majority of the trustees has signed.
     Successor,
-    /// A successor that still lacks signatures.
+    /// The file contains a later version that still lacks signatures.
     Proposal,
-    /// Branches off an earlier version.
+    /// The file contains a version that branches off an earlier version.
     Fork,
-    /// No common ancestor.
+    /// The file and the current charter have no common ancestor.
     Unrelated,
 }
 

@@ -22,7 +22,7 @@ pub struct CompareData {
     pub rows: Vec<CompareRow>,
     /// Number of rows omitted because all cells are equal.
     pub equal: u64,
-    /// The population used to scale prices per inhabitant.
+    /// The population by which prices per inhabitant were multiplied.
     pub population: Option<u64>,
 }
 
@@ -31,13 +31,16 @@ pub struct CompareData {
 pub struct CompareRow {
     /// Property name, such as `licence`. Monetary keys end in `_cents`.
     pub key: String,
-    /// A number, a string, a list of strings, a `ReportedRange`, or `null` if unspecified. Strings
-    /// from entries are untrusted.
+    /// The value of the property for each entry.
     ///
-    /// The rows `five_years`, `once` and `year` contain the publisher's `Amount`.
-    /// `five_years_range`, `once_range` and `year_range` contain a `CostRange` as in
-    /// `CostSummary`. `unit_prices` contains a list of `UnitPrice`, `outliers` a list of
-    /// `CostRemark`, and `in_use` contains `AdoptionCounts`.
+    /// A value is usually a number, a string, a list of strings, a `ReportedRange`, or `null` if it
+    /// is unspecified. Strings from entries are untrusted. Some rows contain other types:
+    ///
+    /// - `five_years`, `once` and `year`: the `Amount` that the publisher states.
+    /// - `five_years_range`, `once_range` and `year_range`: a `CostRange`, as in `CostSummary`.
+    /// - `unit_prices`: a list of `UnitPrice`.
+    /// - `outliers`: a list of `CostRemark`.
+    /// - `in_use`: `AdoptionCounts`.
     #[schemars(with = "Vec<Value>")]
     pub cells: Vec<Option<FactValue>>,
     /// Whether the cells differ.
@@ -103,8 +106,7 @@ impl<'de> Deserialize<'de> for CompareData {
     }
 }
 
-/// Converts a JSON cell of the computed row `key` back into a typed value. Plain text and numbers
-/// need no conversion.
+/// Converts a JSON cell back into a typed value. The row's `key` determines the type.
 fn decode(key: &str, json: &Value) -> Option<FactValue> {
     fn parse<'a, T: Deserialize<'a>>(json: &'a Value) -> Option<T> {
         T::deserialize(json).ok()

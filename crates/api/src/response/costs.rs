@@ -18,7 +18,8 @@ pub enum CostConfidence {
     Offer,
     /// The source does not say whether the amount is invoiced, quoted or estimated.
     Unspecified,
-    /// Calculated from invoices or quotes, for five years or for another population.
+    /// Extrapolated from invoices or quotes, either to five years or to another county's
+    /// population.
     Projected,
     PartlyEstimated,
     Estimated,
@@ -36,14 +37,14 @@ impl CostConfidence {
     }
 }
 
-/// Components missing from a sum.
+/// The parts of the costs that a sum does not include.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct MissingCosts {
-    /// No one-off costs are stated.
+    /// Whether the one-off costs are missing.
     pub once: bool,
-    /// No yearly costs are stated.
+    /// Whether the yearly costs are missing.
     pub year: bool,
-    /// A unit price is excluded because the number of units is unknown.
+    /// Whether a price per unit was left out because the number of units is unknown.
     pub units: bool,
 }
 
@@ -62,7 +63,7 @@ impl MissingCosts {
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct Amount {
     pub cents: u64,
-    /// Reliability of the least reliable component.
+    /// Reliability of the amount. A sum is only as reliable as its least reliable part.
     pub sureness: CostConfidence,
     /// Whether the amount is a lower bound because a component is missing.
     pub at_least: bool,
@@ -74,7 +75,7 @@ pub struct Amount {
 /// Yearly price per inhabitant, user or site.
 #[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct UnitPrice {
-    /// `per-inhabitant-year`, `per-user-year` or `per-site-year`.
+    /// What the price refers to: `per-inhabitant-year`, `per-user-year` or `per-site-year`.
     pub basis: String,
     /// The price of one unit.
     pub price: Amount,
@@ -85,7 +86,7 @@ pub struct UnitPrice {
 pub struct Costs {
     /// One-off cost.
     pub once: Option<Amount>,
-    /// Yearly cost, including any price per inhabitant multiplied by this county's population.
+    /// Yearly cost. A price per inhabitant is multiplied by this county's population and included.
     pub year: Option<Amount>,
     /// One-off cost plus five times the yearly cost. From 100 euros upwards, the total is rounded
     /// to a multiple of 100 euros.
@@ -96,7 +97,7 @@ pub struct Costs {
     pub effort_days: Option<u64>,
 }
 
-/// The amounts that several sources state for one component. Each county is one source.
+/// The range of amounts that different counties report for one type of cost.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct CostRange {
     /// The median. For an even number of sources, the higher of the two middle amounts.
@@ -107,7 +108,7 @@ pub struct CostRange {
     pub max_cents: u64,
     /// Reliability of the least reliable amount.
     pub sureness: CostConfidence,
-    /// Whether any amount is missing a component.
+    /// Whether the amounts are lower bounds, because at least one of them omits part of the costs.
     pub at_least: bool,
     /// The parts that are missing if `at_least` is set.
     #[serde(default)]
@@ -116,16 +117,21 @@ pub struct CostRange {
     pub sources: u64,
     /// Number of amounts outside the range.
     pub outliers: u64,
-    /// The role of the source, if there is only one.
+    /// Whether the amount comes from the publisher or from an adopter; `null` if there are several
+    /// sources.
     pub only: Option<CostSource>,
-    /// Whether this is calculated from the one-off and the yearly range. `sources` is then that of
-    /// the component with fewer sources, and 1 if a component is missing.
+    /// Whether this range is a total that was calculated from the one-off costs and the yearly
+    /// costs.
+    ///
+    /// For a total, `sources` is the smaller of the two source counts, or 1 if one type of cost is
+    /// missing.
     #[serde(default)]
     pub is_total: bool,
 }
 
 impl CostRange {
-    /// Minimum number of sources for a median that no single source controls.
+    /// Minimum number of sources needed for a median. With fewer, a single source could dictate the
+    /// result.
     pub const MEDIAN_SOURCES: u64 = 3;
 
     /// Returns the median, if enough sources state an amount.
@@ -152,7 +158,7 @@ impl From<Amount> for CostRange {
     }
 }
 
-/// The role of a source of costs.
+/// Whether a reported cost comes from the publisher or from an adopter.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum CostSource {
@@ -160,59 +166,68 @@ pub enum CostSource {
     Adopter,
 }
 
-/// The reason why a figure is listed separately.
+/// The reason why a reported cost is doubtful.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum CostDoubt {
-    /// It is more than three times the median, or less than a third of it. Ranges exclude it.
+    /// The figure is more than three times the median, or less than a third of it. It is excluded
+    /// from cost ranges.
     Outlier,
     /// There are only two figures, and one is more than three times the other.
     Disputed,
-    /// Other sources state costs, but not this component. Ranges exclude it.
+    /// Only one adopter reports this type of cost, and the other sources do not. The figure is
+    /// excluded from cost ranges.
     Unconfirmed,
 }
 
-/// A figure that other sources do not support.
+/// A reported figure that the other sources do not confirm.
 #[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct CostRemark {
-    /// Name of the source.
+    /// Name of the publisher that reported the figure.
     pub name: UntrustedText,
-    /// A cost basis such as `per-year`, or `person-days`.
+    /// What the figure measures: a cost basis such as `per-year`, or `person-days` for effort.
     pub basis: String,
-    /// Cents or person-days.
+    /// The reported figure, in cents or person-days depending on `basis`.
     pub value: u64,
     pub doubt: CostDoubt,
 }
 
-/// The amounts that a council paper proposes. An amount is `null` if the reports do not support
-/// one. It is not an upper limit.
+/// The budget that a council paper proposes for a solution.
+///
+/// An amount is `null` if the reported costs are too few or too inconsistent. Actual costs may be
+/// higher.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct ProposedBudget {
     pub once_cents: Option<u64>,
     pub year_cents: Option<u64>,
 }
 
-/// Costs according to all adopters, including former ones. The publisher's own figures count only
-/// while fewer than three adopters report costs, or if the adopters leave a component open.
+/// The costs of a solution, as reported by all current and former adopters.
+///
+/// The publisher's own figures are included while fewer than three adopters report costs. They also
+/// fill in any type of cost that the adopters do not report.
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct CostSummary {
-    /// The population by which prices per inhabitant were multiplied; `null` if none was.
+    /// The population by which prices per inhabitant were multiplied; `null` if no price was
+    /// multiplied.
     pub population: Option<u64>,
-    /// The figures of the publisher alone.
+    /// The costs according to the solution's publisher.
     pub publisher: Costs,
     /// One-off cost.
     pub once: Option<CostRange>,
     /// Yearly cost.
     pub year: Option<CostRange>,
-    /// `once` plus five times `year`, using the median of each if it has three or more sources.
+    /// Total cost over five years: `once` plus five times `year`. Each of the two contributes its
+    /// median if it has at least three sources.
     pub five_years: Option<CostRange>,
     /// The median price for each kind of unit.
     pub unit_prices: Vec<UnitPrice>,
     /// Rollout effort in person-days, without outliers.
     pub effort_days: Option<ReportedRange>,
-    /// Outliers and other unsupported figures, with their sources.
+    /// Outliers and other unconfirmed figures, each with the publisher that reported it.
     pub remarks: Vec<CostRemark>,
-    /// Whether the entry is a document or data under a free licence, and has no known costs.
+    /// Whether the entry is freely licensed data or a freely licensed document, with no known
+    /// costs.
     pub is_free: bool,
     pub budget: ProposedBudget,
 }

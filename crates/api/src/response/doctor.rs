@@ -10,8 +10,8 @@ use crate::Check;
 pub struct DoctorData {
     /// Version of the program.
     pub version: String,
-    /// One check for each route that was probed, followed by the failing checks of `status`. If an
-    /// unneeded route is blocked, its check is `ok` and has a hint.
+    /// One check for each network route that was probed, followed by the failed health checks. A
+    /// blocked route that the node does not need is reported as `ok`, with a hint.
     pub checks: Vec<Check>,
 }
 

@@ -15,7 +15,7 @@ pub struct DraftData {
     pub kind: String,
     /// Path relative to the home directory.
     pub path: String,
-    /// The file it was imported from; `null` for a template.
+    /// The file that the draft was imported from; `null` if the draft was created from a template.
     pub origin: Option<String>,
     /// Files stored alongside the draft, relative to the home directory.
     pub files: Vec<String>,
@@ -32,7 +32,7 @@ pub struct DraftData {
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct DraftListData {
     pub items: Vec<DraftItem>,
-    /// Proposals that wait for approval, oldest first.
+    /// Changes that staff have proposed and that wait for approval, oldest first.
     #[serde(default)]
     pub proposals: Vec<ProposalItem>,
 }
@@ -41,7 +41,7 @@ pub struct DraftListData {
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum DraftState {
-    /// There is no published entry for it yet.
+    /// The draft has no published entry yet.
     New,
     /// Differs from the published entry.
     Changed,
@@ -49,10 +49,10 @@ pub enum DraftState {
     Published,
     /// It has errors and cannot be published.
     Invalid,
-    /// The entry was withdrawn. The draft is published again only if named explicitly.
+    /// The entry was withdrawn. The draft is published again only if the user names it explicitly.
     Withdrawn,
-    /// A command such as `adopt` has since changed the entry. The draft is published only if named
-    /// explicitly.
+    /// A command such as `adopt` changed the entry after the draft was published. The draft is
+    /// published again only if the user names it explicitly.
     Overtaken,
 }
 

@@ -9,10 +9,10 @@ use crate::{InboxItem, Moment, Publisher, UntrustedText};
 /// Changes of entries, in the order in which this node stored them.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct EventsData {
-    /// Oldest first.
+    /// The changes, oldest first.
     pub items: Vec<EventItem>,
-    /// Unread notices about adopted entries. Notices are not part of the change log, so every
-    /// response repeats them.
+    /// Unread notices about adopted entries. Every response contains all of them, regardless of the
+    /// cursor.
     #[serde(default)]
     pub notices: Vec<EventItem>,
     /// Number of the last change scanned. Use it as the cursor for the next request.
@@ -43,7 +43,7 @@ pub struct EventItem {
     pub state: Option<String>,
     /// Reason for a withdrawal.
     pub reason: Option<String>,
-    /// The message of a `notice`.
+    /// The inbox message, if this event is a `notice`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub notice: Option<InboxItem>,
 }

@@ -8,10 +8,10 @@ use super::costs::{Amount, CostRange, CostRemark, UnitPrice};
 use super::reported::ReportedRange;
 use crate::{AdoptionCounts, Day, Moment, UntrustedText};
 
-/// The value of a property, independent of language and output format.
+/// The value of one property of an entry, independent of language and output format.
 ///
-/// The JSON form has no type tag. [`CompareData`](crate::CompareData) restores the types from the
-/// row keys. All strings are untrusted.
+/// The JSON form has no type tag, so [`CompareData`](crate::CompareData) infers the type from the
+/// property's name when it is deserialised. All strings are untrusted.
 #[derive(Clone, Debug, PartialEq)]
 pub enum FactValue {
     Text(UntrustedText),
@@ -34,16 +34,17 @@ pub enum FactValue {
     Evidence(String),
     Amount(Amount),
     CostRange(CostRange),
-    /// Figures with the names of their sources.
+    /// Doubtful cost figures, each with the publisher that reported it.
     CostRemarks(Vec<CostRemark>),
     UnitPrice(UnitPrice),
     /// A range of person-days.
     Effort(ReportedRange),
     Adoptions(AdoptionCounts),
-    /// A name and a count, written as `running:2` in JSON. The name is either `goals` or the state
-    /// of a strategy's measures.
+    /// The number of a strategy's goals, or the number of its measures in one state. In JSON, it is
+    /// written as `goals:3` or `running:2`.
     Tally(String, u64),
-    /// An equivalent entry and the [reason](crate::Equivalence::why). In JSON, `why:county/slug`.
+    /// A reference to an equivalent entry, with the [reason](crate::Equivalence::why) for the
+    /// equivalence. In JSON, it is written as `why:county/slug`.
     Equivalent {
         why: String,
         reference: String,

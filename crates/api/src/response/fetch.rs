@@ -19,7 +19,7 @@ pub struct FetchData {
     /// SHA-256 of the list of files; `null` for an entry without files.
     pub manifest: Option<String>,
     pub dry_run: bool,
-    /// Sorted by path.
+    /// The asset's files, sorted by path.
     pub files: Vec<File>,
     /// Total size, counting identical files once.
     pub total_bytes: u64,
@@ -27,7 +27,8 @@ pub struct FetchData {
     pub fetched_bytes: u64,
     /// Bytes that were already stored locally.
     pub resumed_bytes: u64,
-    /// Publishers whose nodes served the files, or would be asked in a dry run.
+    /// Publishers whose nodes served the files. In a dry run, these are the publishers that would
+    /// be asked.
     pub holders: Vec<Publisher>,
     /// The file or folder that the command wrote.
     #[serde(default)]

@@ -9,14 +9,14 @@ use crate::Publisher;
 /// Progress of copying the local catalog and its files to other members.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct HandoverData {
-    /// Sequence number of the local head; 0 before the first publication.
+    /// Sequence number of the local catalog; 0 before the first publication.
     pub seq: u64,
     /// Whether the local publisher is a member. If it is not, other nodes will not store its
     /// catalog.
     pub is_member: bool,
     /// Number of connected peers.
     pub connected: u64,
-    /// Members whose nodes have confirmed the head.
+    /// Members whose nodes have confirmed that they store the current local catalog.
     pub held_by: Vec<Publisher>,
     /// Local assets that had no known copy on another node.
     pub assets: Vec<HandoverAsset>,
@@ -27,11 +27,12 @@ pub struct HandoverData {
 pub struct HandoverAsset {
     pub slug: String,
     pub total_bytes: u64,
-    /// Bytes stored so far by the member that reports the most.
+    /// Largest number of bytes that any one member reports having stored so far.
     pub sent_bytes: u64,
-    /// Members that claim to have all files and have proved it with a sample.
+    /// Members that claim to store all files and have proved this by sending a sample.
     pub held_by: Vec<Publisher>,
-    /// Number of connected nodes that store files for others but lack these files.
+    /// Number of connected nodes that offer storage to other publishers but do not have these files
+    /// yet.
     pub waiting: u64,
 }
 

@@ -20,7 +20,8 @@ pub struct InboxData {
 /// A message, with the entry that it is about.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct InboxItem {
-    /// Id of the message, as accepted by `inbox read`. It changes when a new event occurs.
+    /// Id of the message, as accepted by `inbox read`. The id changes when there is a new event on
+    /// the same subject.
     pub id: String,
     pub what: InboxKind,
     /// `county/slug` of the entry that triggered the message.
@@ -30,14 +31,15 @@ pub struct InboxItem {
     pub about: Option<String>,
     /// Publisher of the entry.
     pub publisher: Option<Publisher>,
-    /// Time of the event. Blocks and requests for a vouch have no timestamp, so the start of the
-    /// current day is used for them.
+    /// Time of the event. If the event has no timestamp, as with a block or a request for a vouch,
+    /// this is the start of the current day.
     pub at: Moment,
     /// Title of the entry.
     pub title: Option<UntrustedText>,
-    /// The version that this county adopted. Not public unless the county published it.
+    /// The version that this county adopted. Other counties see it only if this county published
+    /// it.
     pub version_before: Option<UntrustedText>,
-    /// The version that its publisher offers now.
+    /// The version that the entry's publisher offers now.
     pub version_after: Option<UntrustedText>,
     /// What is new in `version_after`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -46,13 +48,13 @@ pub struct InboxItem {
     pub recall: Option<crate::RecallInfo>,
     /// Stage of an adoption.
     pub stage: Option<String>,
-    /// A detail whose meaning depends on `what`. It is one of:
+    /// Additional detail about the event. Depending on `what`, it is one of:
     ///
     /// - the reason for a withdrawal
     /// - the rule that a local entry violates
     /// - the last day of maintenance
-    /// - the day on which a silent publisher last signed
-    /// - the reference of the continued entry
+    /// - the day on which an inactive publisher last signed its catalog
+    /// - the reference to the entry that a successor county has taken over
     /// - the source of a block, `charter` or `policy`
     /// - the check digits of a publisher that asks for a vouch
     pub reason: Option<String>,
@@ -62,8 +64,8 @@ pub struct InboxItem {
     /// Validation errors of a local entry.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub problems: Vec<Problem>,
-    /// Number of further messages from the same county that are held back. They appear when the
-    /// listed ones have been read.
+    /// Number of further messages from the same county that are not listed. They appear once the
+    /// listed messages have been read.
     #[serde(default)]
     pub more: u64,
     pub read: bool,
@@ -77,12 +79,13 @@ pub struct InboxItem {
 )]
 #[serde(rename_all = "snake_case")]
 pub enum InboxKind {
-    /// An entry in use was recalled, and the version in use is affected or unknown.
+    /// An entry that this county uses was recalled. Either the version in use is affected, or that
+    /// version is unknown.
     Recall,
     /// The charter or the local policy blocks an adopted entry or its publisher.
     Blocked,
-    /// Files that this county fetched or adopted may be forged: their publisher replaced its key
-    /// and has not reconfirmed them since.
+    /// Files that this county fetched or adopted may be forged. Their publisher replaced its
+    /// signing key and has not republished the files since.
     FilesUnconfirmed,
     /// The files of an adopted entry changed, but its version did not.
     FilesChanged,
@@ -100,30 +103,33 @@ pub enum InboxKind {
     MaintenanceEnding,
     /// The publisher of an adopted entry has signed nothing for 30 days.
     PublisherSilent,
-    /// A successor county continues an adopted entry.
+    /// The successor of a former county has taken over an entry that this county adopted.
     Continued,
     /// The county that publishes an adopted entry has a new identity.
     NewIdentity,
-    /// A recall names other versions than the one recorded as in use.
+    /// An adopted entry was recalled, but the version that this county uses is not affected.
     RecallOther,
-    /// A recall of an entry in use was lifted.
+    /// The recall of an entry that this county uses was lifted.
     AllClear,
-    /// An adoption in operation is due for confirmation.
+    /// This county is due to confirm that it still operates an adopted solution.
     ConfirmDue,
     /// An adopted entry has a new version.
     NewVersion,
-    /// A member recalled its entry for a product that this county uses without having adopted that
-    /// entry. Nothing proves that the member is the maker.
+    /// A member recalled an entry that appears to describe a product that this county uses. The
+    /// county did not adopt that entry, and nothing proves that the member is the product's maker.
     RecallClaimed,
-    /// An adopted entry changed in more than its wording, without a new version number.
+    /// The substance of an adopted entry changed, but its version number did not.
     Revised,
-    /// A member publishes, in its own name, software that this county uses as a mirror or product.
+    /// A member has published its own entry for software that this county uses. The county can move
+    /// its adoption to that entry.
     MoveOffer,
-    /// A non-member asks for this county's vouch. Its name is only a claim.
+    /// A publisher that is not a member asks this county to vouch for it. The publisher's name is
+    /// unverified.
     VouchRequest,
     /// Another county has joined this county's support request.
     SameNeed,
-    /// An entry matches this county's request or offer, or a request has accepted the offer.
+    /// Another entry matches this county's support request or support offer, or another county has
+    /// accepted the offer.
     Support,
     /// Another publisher adopted a local entry or updated its adoption.
     Adoption,

@@ -9,9 +9,9 @@ use crate::{Publisher, UntrustedText};
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct InitData {
     pub publisher: Publisher,
-    /// Transport identity of the node.
+    /// libp2p peer id of the node.
     pub peer_id: String,
-    /// 8 groups of 4 digits, to compare by telephone.
+    /// Check digits of the new identity, as 8 groups of 4 digits to compare by telephone.
     pub check_digits: String,
     /// The network that the identity belongs to.
     pub network: InitNetwork,
@@ -19,23 +19,26 @@ pub struct InitData {
     pub home: String,
     /// The files that were written.
     pub files: Vec<InitFile>,
-    /// Files of the recovery sheets; empty if they were shown on the terminal.
+    /// Paths of the printable sheets that contain the recovery keys. The list is empty if the
+    /// sheets were shown on the terminal.
     pub sheets: Vec<String>,
-    /// The request for vouches; `null` for members and founders.
+    /// The application for membership; `null` if the publisher is already a member or is founding
+    /// the network.
     pub application: Option<Application>,
-    /// Always `null`, because an identity must be deleted manually.
+    /// Command that undoes `init`. It is always `null`, because an identity must be deleted
+    /// manually.
     pub undo: Option<String>,
     /// Suggested next commands or manual steps.
     pub next: Vec<String>,
 }
 
-/// A request for vouches.
+/// A new publisher's application for membership, which asks members to vouch for it.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Application {
-    /// The members to ask for a vouch. Where possible, the first three are together sufficient for
-    /// admission.
+    /// The members to ask for a vouch. If possible, the list starts with three members whose
+    /// vouches are enough for admission.
     pub members: Vec<AskedMember>,
-    /// The e-mail to send them, in German.
+    /// Text of the email to send to the members, in German.
     pub mail: String,
     /// Path of the file that contains `mail`.
     pub file: String,
@@ -68,7 +71,8 @@ pub struct InitNetwork {
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct InitFile {
     pub path: String,
-    /// `config`, `draft`, `signing`, `delegation`, `transport`, `charter`, `identity` or `founder`.
+    /// Purpose of the file: `config`, `draft`, `signing`, `delegation`, `transport`, `charter`,
+    /// `identity` or `founder`.
     pub role: String,
 }
 

@@ -28,11 +28,11 @@ pub struct ConnectData {
     pub network: String,
     /// Check digits of the charter.
     pub check_digits: String,
-    /// Number of catalogs held, or taken from the bundle.
+    /// Number of catalogs that the node stores, or that were imported from the bundle.
     pub catalogs: u64,
-    /// Number of live entries in those catalogs.
+    /// Number of live entries in the stored or imported catalogs.
     pub entries: u64,
-    /// Ranges that were added to `network.private_ranges`.
+    /// IP address ranges that were added to the `network.private_ranges` setting.
     pub private_ranges: Vec<String>,
 }
 

@@ -4,10 +4,12 @@ use serde::{Deserialize, Serialize};
 
 use super::Document;
 
-/// Result of a store migration. Equal formats mean that there was nothing to do.
+/// Result of a store migration. If the format is the same before and after, no migration was
+/// needed.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct MigrateData {
-    /// `null` if the store was damaged and is replaced by its copy.
+    /// Format version of the store before the migration; `null` if the store was damaged and was
+    /// replaced by its copy.
     pub format_before: Option<u64>,
     pub format_after: u64,
     pub dry_run: bool,

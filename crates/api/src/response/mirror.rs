@@ -9,18 +9,19 @@ use serde::{Deserialize, Serialize};
 use super::Document;
 use crate::{Difference, Mirror, Problem, UntrustedText};
 
-/// Mirrored entries in the local catalog.
+/// The entries in the local catalog that were copied from public software directories.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct MirrorsData {
     /// The published mirrored entries, by slug.
     pub mirrors: BTreeMap<String, Mirror>,
-    /// All slugs in use, including withdrawn ones. A new mirror must not reuse them.
+    /// All slugs in the local catalog, including those of withdrawn entries. A newly mirrored entry
+    /// must not reuse them.
     pub taken: BTreeSet<String>,
     /// The slugs of withdrawn entries.
     pub withdrawn: BTreeSet<String>,
 }
 
-/// The report of importing a folder or an archive.
+/// Result of importing a software directory from a folder or an archive.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct MirrorImportData {
     pub dry_run: bool,
@@ -28,7 +29,8 @@ pub struct MirrorImportData {
     pub source: String,
     /// Number of files that were read.
     pub files: u64,
-    /// Drafts from this source, sorted by slug. Drafts that an earlier import delisted are omitted.
+    /// The drafts that come from this software directory, sorted by slug. Drafts that an earlier
+    /// import marked as delisted are omitted.
     pub items: Vec<MirrorItem>,
     /// One problem per rejected file, sorted by file.
     pub refused: Vec<Problem>,
@@ -48,7 +50,7 @@ pub struct MirrorItem {
     pub kept: Vec<Difference>,
     /// Fields of the file that were not imported, with reasons.
     pub left_out: Vec<Problem>,
-    /// Reference of the member's entry that supersedes the published mirror.
+    /// Reference to an entry in which a member publishes the same software as its own.
     pub superseded_by: Option<String>,
 }
 
@@ -56,14 +58,14 @@ pub struct MirrorItem {
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum MirrorOutcome {
-    /// The software is new in the source, or has reappeared there.
+    /// The software is new in the imported directory, or has reappeared there.
     New,
     /// The file has changed.
     Changed,
     /// The file is unchanged or was rejected.
     #[default]
     Unchanged,
-    /// The source no longer lists the software.
+    /// The imported directory no longer lists the software.
     Delisted,
 }
 

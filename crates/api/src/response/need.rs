@@ -14,14 +14,14 @@ pub struct Need {
     pub title: UntrustedText,
     /// Language of the title.
     pub lang: String,
-    /// One request per county, beginning with this one.
+    /// The counties that have this need. The first item is the author of the original request.
     pub needed_by: Vec<Requester>,
 }
 
-/// A county that has a need.
+/// A county that has made or joined a support request.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Requester {
-    /// `county/slug` of its request.
+    /// Reference (`county/slug`) to the county's support request.
     #[serde(rename = "ref")]
     pub reference: String,
     pub publisher: Publisher,
@@ -36,14 +36,14 @@ impl Need {
     }
 }
 
-/// An entry that matches a request, or a request that matches an offer.
+/// An entry that matches a support request, or a support request that matches an offer.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct MatchInfo {
     /// Reference of the entry, `county/slug`.
     #[serde(rename = "ref")]
     pub reference: String,
     pub what: MatchKind,
-    /// Title of the entry or the measure, or name of the product.
+    /// Title of the matching entry or strategy measure, or the name of the matching product.
     pub title: UntrustedText,
     pub publisher: Publisher,
     /// Forms of support that are both offered and requested.
@@ -60,7 +60,7 @@ pub struct MatchInfo {
 pub enum MatchKind {
     /// An asset or a service.
     Solution,
-    /// A county's use of an outside product.
+    /// A third-party product that another county uses.
     Product,
     Offer,
     Request,

@@ -7,41 +7,44 @@ use crate::{
 /// The entries of this node's publisher.
 #[derive(Clone, Debug, Default)]
 pub struct OwnEntries {
-    /// Entries that others can adopt, the most used first.
+    /// Entries that other counties can adopt, the most widely used first.
     pub offers: Vec<OwnEntry>,
-    /// Adoptions, sorted by title. Ended ones come last.
+    /// This county's adoptions, sorted by title. Ended adoptions come last.
     pub uses: Vec<OwnUse>,
-    /// All other listed entries, sorted by title.
+    /// This county's remaining entries, which are neither offers nor adoptions, sorted by title.
     pub others: Vec<OwnEntry>,
-    /// Number of mirrored entries. They are not listed, because the county did not make them.
+    /// Number of entries that were copied from public directories. They are not listed, because the
+    /// county did not create them.
     pub mirrors: u64,
-    /// Other counties that adopted any offer. Each counts once, by its most advanced adoption.
+    /// Number of other counties that adopted at least one of this county's entries. Each county is
+    /// counted once, at the most advanced stage that it has reached.
     pub counties: AdoptionCounts,
-    /// Submitted proposals, oldest first.
+    /// Changes that staff have proposed, oldest first.
     pub proposals: Vec<ProposalItem>,
 }
 
-/// An own entry other than an adoption.
+/// An entry that this county publishes and that is not an adoption.
 #[derive(Clone, Debug)]
 pub struct OwnEntry {
     pub entry: Entry,
-    /// Whether it was neither changed nor confirmed for a year.
+    /// Whether the entry has been neither changed nor confirmed for a year.
     pub is_stale: bool,
-    /// One item per other county, including ended adoptions.
+    /// The other counties that adopted the entry, including those that no longer use it.
     pub adopters: Vec<AdopterItem>,
     /// Evaluations, pilots and feedback from outside this county, newest first.
     pub judgements: Vec<JudgementInfo>,
 }
 
-/// An own adoption.
+/// A solution that this county uses or has used.
 #[derive(Clone, Debug)]
 pub struct OwnUse {
     /// Title of the adopted entry, or name of the product.
     pub title: UntrustedText,
     /// Maker of the product, if the adoption names one.
     pub vendor: Option<UntrustedText>,
-    /// Its `version` is the published one, never the private record.
+    /// The adoption. Its `version` field is set only if the county has published which version it
+    /// uses.
     pub adoption: AdoptionItem,
-    /// Whether the yearly confirmation is due.
+    /// Whether the county is due to give its yearly confirmation that it still uses the solution.
     pub is_due: bool,
 }

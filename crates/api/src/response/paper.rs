@@ -6,10 +6,10 @@ use serde::{Deserialize, Serialize};
 use super::Document;
 use crate::{Day, ShowData, UntrustedText};
 
-/// Data for a council paper.
+/// Data for a council paper, which proposes solutions to the county council.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PaperData {
-    /// Full name of the county issuing the paper; `null` for a reader.
+    /// Full name of the county that issues the paper; `null` if the node has no publisher identity.
     pub county: Option<UntrustedText>,
     /// The day on which the entries were read.
     pub day: Day,
@@ -20,33 +20,34 @@ pub struct PaperData {
 /// A solution in a paper.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PaperItem {
-    /// The entry with its costs, adopters and findings.
+    /// The solution's entry, with its costs, adopters and evaluations.
     #[serde(flatten)]
     pub shown: ShowData,
     pub open_points: Vec<OpenPoint>,
 }
 
-/// An issue to resolve before a decision, from most to least serious.
+/// A concern about a solution that the council should resolve before deciding. The variants are
+/// ordered from most to least serious.
 #[derive(
     Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Ord, PartialEq, PartialOrd, Serialize,
 )]
 #[serde(rename_all = "snake_case", tag = "what", content = "day")]
 pub enum OpenPoint {
-    /// A recall is in force for it, or for software that it runs. See `recalls`.
+    /// The solution, or software that it runs on, is currently recalled. `recalls` has the details.
     Recalled,
-    /// Its publisher discontinued or suspended it.
+    /// The publisher discontinued or suspended the solution.
     Discontinued,
-    /// The entry is mirrored, so its maker did not sign it.
+    /// The entry was copied from a public directory, so the software's maker did not sign it.
     Mirrored,
-    /// Its publisher has been silent since this day.
+    /// The publisher has not signed its catalog since the given day.
     Silent(Day),
     /// The entry's end date has passed.
     Expired,
     /// The entry has not changed since this day, more than a year ago.
     Unchanged(Day),
-    /// It is still being planned or developed.
+    /// The solution is still being planned or developed.
     Unfinished,
-    /// No other county runs it.
+    /// No other county operates the solution.
     Unused,
     /// No costs are stated.
     CostsUnknown,
@@ -57,15 +58,15 @@ pub enum OpenPoint {
     Unmaintained,
     /// Maintenance ends on this day, less than 24 months from now.
     MaintenanceEnds(Day),
-    /// Nothing is stated on accessibility.
+    /// The entry says nothing about accessibility.
     AccessibilityUnknown,
-    /// It is not fully accessible.
+    /// The solution is not fully accessible.
     AccessibilityLacking,
-    /// It processes special categories of personal data.
+    /// The solution processes special categories of personal data.
     SpecialData,
-    /// It processes personal data.
+    /// The solution processes personal data.
     PersonalData,
-    /// Nothing is stated on personal data.
+    /// The entry does not say whether the solution processes personal data.
     PrivacyUnknown,
 }
 

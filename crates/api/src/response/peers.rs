@@ -33,9 +33,11 @@ pub struct PeerItem {
     pub since: Option<Moment>,
     /// Round-trip time in milliseconds.
     pub rtt_ms: Option<u64>,
-    /// Number of heads that the peer is missing.
+    /// Number of catalogs for which the peer had a newer version than this node when they last
+    /// compared catalogs.
     pub heads_behind: Option<u64>,
-    /// Number of heads that this node is missing.
+    /// Number of catalogs for which this node had a newer version than the peer when they last
+    /// compared catalogs.
     pub heads_ahead: Option<u64>,
     /// Last time the stored catalog versions were compared with this peer's.
     pub reconciled_at: Option<Moment>,
@@ -51,13 +53,16 @@ pub struct PeerItem {
 /// A node that could not be reached, and the reason.
 #[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct UnreachablePeer {
-    /// IP address and port, or URL, that `reason` refers to; `null` if no address is known.
+    /// The IP address and port, or the URL, at which the connection failed; `null` if no address is
+    /// known.
     pub address: Option<String>,
-    /// The most informative failure among all addresses tried: `other_peer`, `ourselves`,
-    /// `proxy_password`, `certificate`, `certificate_date`, `certificate_name`, `no_node`,
-    /// `proxy_refused`, `proxy_unreachable`, `unknown_name`, `refused`, `broken`, `unreachable`,
-    /// `timed_out`, `no_ipv6`, `own_limit`, `not_allowed` or `no_address`. Identifies the Fluent
-    /// message `unreached-<reason>`.
+    /// The reason why the peer could not be reached. If several addresses failed, this is the most
+    /// informative reason. The localised message has the Fluent key `unreached-<reason>`.
+    ///
+    /// The possible values are `other_peer`, `ourselves`, `proxy_password`, `certificate`,
+    /// `certificate_date`, `certificate_name`, `no_node`, `proxy_refused`, `proxy_unreachable`,
+    /// `unknown_name`, `refused`, `broken`, `unreachable`, `timed_out`, `no_ipv6`, `own_limit`,
+    /// `not_allowed` and `no_address`.
     pub reason: String,
 }
 
@@ -69,7 +74,7 @@ pub enum PeerState {
     Dialling,
     /// Waiting to retry after a failure.
     Backoff,
-    /// None of its addresses responds.
+    /// The peer does not respond at any of its addresses.
     Unreachable,
     /// Banned for protocol violations.
     Banned,

@@ -24,8 +24,8 @@ pub struct VerifyData {
     pub valid: u64,
     /// Number of invalid files.
     pub invalid: u64,
-    /// Number of proof files that a witness contradicts, because it saw a different head with the
-    /// same sequence number.
+    /// Number of proof files that another county contradicts. That county saw a different catalog
+    /// head with the same sequence number.
     pub contradicted: u64,
 }
 
@@ -47,7 +47,8 @@ pub struct VerifiedFile {
 #[serde(rename_all = "snake_case")]
 pub enum ProofState {
     Valid,
-    /// Valid, but a witness saw a different head with the same epoch and sequence number.
+    /// The proof is valid, but another county saw a different catalog head with the same epoch and
+    /// sequence number.
     Contradicted,
     Invalid,
 }
@@ -67,7 +68,8 @@ pub enum CheckDigitsMatch {
 pub struct ProofRejection {
     /// Error code, as in error documents.
     pub slug: String,
-    /// The invalid part of the file. Identifies the Fluent message `proof-fault-<part>`.
+    /// The part of the proof file that is invalid. The localised message has the Fluent key
+    /// `proof-fault-<part>`.
     pub part: String,
     /// Details in English.
     pub message: String,
@@ -80,13 +82,13 @@ pub struct ProofContents {
     /// Reference of the entry, `county/slug`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// Entry kind; `null` if the slug is not listed.
+    /// Kind of the entry; `null` if the catalog does not contain the slug.
     pub kind: Option<String>,
     /// Title in the best available language.
     pub title: Option<UntrustedText>,
     /// The publisher's version string.
     pub version: Option<UntrustedText>,
-    /// Sequence number of the head in which the entry last changed.
+    /// Sequence number of the catalog version in which the entry last changed.
     pub rev: Option<u64>,
     /// SHA-256 of the entry's bytes.
     pub digest: Option<String>,
@@ -94,15 +96,16 @@ pub struct ProofContents {
     pub reason: Option<String>,
     /// The publisher's self-declared identity.
     pub publisher: ProofPublisher,
-    /// Id of the network to which all signatures are bound.
+    /// Id of the network in which the proof's signatures are valid.
     pub network: String,
-    /// The head that signs the catalog.
+    /// The signed head of the catalog that the proof is about.
     pub signed: ProofHead,
-    /// Publishers that saw this head or a later one of the same epoch.
+    /// Other publishers that confirm having seen this catalog version, or a later version signed
+    /// with the same key.
     pub witnesses: Vec<ProofWitness>,
-    /// Signing time of the earliest witness statement.
+    /// Earliest time at which another publisher confirmed having seen the catalog.
     pub witnessed_since: Option<Moment>,
-    /// Publishers that saw a different head with the same epoch and sequence number.
+    /// Publishers that saw a different catalog head with the same epoch and sequence number.
     pub contradicted_by: Vec<ProofWitness>,
 }
 
@@ -124,20 +127,22 @@ pub enum Claim {
 pub struct ProofPublisher {
     /// The `PublisherId`, 64 hex digits.
     pub id: String,
-    /// The claimed AGS.
+    /// The official municipality code (AGS) that the publisher claims.
     pub ags: Option<String>,
     pub slug: String,
-    /// Official name for the AGS, or a partner's self-chosen name.
+    /// Official name of the claimed county or municipality, or the name that a partner chose for
+    /// itself.
     pub name: UntrustedText,
     pub kind: PublisherKind,
-    /// Eight groups of four digits, to be compared out of band.
+    /// Check digits of the publisher's identity, as eight groups of four digits. Verify them
+    /// through another channel, such as the telephone.
     pub check_digits: String,
 }
 
-/// The head in a proof file.
+/// The signed catalog head in a proof file.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct ProofHead {
-    /// Epoch of the publisher's keys.
+    /// The publisher's signing key period (epoch).
     pub epoch: u64,
     pub seq: u64,
     /// Digest of the head.
@@ -146,26 +151,26 @@ pub struct ProofHead {
     pub root: String,
     /// Signing time.
     pub issued: Moment,
-    /// Whether the signing key has since been revoked, meaning that this node has a head from a
-    /// later epoch. Always false when verifying without a node.
+    /// Whether this node knows that the publisher has since replaced the key that signed the head.
+    /// Always false if the proof is verified without a node.
     pub superseded: bool,
 }
 
-/// Another county's signed observation of the head.
+/// Another county's signed statement that it has seen a catalog head.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct ProofWitness {
     /// The county that made the statement.
     pub publisher: ProofPublisher,
     /// Signing time of the statement.
     pub issued: Moment,
-    /// Epoch of the key that signed the statement.
+    /// Signing key period (epoch) in which the witnessing county signed the statement.
     pub key_epoch: u64,
-    /// Whether the witness's key has since been revoked, meaning that this node has a head of the
-    /// witness from a later epoch.
+    /// Whether this node knows that the witnessing county has since replaced the key that signed
+    /// the statement.
     pub superseded: bool,
-    /// Epoch of the observed head.
+    /// Signing key period (epoch) of the catalog head that the witnessing county saw.
     pub epoch: u64,
-    /// Sequence number of the observed head.
+    /// Sequence number of the catalog head that the witnessing county saw.
     pub seq: u64,
 }
 

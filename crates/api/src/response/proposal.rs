@@ -4,15 +4,15 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Day, UntrustedText};
 
-/// A proposal that waits for approval.
+/// A change that a staff member proposed and that waits for approval.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct ProposalItem {
-    /// Its page is `/edit/proposals/ID`.
+    /// Id of the proposal. The proposal's web page is `/edit/proposals/ID`.
     pub id: String,
-    /// Entry kind; `null` for a table.
+    /// Kind of the proposed entry; `null` if the proposal is a spreadsheet import.
     pub kind: Option<String>,
     pub title: Option<UntrustedText>,
-    /// The login name of its author.
+    /// Login name of the proposal's author.
     pub author: UntrustedText,
     /// Submission day.
     pub proposed: Day,

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use super::Document;
 use crate::{Problem, Publisher, UntrustedText};
 
-/// Result of signing a new head of the local catalog.
+/// Result of signing a new version of the local catalog.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PublishData {
     pub dry_run: bool,
@@ -16,22 +16,22 @@ pub struct PublishData {
     pub seq_before: u64,
     /// New sequence number; equals `seq_before` if nothing changed.
     pub seq_after: u64,
-    /// Digest of the new head; `null` in a dry run.
+    /// Digest of the new signed catalog head; `null` in a dry run.
     pub head: Option<String>,
     /// Merkle root of the catalog.
     pub root: String,
-    /// Number of leaves, including tombstones.
+    /// Number of entries in the catalog, including withdrawn ones.
     pub count: u64,
     pub changes: Vec<Change>,
-    /// Digest of the changes. Pass it as `shown` to ensure that exactly these changes are signed.
+    /// Digest of the changes. Pass it as `shown` in the next request to sign exactly these changes.
     pub shown: String,
     /// Problems found in the drafts.
     pub problems: Vec<Problem>,
     /// Members that lose their membership because the changes revoke vouches.
     #[serde(default)]
     pub lapsing: Vec<Publisher>,
-    /// Publishers whose nodes are known to have the new head. If the list is empty, the head may
-    /// exist only on this node.
+    /// Publishers whose nodes are known to have the new catalog version. If the list is empty, the
+    /// version may exist only on this node.
     pub held_by: Vec<Publisher>,
     /// Command that undoes the change.
     pub undo: Option<String>,
@@ -42,7 +42,7 @@ pub struct PublishData {
 pub enum Operation {
     Add,
     Change,
-    /// Replaces the entry with a tombstone.
+    /// Withdraws the entry, leaving a tombstone in the catalog.
     Withdraw,
 }
 
@@ -61,7 +61,7 @@ pub struct Change {
     pub version_after: Option<UntrustedText>,
     /// Combined size of the entry and its files.
     pub bytes: u64,
-    /// SHA-256 of the new entry; `null` for a tombstone.
+    /// SHA-256 of the new entry; `null` for a withdrawal.
     pub digest: Option<String>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub files: Vec<PlannedFile>,

@@ -6,35 +6,38 @@ use serde::{Deserialize, Serialize};
 use super::Document;
 use crate::{Moment, PendingStatus, Publisher, UnmetCondition};
 
-/// One publisher in full: its identity, heads and membership.
+/// Details of one publisher: its identity, catalog versions and membership.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PublisherData {
     pub publisher: Publisher,
-    /// Date of its last head if that is older than 30 days, otherwise `null`.
+    /// Time at which the publisher last signed its catalog; `null` unless that was more than 30
+    /// days ago.
     #[serde(default)]
     pub silent_since: Option<crate::Moment>,
     /// Check digits to compare by telephone.
     pub check_digits: String,
     /// Why the publisher is or is not a member.
     pub path: AdmissionPath,
-    /// Up to 64 stored heads, newest first.
+    /// Up to 64 stored versions of the publisher's catalog head, newest first.
     pub heads: Vec<HeadInfo>,
-    /// Other identities that claim the same AGS.
+    /// Other publishers that claim the same municipality code.
     pub rivals: Vec<Publisher>,
-    /// Two heads of the current epoch with the same sequence number, if any are known.
+    /// Two different catalog heads that the publisher signed with its current key and the same
+    /// sequence number, if any are known.
     pub conflict: Option<ConflictInfo>,
 }
 
 /// Why a publisher is or is not a member.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct AdmissionPath {
-    /// The rule that admits it.
+    /// The rule under which the publisher is a member.
     pub rule: AdmissionRule,
-    /// Members whose vouch for this publisher counts. At most one member is listed per AGS.
+    /// Members whose vouches for this publisher count. If several members have the same
+    /// municipality code, only one of them is listed.
     pub vouchers: Vec<Publisher>,
-    /// Status of a non-member.
+    /// The reason why the publisher is not a member; `null` for a member.
     pub standing: Option<PendingStatus>,
-    /// The conditions of membership that are not met.
+    /// The membership conditions that the publisher does not meet.
     pub lacks: Vec<UnmetCondition>,
 }
 
@@ -42,62 +45,64 @@ pub struct AdmissionPath {
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum AdmissionRule {
-    /// The charter names it as a trustee or former trustee.
+    /// The charter lists the publisher as a current or former trustee.
     Founding,
-    /// The local policy allows it.
+    /// The local policy accepts the publisher.
     Allowed,
-    /// Members vouch for it.
+    /// Enough members vouch for the publisher.
     Vouched,
     /// No rule applies; the publisher is pending.
     None,
 }
 
-/// A stored head and its link to the previous one.
+/// A stored catalog head, and how it relates to the previous stored head.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct HeadInfo {
     pub epoch: u64,
     pub seq: u64,
     /// SHA-256 of the head, 64 hex digits.
     pub digest: String,
-    /// Digest of the head before; `null` for the first.
+    /// Digest of the preceding catalog head; `null` for the first head.
     pub prev: Option<String>,
     /// Signing time.
     pub issued: Moment,
-    /// Number of leaves, including tombstones.
+    /// Number of entries in the catalog, including withdrawn ones.
     pub count: u64,
     pub link: HeadLink,
-    /// Time at which this node stored the head; `null` after a restart.
+    /// Time at which this node stored the catalog head; `null` if the node has restarted since.
     pub received_unix_ms: Option<u64>,
-    /// Time at which the head arrived by gossip; `null` if it arrived otherwise or before the node
-    /// started.
+    /// Time at which the catalog head arrived by gossip; `null` if it arrived in another way or
+    /// before the node last started.
     pub heard_unix_ms: Option<u64>,
 }
 
-/// Relation of a head to the previous stored head.
+/// How a catalog head relates to the previous stored head.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum HeadLink {
-    /// First head of its epoch.
+    /// The head is the first one signed with its key.
     First,
-    /// `prev` is the previous stored head.
+    /// The head directly follows the previous stored head.
     Linked,
-    /// `prev` is a head that this node does not have.
+    /// The head follows a head that this node does not have.
     Gap,
-    /// Oldest stored head.
+    /// The head is the oldest one that this node stores.
     Oldest,
 }
 
-/// Two different heads with the same sequence number. This happens if the publisher's machine was
-/// restored or cloned, or if its key was stolen. The catalog is not affected.
+/// Two different catalog heads that one publisher signed with the same sequence number.
+///
+/// This happens if the publisher's machine was restored or cloned, or if its key was stolen. The
+/// catalog remains usable.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ConflictInfo {
     pub epoch: u64,
     pub seq: u64,
-    /// In ascending order of rank.
+    /// The two conflicting heads. The second one takes precedence.
     pub heads: [ConflictHead; 2],
 }
 
-/// One head of a conflict.
+/// One of two conflicting catalog heads.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ConflictHead {
     /// SHA-256 of the head, 64 hex digits.

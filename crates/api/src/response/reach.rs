@@ -15,7 +15,7 @@ pub struct ReachData {
     pub reached: Vec<String>,
     /// Published addresses that no peer reached, each with the first reported reason.
     pub unreached: Vec<UnreachablePeer>,
-    /// Addresses that no peer could test, for example for lack of IPv6.
+    /// Addresses that no peer could test, for example because no peer has IPv6.
     pub untested: Vec<UnreachablePeer>,
 }
 

@@ -5,23 +5,25 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Day, UntrustedText};
 
-/// A publisher's warning against versions of its entry.
+/// A recall: a publisher's warning not to use certain versions of its entry.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct RecallInfo {
-    /// `county/slug` of the recalled entry. For a service, this may be the software that it runs.
+    /// Reference (`county/slug`) to the recalled entry. When a service is shown, this may be the
+    /// software that the service runs on.
     #[serde(rename = "ref")]
     pub reference: String,
     /// Name of the publisher that signed the recall.
     pub by: UntrustedText,
     pub day: Day,
-    /// The affected versions; empty for all. A name may be a series or a range.
+    /// The recalled versions. An item may describe a series or a range of versions. An empty list
+    /// means all versions.
     pub versions: Vec<UntrustedText>,
-    /// `null` if the entry was withdrawn as recalled without an explanation.
+    /// The reason for the recall; `null` if the publisher gave no explanation.
     pub reason: Option<UntrustedText>,
-    /// `null` while the recall is in force.
+    /// The statement that lifted the recall; `null` while the recall is in force.
     pub all_clear: Option<AllClear>,
-    /// Whether it concerns another entry that claims to be the same product. Nothing proves that
-    /// its publisher speaks for the maker.
+    /// Whether the recall belongs to a different entry that only claims to describe the same
+    /// product. Nothing proves that the publisher of that entry speaks for the product's maker.
     #[serde(default)]
     pub unverified: bool,
 }

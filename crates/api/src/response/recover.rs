@@ -5,11 +5,12 @@ use serde::{Deserialize, Serialize};
 use super::Document;
 use crate::{Moment, UntrustedText};
 
-/// The first catalog of a new epoch.
+/// Result of `recover`, which republishes the catalog under a new signing key.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct RecoverData {
     pub dry_run: bool,
-    /// Whether this is the county's final head, after which the key is discarded.
+    /// Whether the county is signing its catalog for the last time. If so, the new key is discarded
+    /// afterwards.
     pub retire: bool,
     /// The publisher's id, 64 hex digits.
     pub publisher: String,
@@ -18,7 +19,7 @@ pub struct RecoverData {
     pub check_digits: String,
     /// Check digits of the charter that the node will use.
     pub network_check_digits: String,
-    /// The new epoch.
+    /// Number of the new signing key period (epoch).
     pub epoch: u64,
     /// Origin of the catalog that the recovery starts from.
     pub source: CatalogSource,
@@ -28,19 +29,19 @@ pub struct RecoverData {
     pub peers_asked: u64,
     /// Number of nodes that sent a valid catalog or reported having none.
     pub peers_answered: u64,
-    /// The entries and tombstones that are published.
+    /// The entries and withdrawals in the recovered catalog.
     pub entries: Vec<RecoveredEntry>,
-    /// Slugs omitted from the source catalog.
+    /// Slugs that are in the source catalog but are left out of the recovered catalog.
     pub dropped: Vec<String>,
-    /// Vouches that the recovery ends. Each item is the AGS or id of the publisher that was vouched
-    /// for.
+    /// Publishers that this county no longer vouches for after the recovery. Each is given by its
+    /// municipality code or id.
     pub ended_vouches: Vec<String>,
-    /// Members that lose their membership as a result; `null` if the catalogs needed to compute
-    /// this are missing.
+    /// Members that lose their membership because of the recovery; `null` if this node lacks the
+    /// catalogs to determine them.
     pub lapsing: Option<Vec<crate::Publisher>>,
-    /// Changes in the newest known catalog that are not published.
+    /// Changes in the newest known catalog that the recovery reverts.
     pub ignored: Vec<IgnoredChange>,
-    /// Id of the new transport key; `null` in a preview.
+    /// The node's new libp2p peer id; `null` in a preview.
     pub peer_id: Option<String>,
     /// Commands to run next.
     pub next: Vec<String>,
@@ -56,8 +57,8 @@ impl Document for RecoverData {
 pub enum CatalogSource {
     /// The local store.
     Home,
-    /// The local store, without any changes that another machine signed. Used after such changes
-    /// were detected.
+    /// The local copy of the catalog that excludes all changes signed by another machine. This copy
+    /// exists only after such changes were detected.
     Trusted,
     /// A backup or bundle.
     File,
@@ -67,7 +68,7 @@ pub enum CatalogSource {
     None,
 }
 
-/// An entry or tombstone of a recovered catalog.
+/// An entry or a withdrawal in a recovered catalog.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct RecoveredEntry {
     pub slug: String,
@@ -75,22 +76,22 @@ pub struct RecoveredEntry {
     pub kind: String,
     /// Title of a live entry.
     pub title: Option<UntrustedText>,
-    /// Reason code of a tombstone.
+    /// Reason code of the withdrawal; `null` if the entry is not withdrawn.
     pub withdrawn: Option<String>,
 }
 
-/// A change that the recovery reverts. Listing its slug in `--keep` preserves it.
+/// A change that the recovery reverts. To keep the change, pass its slug to `--keep`.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct IgnoredChange {
-    /// The changed entry.
+    /// Slug of the changed entry.
     pub slug: String,
-    /// The change in the newest catalog.
+    /// How the entry changed in the newest known catalog.
     pub change: LeafChange,
     /// Reason code of a withdrawal.
     pub reason: Option<String>,
 }
 
-/// Difference of one slug between two catalogs.
+/// How one entry differs between two catalogs.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LeafChange {
@@ -98,7 +99,7 @@ pub enum LeafChange {
     Added,
     /// The entry's content differs.
     Changed,
-    /// The slug has a new tombstone.
+    /// The entry was withdrawn.
     Withdrawn,
     /// The slug is not listed any more.
     Removed,

@@ -3,8 +3,8 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Cost and effort reported by an entry's adopters. Not every county reports every figure, so the
-/// ranges must not be summed.
+/// Cost and effort reported by an entry's adopters. Do not add up the ranges, because each range
+/// may come from different counties.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct ReportedCosts {
     /// Lower median of the effort in person-days.

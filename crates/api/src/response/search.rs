@@ -43,7 +43,7 @@ pub struct SearchData {
     pub took_ms: u64,
     /// Number of hits for each value of each facet.
     pub facets: BTreeMap<String, Vec<FacetValue>>,
-    /// The counties that `like` selected; `null` without that filter.
+    /// The similar counties that the `like` filter selected; `null` if that filter is not used.
     #[serde(default)]
     pub like: Option<PeerGroup>,
     /// The requested page of hits, best first.
@@ -76,14 +76,15 @@ pub struct SearchHit {
     pub stated: Option<ReportedCosts>,
     #[serde(flatten)]
     pub usage: Usage,
-    /// For an asset, the equivalent entries of other publishers. Two entries are equivalent if they
-    /// have the same repository, or if both declare the equivalence.
+    /// Other publishers' entries that describe the same asset. Two entries count as the same if
+    /// they have the same repository, or if each declares that it is the same as the other.
     #[serde(default)]
     pub same_list: Vec<Equivalence>,
     /// All entries that describe the same product; `null` if this is the only one.
     #[serde(default)]
     pub solution: Option<Solution>,
-    /// With `like`: how the selected counties use the solution, the most similar county first.
+    /// How the counties selected by the `like` filter use this solution, the most similar county
+    /// first.
     #[serde(default)]
     pub peer_uses: Vec<PeerUse>,
 }
@@ -93,25 +94,26 @@ pub struct SearchHit {
 pub struct HitReason {
     /// UTF-8 byte ranges of the matches in the snippet, in ascending order.
     pub marks: Vec<Range<usize>>,
-    /// Words that matched instead of query words.
+    /// Words that matched in place of a query word, such as synonyms or spelling corrections.
     pub substitutes: Vec<Substitute>,
     /// Query words that did not match.
     pub missing: Vec<String>,
-    /// Set if the hit was found indirectly, through a related entry that matches the query. That
-    /// entry is an adoption, service, material or report.
+    /// The related entry that matched the query, if the hit was found only indirectly. The related
+    /// entry is an adoption, a service, material or a report.
     pub found_in: Option<RefInfo>,
     /// Number of related matching entries that were collapsed into this hit.
     pub folded: u64,
 }
 
-/// Words that matched instead of a query word.
+/// A query word, and the words that matched in its place.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Substitute {
     /// The query word.
     pub typed: String,
     /// The words that matched.
     pub found: Vec<UntrustedText>,
-    /// `synonym`, `correction`, `part` or `related`.
+    /// How the matched words relate to the query word: `synonym`, `correction`, `part` or
+    /// `related`.
     pub relation: String,
 }
 

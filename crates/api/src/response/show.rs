@@ -26,17 +26,18 @@ pub struct ShowData {
     /// The files of an asset.
     #[serde(rename = "files_list")]
     pub files: Vec<File>,
-    /// The confirmed copies of the files; `null` without an audit in the last 30 days.
+    /// Number of members that are confirmed to store the files; `null` if this was not checked in
+    /// the last 30 days.
     pub copies: Option<crate::Copies>,
     /// The counties that use the entry.
     pub adopters_list: Vec<Adopter>,
-    /// The counties that stopped using it.
+    /// The counties that stopped using the entry.
     #[serde(default)]
     pub ended_list: Vec<Adopter>,
     /// Reported costs.
     #[serde(default)]
     pub costs: CostSummary,
-    /// Offers to operate the solution, and papers about it.
+    /// Offers to operate the solution, and documents that help to procure it.
     #[serde(flatten)]
     pub sourcing: Sourcing,
     /// `county/slug` of another entry that is worth comparing with this one.
@@ -45,40 +46,47 @@ pub struct ShowData {
     /// Evaluations, pilots and feedback about the entry, newest first. Lists up to five for each
     /// county.
     pub judgements_list: Vec<JudgementInfo>,
-    /// For an asset, judgements of the services that use it. Only covers services run by the
-    /// asset's publisher or by an adopter.
+    /// Evaluations, pilots and feedback about services that use this asset. A service is included
+    /// only if the asset's publisher or an adopter operates it.
     #[serde(default)]
     pub service_judgements_list: Vec<JudgementInfo>,
-    /// Supporting evidence: `own-operation`, `piloted`, `adopted`, `evaluated`.
+    /// The kinds of evidence that the solution works: any of `own-operation`, `piloted`, `adopted`
+    /// and `evaluated`.
     pub evidence: Vec<String>,
     /// Cost and effort reported by adopters, if any.
     pub stated: Option<ReportedCosts>,
-    /// For a county, the most similar counties and their adoptions.
+    /// The most similar counties and their adoptions, if the entry is a county profile.
     pub similar_list: Vec<SimilarCounty>,
-    /// When another county is shown, its size relative to this node's county.
+    /// Size of the shown county compared with this node's county, if the entry is another county's
+    /// profile.
     pub size: Option<CountySize>,
     /// For a strategy, its measures and the entries that implement them.
     pub measures_list: Vec<MeasureInfo>,
     /// The entries that match an open support request, or the requests that match an open offer.
     pub matches_list: Vec<crate::MatchInfo>,
-    /// For an open support request, the counties that have this need. If the request joins another
-    /// one, this describes the other.
+    /// The counties that share the need, if the entry is an open support request. If the request
+    /// joins another county's request, this describes the joined request.
     pub need: Option<crate::Need>,
-    /// For an asset, equivalent entries and URLs. Lists up to 20 entries for each reason of
-    /// equivalence (see `Equivalence::why`), and one entry per publisher.
+    /// Entries and URLs that describe the same asset.
+    ///
+    /// The list has at most one entry per publisher, and at most 20 entries for each value of
+    /// `Equivalence::why`.
     pub same_list: Vec<Equivalence>,
     /// All entries that describe the same product; `null` if this is the only one.
     #[serde(default)]
     pub solution: Option<crate::Solution>,
-    /// Recalls of the entry and, for a service, of the software that it runs. Those in force come
-    /// first. An all-clear is listed for 90 days. A use or mirror also lists unverified ones.
+    /// Recalls of the entry, with those in force first. A lifted recall stays in the list for 90
+    /// days.
+    ///
+    /// For a service, the list includes recalls of the software that the service runs on. For a
+    /// third-party product or a mirrored entry, it includes unverified recalls.
     #[serde(default)]
     pub recalls: Vec<crate::RecallInfo>,
     /// Changes since the version that this county adopted; `null` unless requested.
     pub diff: Option<Vec<Difference>>,
     /// Versions seen by this node, newest first.
     pub versions: Vec<VersionInfo>,
-    /// The head that signs the entry.
+    /// The signed head of the catalog that contains the entry.
     pub signed: SigningHead,
 }
 
@@ -88,7 +96,8 @@ impl ShowData {
         self.adopters_list.iter().chain(&self.ended_list)
     }
 
-    /// Returns the most similar other county in the `rollout` or `operation` stage.
+    /// Returns the adopter that is most similar to this node's county. Only other counties that
+    /// operate the solution or are rolling it out are considered.
     #[must_use]
     pub fn closest_adopter(&self) -> Option<&Adopter> {
         let distance = |adopter: &Adopter| adopter.distance.unwrap_or(f64::INFINITY);
@@ -99,9 +108,14 @@ impl ShowData {
             .min_by(|a, b| distance(a).total_cmp(&distance(b)))
     }
 
-    /// Returns the most significant judgement of each county, most significant first: failed
-    /// pilots, independent evaluations, other results of evaluations and pilots, then the rest.
-    /// Other judgements by the publisher's own county come last.
+    /// Returns the most significant evaluation, pilot or feedback from each county.
+    ///
+    /// The results are sorted in this order:
+    ///
+    /// 1. Failed pilots.
+    /// 2. Independent evaluations.
+    /// 3. Other evaluations and pilots that report results.
+    /// 4. The remaining judgements, ending with those from the publisher's own county.
     #[must_use]
     pub fn findings(&self) -> Vec<&JudgementInfo> {
         self.partition_findings().0
@@ -142,13 +156,13 @@ impl ShowData {
     }
 }
 
-/// Usage summary shown in entry lists.
+/// Summary of who uses an entry and what it costs, as shown in entry lists.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 #[serde(default)]
 pub struct Usage {
     /// Reported costs.
     pub costs: CostSummary,
-    /// Names of the counties that have it in operation, sorted.
+    /// Sorted names of the counties that operate the solution.
     pub used_by: Vec<UntrustedText>,
     /// The publisher's contact.
     pub contact: Option<ContactInfo>,
@@ -157,15 +171,15 @@ pub struct Usage {
     pub maintenance_ended: bool,
 }
 
-/// A measure of a strategy.
+/// A measure, which is one planned action in a county's strategy.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct MeasureInfo {
-    /// The part after `#` in a reference.
+    /// Id of the measure. A reference to the measure ends with `#` and this id.
     pub id: String,
     pub title: UntrustedText,
     /// `planned`, `running`, `done` or `dropped`.
     pub state: String,
-    /// Ids of the goals that it serves.
+    /// Ids of the strategy goals that the measure serves.
     pub goals: Vec<String>,
     pub budget_cents: Option<u64>,
     /// Entries that implement the measure, including pilots that refer to it.
@@ -184,7 +198,7 @@ pub struct RefInfo {
     pub state: Option<String>,
 }
 
-/// The office to contact. It is never a person.
+/// Contact details of an office. Contacts never name a person.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ContactInfo {
     /// `county/slug` of the entry that contains the contact.
@@ -193,28 +207,29 @@ pub struct ContactInfo {
     /// Name of the office.
     pub role: UntrustedText,
     pub email: UntrustedText,
-    /// In international format.
+    /// Phone number in international format.
     pub phone: Option<UntrustedText>,
-    /// Never fetched by the node.
+    /// URL of the office's web page. The node never fetches it.
     pub url: Option<UntrustedText>,
 }
 
-/// An entry or URL that is equivalent to an asset.
+/// An entry or a URL that describes the same thing as an asset.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Equivalence {
-    /// `county/slug`; `null` for a URL.
+    /// Reference (`county/slug`) to the equivalent entry; `null` if the equivalent is a URL.
     #[serde(rename = "ref")]
     pub reference: Option<String>,
-    /// Never fetched by the node.
+    /// The equivalent URL. The node never fetches it.
     pub url: Option<UntrustedText>,
-    /// `null` unless the entry is stored.
+    /// Title of the equivalent entry; `null` if this node does not store the entry.
     pub title: Option<UntrustedText>,
-    /// `null` for a URL.
+    /// Publisher of the equivalent entry; `null` if the equivalent is a URL.
     #[serde(default)]
     pub publisher: Option<Publisher>,
-    /// The side that declares the equivalence; `null` if only the repository matches.
+    /// Which of the two entries declares that they are equivalent; `null` if they only share a
+    /// repository.
     pub said_by: Option<DeclaredBy>,
-    /// Whether both have the same repository.
+    /// Whether the two entries have the same source repository.
     #[serde(default)]
     pub same_source: bool,
 }
@@ -236,7 +251,8 @@ impl Equivalence {
     }
 }
 
-/// The side that declares two entries equivalent. Equivalence is confirmed only if both do.
+/// Which of two entries declares that they are equivalent. The equivalence is confirmed only if
+/// both entries declare it.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum DeclaredBy {
@@ -253,7 +269,7 @@ pub enum DeclaredBy {
 pub struct Link {
     /// Link relation type.
     pub rel: String,
-    /// Never fetched by the node.
+    /// Target of the link. The node never fetches it.
     pub url: UntrustedText,
     /// Text of the link.
     pub label: Option<UntrustedText>,
@@ -283,9 +299,9 @@ pub struct Experience {
     pub adoption_ref: String,
     /// SHA-256 of the adoption, 64 hex digits.
     pub digest: String,
-    /// Time of its last signed change.
+    /// Time of the last signed change to the adoption.
     pub updated: Option<Moment>,
-    /// The stages that it went through, the earliest first.
+    /// The stages that the adoption has gone through, earliest first.
     pub stages: Vec<StageDate>,
     /// Operating model, such as `it-provider`.
     pub operating_model: Option<String>,
@@ -293,14 +309,15 @@ pub struct Experience {
     pub contract: Contract,
     /// The adopter's public note, in Markdown.
     pub note: Option<UntrustedText>,
-    /// The adopter's costs. Only prices per inhabitant are scaled to this node's county.
+    /// The costs that the adopter reports. Prices per inhabitant are multiplied by the population
+    /// of this node's county, and all other amounts are unchanged.
     pub costs: Costs,
     pub contact: Option<ContactInfo>,
     /// Lessons learned, in Markdown.
     pub lessons: Option<UntrustedText>,
     /// Why the adoption ended, such as `cost`.
     pub ended_reason: Option<String>,
-    /// `county/slug` of the replacement.
+    /// Reference (`county/slug`) to the entry that the county uses instead.
     pub replaced_by: Option<String>,
 }
 
@@ -323,7 +340,7 @@ pub struct EvaluationInfo {
     pub at: Moment,
 }
 
-/// A statement about an entry, made in an entry of another publisher.
+/// An evaluation, a pilot report or user feedback about an entry.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct JudgementInfo {
     /// `county/slug` of the judgement.
@@ -333,13 +350,15 @@ pub struct JudgementInfo {
     pub kind: String,
     pub title: UntrustedText,
     pub publisher: Publisher,
-    /// `null` for feedback.
+    /// Lifecycle state of the evaluation or pilot; `null` for feedback.
     pub state: Option<String>,
     /// Time of the last signed change.
     pub at: Moment,
-    /// `false` if the author or its client is the publisher of the judged entry, or is in the same
-    /// county. Otherwise `true` for an evaluation, and `null` for other kinds. Other interests of
-    /// the author are unknown.
+    /// Whether the judgement is independent of the judged entry's publisher.
+    ///
+    /// It is `false` if the author, or whoever commissioned the judgement, is that publisher or
+    /// belongs to the same county. Otherwise it is `true` for an evaluation, and `null` for a pilot
+    /// or feedback. Other conflicts of interest are not detected.
     pub independent: Option<bool>,
     /// For a pilot, its recommendation.
     pub recommendation: Option<String>,
@@ -349,7 +368,7 @@ pub struct JudgementInfo {
     pub responses: Option<u64>,
     /// Scores per criterion, from 1 (weak) to 5 (strong).
     pub scores: Map<String, Value>,
-    /// Shortened findings, lessons or summary.
+    /// An excerpt from the judgement's findings, lessons or summary.
     pub text: Option<UntrustedText>,
     /// For an evaluation, its limitations.
     pub limits: Option<UntrustedText>,
@@ -362,8 +381,8 @@ pub struct JudgementInfo {
     pub digest: String,
     /// Replies by the publisher of the judged entry.
     pub replies: Vec<ReplyInfo>,
-    /// Number of further judgements from the same county that are not listed. Set on only one of
-    /// the county's judgements.
+    /// Number of further judgements from the same county that are not listed. Only one listed
+    /// judgement per county carries this number.
     #[serde(default)]
     pub more: u64,
 }
@@ -386,9 +405,9 @@ pub struct SimilarCounty {
     pub distance: f64,
     /// Components of `distance`.
     pub parts: DistanceComponents,
-    /// `county/slug` of the entries that it currently adopts.
+    /// References (`county/slug`) to the entries that the similar county has currently adopted.
     pub adopted: Vec<String>,
-    /// Its size, compared with the county that is shown.
+    /// Size of the similar county, compared with the county whose profile is shown.
     pub size: Option<CountySize>,
 }
 
@@ -405,16 +424,17 @@ pub struct CountySize {
     pub density_percent: u64,
 }
 
-/// The components of the distance between two counties.
+/// The components of the score that measures how much two counties differ.
 #[derive(Clone, Copy, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct DistanceComponents {
-    /// Distance in population.
+    /// The part of the score that comes from the difference in population.
     pub population: f64,
-    /// Distance in population density.
+    /// The part of the score that comes from the difference in population density.
     pub density: f64,
-    /// Distance for being in another Land.
+    /// The part of the score that is added if the counties are in different federal states.
     pub land: f64,
-    /// Distance in rural type; `null` if the types are not comparable.
+    /// The part of the score that is added if the counties are different types of rural area;
+    /// `null` if the types are not comparable.
     pub rural_type: Option<f64>,
 }
 
@@ -423,9 +443,9 @@ pub struct DistanceComponents {
 pub struct Difference {
     /// The field, such as `version` or `costs[0].eur`.
     pub field: String,
-    /// `null` if the field was added.
+    /// The old value; `null` if the field was added.
     pub before: Option<UntrustedText>,
-    /// `null` if the field was removed.
+    /// The new value; `null` if the field was removed.
     pub after: Option<UntrustedText>,
 }
 
@@ -434,25 +454,26 @@ pub struct Difference {
 pub struct VersionInfo {
     /// The publisher's version string.
     pub version: Option<UntrustedText>,
-    /// Sequence number of the head that introduced it.
+    /// Sequence number of the catalog version that introduced this version of the entry.
     pub seq: u64,
-    /// When that head was issued.
+    /// Time at which this version of the entry was signed.
     pub at: Option<Moment>,
 }
 
-/// The head that signs an entry.
+/// The signed head of the catalog that contains an entry.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct SigningHead {
-    /// Epoch of the publisher's keys.
+    /// The publisher's signing key period (epoch).
     pub epoch: u64,
     pub seq: u64,
-    /// Digest of the head before; `null` for the first.
+    /// Digest of the preceding catalog head; `null` for the first head.
     pub prev: Option<String>,
     /// Merkle root of the catalog, 64 hex digits.
     pub root: String,
     /// Signing time.
     pub issued: Moment,
-    /// Number of other counties whose heads witness this one; `null` if not counted.
+    /// Number of other counties that confirm having seen this catalog head; `null` if they were not
+    /// counted.
     pub witnesses: Option<u64>,
 }
 

@@ -5,17 +5,18 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Costs, UntrustedText};
 
-/// The entries that name the same repository or product. Every node derives this by itself.
+/// A group of entries that describe the same repository or product. Each node computes the groups
+/// locally.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Solution {
     /// `county/slug` of the entry that represents the solution.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// All entries, beginning with the representative.
+    /// All entries in the group, starting with the one that represents the solution.
     pub entries: Vec<SolutionEntry>,
 }
 
-/// An asset, mirror or product use within a solution.
+/// One of the entries that describe a solution.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct SolutionEntry {
     /// `county/slug` of the entry.
@@ -24,46 +25,49 @@ pub struct SolutionEntry {
     pub role: SolutionRole,
     /// Name of the publisher.
     pub publisher: UntrustedText,
-    /// Title of an asset or mirror; `null` for a use.
+    /// Title of the entry; `null` if the entry is a county's report that it uses the product.
     pub title: Option<UntrustedText>,
-    /// The counties that operate this very entry. For a use, its own county.
+    /// The counties that operate the solution according to this entry. If the entry is a county's
+    /// report that it uses the product, only that county is listed.
     pub used_by: Vec<UntrustedText>,
 }
 
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SolutionRole {
-    /// Software that a member publishes in its own name. Nothing proves that it is the maker.
+    /// A member publishes the software as its own. Nothing proves that the member is the maker.
     Asset,
     /// Software that was copied from a public directory.
     Mirror,
-    /// An adoption that names the product instead of an entry.
+    /// A county reports that it uses the product, without referring to another entry.
     Use,
 }
 
-/// A solution that may be the product that a user has named.
+/// A solution in the catalogs that may match the product that a user is looking up.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct KnownSolution {
     /// `county/slug` of the entry that represents the solution.
     #[serde(rename = "ref")]
     pub reference: String,
     pub title: UntrustedText,
-    /// Whether that entry is an asset or mirror.
+    /// Whether the entry that represents the solution is an asset. Mirrored assets count too.
     pub is_asset: bool,
-    /// Whether name and maker both match. Otherwise only the name or only the address does.
+    /// Whether both the name and the maker match the product that was looked up. If false, only the
+    /// name or only the URL matches.
     pub is_same: bool,
     /// Number of counties that operate the solution.
     pub users: u64,
 }
 
-/// The counties whose solutions a search with `like` lists.
+/// The group of similar counties that the `like` search filter selects.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PeerGroup {
-    /// Name of the county that they are compared with.
+    /// Name of the county that the group is compared with.
     pub county: UntrustedText,
     /// Names of the counties, the most similar first.
     pub peers: Vec<UntrustedText>,
-    /// `false` if no member is similar, so that `peers` are merely the closest ones.
+    /// Whether the counties in `peers` are really similar. If false, no member is similar, and
+    /// `peers` lists the closest ones.
     pub is_similar: bool,
 }
 
@@ -72,12 +76,12 @@ pub struct PeerGroup {
 pub struct PeerUse {
     /// Name of the county.
     pub county: UntrustedText,
-    /// `county/slug` of its adoption.
+    /// Reference (`county/slug`) to the county's adoption.
     #[serde(rename = "ref")]
     pub reference: String,
     pub stage: String,
     /// The organisation that operates or supplies the solution.
     pub provider: Option<UntrustedText>,
-    /// What this county pays.
+    /// The costs that the county reports for the solution.
     pub costs: Costs,
 }

@@ -17,26 +17,27 @@ pub struct Contract {
     pub contract_until: Option<Day>,
 }
 
-/// Offers and papers that members have published about a solution.
+/// Offers and documents from members that help a county to obtain a solution.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 #[serde(default)]
 pub struct Sourcing {
     /// Open offers to operate the solution for others, one per county.
     pub operators_list: Vec<OperationOffer>,
-    /// Assets with papers about the solution, up to four per county.
+    /// Assets that contain documents about the solution, such as tenders. The list has at most four
+    /// assets per county.
     pub papers_list: Vec<PaperSource>,
 }
 
-/// A support offer of the form `operation`.
+/// A county's offer to operate a solution for other counties.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct OperationOffer {
     /// `county/slug` of the offer.
     #[serde(rename = "ref")]
     pub reference: String,
     pub publisher: Publisher,
-    /// `free`, `expenses` or `paid`.
+    /// What the offer costs: `free`, `expenses` or `paid`.
     pub cost: Option<String>,
-    /// Codes of the Länder that the offer is limited to. Empty means all.
+    /// Codes of the federal states in which the offer is available. An empty list means all states.
     pub laender: Vec<String>,
     /// Last day on which the offer is valid.
     pub until: Option<Day>,
@@ -50,8 +51,9 @@ pub struct PaperSource {
     pub reference: String,
     pub title: UntrustedText,
     pub publisher: Publisher,
-    /// The roles `impact-assessment`, `tender`, `contract` and `accessibility-report` that occur
-    /// among its files. Empty for other material, such as a guide.
+    /// The types of document that the asset contains: any of `impact-assessment`, `tender`,
+    /// `contract` and `accessibility-report`. The list is empty for other material, such as a
+    /// guide.
     pub roles: Vec<String>,
     /// The terms for copying the files.
     pub licence: Option<UntrustedText>,

@@ -16,13 +16,14 @@ pub struct StatusData {
     pub revision: Option<String>,
     /// Seconds since startup; `null` if the node is not running.
     pub uptime_s: Option<u64>,
-    /// The local publisher; `null` for a reader, whose `catalog` and `keys` are empty.
+    /// The local publisher; `null` if the node only reads catalogs. In that case, `catalog` and
+    /// `keys` are empty.
     pub publisher: Option<Publisher>,
-    /// `null` for a publisher.
+    /// State of a node that only reads catalogs; `null` if the node has a publisher.
     pub reader: Option<ReaderStatus>,
     pub network: Network,
     pub peers: PeerCounts,
-    /// `null` if the node is not running.
+    /// Network traffic since startup; `null` if the node is not running.
     pub traffic: Option<TrafficStatus>,
     /// State of the local publisher's catalog.
     pub catalog: CatalogStatus,
@@ -38,7 +39,7 @@ pub struct StatusData {
     pub checks: Vec<Check>,
 }
 
-/// The state of a home without an identity.
+/// The state of a node that has no publisher identity and only reads catalogs.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct ReaderStatus {
     /// Time of the last successful sync; `null` before the first.
@@ -51,7 +52,7 @@ pub struct ReaderStatus {
 pub enum NodeState {
     /// Running, and all checks pass.
     Ready,
-    /// It works, but at least one check warns.
+    /// The node works, but at least one check reports a warning.
     Degraded,
     /// Stopped, or at least one check reports an error.
     NotReady,
@@ -70,12 +71,14 @@ pub struct Network {
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CharterStatus {
     pub version: u64,
-    /// 8 groups of 4 digits, to compare by telephone.
+    /// Check digits of the charter, as 8 groups of 4 digits to compare by telephone.
     pub check_digits: String,
     /// Number of trustees; 0 until the network is founded.
     pub trustees: u64,
-    /// Whether the network needs more trustees. The target is five trustees from three Länder. It
-    /// applies once the network has five counties from three Länder.
+    /// Whether the network should appoint more trustees.
+    ///
+    /// A network should have five trustees from three federal states, as soon as it has five member
+    /// counties from three states.
     pub needs_trustees: bool,
 }
 
@@ -105,16 +108,16 @@ pub struct TrafficStatus {
 /// State of the local publisher's catalog.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CatalogStatus {
-    /// Epoch of the newest head.
+    /// Signing key period (epoch) of the newest catalog version.
     pub epoch: u64,
-    /// Sequence number of the newest head; 0 before the first publication.
+    /// Sequence number of the newest catalog version; 0 before the first publication.
     pub seq: u64,
     /// Number of live entries.
     pub entries: u64,
-    /// When the newest head was signed; `null` before the first.
+    /// Time at which the catalog was last signed; `null` before the first publication.
     pub issued: Option<Moment>,
-    /// Number of peers known to have the newest head. Counting restarts with each new head and at
-    /// startup. `null` if the node is not running.
+    /// Number of peers that are known to have the newest catalog version; `null` if the node is not
+    /// running. The count restarts with each new version and at startup.
     pub held_by: Option<u64>,
 }
 
@@ -125,7 +128,8 @@ pub struct Replica {
     pub publishers: u64,
     /// Number of live entries in all catalogs.
     pub entries: u64,
-    /// Number of these that describe nodes and admission. `sync` and the pages do not count them.
+    /// Number of live entries that only describe nodes or vouches. The `sync` command and the web
+    /// pages exclude these entries from their counts.
     #[serde(default)]
     pub technical: u64,
     /// Size of all live entries in bytes.
@@ -139,22 +143,22 @@ pub struct Replica {
 /// Membership statistics, and the vouches for the local publisher.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Members {
-    /// Number of members. Members that share an AGS count once.
+    /// Number of members. Members that have the same municipality code count as one.
     pub admitted: u64,
-    /// Known publishers with too few vouches.
+    /// Number of known publishers that have too few vouches to be members.
     pub pending: u64,
-    /// Number of AGS claimed by more than one member.
+    /// Number of municipality codes that more than one member claims.
     pub disputed: u64,
-    /// Former members that no longer have enough vouches. They may be inactive and unable to ask
-    /// for vouches themselves. Omits those whose AGS now belongs to another member.
+    /// Former members that no longer have enough vouches. A former member is omitted if another
+    /// member has taken over its municipality code.
     pub lapsed: Vec<Publisher>,
     /// Number of members that vouch for the local publisher.
     pub vouches: u64,
-    /// Recommended number of vouches; `null` if the local publisher's membership does not depend on
-    /// a quorum of vouches.
+    /// Number of vouches that the local publisher is advised to collect; `null` if more vouches
+    /// would not make its membership more secure.
     pub vouches_advised: Option<u64>,
-    /// Members that the local publisher depends on: losing any one of them would end its
-    /// membership.
+    /// Members that the local publisher depends on. If any one of them left, the local publisher
+    /// would lose its membership.
     pub sole_supports: Vec<Publisher>,
 }
 
@@ -169,27 +173,29 @@ pub struct Inbox {
 pub struct KeysStatus {
     /// Check digits of the local identity.
     pub check_digits: String,
-    /// Epoch of this machine's signing key; `null` if it has none.
+    /// Period (epoch) of this machine's signing key; `null` if the machine has no signing key.
     pub epoch: Option<u64>,
     /// Whether another signing key has taken over the catalog. If so, this machine no longer signs.
     pub moved: bool,
-    /// Unacknowledged heads that this machine did not sign.
+    /// Catalog heads that another machine signed for this county and that the operator has not
+    /// acknowledged yet.
     pub foreign_heads: ForeignHeads,
 }
 
-/// Unacknowledged heads of the local catalog that were signed on another machine.
+/// The heads of the local catalog that another machine signed and that the operator has not
+/// acknowledged yet.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ForeignHeads {
-    /// Number of such heads, including those that are not listed.
+    /// Total number of heads that another machine signed. It can exceed the length of `listed`.
     pub count: u64,
-    /// The first 16 and the last 16 of these heads, oldest first.
+    /// The first 16 and the last 16 heads that another machine signed, oldest first.
     pub listed: Vec<ForeignHead>,
-    /// Number of entries that were overridden in a merge and still have to be saved under
-    /// `conflicts/`.
+    /// Number of entries that were discarded when the two machines' catalogs were merged, and that
+    /// have not been saved under `conflicts/` yet.
     pub unsaved: u64,
 }
 
-/// A head of the local catalog that this machine did not sign.
+/// A head of the local catalog that another machine signed.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ForeignHead {
     pub epoch: u64,
@@ -198,24 +204,27 @@ pub struct ForeignHead {
     pub digest: String,
     /// Time of signing, by the signer's clock.
     pub issued: Moment,
-    /// When this node first saw it.
+    /// Time at which this node first saw the head.
     pub seen: Moment,
-    /// Whether this head's catalog has been received and merged. Until then, its changes are
-    /// unknown.
+    /// Whether the other machine's catalog has been received and merged into the local one. Until
+    /// then, the changes that it contains are unknown.
     pub merged: bool,
-    /// Number of preceding heads that this machine never received. Their changes are unknown.
+    /// Number of heads that came before this one and that this machine never received. Their
+    /// changes are unknown.
     pub skipped: u64,
     /// Slugs of the first 100 entries that this head changed.
     pub changed: Vec<String>,
     /// Number of entries that this head changed.
     pub changed_count: u64,
-    /// Subset of `changed` that is now withdrawn, excluding recalls.
+    /// Slugs from `changed` whose entries are now withdrawn for a reason other than a recall.
     pub withdrawn: Vec<String>,
-    /// Subset of `changed` that is now recalled.
+    /// Slugs from `changed` whose entries are now recalled.
     pub recalled: Vec<String>,
-    /// Slugs of the first 100 entries and withdrawals that were overridden in the merge.
+    /// Slugs of the first 100 changes that were discarded when this head's catalog was merged with
+    /// the local one.
     pub lost: Vec<String>,
-    /// Number of entries and withdrawals that were overridden in the merge.
+    /// Number of changes that were discarded when this head's catalog was merged with the local
+    /// one.
     pub lost_count: u64,
 }
 
@@ -257,14 +266,14 @@ pub struct Check {
     /// Check name, such as `no_peers`.
     pub id: String,
     pub level: Level,
-    /// The finding, in the requested language.
+    /// Description of the check's result, in the requested language.
     pub message: String,
     /// Suggested command or action, in the requested language.
     pub hint: Option<String>,
 }
 
 impl StatusData {
-    /// Whether a permanent node should be running but is not.
+    /// Whether the checks report that the node is stopped although it should be running.
     #[must_use]
     pub fn is_stopped(&self) -> bool {
         let id = crate::health::CheckId::Stopped.as_str();

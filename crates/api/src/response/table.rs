@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::Document;
 use crate::{Difference, KnownSolution, Problem, UntrustedText};
 
-/// What the catalogs contain about a product.
+/// The results of looking up a product in the catalogs.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct KnownData {
     /// Matching solutions, best match first.
@@ -16,19 +16,21 @@ pub struct KnownData {
     pub own_adoption: Option<String>,
 }
 
-/// The report of importing an inventory.
+/// Result of importing a county's software inventory from a spreadsheet.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct TableImportData {
     pub dry_run: bool,
     pub sheets: Vec<TableSheet>,
-    /// The rows in table order, followed by the drafts whose rows have vanished.
+    /// One item for each row, in table order. These are followed by items for drafts whose rows are
+    /// no longer in the table.
     pub items: Vec<TableItem>,
 }
 
-/// How a sheet was read. A sheet without `columns` was skipped.
+/// A sheet of the imported spreadsheet and its columns. If `columns` is empty, the sheet was
+/// skipped.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct TableSheet {
-    /// Empty for a CSV file.
+    /// Name of the sheet. It is empty for a CSV file.
     pub name: UntrustedText,
     pub columns: Vec<TableColumn>,
 }
@@ -36,7 +38,8 @@ pub struct TableSheet {
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct TableColumn {
     pub heading: UntrustedText,
-    /// What the column was read as, such as `vendor`; `null` if it was not read.
+    /// The draft field that the column was mapped to, such as `vendor`; `null` if the column was
+    /// ignored.
     pub field: Option<String>,
 }
 
@@ -44,7 +47,8 @@ pub struct TableColumn {
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct TableItem {
     pub name: UntrustedText,
-    /// The cell that contains the name, such as `A17` or `Software!A17`; `null` for a vanished row.
+    /// The cell that contains the product's name, such as `A17` or `Software!A17`; `null` if the
+    /// row is no longer in the table.
     pub cell: Option<UntrustedText>,
     /// Slug of the draft; `null` if the row was refused or skipped.
     pub slug: Option<String>,
@@ -53,7 +57,8 @@ pub struct TableItem {
     pub changes: Vec<Difference>,
     /// Manual edits that conflict with the table and were preserved.
     pub kept: Vec<Difference>,
-    /// Why the row or some of its cells were left out. `file` is the cell and `key` its heading.
+    /// The reasons why the row or some of its cells were not imported. In each problem, `file` is
+    /// the cell and `key` is the column heading.
     pub problems: Vec<Problem>,
     pub known: Vec<KnownSolution>,
 }
@@ -66,7 +71,8 @@ pub enum TableOutcome {
     Changed,
     #[default]
     Unchanged,
-    /// Only the date of the yearly confirmation was renewed.
+    /// The draft is unchanged, except for the date on which the county last confirmed using the
+    /// product.
     Confirmed,
     /// The row needs no draft, for example because it repeats another row.
     Skipped,

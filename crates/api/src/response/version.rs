@@ -17,9 +17,9 @@ pub struct VersionData {
     pub target: String,
     /// Version of the signed formats.
     pub format: u64,
-    /// Date (day or year) of the built-in county list.
+    /// Date of the built-in county list, given as a day or a year.
     pub counties: String,
-    /// Licence of the program, SPDX.
+    /// SPDX identifier of the program's licence.
     pub licence: String,
 }
 

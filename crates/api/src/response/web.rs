@@ -8,7 +8,7 @@ use super::Document;
 /// Addresses of the staff web interface.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct WebData {
-    /// URL for a browser on the node's machine, if the port is enabled.
+    /// URL for a browser on the node's machine; `null` if the web port is disabled.
     pub url: Option<String>,
     /// Socket path for the county's web server, if configured.
     pub socket: Option<String>,

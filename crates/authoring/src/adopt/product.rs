@@ -22,16 +22,17 @@ use crate::{PlanSources, View, privacy};
 
 /// Prefix of the slugs of product adoptions.
 pub(crate) const PREFIX: &str = "nutzung";
-/// Maximum length of the name in a slug. Leaves room for the prefix and a number.
+/// Maximum length of the product name within a slug. The rest of the slug is needed for a prefix
+/// and a number.
 const SLUG_NAME_BYTES_MAX: usize = 48;
 
 /// The product that a request is about.
 pub(crate) struct Target {
-    /// The name is empty if it is unknown.
+    /// The product's name, URL and vendor. The name is empty if it is unknown.
     pub(crate) product: KnownRequest,
-    /// Our published adoption of it.
+    /// Our published adoption of the product, if there is one.
     pub(crate) before: Option<Entry>,
-    /// The stage of a new adoption, unless the request gives one.
+    /// The default stage for a new adoption.
     first_stage: &'static str,
     warnings: Vec<Warning>,
 }
@@ -46,7 +47,8 @@ fn complete(product: KnownRequest, other: KnownRequest) -> KnownRequest {
     }
 }
 
-/// Whether the possibly unnamed description `wanted` means the product `ours`.
+/// Whether `wanted` describes the same product as `ours`. If `wanted` has no name, only the URLs
+/// are compared.
 fn means(wanted: &KnownRequest, ours: &KnownRequest) -> bool {
     if !wanted.name.is_empty() {
         return is_same(wanted, ours);
@@ -69,8 +71,9 @@ fn product_tree(product: &KnownRequest) -> Tree {
     Tree::Map(present.collect())
 }
 
-/// Returns the product that the request names by URL, by title, or by a reference to an adoption of
-/// it. Returns `None` if the request names an entry.
+/// Returns the product that `request` wants to adopt. A request can name a product by URL, by
+/// title, or by referring to an existing adoption of the product. Returns `None` if the request is
+/// about a catalog entry instead.
 ///
 /// # Errors
 ///
@@ -120,7 +123,9 @@ pub(crate) fn find(
     }))
 }
 
-/// Returns the product of a request without versions and tokens, and a warning for each cut.
+/// Returns the product in `request` in a form that is safe to publish. Version numbers and access
+/// tokens are removed from its name and URL. Also returns a warning for each value that was
+/// shortened.
 pub(crate) fn public_product(
     request: &AdoptRequest,
     url: Option<&str>,
@@ -143,7 +148,8 @@ pub(crate) fn public_product(
     (product, warnings)
 }
 
-/// Under the county's own domain, only an own development has a product page.
+/// Fails if `url` points to an internal installation rather than a public product page. A URL under
+/// the county's own domain counts as internal unless the county is the `vendor`.
 fn reject_internal(view: &View, url: &str, vendor: Option<&str>) -> Result<(), Failure> {
     let own = view.derived.publisher(&view.own());
     let own_domain = (own.and_then(|own| own.county()).map(County::slug))
@@ -177,8 +183,8 @@ pub(crate) fn parse_url(input: &str) -> Result<Option<String>, Failure> {
     Ok(Some(format!("https://{input}")).filter(|url| has_domain && scalar::is_url(url)))
 }
 
-/// Returns the readable entry that `input` refers to, and whether it is ours. The caller reports
-/// references that lead nowhere.
+/// Loads the adoption entry that `input` refers to, and returns it with a flag that is `true` if we
+/// published it. Returns `None` if `input` does not refer to a valid adoption.
 fn referenced_entry(
     reader: &Reader,
     view: &View,
@@ -223,7 +229,7 @@ fn load_adoption(reader: &Reader, leaf: &Leaf) -> Result<Option<Entry>, Failure>
     Ok(bytes.and_then(|bytes| Entry::parse(&bytes).ok()))
 }
 
-/// Returns our live adoptions of the products that `matches` accepts.
+/// Returns our published product adoptions for which `matches` returns `true`.
 fn own_adoptions(
     reader: &Reader,
     view: &View,
@@ -319,7 +325,7 @@ pub(super) fn plan(
     Ok((Plan::new(sources, view.clone(), next, change_set)?, planned))
 }
 
-/// Returns the name of a product that has a name, and an address or a vendor.
+/// Returns the product's name. Fails unless the product has a name and either a URL or a vendor.
 fn require_complete(product: &KnownRequest) -> Result<&str, Failure> {
     let missing = Failure::new(ErrorCode::MissingInput);
     match (product.name.is_empty(), &product.url) {
@@ -329,11 +335,12 @@ fn require_complete(product: &KnownRequest) -> Result<&str, Failure> {
     }
 }
 
-/// Returns the slugs that drafts of other products occupy.
+/// Returns the slugs of the drafts that are about products other than `product`.
 ///
 /// # Errors
 ///
-/// `usage` if a draft of a similar product is unpublished. Publishing it would state the use twice.
+/// `usage` if there is an unpublished draft about a similar product. That draft would later become
+/// a duplicate adoption.
 fn drafted_slugs(sources: &PlanSources, product: &KnownRequest) -> Result<Vec<String>, Failure> {
     let (own, reader) = (sources.view().own(), &sources.store_view.reader);
     let mut occupied = Vec::new();

@@ -232,8 +232,8 @@ impl ImportFiles {
             .chain(self.files.iter().map(|(path, _)| path.as_path()))
     }
 
-    /// Returns the publiccode.yml that the existing draft was imported from. Returns `None` if
-    /// there is no draft or it was written by hand.
+    /// Returns the contents of the publiccode.yml from which the existing draft was imported.
+    /// Returns `None` if there is no draft or the draft was written by hand.
     fn previous_original(&self) -> Result<Option<Vec<u8>>, Failure> {
         let beside = self.draft.0.with_extension(PUBLICCODE);
         let copy = self.draft.0.with_extension("").join(PUBLICCODE);

@@ -105,7 +105,8 @@ fn item(file: &DraftFile, context: Option<&DraftContext>, errors: u64, warnings:
     }
 }
 
-/// Returns the name of the product that a draft states the use of. Such a draft has no title.
+/// Returns the product name if `draft` is the adoption of a product. Those drafts have no title of
+/// their own.
 fn product_name(draft: &str) -> Option<UntrustedText> {
     let values: toml::Table = draft.parse().ok()?;
     Some(values.get("product")?.get("name")?.as_str()?.into())

@@ -37,8 +37,8 @@ use super::{DraftsFolder, update};
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::Repository;
 
-/// Number of days after which an import refreshes the date of an unchanged draft. Refreshing more
-/// often would make every node download the mirrored entries again.
+/// Number of days after which an import updates the import date of an unchanged draft. The interval
+/// is long because every node must download an entry again when its date changes.
 const REDATE_AFTER_DAYS: i32 = 90;
 
 /// Parameters of a mirror import.
@@ -54,13 +54,17 @@ pub struct MirrorImport<'a> {
     pub dry_run: bool,
 }
 
-/// Creates, updates and delists the drafts of a source. Rejected files are listed in the response.
+/// Imports a directory of publiccode.yml files as drafts. Creates and updates drafts, and marks a
+/// draft as delisted if its software has left the directory. The response lists the rejected files.
 ///
 /// # Errors
 ///
-/// `usage` if the source name is invalid; `too_large`; `import_invalid` if the collection is
-/// damaged or has no usable file; `draft_invalid` if a mirrored draft is no longer valid TOML.
-/// Nothing is written in these cases.
+/// Nothing is written after any of these errors:
+///
+/// - `usage` if the source name is invalid
+/// - `too_large`
+/// - `import_invalid` if the folder or archive is damaged or has no usable file
+/// - `draft_invalid` if a mirrored draft is no longer valid TOML
 pub fn import(
     workspace: &DraftsFolder<'_>,
     request: &MirrorImport<'_>,
@@ -152,10 +156,10 @@ pub fn import(
     ))
 }
 
-/// Deletes the drafts mirrored from `source`. Call this after withdrawing their entries.
+/// Deletes the drafts that were mirrored from `source`. Call this after withdrawing their entries.
 ///
-/// `before` is the state of our catalog before that withdrawal. If an entry had been withdrawn even
-/// earlier, its draft is kept, so that a later import does not bring the entry back.
+/// `before` is the state of our catalog before the withdrawal. A draft is kept if its entry was
+/// already withdrawn in `before`, so that a later import does not bring the entry back.
 ///
 /// # Errors
 ///
@@ -191,8 +195,9 @@ fn candidates(
     (candidates, refused)
 }
 
-/// Keeps one file per repository: the one with the strongest [`Evidence`] of being the original. If
-/// files with different content tie, all of them are rejected.
+/// Keeps only one file for each repository, namely the file with the strongest [`Evidence`] of
+/// being the original. If files with different content have equally strong evidence, all of them
+/// are rejected.
 ///
 /// Release dates are ignored, because a fork can claim any date.
 fn without_duplicates(
@@ -245,7 +250,8 @@ fn without_duplicates(
     chosen
 }
 
-/// Indications that a file is the original rather than a fork's copy, strongest first.
+/// Indications that a file is the original and not a copy in a fork. The fields are ordered from
+/// strongest to weakest.
 #[derive(Clone, Copy, Eq, Ord, PartialEq, PartialOrd)]
 struct Evidence {
     path_names_repository: bool,
@@ -267,10 +273,8 @@ impl Evidence {
     }
 }
 
-/// Returns the repositories of the rejected files, identified by each file's `url` line or path.
-///
-/// These repositories count as still present in the source. A typo upstream therefore does not
-/// remove an entry.
+/// Returns the repositories whose files are still in the source directory but were rejected as
+/// invalid. Their entries are kept, so that a typo in the source does not remove an entry.
 fn still_listed(
     members: &[Member],
     refused: &[Problem],
@@ -292,7 +296,7 @@ fn still_listed(
     by_url.chain(by_path).collect()
 }
 
-/// Creates or updates the draft of a candidate.
+/// Creates or updates the draft for one imported file.
 fn import_candidate(
     drafts: &mut MirrorDrafts,
     candidate: Candidate,

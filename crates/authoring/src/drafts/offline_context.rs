@@ -78,7 +78,8 @@ impl Context for OfflineContext {
     }
 }
 
-/// A context wrapper that looks up files in the folder of one draft, which may be outside the home.
+/// A draft context that looks for asset files next to a given draft, which may be outside the home.
+/// All other lookups go to the wrapped context.
 pub(super) struct LocalFilesContext<'a> {
     pub(super) inner: &'a dyn Context,
     pub(super) files: FileLister,

@@ -21,7 +21,8 @@ const FILE_NAME: &str = "published.sha256";
 /// Maximum size of the checksum list. Sufficient for 10,000 drafts at one line each.
 const BYTES_MAX: u64 = 2 * 1024 * 1024;
 
-/// Prefix of lines with an entry's digest and slug. `sha256sum` treats them as comments.
+/// Prefix of the lines that record an entry's digest and slug. `sha256sum` ignores these lines as
+/// comments.
 const ENTRY_PREFIX: &str = "# entry ";
 /// Placeholder digest used while a publication is in progress.
 const UNKNOWN: &str = "?";
@@ -95,7 +96,8 @@ impl PublishedDrafts {
         }
     }
 
-    /// Returns the value of [`DraftText::base_entry`].
+    /// Returns the digest of the entry that was last published from `draft`. Returns an empty
+    /// string if the draft was never published, and `None` if the digest is unknown.
     fn base_entry(&self, draft: &DraftText) -> Option<String> {
         match self.entries.get(&draft.slug) {
             Some(digest) => (digest != UNKNOWN).then(|| digest.clone()),
@@ -120,11 +122,12 @@ impl PublishedDrafts {
         })
     }
 
-    /// Records that the drafts in `named` were published. An empty `named` means all drafts.
+    /// Records that the drafts in `named` were published, and saves the checksum list. An empty
+    /// `named` means all drafts.
     ///
-    /// `published` is the node's response. If it is `None`, the affected entry digests become
-    /// unknown. A draft that was skipped keeps its old record. Records of deleted drafts are
-    /// removed.
+    /// `published` is the node's response, which contains the digests of the new entries. If it is
+    /// `None`, those digests are recorded as unknown. Drafts that the node skipped keep their old
+    /// records. The records of deleted drafts are removed.
     ///
     /// # Errors
     ///
@@ -174,11 +177,11 @@ impl PublishedDrafts {
         }
     }
 
-    /// Marks the entry digests of the drafts in `named` as unknown. An empty `named` means all
-    /// edited drafts.
+    /// Records that it is unknown which entry was last published from each draft in `named`. An
+    /// empty `named` means all edited drafts.
     ///
-    /// Unedited drafts keep their digest, which is needed to detect that they are stale after a
-    /// restore from a snapshot.
+    /// Unedited drafts keep their record, so that `publish` can still detect when they are
+    /// outdated.
     ///
     /// # Errors
     ///
@@ -212,13 +215,13 @@ impl PublishedDrafts {
         self.entries.insert(slug.to_owned(), entry.to_string());
     }
 
-    /// Whether the draft for `slug` was last published as the entry with this digest.
+    /// Whether `entry` is the digest of the entry that was last published from the draft `slug`.
     pub(crate) fn is_based_on(&self, slug: &str, entry: Digest) -> bool {
         self.entries.get(slug) == Some(&entry.to_string())
     }
 
-    /// Records `entry` as the base of a draft whose base is unknown. `publish` can then tell when
-    /// the entry changes without the draft.
+    /// Records that the draft `slug` is based on the entry with the digest `entry`, unless a digest
+    /// is already recorded. `publish` uses the digest to detect that the draft has become outdated.
     pub(crate) fn assume_base(&mut self, slug: &str, entry: Digest) {
         if self.entries.get(slug).is_none_or(|base| base == UNKNOWN) {
             self.entries.insert(slug.to_owned(), entry.to_string());
@@ -418,7 +421,7 @@ mod tests {
     }
 
     #[test]
-    fn unlisted_draft_has_no_base_entry() {
+    fn unpublished_draft_has_empty_entry_digest() {
         let kuubu = draft("kuubu", "kind = \"asset\"\n");
         assert_eq!(
             PublishedDrafts::default().base_entry(&kuubu),

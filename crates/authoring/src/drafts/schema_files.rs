@@ -20,7 +20,8 @@ pub fn refresh(drafts: &Path) {
     }
 }
 
-/// Never writes through a symlink, since the drafts folder may be a checkout that others edit.
+/// Writes all missing or outdated schema files into `folder`. Never writes through a symlink,
+/// because other people may be able to edit the drafts folder.
 fn write_all(folder: &Path) -> io::Result<()> {
     if !folder.symlink_metadata().is_ok_and(|found| found.is_dir()) {
         fs::create_dir(folder)?;

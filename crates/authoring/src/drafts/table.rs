@@ -49,7 +49,8 @@ use self::stamp::Stamp;
 use super::offline_context::OfflineContext;
 use super::{DraftsFolder, schema_files, update};
 
-/// Age in days at which an import renews the yearly confirmation of an unchanged product.
+/// Number of days after which an import confirms again that an unchanged product is still in use.
+/// Confirmations are due once a year.
 const RECONFIRM_AFTER_DAYS: i32 = 300;
 /// Maximum slug length before a numeric suffix is appended.
 const STEM_MAX: usize = 58;
@@ -62,7 +63,7 @@ pub fn is_table(path: &Path) -> bool {
         .any(|known| extension == *known)
 }
 
-/// Returns the slug and the product of each draft of a product use in `folder`.
+/// Returns the slug and the product of each draft in `folder` that adopts a product.
 pub(crate) fn drafted_products(folder: &Path) -> Result<Vec<(String, KnownRequest)>, Failure> {
     let drafts = existing::read(folder, &mut BTreeSet::new())?.into_iter();
     Ok(drafts.map(|draft| (draft.slug, draft.product)).collect())
@@ -87,11 +88,11 @@ pub fn read(
 #[derive(Clone, Copy, Debug)]
 pub struct TableImport<'a> {
     pub inventory: &'a Inventory,
-    /// What is known about each of [`Inventory::products`], in that order.
+    /// What the catalogs already say about each product, in the order of [`Inventory::products`].
     pub known: &'a [KnownData],
     /// Current state of our catalog.
     pub published: &'a MirrorsData,
-    /// Only report the changes, without writing them.
+    /// Whether to only report the changes, without writing them.
     pub dry_run: bool,
 }
 
@@ -237,7 +238,8 @@ impl Plan<'_> {
         Ok(item)
     }
 
-    /// Returns why a row neither creates nor updates a draft.
+    /// Returns the reason why `row` must not create or update a draft, or `None` if the row can be
+    /// imported.
     fn rejection(&self, row: &Row, draft: Option<&Existing>, known: &KnownData) -> Option<Problem> {
         let about = |problem, slug: &str| Some(row.note(problem, &[("slug", slug)]));
         let error = |problem| Problem {
@@ -276,7 +278,7 @@ impl Plan<'_> {
         }
     }
 
-    /// Returns the first slug for a row that neither a draft nor a live entry has.
+    /// Returns a slug for the row's new draft that no other draft or published entry uses.
     fn slug(&self, row: &Row) -> String {
         let mut stem = slugify(&format!("nutzung {}", row.product.name));
         stem.truncate(STEM_MAX);
@@ -343,7 +345,8 @@ impl Plan<'_> {
         Ok(())
     }
 
-    /// Returns the year for costs that state none. Unchanged costs keep the year of their import.
+    /// Returns the year to use for costs whose table gives no year. That is the current year,
+    /// unless the same costs were already imported in an earlier year.
     fn cost_year(&self, row: &Row, before: &Stamp) -> Result<i16, Failure> {
         let this_year = self.today.year();
         if let Some(sum) = before.fields.get("costs") {

@@ -96,7 +96,7 @@ fn lists_title_of_incomplete_draft() {
 }
 
 #[test]
-fn creating_a_draft_reports_open_fields_and_never_overwrites() {
+fn new_draft_lists_missing_fields_and_never_overwrites() {
     let uelzen = uelzen();
     let request = DraftNewRequest {
         kind: "service".into(),
@@ -366,7 +366,7 @@ fn reimport_preserves_manual_edits() {
 }
 
 #[test]
-fn import_reports_findings_and_records_origin() {
+fn import_reports_problems_and_records_source_file() {
     let text = format!("{PUBLICCODE}usedBy: [Landkreis Coesfeld, Landkreis Uelzen]\n");
     let (draft, written) = import_text(&uelzen(), "", &text);
     let used_by = draft
@@ -402,7 +402,7 @@ fn import_reports_findings_and_records_origin() {
 }
 
 #[test]
-fn import_skips_ags_check_for_partners() {
+fn import_skips_county_key_check_for_partners() {
     let mut partner = uelzen();
     partner.loaded.config.node.county = "landkreistag".to_owned();
     let uri = "http://dcat-ap.de/def/politicalGeocoding/districtKey/05558";

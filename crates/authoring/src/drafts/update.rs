@@ -11,8 +11,8 @@ pub(super) struct MergeResult {
     pub(super) text: String,
     /// Changes applied to the draft.
     pub(super) changes: Vec<Difference>,
-    /// Fields in which a manual edit was kept instead of the imported value. In each difference,
-    /// the draft's value is the old one and the imported value is the new one.
+    /// The fields in which a manual edit was kept instead of the imported value. Each is a
+    /// difference from the draft's value to the imported value.
     pub(super) kept: Vec<Difference>,
 }
 
@@ -23,10 +23,10 @@ impl MergeResult {
     }
 }
 
-/// Whether `draft` was imported from an earlier version of the same file.
+/// Whether the imports `before` and `after` are versions of the same publiccode.yml.
 ///
-/// Compares repository URLs, because the file has the same name in every project. Falls back to the
-/// source path only if either version lacks a URL.
+/// Compares their repository URLs. If either has no URL, compares the source path recorded in
+/// `draft` with that of `after`.
 pub(super) fn is_same_origin(draft: &str, before: &Imported, after: &Imported) -> bool {
     let from = |draft: &str| {
         draft
@@ -42,8 +42,8 @@ pub(super) fn is_same_origin(draft: &str, before: &Imported, after: &Imported) -
     }
 }
 
-/// Updates a draft to match the import `after`. `before` is the import from which the draft was
-/// generated.
+/// Updates `draft` with the changes between two imports. `before` is the import that generated the
+/// draft, and `after` is the new import.
 ///
 /// # Errors
 ///
@@ -121,9 +121,10 @@ pub(super) fn merge(
     })
 }
 
-/// Compares the values of two drafts. Amounts are reported in cents, as in entries.
+/// Returns the differences between the values of two drafts. Amounts are reported in cents.
 ///
-/// If the sums of the costs differ, only they are reported, as fields such as `costs.per-year`.
+/// If the total costs differ, the totals are reported instead of the individual cost items, under
+/// names such as `costs.per-year`.
 fn differences(mut before: Map<String, Value>, mut after: Map<String, Value>) -> Vec<Difference> {
     let sums = [&mut before, &mut after].map(|values| {
         let costs = values.get_mut("costs").and_then(Value::as_array_mut);

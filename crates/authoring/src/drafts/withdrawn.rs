@@ -62,7 +62,7 @@ pub fn set_aside(folder: &Path, slugs: &BTreeSet<Slug>, now: Timestamp) -> Resul
     Ok(())
 }
 
-/// Returns the most recent folder to which the draft was moved.
+/// Returns the folder that contains the most recently withdrawn draft of `slug`, if any.
 pub(crate) fn latest(folder: &Path, slug: &Slug) -> Result<Option<PathBuf>, Failure> {
     Ok(paths_for_slug(&folder.join(WITHDRAWN_FOLDER), slug)?
         .into_iter()

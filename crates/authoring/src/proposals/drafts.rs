@@ -27,7 +27,7 @@ use crate::drafts::table::PlannedImport;
 use crate::lost_entries::to_draft;
 use crate::plan::Plan;
 
-/// Wraps a text that is published as if it were named on the command line.
+/// Creates an in-memory draft with the given slug and text.
 pub(super) fn named(slug: &str, text: String) -> DraftText {
     DraftText {
         path: format!("{slug}.toml"),
@@ -44,8 +44,8 @@ pub(super) fn has_own_edits(sources: &PlanSources, slug: &str) -> bool {
         && !PublishedDrafts::load(&sources.drafts).is_unedited(&sources.drafts, slug)
 }
 
-/// Removes the rows from an import whose drafts differ from their entries. The import merges into
-/// the drafts, so it would otherwise publish unreviewed edits or undo later changes.
+/// Removes a row from a table import if the row's existing draft differs from its published entry.
+/// Importing that row could publish unreviewed edits or undo newer changes.
 pub(super) fn skip_edited_rows(
     sources: &PlanSources,
     data: &mut TableImportData,
@@ -89,12 +89,14 @@ pub(super) struct DraftUpdate<'a>(Vec<Pending<'a>>);
 struct Pending<'a> {
     change: &'a EntryChange,
     slug: &'a Slug,
-    /// The text of the existing draft, and the generated draft of the entry that it matches.
+    /// The text of the existing draft, followed by the draft text generated from the published
+    /// entry. `None` if there is no draft yet.
     current: Option<(String, String)>,
 }
 
 impl<'a> DraftUpdate<'a> {
-    /// Selects the drafts that match their entries. Must run before signing.
+    /// Determines which drafts to update after `changes` are signed. Drafts with unpublished edits
+    /// are left alone. Must be called before signing.
     pub(super) fn prepare(
         sources: &PlanSources,
         changes: &'a [EntryChange],
@@ -141,8 +143,8 @@ impl<'a> DraftUpdate<'a> {
         Ok(Self(pending))
     }
 
-    /// Writes the files, the draft and its record, in that order. After a crash in between, the
-    /// draft counts as outdated.
+    /// Updates the drafts and their files, then records the drafts as published. If the process
+    /// crashes in between, the draft counts as outdated.
     pub(super) fn apply(self, sources: &PlanSources, proposals: &Proposals) -> Result<(), Failure> {
         for pending in self.0 {
             let (slug, path) = (
@@ -170,8 +172,8 @@ impl<'a> DraftUpdate<'a> {
     }
 }
 
-/// Whether writing the changed files would touch files that were never published. A linked folder
-/// is the administrator's working copy.
+/// Whether applying `change` to `folder` could overwrite files that were never published. A
+/// symlinked folder is assumed to contain unpublished work.
 fn overwrites_files(folder: &Path, change: &EntryChange, has_draft: bool) -> bool {
     if !has_draft {
         return exists(folder);
@@ -211,7 +213,8 @@ fn write_files(
     Ok(())
 }
 
-/// Applies the difference between two generated drafts to `text`, which keeps its comments.
+/// Applies the differences between the drafts `before` and `after` to the draft `text`. The
+/// comments in `text` are preserved.
 fn edit(text: &str, before: &str, after: &str) -> Result<String, Failure> {
     let parse = |text: &str| text.parse::<DocumentMut>().map_err(Failure::internal);
     let (mut draft, before, after) = (parse(text)?, parse(before)?, parse(after)?);

@@ -12,9 +12,9 @@ use super::store::Record;
 
 /// Number of hexadecimal digits in the fingerprint of a field.
 const HASH_DIGITS: usize = 12;
-/// Fingerprint key for the random value that identifies one rendering of a form.
+/// Key under which a form's fingerprint stores the random ID of the rendered form.
 const FORM: &str = "!form";
-/// Fingerprint key for a conflict that the form showed.
+/// Key under which a form's fingerprint stores the hash of each conflict that the user was shown.
 const CONFLICT: &str = "!conflict";
 
 /// Trims a value and normalises its line breaks.
@@ -79,7 +79,8 @@ pub(super) fn apply(record: &mut Record, edit: &Edit) -> bool {
     before.0 != record.values || before.1 != record.conflicts
 }
 
-/// Returns the fingerprint for a form that shows `record`. `form` must be random.
+/// Returns the fingerprint to embed in a form that shows `record`. It records the values and
+/// conflicts that the user sees. `form` must be a random ID.
 pub(super) fn seen(record: &Record, form: &str) -> String {
     let conflicts = record.conflicts.iter();
     let conflicts = conflicts.map(|it| format!(" {CONFLICT}:{}", conflict_hash(it)));

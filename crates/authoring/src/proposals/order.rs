@@ -38,7 +38,7 @@ use crate::{Announce, Authoring, DraftContext, PlanSources, problems, recall, vo
 
 /// Maximum length of a new slug before a number is appended.
 const STEM_MAX: usize = 48;
-/// Context key of a failure for the input that caused it.
+/// Key in a failure's context that names the form input that caused the failure.
 const INPUT: &str = "form_input";
 
 /// The arguments of the command that carries out a proposal.
@@ -67,11 +67,12 @@ impl Order {
     }
 }
 
-/// The effects of a proposal that are not part of its plan.
+/// The results of preparing a proposal, apart from the changes to the catalog.
 #[derive(Debug, Default)]
 struct Extras {
     warnings: Vec<Warning>,
-    /// Our adoption, the adopted entry and the version in use, for the private record.
+    /// The version in use, to be stored locally without publishing it. The tuple contains the slug
+    /// of our adoption, the adopted entry and the version name.
     version: Option<(Slug, EntryRef, Option<String>)>,
     table: Option<(TableImportData, PlannedImport)>,
     created: Option<Slug>,
@@ -81,7 +82,7 @@ struct Extras {
 pub(super) struct Prepared<N> {
     /// Slug of the entry that the proposal creates.
     pub(super) created: Option<String>,
-    /// Reads files from the proposal instead of the drafts folder.
+    /// A catalog writer that reads asset files from the proposal instead of the drafts folder.
     authoring: Authoring<N>,
     order: Arc<Order>,
     plan: Plan,
@@ -219,7 +220,7 @@ impl<N: Announce> Planner<'_, N> {
         }
     }
 
-    /// Runs the checks that need the plan, and collects the command's warnings.
+    /// Runs the checks that depend on the planned `changes`, and adds any warnings to `extras`.
     fn check(
         &self,
         record: &Record,
@@ -340,7 +341,8 @@ pub(super) fn changed_since_preview() -> Failure {
     Failure::new(ErrorCode::ExpectationFailed).detail("preview")
 }
 
-/// Converts a planning error into a preview, with the error at its input if possible.
+/// Returns a preview that shows `failure`. If possible, the failure is attached to the form input
+/// that caused it.
 pub(super) fn rejected(failure: Failure) -> Preview {
     if !failure.problems().is_empty() {
         return Preview {
@@ -362,7 +364,7 @@ pub(super) fn rejected(failure: Failure) -> Preview {
     }
 }
 
-/// Identifies the changes of a plan together with the entries that they replace.
+/// Returns a digest of the plan's changes and of the entries that they replace.
 fn fingerprint(sources: &PlanSources, plan: &Plan) -> Result<String, Failure> {
     let mut text = plan.digest.clone();
     for change in &plan.changes {
@@ -422,7 +424,8 @@ fn withdrawal(slug: &Slug, reason: &str) -> WithdrawRequest {
     }
 }
 
-/// The typed check digits identify the publisher, even if an impostor claims the same county.
+/// Builds the command that signs a vouch from the form `values`. The check digits that the user
+/// typed must match the publisher's, which rules out an impostor that claims the same county.
 fn vouch_order(sources: &PlanSources, values: &Values) -> Result<Order, Failure> {
     let (county, view) = (required(values, "county")?, sources.view());
     let known = vouch::resolve(&view, &county).map_err(|it| it.with(INPUT, "county"))?;
@@ -454,7 +457,8 @@ fn plan_confirmation(sources: &PlanSources, slug: &Slug, next: Position) -> Resu
     Plan::new(sources, view, next, change_set)
 }
 
-/// Applies the changed fields to the published entry, so that all others keep their exact values.
+/// Builds the command that publishes a new or edited entry. Fields that the user did not edit keep
+/// their exact published values.
 fn entry(
     sources: &PlanSources,
     record: &Record,
@@ -496,7 +500,8 @@ fn is_adoption_form(record: &Record, target: &Target) -> bool {
         )
 }
 
-/// Lets `adopt` set the subject, the stage and the dates, then applies the other changed fields.
+/// Builds the command that publishes an adoption. The adopted entry, the stage and the dates are
+/// set as `adopt` would set them. The other edited fields are applied afterwards.
 fn adoption(
     sources: &PlanSources,
     record: &Record,
@@ -583,7 +588,8 @@ fn adoption(
     publish(Kind::Adoption, &slug, draft)
 }
 
-/// Applies the rules of `adopt` to a product: no internal address, no version, no second adoption.
+/// Checks the product in a form with the same rules as `adopt`. Fails if its URL is internal or we
+/// have already adopted the product. Removes any version number from its name and URL.
 fn check_product(
     sources: &PlanSources,
     typed: &mut toml::Table,

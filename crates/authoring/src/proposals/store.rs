@@ -38,7 +38,7 @@ pub(super) struct Record {
     pub(super) revision: u64,
     /// Slug of the new entry. Set just before it is signed.
     pub(super) created: Option<String>,
-    /// The values of the entry version that `values` was last merged with.
+    /// The entry's published values at the time when they were last merged into this proposal.
     pub(super) base: Values,
     pub(super) values: Values,
     pub(super) conflicts: Vec<Conflict>,
@@ -47,7 +47,8 @@ pub(super) struct Record {
 }
 
 impl Record {
-    /// Whether a value, or the other side of a conflict, refers to the upload `name`.
+    /// Whether the proposal refers to the uploaded file `name`, either in its values or in a
+    /// conflict.
     pub(super) fn names_file(&self, name: &str) -> bool {
         let is_file_input = |input: &str| match self.summary.action {
             Action::Table => input == "table",
@@ -108,7 +109,8 @@ impl Proposals {
         kreisnetz_home::Home::new(&self.home)
     }
 
-    /// Starts to receive a file. `earlier` are the files of the same request. Blocking.
+    /// Creates a temporary file for the upload `name`. `earlier` contains the files that the same
+    /// request has already uploaded. This call blocks.
     ///
     /// # Errors
     ///
@@ -160,7 +162,7 @@ impl Proposals {
         proposals::read(&self.home, id)
     }
 
-    /// Lists the readable proposals. `draft list` reports the others.
+    /// Returns a summary of each proposal. Unreadable proposals are skipped.
     pub(super) fn summaries(&self) -> Result<Vec<Summary>, Failure> {
         let ids = proposals::ids(&self.home)?;
         let records = ids.iter().filter_map(|id| self.read(id).ok().flatten());
@@ -218,7 +220,8 @@ impl Proposals {
         Ok(files)
     }
 
-    /// Moves `files` into the proposal, and deletes the uploads that it no longer names.
+    /// Moves the uploaded `files` into the proposal's folder, and deletes old uploads that the
+    /// proposal no longer refers to.
     pub(super) fn attach(&self, record: &Record, files: &[&ReceivedFile]) -> Result<(), Failure> {
         let folder = self.upload_folder(&record.summary.id)?;
         for file in files {

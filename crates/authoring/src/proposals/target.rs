@@ -27,22 +27,23 @@ const TITLE_CHARS_MAX: usize = 120;
 
 #[derive(Debug, Default)]
 pub(super) struct Target {
-    /// Empty for a table.
+    /// Kind of the entry. Empty if the proposal imports a table.
     pub(super) kind: String,
     /// Our published entry.
     pub(super) entry: Option<Entry>,
-    /// The form values of `entry`, if the action edits them.
+    /// The published entry as form values. `None` unless the proposal edits an existing entry.
     pub(super) values: Option<Values>,
     /// Initial values of a new entry.
     pub(super) defaults: Values,
-    /// Reference of the adopted entry, unless the adoption names a product.
+    /// Reference to the adopted entry, if the proposal is about the adoption of a catalog entry.
     pub(super) adopted: Option<String>,
     /// The title to show if the values contain none.
     name: String,
 }
 
 impl Target {
-    /// `created` is the slug that an interrupted approval chose for a new entry.
+    /// Looks up the entry that `action` applies to. `created` is the slug of the new entry, if an
+    /// interrupted approval has already chosen one.
     pub(super) fn find(
         sources: &PlanSources,
         context: &Context<'_>,
@@ -145,7 +146,8 @@ impl Target {
         })
     }
 
-    /// Looks up our adoption of an entry, or of the product that another adoption names.
+    /// Looks up our adoption of the entry `reference`. If `reference` is itself the adoption of a
+    /// product, looks up our adoption of the same product.
     fn adoption(sources: &PlanSources, reference: &str) -> Result<Self, Failure> {
         let request = AdoptRequest {
             reference: reference.to_owned(),

@@ -21,15 +21,17 @@ const REQUEST_BYTES_MAX: u64 = 256 * MIB;
 const REQUEST_FILES_MAX: usize = 32;
 /// Maximum total size of the uploads of all proposals.
 const TOTAL_BYTES_MAX: u64 = 2048 * MIB;
-/// A stored file counts at least this much, which limits the number of files.
+/// Minimum number of bytes that each stored file counts towards the quota. This limits the number
+/// of files.
 const FILE_COST_MIN: u64 = 256 * 1024;
 
-/// Returns the share of [`TOTAL_BYTES_MAX`] that a stored file takes.
+/// Returns the number of bytes that a stored file counts towards [`TOTAL_BYTES_MAX`].
 pub(super) fn cost(size_bytes: u64) -> u64 {
     size_bytes.max(FILE_COST_MIN)
 }
 
-/// Derives a visible file name without folders from the name that a browser sent.
+/// Converts the file name that a browser sent into a safe one. Removes folders and leading dots,
+/// and replaces unsafe characters.
 #[must_use]
 pub fn safe_file_name(sent: &str) -> String {
     let name = text::normalise(sent.rsplit(['/', '\\']).next().unwrap_or_default());
@@ -48,13 +50,13 @@ pub fn safe_file_name(sent: &str) -> String {
         .map_or_else(|| "_".to_owned(), |it| it.to_string())
 }
 
-/// The state that the limits of an upload depend on.
+/// The current disk usage, which is needed to enforce the upload limits.
 #[derive(Debug)]
 pub(super) struct Quota {
     pub(super) blobs: Arc<BlobStore>,
     /// Total size of all uploads in progress.
     pub(super) incoming: Arc<AtomicU64>,
-    /// Total cost of the stored uploads.
+    /// Number of bytes that the stored uploads count towards the quota.
     pub(super) stored: u64,
 }
 

@@ -16,7 +16,8 @@ impl TestNode {
         self.authoring.publish(self.request()).await.unwrap().data
     }
 
-    /// Publishes the bus draft as an edit based on the entry with digest `base`.
+    /// Publishes the bus service draft as if it had been edited from the entry with the digest
+    /// `base`.
     async fn publish_on(&self, base: &str, slugs: &[&str]) -> PublishData {
         let mut request = self.request();
         request.drafts.retain(|draft| draft.slug == "buergerbus");
@@ -26,7 +27,7 @@ impl TestNode {
     }
 }
 
-/// Returns two copies of a home that has published one service, and that entry's digest.
+/// Returns two clones of a node that has published one entry, and the digest of that entry.
 async fn clones() -> (TestNode, TestNode, String) {
     let [uelzen] = network(["uelzen"]);
     let published = uelzen.publish_bus("Bürgerbus").await;
@@ -148,7 +149,8 @@ async fn acknowledges_only_the_heads_that_were_shown() {
     );
 }
 
-/// Recovers the county on this machine, and returns the new epoch.
+/// Runs a recovery with new keys on `node`. Returns the restarted node and the epoch of its new
+/// signing key.
 async fn recover(node: TestNode, sheet: &std::path::Path) -> (TestNode, u64) {
     let (home, folder) = (node.home(), node.stop().await);
     let sheet =
@@ -165,7 +167,7 @@ async fn recover(node: TestNode, sheet: &std::path::Path) -> (TestNode, u64) {
 }
 
 #[tokio::test]
-async fn node_refuses_to_plan_or_publish_after_county_has_moved() {
+async fn node_cannot_publish_after_recovery_elsewhere() {
     let (here, there, _) = clones().await;
     let (there, _) = recover(there, &here.folder.path().join("sheet.txt")).await;
     there.replicate_to(&here).await;
@@ -185,7 +187,7 @@ async fn node_refuses_to_plan_or_publish_after_county_has_moved() {
 }
 
 #[tokio::test]
-async fn request_fails_if_it_expects_an_earlier_epoch() {
+async fn expected_head_from_before_recovery_is_rejected() {
     let (here, there, _) = clones().await;
     let (there, epoch) = recover(there, &here.folder.path().join("sheet.txt")).await;
     let plan = async |expect: &str| {

@@ -19,7 +19,7 @@ fn titled(title: &str) -> impl FnOnce(&mut AdoptRequest) {
 }
 
 #[tokio::test]
-async fn address_and_name_are_enough() {
+async fn product_needs_only_url_and_name() {
     let [uelzen] = network(["uelzen"]);
     let data = adopt(&uelzen, URL, titled("Aktenwerk")).await.unwrap();
     assert_eq!(data.adoption_ref, "uelzen/nutzung-aktenwerk");
@@ -31,7 +31,7 @@ async fn address_and_name_are_enough() {
 }
 
 #[tokio::test]
-async fn later_runs_update_and_end_the_use() {
+async fn product_adoption_can_be_updated_and_ended() {
     let [uelzen] = network(["uelzen"]);
     adopt(&uelzen, URL, titled("Aktenwerk")).await.unwrap();
     let details = |request: &mut AdoptRequest| {
@@ -57,7 +57,7 @@ async fn later_runs_update_and_end_the_use() {
 }
 
 #[tokio::test]
-async fn products_of_one_vendor_stay_apart() {
+async fn products_with_same_url_get_separate_adoptions() {
     let [uelzen] = network(["uelzen"]);
     let home = "https://hersteller.example";
     let first = adopt(&uelzen, home, titled("Kfz")).await.unwrap();
@@ -84,7 +84,7 @@ async fn incomplete_product_is_refused() {
 }
 
 #[tokio::test]
-async fn use_of_another_county_is_copied_once() {
+async fn adopting_another_countys_product_twice_creates_one_entry() {
     let [uelzen, coesfeld] = network(["uelzen", "coesfeld"]);
     let with_cost = |request: &mut AdoptRequest| {
         request.title = Some("Aktenwerk".to_owned());
@@ -115,7 +115,7 @@ fn request(address: &str, title: &str) -> AdoptRequest {
 }
 
 #[tokio::test]
-async fn versions_tokens_and_installations_stay_private() {
+async fn versions_tokens_and_internal_urls_are_not_published() {
     let [uelzen] = network(["uelzen"]);
     let leaky = request("https://mw.org/?token=SECRET123", "Wiki-1.35.2");
     let response = uelzen.authoring.adopt(leaky).await.unwrap();
@@ -149,7 +149,7 @@ async fn versions_tokens_and_installations_stay_private() {
 }
 
 #[tokio::test]
-async fn another_name_does_not_overwrite_a_use() {
+async fn similar_product_name_creates_a_separate_adoption() {
     let [uelzen] = network(["uelzen"]);
     for (address, first, second) in [
         ("https://github.com/a/suite", "Server", "Client"),

@@ -51,7 +51,8 @@ fn new(kind: &str) -> Action {
     Action::New { kind: kind.into() }
 }
 
-/// Returns the form that is sent after `changes` were typed into `shown`.
+/// Returns the form data that a browser would submit after the user enters `changes` into the form
+/// for `shown`.
 fn typed(shown: &Proposal, changes: &[(&str, &str)]) -> Edit {
     let mut values = shown.values.clone();
     values.extend((changes.iter()).map(|(name, value)| ((*name).into(), (*value).into())));
@@ -125,7 +126,8 @@ impl Office {
         self.runtime.block_on(self.node.replicate_to(&other.node));
     }
 
-    /// Sends a request. Names that begin with `chef` belong to approvers.
+    /// Calls `work` as a web request by `user` that uploads `files`. Users whose names begin with
+    /// `chef` are approvers.
     fn request<T>(
         &self,
         user: &str,
@@ -160,7 +162,7 @@ impl Office {
         self.request(user, &[], work)
     }
 
-    /// Saves a new proposal by `chef` and returns its id and its preview.
+    /// Saves a new proposal as an approver, and returns its id and its preview.
     fn propose(
         &self,
         action: &Action,
@@ -346,7 +348,7 @@ fn adoption_moves_through_its_stages() {
 }
 
 #[test]
-fn product_follows_the_rules_of_adopt() {
+fn proposed_product_is_validated_like_adopt_command() {
     let [office] = offices(["uelzen"]);
     let product = |url| {
         [
@@ -491,7 +493,7 @@ fn concurrent_edits_merge_by_field() {
 }
 
 #[test]
-fn roles_and_four_eyes_are_enforced_and_logged() {
+fn approval_needs_second_person_and_is_logged() {
     let [mut office] = offices(["uelzen"]);
     office.four_eyes = true;
     let (id, preview) = office.propose(&new("asset"), GUIDE, &[("leitfaden.pdf", "%PDF")]);
@@ -536,7 +538,7 @@ fn roles_and_four_eyes_are_enforced_and_logged() {
 }
 
 #[test]
-fn change_after_the_preview_signs_nothing() {
+fn approval_fails_if_proposal_changed_after_preview() {
     let [office] = offices(["uelzen"]);
     office.publish_guide();
     let resave = |id: &str, values: &[(&str, &str)], files: &[(&str, &str)]| {

@@ -38,7 +38,7 @@ fn request(version: &str) -> RecallRequest {
 }
 
 #[tokio::test]
-async fn warns_of_doubtful_version_names() {
+async fn recall_warns_about_likely_version_typos() {
     let uelzen = maker().await;
     for (name, expected) in [
         ("2.0-2.1.3", None),
@@ -57,7 +57,7 @@ async fn warns_of_doubtful_version_names() {
 }
 
 #[tokio::test]
-async fn names_the_product_before_and_after_a_withdrawal() {
+async fn recall_names_product_even_after_withdrawal() {
     let uelzen = maker().await;
     let first = uelzen.authoring.recall(request("2.0")).await.unwrap();
     recall(&uelzen, "wahlfix").await;

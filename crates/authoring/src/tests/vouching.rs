@@ -99,7 +99,7 @@ async fn with_fourth_member() -> [TestNode; 4] {
 }
 
 #[tokio::test]
-async fn member_lapses_when_vouch_is_withdrawn() {
+async fn membership_ends_when_vouch_is_withdrawn() {
     let [uelzen, _luechow, _coesfeld, loerrach] = with_fourth_member().await;
     loerrach.write("buergerbus", SERVICE);
     let published = loerrach.authoring.publish(loerrach.request()).await;
@@ -140,7 +140,7 @@ async fn member_lapses_when_vouch_is_withdrawn() {
 }
 
 #[tokio::test]
-async fn reports_lapsing_members_when_a_vouch_is_displaced() {
+async fn plan_reports_membership_lost_to_displaced_vouch() {
     let nodes = with_fourth_member().await;
     let other = format!(
         "kind = \"vouch\"\ntitle = \"Bürgschaft\"\npublisher = \"{}\"\nclass = \"county\"\n\
@@ -178,7 +178,7 @@ async fn vouching_for_new_identity_replaces_the_old_vouch() {
 }
 
 #[tokio::test]
-async fn disputed_ags_is_marked_and_ambiguous() {
+async fn county_claimed_by_two_identities_is_ambiguous() {
     let nodes = network(["uelzen", "coesfeld"]);
     let (uelzen, coesfeld) = (&nodes[0], id(&nodes[1]));
     introduce(&nodes, uelzen).await;
@@ -252,7 +252,7 @@ async fn vouch_does_not_contain_the_subjects_name() {
 }
 
 #[tokio::test]
-async fn admission_is_recomputed_only_after_relevant_changes() {
+async fn membership_is_recomputed_only_after_relevant_changes() {
     let nodes = network_founded_by(2, ["uelzen", "luechow-dannenberg", "bernkastel-wittlich"]);
     let [uelzen, luechow, bernkastel] = &nodes;
     introduce(&nodes, uelzen).await;

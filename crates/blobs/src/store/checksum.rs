@@ -42,7 +42,7 @@ impl Cache {
 /// Error opening a stored file.
 #[derive(Debug, thiserror::Error)]
 pub enum ReadError {
-    /// The file is absent, partial, or was damaged on disk. A fetch completes it.
+    /// The file is missing, incomplete or damaged. Downloading it again fixes this.
     #[error("the file is incomplete")]
     Incomplete,
     /// The content matches the BLAKE3 in the manifest, but not the SHA-256.

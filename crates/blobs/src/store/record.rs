@@ -20,17 +20,18 @@ const RECORD_BYTES_MAX: usize = 1_024;
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Hash, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum RetentionReason {
-    /// Published by this node.
+    /// This node has published the asset.
     Own,
-    /// Adopted by this node.
+    /// This node's county has adopted the asset, which means that the county uses it.
     Adopted,
-    /// This node is one of the asset's stewards.
+    /// This node was selected to keep a replica of the asset for the network.
     Stewarded,
-    /// Pinned by the operator.
+    /// The operator has asked to keep the asset.
     Pinned,
-    /// Being fetched. Expires after seven days.
+    /// A download of the asset was requested. This reason expires after seven days.
     Wanted,
-    /// The entry was removed or replaced, but `recover` may restore it.
+    /// The asset's catalog entry was removed or replaced. The files are kept for a while, because
+    /// the `recover` command may restore the entry.
     Retired,
 }
 
@@ -38,30 +39,30 @@ pub enum RetentionReason {
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct RetainedAsset {
     pub publisher: PublisherId,
-    /// Never empty.
+    /// The reasons for keeping the asset. There is always at least one.
     pub reasons: BTreeSet<RetentionReason>,
-    /// Bytes charged against the quotas. This is the total file size, but at least 4 KiB times the
-    /// number of files.
+    /// Number of bytes that count against the storage quotas. This is the total size of the files,
+    /// or 4 KiB per file if that is more.
     pub bytes: u64,
     /// Whether the SHA-256 sums in the manifest are correct. `None` until checked.
     pub valid: Option<bool>,
-    /// The entry of [`publisher`](Self::publisher) that most recently referenced the manifest.
+    /// Slug of the catalog entry that most recently referenced the asset.
     pub slug: Option<Slug>,
     /// Unix time at which [`RetentionReason::Retired`] was added.
     pub retired: Option<u64>,
-    /// Whether the asset's entry was withdrawn with a request to erase it. Stays set if a different
-    /// entry reuses the slug.
+    /// Whether the publisher withdrew the asset's catalog entry and asked for it to be erased.
     pub is_erased: bool,
 }
 
-/// Returns the bytes to charge against the quotas. Even an empty file takes a disk block and a line
-/// of the manifest.
+/// Returns the number of bytes that the files in `manifest` count against the storage quotas. The
+/// minimum is 4 KiB times the number of files, because even empty files use disk space.
 pub(super) fn charged_bytes(manifest: &Manifest) -> u64 {
     manifest.bytes().max(manifest.files().len() as u64 * 4096)
 }
 
 impl RetainedAsset {
-    /// Whether the asset counts against the quotas. Own and pinned assets are exempt.
+    /// Whether the asset counts against the storage quotas. It does not if this node published it
+    /// or the operator pinned it.
     pub(super) fn counts_against_quota(&self) -> bool {
         !self.reasons.contains(&RetentionReason::Own)
             && !self.reasons.contains(&RetentionReason::Pinned)
@@ -85,9 +86,9 @@ pub(super) struct Record {
     pub(super) publisher: PublisherId,
 }
 
-/// Reads the manifest of a kept asset from a store's folder. The store need not be open.
+/// Reads a manifest from the store in `folder`, without opening the store.
 ///
-/// Returns `None` if the manifest is missing, corrupt or lists a wrong checksum.
+/// Returns `None` if the manifest is missing, is corrupt or lists a wrong checksum.
 ///
 /// # Errors
 ///
@@ -106,8 +107,8 @@ pub(super) fn record_path(folder: &Path, digest: &Digest) -> std::path::PathBuf 
     folder.join("kept").join(digest.to_string())
 }
 
-/// Reads all records. An unreadable record aborts startup, because otherwise the files of that
-/// asset would be garbage-collected.
+/// Reads the records of all retained assets. Fails if any record is unreadable, because skipping it
+/// would let garbage collection delete the asset's files.
 pub(super) fn read_all(folder: &Path) -> Result<BTreeMap<Digest, RetainedAsset>, WriteError> {
     let mut retained = BTreeMap::new();
     for entry in fs::read_dir(folder).map_err(|error| WriteError::at(folder, error))? {

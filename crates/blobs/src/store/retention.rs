@@ -38,7 +38,7 @@ impl Default for Limits {
     }
 }
 
-/// Error keeping an asset.
+/// Error adding an asset to those that the store keeps.
 #[derive(Debug, thiserror::Error)]
 pub enum RetainError {
     /// The publisher's quota would be exceeded.
@@ -112,7 +112,8 @@ impl BlobStore {
         Ok(())
     }
 
-    /// Removes a reason. If none remains, the next collection deletes the files.
+    /// Removes one reason for keeping an asset. If no reason remains, the next garbage collection
+    /// deletes the asset's files.
     ///
     /// # Errors
     ///
@@ -208,8 +209,8 @@ impl BlobStore {
         }
     }
 
-    /// Deletes expired fetches and all files that no kept asset references. Own, adopted, stewarded
-    /// and pinned assets never expire.
+    /// Deletes all files that no retained asset references. Before that, releases the assets that
+    /// were kept only for a download and have expired.
     ///
     /// # Errors
     ///

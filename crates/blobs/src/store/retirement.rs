@@ -13,7 +13,8 @@ use crate::WriteError;
 type Records = BTreeMap<Digest, RetainedAsset>;
 
 impl BlobStore {
-    /// Associates a kept manifest with a live entry and clears its erased flag.
+    /// Records which catalog entry references `manifest`. The manifest then no longer counts as
+    /// erased.
     ///
     /// # Errors
     ///
@@ -31,7 +32,8 @@ impl BlobStore {
         })
     }
 
-    /// Records that the entry of a manifest was withdrawn for erasure.
+    /// Records that the publisher withdrew the catalog entry of `manifest` and asked for it to be
+    /// erased.
     ///
     /// # Errors
     ///
@@ -40,12 +42,12 @@ impl BlobStore {
         self.update(manifest, |asset, _| asset.is_erased = true)
     }
 
-    /// Keeps the files of a removed entry for a grace period that starts at Unix time `now`. A
-    /// running grace period is not restarted.
+    /// Starts a grace period during which the files of a removed catalog entry are kept. `now` is
+    /// in Unix seconds. A running grace period is not restarted.
     ///
-    /// Returns `false` if this would exceed the publisher's quota for retired assets or the total
-    /// limit. Older retired assets are never evicted to make room, so that an attacker with a
-    /// stolen key cannot force their deletion.
+    /// Returns `false` if the files do not fit into the storage quotas. Files that are already in
+    /// their grace period are never evicted to make room. Otherwise an attacker with a stolen key
+    /// could force their deletion.
     ///
     /// # Errors
     ///
@@ -62,8 +64,8 @@ impl BlobStore {
         Ok(is_retired)
     }
 
-    /// Cancels the grace period of a manifest that is in use again. If that leaves no reason to
-    /// keep the manifest, adds [`RetentionReason::Wanted`].
+    /// Cancels the scheduled deletion of a manifest that is in use again. If the manifest has no
+    /// other retention reason, it gets [`RetentionReason::Wanted`].
     ///
     /// # Errors
     ///
@@ -78,8 +80,8 @@ impl BlobStore {
         })
     }
 
-    /// Removes a manifest if its record satisfies `condition`, ignoring its retention reasons. The
-    /// next garbage collection deletes the unreferenced files.
+    /// Removes a manifest if `condition` returns `true`, even if there are reasons to keep it.
+    /// Returns whether the manifest was removed. The next garbage collection deletes its files.
     ///
     /// # Errors
     ///

@@ -76,7 +76,7 @@ fn files_of_invalid_manifest_are_not_kept() {
 }
 
 #[test]
-fn wrong_size_leaves_real_file_intact() {
+fn request_with_wrong_size_cannot_damage_stored_file() {
     let bytes = content(1, 100_000);
     let real = blob(&bytes);
     let forged = Blob::new(*real.root(), 20_000);

@@ -59,7 +59,7 @@ fn sha256sum_verifies_export() {
 }
 
 #[test]
-fn update_replaces_only_unmodified_exports() {
+fn second_export_overwrites_only_unmodified_files() {
     let folder = tempfile::tempdir().unwrap();
     let old: &[(&str, &[u8])] = &[("a.txt", b"1"), ("b.txt", b"1"), ("same", b"1")];
     export(folder.path(), &manifest(old), old).unwrap();
@@ -89,7 +89,7 @@ fn update_replaces_only_unmodified_exports() {
 }
 
 #[test]
-fn digest_mismatch_leaves_no_file() {
+fn file_with_wrong_digest_is_not_exported() {
     let folder = tempfile::tempdir().unwrap();
     let files: &[(&str, &[u8])] = &[("a", b"right")];
     for wrong in [&b"wrong"[..], b"righ", b"right!", b""] {
@@ -143,7 +143,7 @@ fn does_not_follow_symlinks() {
 }
 
 #[test]
-fn does_not_overwrite_checksum_file_of_asset() {
+fn export_keeps_asset_file_named_sha256sums() {
     let folder = tempfile::tempdir().unwrap();
     let files: &[(&str, &[u8])] = &[("sha256sums", b"theirs"), ("a", b"1")];
     export(folder.path(), &manifest(files), files).unwrap();

@@ -9,7 +9,7 @@ use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_identity::Digest;
 use serde::Serialize;
 
-/// An unvalidated manifest line.
+/// The path, size and digests of one file in a manifest. The values may be invalid.
 #[derive(Clone, Serialize)]
 struct Line(String, u64, Digest, Digest);
 
@@ -356,7 +356,7 @@ fn sizes_and_numbers() -> Vec<Case> {
     cases
 }
 
-/// Malformed encodings, each with a matching signed digest.
+/// Returns the test cases whose manifest is wrongly encoded but matches the signed digest.
 fn encodings() -> Vec<Case> {
     let honest = kreisnetz_canonical::encode(&Document {
         v: 1,

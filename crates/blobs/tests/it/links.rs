@@ -72,7 +72,7 @@ fn rejects_socket() {
 }
 
 #[test]
-fn rejects_file_as_parent_folder() {
+fn rejects_path_whose_parent_is_a_file() {
     let folder = tempfile::tempdir().unwrap();
     fs::write(folder.path().join("a.txt"), "a").unwrap();
     assert!(matches!(

@@ -58,7 +58,7 @@ fn collects_only_unreferenced_and_expired_files() {
 }
 
 #[test]
-fn shared_file_stays_until_last_release() {
+fn shared_file_stays_while_any_asset_needs_it() {
     let (shared, only) = (content(1, 30_000), content(2, 30_000));
     let fixture = TestStore::with_files(&[&shared, &only]);
     let (first, second) = (
@@ -232,7 +232,7 @@ fn corrupt_record_is_an_error_and_deletes_no_files() {
 }
 
 #[test]
-fn oldest_retired_assets_are_kept_when_quota_is_full() {
+fn full_quota_does_not_evict_removed_assets() {
     let fixture = TestStore::empty();
     let versions = [1, 2].map(|seed| manifest(&[("a", &content(seed, 6_000_000))]));
     for (version, fits) in versions.iter().zip([true, false]) {

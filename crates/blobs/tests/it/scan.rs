@@ -29,7 +29,7 @@ fn scanned(root: &Path, input: &[&str]) -> Result<Vec<ScannedFile>, ScanError> {
 }
 
 #[test]
-fn lists_named_paths_recursively_in_order() {
+fn folders_are_listed_recursively_and_sorted() {
     let folder = draft();
     let files = scanned(folder.path(), &["docs", "README.md"]).unwrap();
     assert_eq!(

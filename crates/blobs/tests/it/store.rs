@@ -70,7 +70,7 @@ fn transfers_files_of_all_sizes() {
 }
 
 #[test]
-fn stores_and_serves_groups_out_of_order() {
+fn chunks_can_be_transferred_in_any_order() {
     let bytes = content(2, 10 * GROUP + 77);
     let blob = blob(&bytes);
     let (from, middle, to) = (
@@ -96,7 +96,7 @@ fn stores_and_serves_groups_out_of_order() {
 }
 
 #[test]
-fn read_complete_verifies_file_without_opening_store() {
+fn file_can_be_read_without_opening_the_store() {
     let bytes = content(9, 2 * GROUP);
     let file = manifest_file("a", &bytes);
     let TestStore { store, folder } = TestStore::with_files(&[&bytes]);
@@ -222,7 +222,7 @@ fn survives_crash_between_renames() {
 }
 
 #[test]
-fn concurrent_finish_is_safe() {
+fn threads_can_complete_the_same_file_concurrently() {
     let files: Vec<Vec<u8>> = (0..40)
         .map(|seed| content(seed, if seed % 2 == 0 { 100 } else { 3 * GROUP }))
         .collect();
@@ -254,7 +254,7 @@ fn concurrent_finish_is_safe() {
 }
 
 #[test]
-fn bit_rot_invalidates_only_its_group() {
+fn flipped_bit_invalidates_only_one_chunk_group() {
     let bytes = content(7, 9 * GROUP);
     let blob = blob(&bytes);
     let fixture = TestStore::with_files(&[&bytes]);
@@ -330,7 +330,7 @@ fn wrong_size_fails_verification() {
 }
 
 #[test]
-fn rejects_groups_beyond_end() {
+fn rejects_reads_past_the_end_of_a_file() {
     let bytes = content(10, 2 * GROUP);
     let fixture = TestStore::with_files(&[&bytes]);
     assert!(matches!(

@@ -11,7 +11,7 @@ use proptest::prelude::*;
 use crate::fixtures::{bundle, counties, with_entries, write};
 
 #[test]
-fn every_flipped_byte_is_refused() {
+fn any_flipped_bit_invalidates_the_bundle() {
     let (bytes, _) = bundle(&counties(2));
     for offset in 0..bytes.len() {
         let mut damaged = bytes.clone();
@@ -25,7 +25,7 @@ fn every_flipped_byte_is_refused() {
 }
 
 #[test]
-fn truncated_bundle_yields_complete_catalogs() {
+fn catalogs_before_a_truncation_stay_valid() {
     let counties = counties(3);
     let (bytes, _) = bundle(&counties);
     let mut previous_count = 0;
@@ -54,7 +54,7 @@ fn truncated_bundle_yields_complete_catalogs() {
 }
 
 #[test]
-fn trailing_bytes_count_as_altered() {
+fn appended_bytes_mark_bundle_as_altered() {
     let (mut bytes, _) = bundle(&counties(1));
     bytes.push(0);
     let report = Bundle::verify(&bytes[..], None).unwrap();
@@ -64,7 +64,8 @@ fn trailing_bytes_count_as_altered() {
     );
 }
 
-/// Builds a tampered bundle with a valid trailer.
+/// Builds a bundle in which `change` has modified the entries of the catalog at `forged_index`. The
+/// bundle's checksum is valid.
 fn forged(honest: &[County], forged_index: usize, change: impl Fn(&mut Vec<Vec<u8>>)) -> Vec<u8> {
     let mut bytes = Vec::new();
     let mut writer = Writer::new(&mut bytes, network()).unwrap();
@@ -133,7 +134,7 @@ fn allows_missing_entries_but_rejects_extra_ones() {
 }
 
 #[test]
-fn rejects_head_of_other_identity() {
+fn rejects_catalog_signed_by_another_publisher() {
     let counties = counties(2);
     let mut bytes = Vec::new();
     let mut writer = Writer::new(&mut bytes, network()).unwrap();
@@ -154,7 +155,7 @@ fn refuses_an_identity_of_another_network() {
 }
 
 #[test]
-fn find_distinguishes_damage_from_absence() {
+fn lookup_tells_damaged_catalog_from_missing_one() {
     let honest = counties(3);
     let find = |bytes: &[u8], county: &County| {
         let mut reader = Reader::open(bytes).unwrap();
@@ -193,7 +194,7 @@ fn missing_end_record_does_not_affect_next_catalog() {
 }
 
 #[test]
-fn limits_number_of_parts() {
+fn rejects_bundle_with_too_many_catalogs() {
     let (bytes, _) = bundle(&[]);
     let begin = bytes.len() - trailer_length(&bytes);
     let mut flood = bytes[..begin].to_vec();

@@ -36,7 +36,7 @@ fn eight_catalogs_survive_round_trip() {
 }
 
 #[test]
-fn trailer_matches_after_skipping_catalogs() {
+fn checksum_still_matches_when_catalogs_are_skipped() {
     let counties = counties(3);
     let (bytes, _) = bundle(&counties);
     let mut reader = Reader::open(&bytes[..]).unwrap();
@@ -59,7 +59,7 @@ fn trailer_matches_after_skipping_catalogs() {
 }
 
 #[test]
-fn large_catalog_with_tombstone_survives_round_trip() {
+fn large_catalog_with_withdrawn_entry_survives_round_trip() {
     let mut large = with_entries(County::new(0), 1_200, 1_200);
     large.publish_at(vec![withdraw("eintrag-00007", "recall")], START.plus(60));
     let (bytes, totals) = bundle(std::slice::from_ref(&large));

@@ -9,29 +9,32 @@ use super::members::{Admission, Membership, MembershipReason, Row};
 use super::profile::Profile;
 use super::rule::{MEMBERS_MAX, Tally, UnmetRequirement};
 
-/// The graph of effective vouches. Edges are indices into `nodes`.
+/// A graph with one node per publisher and one edge per vouch that counts towards membership.
 pub(super) struct Graph {
-    /// Sorted by id.
+    /// The publishers, sorted by id. Edges are indices into this list.
     pub(super) nodes: Vec<Node>,
     pub(super) quorum: usize,
 }
 
 pub(super) struct Node {
     pub(super) id: PublisherId,
-    /// `None` if the inception is unknown, in which case the node has no edges.
+    /// The publisher's class and municipality code. `None` if its identity document is unknown.
     pub(super) profile: Option<Profile>,
-    /// Set for starting points and blocked publishers, whose status does not depend on vouches.
+    /// The publisher's status, if vouches cannot change it. This applies to current and former
+    /// trustees, and to allowed or blocked publishers.
     pub(super) fixed_status: Option<MembershipReason>,
     pub(super) vouches_for: Vec<usize>,
 }
 
-/// The state of one node during a search.
+/// The vouches that a search has found so far for one publisher.
 #[derive(Clone, Default)]
 struct Support {
     tally: Tally,
-    /// One voucher per AGS, in order of admission.
+    /// Indices of the members that vouch for the publisher, in the order of their admission. Each
+    /// county appears only once.
     vouchers: Vec<usize>,
-    /// Number of vouchers at the time of admission. `None` if not admitted.
+    /// Number of vouchers that the publisher had when it was admitted. `None` if it is not
+    /// admitted.
     admitted_with: Option<usize>,
 }
 
@@ -84,9 +87,6 @@ impl Graph {
     }
 
     /// Returns the members without which `publisher` would lose its membership.
-    ///
-    /// Such a member appears in every chain of vouches that admits the publisher, so only one chain
-    /// is tested.
     pub(super) fn critical_vouchers(&self, publisher: &PublisherId) -> Vec<PublisherId> {
         let Ok(target) = self.nodes.binary_search_by_key(publisher, |node| node.id) else {
             return Vec::new();
@@ -107,11 +107,11 @@ impl Graph {
             .collect()
     }
 
-    /// Returns the members in order of admission, and each node's `Support`. Vouches by `ignored`
-    /// do not count.
+    /// Finds the members by following the vouches. Returns the members in order of admission, and
+    /// the `Support` of each node.
     ///
-    /// If `target` is set, the result is only complete enough to tell whether the target is
-    /// admitted.
+    /// Vouches by `ignored` do not count. If `target` is set, the search stops as soon as the
+    /// target is admitted, so the result may be incomplete.
     fn search(&self, ignored: Option<usize>, target: Option<usize>) -> (Vec<usize>, Vec<Support>) {
         let mut supports = vec![Support::default(); self.nodes.len()];
         let mut members: Vec<usize> = (0..self.nodes.len())

@@ -6,14 +6,14 @@ use kreisnetz_identity::{Ags, PublisherId};
 
 use super::rule::UnmetRequirement;
 
-/// The status of a publisher.
+/// Whether a publisher is a member of the network, and on what grounds.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Membership {
     /// A current or former trustee of the charter. Needs no vouches.
     Founding,
     /// On the local allowlist. Needs no vouches.
     Allowed,
-    /// Vouched for by members.
+    /// A member because enough other members vouch for it.
     Admitted,
     /// Not a member. Its catalog is neither searched nor relayed.
     Pending,
@@ -22,28 +22,29 @@ pub enum Membership {
 }
 
 impl Membership {
-    /// Whether the publisher is a member. Only members' vouches and adoptions count.
+    /// Whether the publisher is a member of the network.
     #[must_use]
     pub const fn is_member(self) -> bool {
         matches!(self, Self::Founding | Self::Allowed | Self::Admitted)
     }
 }
 
-/// A [`Membership`] with its details.
+/// A publisher's [`Membership`], together with the reason why it is pending or blocked.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum MembershipReason {
     /// A current or former trustee of the charter.
     Founding,
     /// On the local allowlist.
     Allowed,
-    /// Enough members vouch for it.
+    /// A member because enough other members vouch for it.
     Vouched,
     /// Not a member.
     Pending {
         /// The unmet requirements; never empty.
         unmet: Vec<UnmetRequirement>,
     },
-    /// Not a member. A block overrides vouches, trusteeship and the allowlist.
+    /// Not a member, because the publisher is blocked. A block also applies to trustees and to
+    /// publishers on the allowlist.
     Blocked {
         /// Whether the charter blocks the publisher. If `false`, only the local policy does.
         by_charter: bool,
@@ -76,11 +77,13 @@ impl Row {
     }
 }
 
-/// The status of every known publisher. A publisher is known if it appears in the charter or the
-/// policy, or if its inception is available.
+/// The membership status of every known publisher.
+///
+/// A publisher is known if the charter or the local policy lists it, or if its identity document is
+/// available.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Admission {
-    /// Sorted by id.
+    /// One row per publisher, sorted by id.
     rows: Vec<Row>,
     members_by_ags: BTreeMap<Ags, Vec<PublisherId>>,
 }
@@ -106,7 +109,7 @@ impl Admission {
             .map_or(Membership::Pending, Membership::from)
     }
 
-    /// Returns the status with its details, or `None` for an unknown publisher.
+    /// Returns the reason for a publisher's status, or `None` if the publisher is unknown.
     #[must_use]
     pub fn reason(&self, publisher: &PublisherId) -> Option<&MembershipReason> {
         self.row(publisher).map(|row| &row.reason)
@@ -122,19 +125,22 @@ impl Admission {
         self.rows.iter().map(|row| (row.id, &row.reason))
     }
 
-    /// Returns the members whose vouches for `publisher` count, one per AGS.
+    /// Returns the members whose vouches for `publisher` count. If a county has several identities,
+    /// only one of them is included.
     #[must_use]
     pub fn vouchers(&self, publisher: &PublisherId) -> &[PublisherId] {
         self.row(publisher).map_or(&[], |row| &row.vouchers)
     }
 
-    /// Returns the members with an AGS, sorted by id. If there are several, the AGS is disputed.
+    /// Returns the members that claim the municipality code `ags`, sorted by id. More than one
+    /// result means that the code is disputed.
     #[must_use]
     pub fn with_ags(&self, ags: Ags) -> &[PublisherId] {
         self.members_by_ags.get(&ags).map_or(&[], Vec::as_slice)
     }
 
-    /// Returns the other members with the same AGS. Empty if `publisher` is not a member.
+    /// Returns the other members that claim the same municipality code as `publisher`. The list is
+    /// empty if `publisher` is not a member.
     #[must_use]
     pub fn disputes(&self, publisher: &PublisherId) -> Vec<PublisherId> {
         let member = self.row(publisher).filter(|row| row.is_member());
@@ -145,7 +151,7 @@ impl Admission {
             .collect()
     }
 
-    /// Returns the current members that are no longer members in `after`, sorted by id.
+    /// Returns the publishers that are members in `self` but not in `after`, sorted by id.
     #[must_use]
     pub fn lapsed_in(&self, after: &Self) -> Vec<PublisherId> {
         self.members()

@@ -6,7 +6,7 @@ use kreisnetz_identity::PublisherId;
 
 use super::rule::QUORUM;
 
-/// Local allowlist, blocklist and quorum.
+/// A node's own admission rules: an allowlist, a blocklist and the required number of vouches.
 ///
 /// The blocklist takes precedence over the allowlist.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -27,7 +27,7 @@ impl Default for Policy {
 }
 
 impl Policy {
-    /// Admits `publishers` without vouches.
+    /// Adds `publishers` to the allowlist, so that they are members without needing vouches.
     #[must_use]
     pub fn allowing(mut self, publishers: impl IntoIterator<Item = PublisherId>) -> Self {
         self.allow.extend(publishers);
@@ -41,8 +41,8 @@ impl Policy {
         self
     }
 
-    /// Sets the number of vouchers that counties and partners need. Values below [`QUORUM`] are
-    /// raised to it.
+    /// Sets how many counties must vouch for a county or a partner organisation. Values below
+    /// [`QUORUM`] are treated as [`QUORUM`].
     #[must_use]
     pub fn with_quorum(mut self, vouchers: usize) -> Self {
         self.quorum = vouchers.max(QUORUM);
@@ -66,12 +66,12 @@ impl Policy {
         self.block.contains(publisher)
     }
 
-    /// Iterates over both lists.
+    /// Iterates over the allowlist and the blocklist.
     pub(super) fn listed(&self) -> impl Iterator<Item = PublisherId> + '_ {
         self.allow.iter().chain(&self.block).copied()
     }
 
-    /// Returns the number of vouchers that a county or partner needs.
+    /// Returns the number of counties that must vouch for a county or a partner organisation.
     #[must_use]
     pub const fn quorum(&self) -> usize {
         self.quorum

@@ -2,7 +2,7 @@
 
 use kreisnetz_identity::{Ags, Class, Identity};
 
-/// Class and AGS that a publisher claims in its inception.
+/// The class and municipality code (AGS) that a publisher claims in its identity document.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Profile {
     class: Class,
@@ -10,7 +10,7 @@ pub struct Profile {
 }
 
 impl Profile {
-    /// Creates a profile. `ags` is `None` for a partner.
+    /// Creates a profile. `ags` is the municipality code, or `None` for a partner organisation.
     #[must_use]
     pub const fn new(class: Class, ags: Option<Ags>) -> Self {
         Self { class, ags }
@@ -26,13 +26,13 @@ impl Profile {
         self.class
     }
 
-    /// Returns the claimed AGS, or `None` for a partner.
+    /// Returns the claimed municipality code (AGS), or `None` for a partner organisation.
     #[must_use]
     pub const fn ags(&self) -> Option<Ags> {
         self.ags
     }
 
-    /// Returns the AGS if this is a county, the only class that can vouch.
+    /// Returns the publisher's municipality code if the publisher is a county.
     pub(super) fn county(&self) -> Option<Ags> {
         self.ags.filter(|_| self.class == Class::County)
     }

@@ -13,22 +13,25 @@ use super::profile::Profile;
 use super::rule::{MUNICIPALITY_VOUCHES_MAX, VOUCHES_MAX};
 use crate::charter::Terms;
 
-/// Whether a vouch counts towards membership, or else the first rule that it violates. Assumes that
-/// the vouch's author is a member.
+/// Whether a vouch counts towards membership and, if not, why.
+///
+/// The status assumes that the author of the vouch is a member.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum VouchStatus {
     Effective,
-    /// The author has already vouched for the same AGS or partner. Only the first vouch in slug
-    /// order counts.
+    /// The author has another vouch for the same county, municipality or partner. Only the vouch
+    /// whose slug sorts first counts.
     Duplicate,
-    /// The author has too many vouches. Only the first ones in slug order count.
+    /// The author has given more vouches than allowed. Only the vouches whose slugs sort first
+    /// count.
     OverLimit,
     /// The author may not give this vouch. Only counties can vouch. A county cannot vouch for
     /// itself or for another county's municipality.
     NotEligible,
-    /// The vouch names a publisher whose inception is unknown.
+    /// The identity document of the publisher that the vouch names is unknown.
     Unknown,
-    /// The class or AGS in the vouch differs from the inception.
+    /// The vouch states a different class or municipality code than the publisher's identity
+    /// document.
     Mismatch,
 }
 
@@ -36,11 +39,11 @@ pub enum VouchStatus {
 #[derive(Clone, Debug, Default)]
 pub struct Register {
     starting_points: BTreeSet<PublisherId>,
-    /// Blocked by the charter.
+    /// Publishers that the charter blocks.
     blocked: BTreeSet<PublisherId>,
     policy: Policy,
     profiles: BTreeMap<PublisherId, Profile>,
-    /// By author, in slug order.
+    /// The vouches of each author, sorted by slug.
     vouches: BTreeMap<PublisherId, Arc<[Vouch]>>,
 }
 
@@ -53,7 +56,7 @@ impl Register {
         register
     }
 
-    /// Creates a register with only these starting points.
+    /// Creates a register in which `publishers` are members without needing vouches.
     #[must_use]
     pub fn starting_from(publishers: impl IntoIterator<Item = PublisherId>) -> Self {
         Self {
@@ -62,7 +65,8 @@ impl Register {
         }
     }
 
-    /// Replaces the starting points and the charter's blocks.
+    /// Takes the founding members and the blocked publishers from `charter`, replacing the previous
+    /// ones.
     pub fn set_charter(&mut self, charter: &Terms) {
         self.starting_points = charter.starting_points().collect();
         self.blocked.clone_from(&charter.blocked);
@@ -73,17 +77,18 @@ impl Register {
         self.policy = policy;
     }
 
-    /// Records a verified inception.
+    /// Records the profile from a publisher's identity document. The caller must have verified the
+    /// document.
     pub fn set_identity(&mut self, publisher: PublisherId, profile: Profile) {
         self.profiles.insert(publisher, profile);
     }
 
-    /// Removes an inception.
+    /// Removes the profile of a publisher.
     pub fn remove_identity(&mut self, publisher: &PublisherId) {
         self.profiles.remove(publisher);
     }
 
-    /// Replaces the vouches of an author. They must be in the order of their slugs.
+    /// Replaces the vouches that `author` has given. `vouches` must be sorted by slug.
     pub fn set_vouches(&mut self, author: PublisherId, vouches: impl IntoIterator<Item = Vouch>) {
         let vouches: Arc<[Vouch]> = vouches.into_iter().collect();
         if vouches.is_empty() {
@@ -98,7 +103,7 @@ impl Register {
         &self.policy
     }
 
-    /// Returns the profile of a publisher, if its inception is known.
+    /// Returns the profile of a publisher, or `None` if its identity document is unknown.
     #[must_use]
     pub fn identity(&self, publisher: &PublisherId) -> Option<&Profile> {
         self.profiles.get(publisher)
@@ -116,11 +121,11 @@ impl Register {
         self.evaluate_vouches(author).collect()
     }
 
-    /// Returns the publishers whose inceptions are needed to compute the membership:
+    /// Returns the publishers whose identity documents are needed to compute the membership:
     ///
-    /// - The starting points.
-    /// - The publishers in the local policy.
-    /// - The publishers that have received an eligible vouch within its author's limit.
+    /// - The current and former trustees.
+    /// - The publishers on the local allowlist or blocklist.
+    /// - The publishers that have received a vouch that may count.
     #[must_use]
     pub fn referenced_publishers(&self) -> BTreeSet<PublisherId> {
         let vouched = (self.vouches.keys())
@@ -142,17 +147,18 @@ impl Register {
         self.graph().admit()
     }
 
-    /// Returns the single points of failure for `publisher`: members whose loss alone would end its
-    /// membership. Sorted by id.
+    /// Returns the members on which the membership of `publisher` depends, sorted by id.
+    ///
+    /// If any one of them lost its membership, `publisher` would lose its own.
     #[must_use]
     pub fn critical_vouchers(&self, publisher: &PublisherId) -> Vec<PublisherId> {
         self.graph().critical_vouchers(publisher)
     }
 
-    /// Decides which of an author's vouches count.
+    /// Returns each vouch of `author` with its status.
     ///
-    /// A vouch uses up the author's limit even if its subject's inception is unknown. An inception
-    /// that arrives later therefore cannot displace another vouch.
+    /// A vouch for a publisher whose identity is still unknown counts against the author's limit.
+    /// Learning that identity later therefore cannot push another vouch over the limit.
     fn evaluate_vouches(&self, author: &PublisherId) -> impl Iterator<Item = (Vouch, VouchStatus)> {
         let county = self.identity(author).and_then(Profile::county);
         let mut subjects: BTreeSet<Result<Ags, PublisherId>> = BTreeSet::new();
@@ -220,14 +226,14 @@ impl Register {
 }
 
 impl Admission {
-    /// Computes the admission for a charter without any vouches. Its members are the starting
-    /// points.
+    /// Computes the membership from the charter alone, without vouches. The members are the current
+    /// and former trustees.
     #[must_use]
     pub fn from_charter(charter: &Terms) -> Self {
         Register::new(charter).admit()
     }
 
-    /// Returns an admission whose only members are these starting points.
+    /// Returns an admission in which `publishers` are the only members.
     #[must_use]
     pub fn starting_from(publishers: impl IntoIterator<Item = PublisherId>) -> Self {
         Register::starting_from(publishers).admit()

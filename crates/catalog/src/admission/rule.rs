@@ -4,44 +4,47 @@ use std::collections::BTreeSet;
 
 use kreisnetz_identity::{Ags, Class};
 
-/// Number of counties that must vouch for a county or partner.
+/// Number of counties that must vouch for another county or a partner organisation to make it a
+/// member.
 pub const QUORUM: usize = 3;
-/// Minimum number of Länder among the vouching counties.
+/// Minimum number of federal states (Länder) that the vouching counties must come from.
 pub const LAENDER_MIN: usize = 2;
-/// Recommended number of vouches. A member with this many rarely depends on a single voucher.
+/// Number of vouches that a member should collect, so that losing one voucher is unlikely to end
+/// its membership.
 pub const VOUCHES_RECOMMENDED: usize = 5;
-/// Maximum number of vouches that count per county. Vouches for the county's own municipalities
-/// have a separate limit.
+/// Maximum number of vouches that one county can give. Further vouches do not count.
+///
+/// Vouches for the county's own municipalities have a separate limit.
 pub const VOUCHES_MAX: usize = 24;
-/// Maximum number of effective vouches by a county for its own municipalities.
+/// Maximum number of its own municipalities that one county can vouch for.
 pub const MUNICIPALITY_VOUCHES_MAX: usize = 300;
-/// Maximum number of members, which is the maximum size of a frontier.
+/// Maximum number of members in a network.
 pub const MEMBERS_MAX: usize = 16_384;
 
 /// A requirement for membership that a publisher does not meet.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum UnmetRequirement {
-    /// Too few counties vouch.
+    /// Too few counties vouch for the publisher.
     Counties {
-        /// Counties that vouch.
+        /// Number of counties that vouch for the publisher.
         have: usize,
-        /// Counties required.
+        /// Number of counties required.
         need: usize,
     },
-    /// The vouching counties come from too few Länder.
+    /// The vouching counties come from too few federal states (Länder).
     Laender {
-        /// Distinct Länder among the vouching counties.
+        /// Number of federal states that the vouching counties come from.
         have: usize,
-        /// Länder required.
+        /// Number of federal states required.
         need: usize,
     },
-    /// A municipality lacks the vouch of its county.
+    /// The publisher is a municipality, and its own county has not vouched for it.
     OwnCounty,
     /// The network is full: [`MEMBERS_MAX`] other members take precedence.
     Capacity,
 }
 
-/// The counties that vouch for one publisher. Each AGS counts once.
+/// The distinct counties that vouch for one publisher.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Tally {
     counties: BTreeSet<Ags>,
@@ -49,7 +52,7 @@ pub(super) struct Tally {
 }
 
 impl Tally {
-    /// Counts a county. Returns `false` if its AGS was counted before.
+    /// Adds a vouching county. Returns `false` if the county was already counted.
     pub(super) fn add(&mut self, county: Ags) -> bool {
         // Counties of the same Land are adjacent in the set.
         let before = self.counties.range(..county).next_back();
@@ -59,8 +62,9 @@ impl Tally {
         self.counties.insert(county)
     }
 
-    /// Returns the unmet requirements for membership. If the publisher is a municipality, the tally
-    /// must contain no county other than its own.
+    /// Returns the requirements for membership that the counted vouches do not meet.
+    ///
+    /// For a municipality, the caller must have counted only the municipality's own county.
     pub(super) fn unmet(
         &self,
         class: Class,

@@ -11,26 +11,32 @@ use serde_bytes::ByteBuf;
 use super::terms::{Terms, Trustee};
 use super::version::{Charter, CharterError};
 
-/// Maximum size of an encoded chain. Beyond it, the oldest ancestors are dropped.
+/// Maximum size of an encoded charter history. The oldest versions are dropped to stay within this
+/// limit.
 pub const CHAIN_BYTES_MAX: usize = 16 * 1024 * 1024;
-/// Maximum amount by which a forked (rival) version's number may exceed the current version's
-/// number. Prevents former trustees from exhausting the version numbers.
+/// Maximum distance by which the number of a competing charter version may be ahead of the current
+/// version.
+///
+/// Without this limit, former trustees could sign a huge version number and leave none for later
+/// versions.
 const RIVAL_LEAD_MAX: u64 = 1 << 20;
 
-/// The current charter version and its known ancestors. May also hold a rival, i.e. a competing
-/// version from a fork.
+/// The history of a charter: the current version and its known ancestors.
+///
+/// If the history has forked, the chain also holds one competing version, called the rival.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Chain {
     current: Charter,
-    /// Sorted by number and digest.
+    /// The earlier versions, sorted by number and digest.
     ancestors: Vec<Charter>,
     rival: Option<Charter>,
 }
 
-/// The approval of a charter version by the trustees of one of its predecessors.
+/// The signatures that a new charter version has received from the trustees of one preceding
+/// version.
 #[derive(Clone, Debug)]
 pub struct Approval<'a> {
-    /// The version whose trustees are counted.
+    /// The preceding version, whose trustees must approve the new one.
     pub predecessor: &'a Charter,
     /// The predecessor's trustees that have signed the new version.
     pub signers: Vec<PublisherId>,
@@ -38,7 +44,7 @@ pub struct Approval<'a> {
     pub needed: usize,
 }
 
-/// A charter file. Each byte string is a signed version.
+/// The serialised form of a charter file. Each byte string is one signed version of the charter.
 #[derive(Deserialize, Serialize)]
 struct ChainFile {
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -71,7 +77,8 @@ impl Chain {
         ))
     }
 
-    /// Creates a charter without trustees, for identities created before the network is founded.
+    /// Creates a placeholder charter without trustees. The founders use it to create their
+    /// identities before the real charter exists.
     ///
     /// # Panics
     ///
@@ -85,8 +92,10 @@ impl Chain {
         Self::found(network, terms).unwrap_or_else(|error| panic!("{name:?}: {error}"))
     }
 
-    /// Parses a charter file. Does not check that the current version is approved, because
-    /// proposals use the same format.
+    /// Parses a charter file.
+    ///
+    /// This does not check that the trustees have approved the current version, so it also accepts
+    /// proposals that still lack signatures.
     ///
     /// # Errors
     ///
@@ -100,8 +109,8 @@ impl Chain {
         Ok(Self::from_versions(parse(&file.current)?, ancestors, rival))
     }
 
-    /// Builds a chain from untrusted `versions`, starting from the trusted version whose digest is
-    /// `anchor`. Returns `None` if that version is missing.
+    /// Builds a chain from untrusted `versions`. `anchor` is the digest of one version that the
+    /// caller trusts. Returns `None` if `versions` does not contain that version.
     ///
     /// Earlier versions are authenticated by their digests. Later versions are checked by
     /// [`Self::extend`].
@@ -135,8 +144,10 @@ impl Chain {
         self.ancestors.iter().chain([&self.current])
     }
 
-    /// Returns the rival: a competing, approved version that forks from an earlier version of this
-    /// chain. The rival is cleared once the chain includes a descendant of it.
+    /// Returns the competing charter version, if the history has forked.
+    ///
+    /// This rival follows an older version of the chain and was approved by that version's
+    /// trustees. It is cleared once a version of the chain names it as a predecessor.
     #[must_use]
     pub const fn rival(&self) -> Option<&Charter> {
         self.rival.as_ref()
@@ -153,12 +164,11 @@ impl Chain {
         self.versions().rev().map(Charter::digest)
     }
 
-    /// Returns the versions to send to a peer that has `peer_versions` and their ancestors.
+    /// Returns the charter versions that a peer is missing. `peer_versions` lists the digests of
+    /// versions that the peer has. If that list is empty, all versions are returned.
     ///
-    /// Descendants of `peer_versions` come first, in ascending order. Versions from merged branches
-    /// follow. If there are no descendants, the result is empty.
-    ///
-    /// If `peer_versions` is empty, returns all versions.
+    /// The descendants of the peer's versions come first, oldest first. Versions from merged
+    /// branches follow. The result is empty if this chain has no descendant of the peer's versions.
     pub fn missing(&self, peer_versions: &[Digest]) -> impl Iterator<Item = &Charter> + use<'_> {
         let mut known: BTreeSet<Digest> = peer_versions.iter().copied().collect();
         for version in self.versions().rev() {
@@ -184,9 +194,12 @@ impl Chain {
         descendants.into_iter().chain(others)
     }
 
-    /// Returns a chain that ends in a new, unsigned version. The new version's predecessors are the
-    /// current version, the rival, and the current version of `merged`. If this chain has no
-    /// trustees, the new version founds the network instead.
+    /// Proposes a new charter version with `terms`. Returns a chain that ends in the new, unsigned
+    /// version.
+    ///
+    /// The new version succeeds the current version and any competing version. To merge two
+    /// charters, pass the other one as `merged`. If this chain has no trustees yet, the proposal is
+    /// the network's first charter.
     ///
     /// # Errors
     ///
@@ -242,7 +255,8 @@ impl Chain {
         Ok(())
     }
 
-    /// Returns the signatures of the current version, for each known predecessor.
+    /// Returns which trustees have signed the current version. The result has one element per known
+    /// predecessor of that version.
     #[must_use]
     pub fn approvals(&self) -> Vec<Approval<'_>> {
         self.known_predecessors(&self.current)
@@ -254,12 +268,12 @@ impl Chain {
             .collect()
     }
 
-    /// Adds the acceptable `versions` to the chain. Returns whether the chain changed.
+    /// Extends the chain with those `versions` that the current trustees have approved. Returns
+    /// whether the chain changed.
     ///
-    /// A version is accepted if the current trustees have approved it.
-    ///
-    /// An approved version that forks from an earlier version only becomes the
-    /// [rival](Self::rival). Switching to it would let former trustees rewrite history.
+    /// A version that branches off from an older version never replaces the current one, because
+    /// former trustees could otherwise rewrite history. It is only recorded as the
+    /// [rival](Self::rival).
     pub fn extend(&mut self, versions: impl IntoIterator<Item = Charter>) -> bool {
         let mut offered: Vec<Charter> = versions.into_iter().collect();
         offered.sort_by_key(|version| (version.number(), version.digest()));
@@ -307,8 +321,8 @@ impl Chain {
         is_changed
     }
 
-    /// Builds a chain from the ancestors of `current` in `known`. If a version occurs several
-    /// times, keeps the first copy.
+    /// Builds a chain that ends in `current`, taking its ancestors from `known`. If `known`
+    /// contains a version several times, the first copy is used.
     fn from_versions(
         current: Charter,
         known: impl IntoIterator<Item = Charter>,

@@ -11,12 +11,14 @@ pub const TRUSTEES_MAX: usize = 32;
 /// Maximum number of addresses of one trustee.
 pub const ADDRESSES_MAX: usize = 8;
 
-/// A publisher whose root keys approve the next version of the charter.
+/// A publisher that may approve the next version of the charter by signing it with its root keys.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Trustee {
-    /// The charter embeds the inception, so that a chain can be verified on its own.
+    /// The trustee's identity. The charter embeds it, so that signatures can be verified without
+    /// any other data.
     pub identity: Arc<Identity>,
-    /// Multiaddresses of the trustee's node, which new nodes dial first. Not validated.
+    /// Multiaddresses of the trustee's node. New nodes dial these addresses first. The syntax is
+    /// not validated.
     pub addresses: Vec<String>,
 }
 
@@ -26,7 +28,7 @@ impl Trustee {
         self.identity.publisher()
     }
 
-    /// Returns the trustee's AGS. A partner has none.
+    /// Returns the trustee's municipality code (AGS), or `None` for a partner organisation.
     #[must_use]
     pub fn ags(&self) -> Option<Ags> {
         self.identity.ags()
@@ -44,12 +46,12 @@ pub struct Terms {
     pub former_trustees: BTreeSet<PublisherId>,
     /// Publishers that are never members.
     pub blocked: BTreeSet<PublisherId>,
-    /// Entries whose content no node may store. Their leaves remain in the catalog.
+    /// Entries whose content no node may store. Only their Merkle leaves remain in the catalog.
     pub blocked_entries: BTreeSet<(PublisherId, Slug)>,
 }
 
 impl Terms {
-    /// Returns the publishers that need no vouches: trustees and former trustees.
+    /// Returns the current and former trustees. They are members without needing vouches.
     pub fn starting_points(&self) -> impl Iterator<Item = PublisherId> + '_ {
         let trustees = self.trustees.iter().map(Trustee::publisher);
         trustees.chain(self.former_trustees.iter().copied())
@@ -61,14 +63,15 @@ impl Terms {
         self.trustees.iter().find(|it| it.publisher() == *publisher)
     }
 
-    /// Whether this specific entry is blocked. Ignores blocks of entire publishers.
+    /// Whether the charter blocks this individual entry. Does not check whether the whole publisher
+    /// is blocked.
     #[must_use]
     pub fn blocks_entry(&self, publisher: &PublisherId, slug: &Slug) -> bool {
         !self.blocked_entries.is_empty()
             && self.blocked_entries.contains(&(*publisher, slug.clone()))
     }
 
-    /// Adds a trustee, or replaces its addresses.
+    /// Adds a trustee. If the publisher already is a trustee, its addresses are replaced.
     pub fn add_trustee(&mut self, trustee: Trustee) {
         self.remove_trustee(&trustee.publisher());
         self.former_trustees.remove(&trustee.publisher());
@@ -90,8 +93,9 @@ impl Terms {
         self.blocked.insert(publisher);
     }
 
-    /// Adds the trustees, starting points and blocks of `other`. Keeps the name from `self`.
-    /// Trustees that appear in both charters keep their addresses from `self`.
+    /// Adds the trustees, the former trustees and the blocked publishers and entries of `other`.
+    ///
+    /// `self` keeps its name. If both charters list a trustee, the addresses from `self` are kept.
     pub fn merge(&mut self, other: &Self) {
         for trustee in &other.trustees {
             if self.trustee(&trustee.publisher()).is_none() {

@@ -16,9 +16,9 @@ use serde_bytes::ByteBuf;
 
 use super::terms::{ADDRESSES_MAX, TRUSTEES_MAX, Terms, Trustee};
 
-/// Maximum size of a signed version. Fits in one frame.
+/// Maximum size of a signed charter version. A version of this size fits in one network frame.
 pub const CHARTER_BYTES_MAX: usize = 240 * 1024;
-/// Maximum size of an unsigned version, leaving space for all signatures.
+/// Maximum size of a charter version before it is signed. The limit leaves room for all signatures.
 const UNSIGNED_BYTES_MAX: usize = 160 * 1024;
 const PREDECESSORS_MAX: usize = 3;
 const NAME_BYTES_MAX: usize = 100;
@@ -28,16 +28,16 @@ const VERSION: u64 = 1;
 /// Error creating or parsing a charter.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum CharterError {
-    /// Not a `COSE_Sign` with a charter as its payload, or not a list of them.
+    /// The bytes are neither a charter in a `COSE_Sign` envelope nor a list of charters.
     #[error("not a charter: {0}")]
     Cose(#[from] CoseError),
-    /// A later version of the format, which is not the sender's fault.
+    /// The charter uses a newer format than this software supports. This is not the sender's fault.
     #[error("charter format {0} needs a newer kreisnetz")]
     UnknownVersion(u64),
     /// The named field is invalid.
     #[error("invalid charter field `{0}`")]
     InvalidField(&'static str),
-    /// An embedded inception is invalid.
+    /// The identity document of a trustee is invalid.
     #[error("a trustee's identity is invalid: {0}")]
     Trustee(#[from] IdentityError),
     /// Charters of different networks cannot be combined.
@@ -50,13 +50,14 @@ pub enum CharterError {
     /// the entry.
     #[error("a blocked entry cannot be unblocked")]
     UnblocksEntry,
-    /// A key does not belong to a trustee of a preceding version, or too few keys were given.
+    /// No signing key was given, or a key does not belong to a trustee of the preceding charter
+    /// version.
     #[error("the keys do not belong to an eligible trustee")]
     NotATrustee,
 }
 
 impl CharterError {
-    /// Whether the charter, or an inception in it, has a later format.
+    /// Whether parsing failed because the data uses a newer format than this software supports.
     #[must_use]
     pub const fn needs_newer_version(&self) -> bool {
         matches!(
@@ -129,7 +130,8 @@ impl Payload {
 
 /// One version of the charter, with any number of signatures. Cheap to clone.
 ///
-/// Signatures are only meaningful relative to a predecessor. See [`Self::is_approved_by`].
+/// The trustees of the preceding version must sign it. Use [`Self::is_approved_by`] to check their
+/// signatures.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Charter(Arc<Parsed>);
 
@@ -187,11 +189,12 @@ impl Charter {
         Self::parse(&bytes)
     }
 
-    /// Parses a version and verifies the embedded inceptions. Unknown fields are ignored.
+    /// Parses a charter version and verifies the identity documents of its trustees. Unknown fields
+    /// are ignored.
     ///
     /// # Errors
     ///
-    /// Fails if the version is malformed, exceeds a limit or uses a later format.
+    /// Fails if the version is malformed, exceeds a limit or uses a newer format.
     pub fn parse(bytes: &[u8]) -> Result<Self, CharterError> {
         // Signatures with unknown algorithms are skipped, so only an unknown format version is an
         // error here.
@@ -235,7 +238,7 @@ impl Charter {
         })))
     }
 
-    /// Returns the `COSE_Sign`.
+    /// Returns the version and its signatures, encoded as a `COSE_Sign` structure.
     #[must_use]
     pub fn bytes(&self) -> &[u8] {
         &self.0.bytes

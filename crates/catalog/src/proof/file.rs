@@ -11,9 +11,11 @@ use crate::{HeadRelation, InclusionPath, Leaf, Neighbours, VerifiedWitness, WITN
 /// The supported format version.
 const VERSION: u64 = 1;
 
-/// CBOR `{v, head, kind, leaf, path, slug, entry, inception, witnesses}`. A proof of absence has
-/// `neighbours` instead of `leaf`, `path` and `entry`. A proof of withdrawal omits `entry`. Heads,
-/// inceptions, leaves and entries are embedded as the exact bytes that were signed or hashed.
+/// The serialised form of a proof: the CBOR map `{v, head, kind, leaf, path, slug, entry,
+/// inception, witnesses}`.
+///
+/// A proof of absence has `neighbours` instead of `leaf`, `path` and `entry`. A proof of withdrawal
+/// omits `entry`. Signed or hashed data is embedded byte for byte.
 #[derive(Debug, Deserialize, Serialize)]
 pub(super) struct ProofFile {
     v: u64,
@@ -38,7 +40,7 @@ enum Kind {
     Proof,
 }
 
-/// A witness and the inception of its author.
+/// A county's evidence that it has seen the catalog, together with that county's identity document.
 #[derive(Debug, Deserialize, Serialize)]
 pub(super) struct WitnessRecord {
     pub(super) witness: ByteBuf,
@@ -128,8 +130,9 @@ impl ProofFile {
     }
 }
 
-/// Selects up to [`PROOF_WITNESSES_MAX`] witnesses. Prefers witnesses that contradict the head, and
-/// after those the earliest. The result is sorted by publisher.
+/// Selects up to [`PROOF_WITNESSES_MAX`] witnesses for a proof and sorts them by publisher.
+///
+/// Witnesses that contradict the catalog head are chosen first, and then the oldest ones.
 fn select_witnesses(
     mut candidates: Vec<(HeadRelation, VerifiedWitness, Identity)>,
 ) -> Vec<WitnessRecord> {

@@ -15,17 +15,19 @@ use crate::{Content, Head, HeadRelation, Leaf, Position, Witness, verify_head};
 pub struct ProofReport {
     pub slug: Slug,
     pub claim: ProvenClaim,
-    /// The publisher's self-declared identity. Compare the id's check digits to confirm it.
+    /// The publisher as it describes itself. To confirm who it is, users must compare the check
+    /// digits of its id.
     pub publisher: ProvenPublisher,
     pub network: NetworkId,
     pub head: Verified<Head>,
-    /// Other counties that saw this head or a later one in the same epoch, sorted by id.
+    /// Other counties that have seen the proven catalog head, or a later head from the same signing
+    /// key period. Sorted by id.
     pub witnesses: Vec<ProvenWitness>,
-    /// Counties that saw a different head at the same position.
+    /// Counties that have seen a different catalog head with the same epoch and sequence number.
     pub contradictions: Vec<ProvenWitness>,
 }
 
-/// The proven state of a slug.
+/// What a proof shows about an entry: that it is published, withdrawn or absent.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum ProvenClaim {
     /// The catalog lists this entry.
@@ -39,33 +41,34 @@ pub enum ProvenClaim {
         /// The tombstone.
         leaf: Leaf,
     },
-    /// The catalog has no leaf for the slug.
+    /// The catalog has no entry with this slug, not even a withdrawn one.
     Absent,
 }
 
-/// A publisher as described by its inception.
+/// A publisher as described by its own identity document.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct ProvenPublisher {
-    /// The only verified field. The others are self-declared.
+    /// The publisher's id. This is the only verified field; the publisher chooses the others
+    /// freely.
     pub id: PublisherId,
     pub class: Class,
     pub ags: Option<Ags>,
-    /// Untrusted text. Sanitise it before display.
+    /// The publisher's name. The text is untrusted and must be sanitised before display.
     pub name: String,
 }
 
-/// A county's verified statement about the head.
+/// Verified evidence that a county has seen a catalog head of the proof's publisher.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct ProvenWitness {
     /// The witnessing county.
     pub publisher: ProvenPublisher,
-    /// Epoch of the witness's signing key.
+    /// Number of the signing key period in which the witnessing county signed.
     pub epoch: u64,
     /// Time at which the witness signed.
     pub issued: Timestamp,
-    /// Position of the head that the witness saw.
+    /// Epoch and sequence number of the catalog head that the county saw.
     pub position: Position,
-    /// How that head relates to the proof's head.
+    /// How the catalog head that the county saw relates to the head in the proof.
     pub relation: HeadRelation,
 }
 
@@ -88,7 +91,8 @@ impl ProofReport {
     }
 }
 
-/// Verifies all parts of the file, starting with the parsed head `claimed`.
+/// Verifies all parts of a proof file and returns the report. `claimed` is the file's catalog head,
+/// parsed but not yet verified.
 pub(super) fn check(
     file: &ProofFile,
     claimed: Signed<Head>,

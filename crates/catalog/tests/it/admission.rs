@@ -16,8 +16,10 @@ use crate::support::id_of;
 
 const FOUNDERS: [&str; 3] = ["03360", "03354", "05558"];
 
-/// Test publishers are named by AGS, with a suffix such as `/new` for a second identity. Any other
-/// name denotes a partner.
+/// Derives the profile of a test publisher from its name.
+///
+/// The name of a county or municipality is its official code, with an optional suffix such as
+/// `/new`. Any other name denotes a partner.
 fn profile(name: &str) -> Profile {
     let ags: Option<Ags> = name.split('/').next().unwrap().parse().ok();
     let class = match ags {
@@ -71,7 +73,7 @@ impl Network {
 }
 
 #[test]
-fn quorum_needs_three_counties_from_two_laender() {
+fn membership_needs_three_counties_from_two_states() {
     let mut net = Network::founded_by(&["03360", "03354", "03351", "05558"]);
     for name in ["08336", "institute"] {
         net.vouch(&["03360", "03354", "03351"], name);
@@ -109,7 +111,7 @@ fn only_counties_can_vouch() {
 }
 
 #[test]
-fn cycle_cannot_support_itself() {
+fn outsiders_cannot_admit_each_other() {
     let mut net = Network::founded_by(&FOUNDERS);
     let ring = ["08336", "09374", "12069", "13075"];
     for name in ring {
@@ -119,7 +121,7 @@ fn cycle_cannot_support_itself() {
 }
 
 #[test]
-fn disputed_ags_counts_once() {
+fn two_identities_of_one_county_count_once() {
     let mut net = Network::founded_by(&["03360", "03360/new", "05558"]);
     net.vouch(&["03360", "03360/new", "05558"], "08336");
     assert_eq!(
@@ -150,7 +152,7 @@ fn vouches_beyond_limit_do_not_count() {
 }
 
 #[test]
-fn blocked_starting_point_loses_membership_and_vouches() {
+fn blocked_founder_loses_membership_and_vouches() {
     let mut net = Network::founded_by(&FOUNDERS);
     net.vouch(&FOUNDERS, "08336");
     let before = net.register.admit();
@@ -167,7 +169,7 @@ fn blocked_starting_point_loses_membership_and_vouches() {
 }
 
 #[test]
-fn critical_vouchers_may_be_indirect() {
+fn membership_can_depend_on_indirect_vouchers() {
     let mut net = Network::founded_by(&["03360", "03354", "05558", "07231"]);
     net.vouch(&FOUNDERS, "08336");
     net.vouch(&["03360", "03354", "07231", "08336"], "09374");
@@ -176,7 +178,7 @@ fn critical_vouchers_may_be_indirect() {
 }
 
 #[test]
-fn counties_take_precedence_at_capacity() {
+fn full_network_prefers_counties_to_municipalities() {
     let mut net = Network::founded_by(&FOUNDERS);
     let mut counties = FOUNDERS.map(str::to_owned).to_vec();
     for number in 0..60 {

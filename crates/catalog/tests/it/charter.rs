@@ -75,7 +75,7 @@ fn new_version_needs_majority_of_trustees() {
 }
 
 #[test]
-fn anchored_chain_ignores_forged_versions() {
+fn chain_from_trusted_digest_ignores_forged_versions() {
     let first = founded(&[1, 2, 3]);
     let second = renamed(&first, &[1, 2], "second");
     let third = renamed(&second, &[2, 3], "third");
@@ -139,7 +139,7 @@ fn retired_trustees_cannot_rewrite_history() {
 }
 
 #[test]
-fn merge_needs_majority_of_own_side() {
+fn merged_charter_needs_majority_of_local_trustees() {
     let (north, south) = (founded(&[1, 2, 3]), founded(&[4, 5, 6]));
     let south_2 = renamed(&south, &[4, 5], "south");
     assert_eq!(synced(&north, &south_2), north);
@@ -155,7 +155,7 @@ fn merge_needs_majority_of_own_side() {
 }
 
 #[test]
-fn test_networks_cannot_merge() {
+fn charters_of_different_networks_cannot_merge() {
     let other = Chain::unfounded(NetworkId::production(), "kreisnetz");
     let terms = founded(&[1]).terms().clone();
     let refused = other.propose(terms, Some(&founded(&[1])));
@@ -163,7 +163,7 @@ fn test_networks_cannot_merge() {
 }
 
 #[test]
-fn removed_trustee_stays_a_starting_point() {
+fn removed_trustee_still_needs_no_vouches() {
     let id = trustee(3).publisher();
     let second = amended(&founded(&[1, 2, 3]), &[], |terms| terms.remove_trustee(&id));
     assert!(second.trustee(&id).is_none() && second.starting_points().any(|it| it == id));
@@ -211,7 +211,7 @@ fn unknown_fields_and_signatures_are_skipped() {
 }
 
 #[test]
-fn rival_cannot_obstruct_proposals() {
+fn competing_version_cannot_block_new_proposals() {
     let first = founded(&[1]);
     let mut node = amended(&first, &[1], |terms| terms.trustees = vec![trustee(2)]);
     let exhausting = edited(&merged(&first, &founded(&[9]), &[]), |fields, _| {
@@ -251,7 +251,7 @@ fn altered_proposal_is_not_well_formed() {
 }
 
 #[test]
-fn version_is_read_first() {
+fn newer_format_is_reported_before_missing_fields() {
     let bytes = edited(&founded(&[1]), |fields, _| {
         *fields = vec![("v".into(), 2.into())]
     });
@@ -262,7 +262,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(16))]
 
     #[test]
-    fn newest_version_is_reached_in_any_order(order in Just(vec![1, 2, 3, 4]).prop_shuffle()) {
+    fn versions_can_arrive_in_any_order(order in Just(vec![1, 2, 3, 4]).prop_shuffle()) {
         let mut chain = founded(&[1]);
         for seed in 1..5 {
             chain = amended(&chain, &[seed], |terms| terms.trustees = vec![trustee(seed + 1)]);

@@ -6,7 +6,7 @@ use serde_bytes::Bytes;
 
 use crate::signed::assert_golden;
 
-/// Returns a copy of the county that has published one more head.
+/// Clones `county` and publishes one entry with `title` on the clone.
 fn branch(county: &County, title: &str) -> County {
     let mut copy = county.clone();
     copy.publish_delta(vec![put("kuubu", title)], 0);
@@ -79,7 +79,7 @@ fn refuses_unsorted_repeated_and_forged_pairs() {
 }
 
 #[test]
-fn prefers_highest_position_then_lowest_id() {
+fn later_conflict_wins_and_lower_id_breaks_ties() {
     let mut ties = [["a", "b"], ["a", "c"]].map(|titles| conflict(&uelzen(), titles));
     ties.sort_by_key(Conflict::id);
     let [lower_id, higher_id] = ties;

@@ -38,7 +38,7 @@ fn published() -> County {
     county
 }
 
-/// Returns valid heads of Uelzen, from the lowest rank to the highest.
+/// Returns labelled examples of one county's valid heads, from the lowest rank to the highest.
 fn valid() -> Vec<(&'static str, Vec<u8>)> {
     let mut county = published();
     let first = county.head().bytes().to_vec();

@@ -12,7 +12,7 @@ const SIGNATURE_BYTES: usize = 3_309;
 const ROOT: u8 = 1;
 const SIGNING: u8 = 7;
 
-/// Any payload, signed in the domain of `T`.
+/// An arbitrary CBOR value that is signed as if it were a payload of type `T`.
 #[derive(Deserialize, Serialize)]
 #[serde(transparent, bound = "")]
 struct RawPayload<T>(Value, #[serde(skip)] std::marker::PhantomData<T>);
@@ -22,7 +22,7 @@ impl<T: Payload> Payload for RawPayload<T> {
     const BYTES_MAX: usize = T::BYTES_MAX;
 }
 
-/// Returns the payload of a statement with some fields set.
+/// Returns the payload of the signed `statement`, with `fields` added or replaced.
 fn with_fields<T, const N: usize>(statement: &[u8], fields: [(&str, Value); N]) -> RawPayload<T> {
     let mut payload = Vec::new();
     edited(statement, |parts| {
@@ -79,7 +79,8 @@ fn head_with<const N: usize>(county: &County, fields: [(&str, Value); N]) -> Vec
     cose::sign1(&payload, &key(SIGNING))
 }
 
-/// Returns the county's second head, with an unknown field and a third signature on its delegation.
+/// Signs a head for `county` as a future version might: with an unknown field, and an extra
+/// signature on the key delegation.
 pub(crate) fn extended_head(county: &County) -> Vec<u8> {
     let delegation = cosigned(county.signer.delegation().bytes());
     let fields = [
@@ -129,7 +130,7 @@ fn unknown_signature_cannot_replace_known_one() {
 }
 
 #[test]
-fn third_party_cannot_extend_a_head() {
+fn rejects_extra_data_outside_the_signature() {
     let county = published();
     let edits: [fn(&mut Vec<Value>); 3] = [
         |parts| parts.push(large_value()),
@@ -157,7 +158,7 @@ fn heads_that_differ_only_in_unknown_field_are_a_conflict() {
 }
 
 #[test]
-fn distinguishes_head_of_later_version_from_malformed_head() {
+fn newer_head_format_is_not_reported_as_malformed() {
     let county = published();
     let filler = |bytes| ("new", Value::Bytes(vec![0; bytes]));
     let later = |head: &[u8]| match parse_head(head) {
@@ -185,7 +186,7 @@ fn distinguishes_head_of_later_version_from_malformed_head() {
 }
 
 #[test]
-fn distinguishes_inception_of_later_version_from_malformed_one() {
+fn newer_identity_format_is_not_reported_as_malformed() {
     let resigned = edited(uelzen().signer.identity().bytes(), |parts| {
         parts[3] = Value::Array(vec![other_signature()]);
     });

@@ -6,8 +6,7 @@ use proptest::prelude::*;
 
 const SLUGS: [&str; 4] = ["a", "b", "c", "d"];
 
-/// A change that is published as one head. Withdrawing a missing entry publishes a head without
-/// changes.
+/// One change to a test catalog. Each step publishes a new head, even if it changes nothing.
 #[derive(Clone, Copy, Debug)]
 enum Step {
     Put(&'static str, &'static str),
@@ -54,7 +53,8 @@ fn start() -> County {
     county
 }
 
-/// Returns two forks of a common catalog, lower rank first.
+/// Returns two forks of a catalog, the lower-ranked one first. Both start with the steps in
+/// `common`, and continue with `a` or `b`.
 fn forked(common: &[Step], a: &[Step], b: &[Step]) -> [County; 2] {
     let common = after(&start(), common);
     let mut copies = [after(&common, a), after(&common, b)];
@@ -73,8 +73,8 @@ fn detects_fork(loser: &County, winner: &County) -> bool {
     )
 }
 
-/// Repairs a fork as the node does: signs a new head only if the merged catalog differs from the
-/// higher-ranked one.
+/// Merges two forks of a catalog as a real node does. A new head is signed only if the result
+/// differs from the higher-ranked fork.
 fn repair(own: &County, foreign: &County, clock: u64) -> County {
     let merged = merge(own, foreign);
     let mut next = std::cmp::max_by_key(own, foreign, |copy| copy.head().rank()).clone();
@@ -86,8 +86,8 @@ fn repair(own: &County, foreign: &County, clock: u64) -> County {
     next
 }
 
-/// Returns the leaf for slug `a` from three catalogs: the merged one, the first fork and the second
-/// fork.
+/// Creates two forks from `first` and `second` and merges them. Returns the leaf of the entry "a"
+/// in the merged catalog, in the first fork and in the second fork.
 fn winner_of(first: &[Step], second: &[Step]) -> [Option<Leaf>; 3] {
     let (first, second) = (after(&start(), first), after(&start(), second));
     [
@@ -99,7 +99,7 @@ fn winner_of(first: &[Step], second: &[Step]) -> [Option<Leaf>; 3] {
 }
 
 #[test]
-fn merge_prefers_permanent_then_newer_then_withdrawn() {
+fn merge_prefers_recalls_then_newer_changes_then_withdrawals() {
     let (edit, edit_again) = (Step::Put("a", "y"), Step::Put("a", "z"));
     let (mistake, recall) = (
         Step::Withdraw("a", "mistake"),
@@ -126,14 +126,14 @@ fn higher_digest_wins_when_revs_are_equal() {
 }
 
 #[test]
-fn purged_withdrawal_is_not_resurrected() {
+fn merge_does_not_restore_entry_after_tombstone_expires() {
     let [merged, purged, stale] = winner_of(&[Step::Withdraw("a", "mistake"), Step::Purge], &[]);
     assert!(stale.is_some());
     assert_eq!((merged, purged), (None, None));
 }
 
 #[test]
-fn higher_epoch_is_not_a_fork() {
+fn catalog_signed_with_new_key_is_no_fork() {
     let loser = after(&start(), &[Step::Withdraw("a", "recall")]);
     let mut winner = start();
     winner.recover(2, key(8));
@@ -169,7 +169,7 @@ proptest! {
     }
 
     #[test]
-    fn mutual_repair_converges(common in steps(), a in steps(), b in steps()) {
+    fn forks_converge_when_both_sides_merge(common in steps(), a in steps(), b in steps()) {
         let [a, b] = forked(&common, &a, &b);
         let (a, b) = (repair(&a, &b, 1), repair(&b, &a, 2));
         let higher = a.head().rank().max(b.head().rank());
@@ -200,7 +200,7 @@ proptest! {
     }
 
     #[test]
-    fn detects_fork_if_merge_adds_leaf(common in steps(), a in steps(), b in steps()) {
+    fn missing_change_is_detected_as_fork(common in steps(), a in steps(), b in steps()) {
         let [loser, winner] = forked(&common, &a, &b);
         let is_child = winner.head().prev == Some(loser.head().digest());
         let adds = merge(&loser, &winner).leaves.iter().any(|leaf| !winner.leaves.contains(leaf));
@@ -208,7 +208,7 @@ proptest! {
     }
 
     #[test]
-    fn honest_delta_can_fail_only_the_root_check(
+    fn honest_delta_fails_only_with_root_mismatch(
         common in steps(), a in steps(), b in steps(), recovered in prop::option::of(steps()),
     ) {
         let [stored, mut sender] = forked(&common, &a, &b);

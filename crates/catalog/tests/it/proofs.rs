@@ -70,7 +70,7 @@ fn frontier(counties: &[&County]) -> Vec<FrontierItem> {
     items
 }
 
-/// Returns a witness in which the county `by` confirms the head of `seen[0]`.
+/// Makes the county `by` sign evidence that it has seen the catalog of `seen[0]`.
 fn witness_by(by: &mut County, seen: &[&County], day: u64) -> (VerifiedWitness, Identity) {
     let head = by.publish_seeing(Vec::new(), seen, day);
     (
@@ -368,7 +368,7 @@ fn reports_contradicting_witness() {
 }
 
 #[test]
-fn old_epoch_keeps_its_witnesses() {
+fn key_change_does_not_invalidate_earlier_witnesses() {
     let (old, mut coesfeld, mut loerrach) = (published(), coesfeld(), loerrach());
     let mut recovered = old.clone();
     recovered.recover(2, key(8));

@@ -31,7 +31,7 @@ fn matches_golden_bytes() {
 }
 
 #[test]
-fn follower_converges_with_author() {
+fn applying_deltas_reproduces_the_authors_catalog() {
     let mut author = uelzen();
     let first = author
         .publish_delta(vec![put("kuubu", "kuubu"), put("a", "a"), put("z", "z")], 0)
@@ -109,7 +109,7 @@ fn rejects_tampered_deltas() {
 }
 
 #[test]
-fn blocked_entry_is_optional_and_dropped() {
+fn blocked_entry_is_neither_required_nor_stored() {
     let sent = uelzen().publish_delta(vec![put("a", "a"), put("b", "b")], 0);
     let mut stripped = sent.clone();
     stripped.entries.retain(|bytes| *bytes != entry("a", "a"));
@@ -129,7 +129,8 @@ fn blocked_entry_is_optional_and_dropped() {
     }
 }
 
-/// Returns a validly signed catalog whose leaf `kuubu` references `bytes`.
+/// Returns a validly signed catalog with one entry, whose slug is "kuubu" and whose content is
+/// `bytes`.
 fn catalog_referencing(bytes: &[u8]) -> Delta {
     let mut author = uelzen();
     author.publish_delta(Vec::new(), 0);
@@ -156,7 +157,7 @@ fn refuses_entry_that_contradicts_its_leaf() {
 }
 
 #[test]
-fn leaf_cannot_rename_stored_entry() {
+fn stored_entry_is_rejected_under_another_slug() {
     let stored = entry("another", "kuubu");
     let mut delta = catalog_referencing(&stored);
     delta.entries.clear();

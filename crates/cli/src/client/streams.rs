@@ -26,7 +26,7 @@ const UPLOAD_CHUNK_BYTES: usize = 128 * 1024;
 /// Maximum length of a line in a streamed response, enough for 10,000 files with their digests.
 const LINE_BYTES_MAX: usize = 16 * 1024 * 1024;
 
-/// All methods fail like [`Client::call`].
+/// Streaming requests. These methods return the same errors as [`Client::call`].
 #[allow(clippy::missing_errors_doc)]
 impl Client {
     /// Starts downloading a bundle.
@@ -102,8 +102,8 @@ impl Client {
     }
 }
 
-/// Forwards a response body to a queue. If the body is cut off, the last item is the error
-/// `truncated`.
+/// Forwards the chunks of a response body to a channel. If the body ends prematurely, the error
+/// `truncated` is sent as the last item.
 fn receive(mut body: Incoming, truncated: Failure) -> mpsc::Receiver<Chunk> {
     let (sender, receiver) = chunks::channel();
     tokio::spawn(async move {

@@ -17,7 +17,8 @@ use crate::session::Session;
 #[command(name = "acknowledge", alias = "bestaetigen")]
 pub(super) struct AcknowledgeArgs {}
 
-/// Shows the heads, asks for confirmation, and acknowledges only the heads shown.
+/// Shows the catalog heads that another machine signed with our key, and acknowledges them once the
+/// user confirms. Heads that arrive during the prompt are not acknowledged.
 pub(super) async fn run(session: &mut Session<'_>, _: AcknowledgeArgs) -> Result<u8, Failure> {
     let mut count = None;
     if session.needs_confirmation() {
@@ -46,7 +47,8 @@ async fn send(
     acknowledge_stopped(&Home::new(session.home()), request, now)
 }
 
-/// Renders the foreign heads, with a warning about the effect of acknowledging them.
+/// Renders the catalog heads that another machine signed, with a warning about the effect of
+/// acknowledging them.
 fn render_plan(heads: &ForeignHeads, screen: &Screen) -> String {
     let warning = marked_line(screen, Mark::Warning, "acknowledge-plan", &Args::default());
     foreign_heads(heads, screen) + &warning

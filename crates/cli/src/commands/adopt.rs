@@ -172,10 +172,11 @@ async fn confirm(
     Ok(planned.entry)
 }
 
-/// Fetches an entry's files before the adoption is signed, and writes them to `to` if given.
+/// Fetches the files of the entry that is about to be adopted, and shows the progress. Writes the
+/// files to the folder `to` if given.
 ///
-/// The node would also fetch them by itself, but without reporting progress. Returns the digest of
-/// the planned adoption and the fetch result, or `None` if no files are needed.
+/// Returns the digest of the planned adoption and the result of the fetch, or `None` if no files
+/// are needed.
 async fn fetch_files(
     session: &mut Session<'_>,
     client: &Client,
@@ -231,7 +232,7 @@ async fn fetch_files(
     Ok(Some((plan.entry, fetched)))
 }
 
-/// Fails if the entry was withdrawn, since `--to` would then silently write nothing.
+/// Fails if the entry `reference` was withdrawn.
 async fn reject_withdrawn(client: &Client, reference: &str) -> Result<(), Failure> {
     let request = ShowRequest {
         reference: reference.to_owned(),

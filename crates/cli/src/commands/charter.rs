@@ -140,8 +140,8 @@ async fn show(session: &Session<'_>, output: Option<PathBuf>) -> ApiResult<Chart
     Ok(response)
 }
 
-/// Asks the local node to describe `chain`. Without a node in the same network, describes the chain
-/// from its own contents.
+/// Returns a description of the charter `chain`. Asks the local node if it belongs to the same
+/// network, and otherwise uses only the data in `chain`.
 async fn examine(session: &Session<'_>, chain: &Chain) -> ApiResult<CharterData> {
     match send(
         session,
@@ -217,7 +217,8 @@ async fn found(
     Ok(0)
 }
 
-/// Lets the node dial the private addresses in a charter that the user has just confirmed.
+/// Changes the settings so that the node may dial the private IP addresses in the charter `chain`.
+/// The user must have confirmed that charter.
 fn allow_private_addresses(session: &mut Session<'_>, chain: &Chain) -> Result<(), Failure> {
     let ranges = &session.loaded.config.network.private_ranges;
     let addresses = chain.trustees.iter().flat_map(|it| &it.addresses);

@@ -22,13 +22,15 @@ use crate::render::screen::{Layout, Screen};
 use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
 
-/// Rows that are too wide for a terminal. They remain available in `show` and in spreadsheets.
+/// Keys of the rows that are omitted on a terminal because they are too wide. `show` and
+/// spreadsheet exports still include them.
 const WIDE_ROWS: [&str; 3] = ["publisher", "used_by", "contact"];
 
-/// Maximum number of entries in a council paper.
+/// Maximum number of entries to include in a briefing paper for the county council.
 const PAPER_ENTRIES_MAX: usize = 4;
 
-/// Rows to keep when comparing solutions in a short terminal, most important first.
+/// Keys of the comparison rows, most important first. The least important rows are dropped if the
+/// terminal is too short.
 const ROW_PRIORITY: [&str; 14] = [
     "mirrored_from",
     "title",
@@ -46,8 +48,8 @@ const ROW_PRIORITY: [&str; 14] = [
     "accessibility",
 ];
 
-/// Rows with the publisher's own costs. They are dropped first, because the cost range rows already
-/// include them.
+/// Keys of the rows that show the publisher's own costs. A short terminal drops these rows first,
+/// because other rows already include those costs.
 const PUBLISHER_COST_ROWS: [&str; 3] = ["five_years", "once", "year"];
 
 /// Minimum number of rows, regardless of terminal height.
@@ -124,8 +126,8 @@ pub(super) async fn run(session: &mut Session<'_>, args: CompareArgs) -> Result<
     Ok(0)
 }
 
-/// Renders the comparison and the number of equal rows. On a terminal, drops rows until the output
-/// fits, so that the headings stay visible.
+/// Renders the comparison table, and notes how many rows are the same for all entries. On a
+/// terminal, drops rows until the output fits on the screen.
 #[must_use]
 pub fn render(response: &ApiResponse<CompareData>, screen: &Screen) -> String {
     let data = &response.data;
@@ -155,7 +157,8 @@ pub fn render(response: &ApiResponse<CompareData>, screen: &Screen) -> String {
     out
 }
 
-/// Rows with a higher rank are dropped first.
+/// Returns the sort key for dropping the row `key` from a table that is too tall. Rows with a
+/// higher key are dropped first.
 fn drop_order(key: &str) -> (bool, usize) {
     let position = ROW_PRIORITY.iter().position(|important| *important == key);
     (

@@ -14,7 +14,8 @@ use crate::invocation::Invocation;
 use crate::output::write_out;
 use crate::process::Process;
 
-/// First argument of a request for candidates. The last argument is the word to complete.
+/// Hidden command that the shell scripts run to get completion candidates. Its last argument is the
+/// word to complete.
 pub(crate) const REQUEST: &str = "__complete";
 
 const BASH: &str = r#"_kreisnetz() {
@@ -77,7 +78,7 @@ pub(super) fn main(invocation: Invocation<'_, '_>, args: CompletionsArgs) -> Res
     write_out(invocation.process.stdout, script).map(|()| 0)
 }
 
-/// Answers a request for candidates. Prints nothing on any error.
+/// Prints the completion candidates for a partial command line. Prints nothing if an error occurs.
 pub(crate) fn complete(process: &mut Process<'_>) -> Result<u8, Failure> {
     let (mut out, mut err) = (sink(), sink());
     let mut silent = process.with_stdout(&mut out);

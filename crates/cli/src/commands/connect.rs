@@ -27,7 +27,8 @@ use crate::{bundle_file, interrupt};
 #[derive(clap::Parser, Debug)]
 #[command(name = "connect", alias = "verbinden")]
 pub(super) struct ConnectArgs {
-    /// Several words if a mail program has wrapped the invitation.
+    /// The invitation, URL or bundle file. An invitation can consist of several words if a mail
+    /// program has wrapped it.
     #[arg(value_name = "INVITATION", required = true)]
     words: Vec<String>,
 }
@@ -115,7 +116,8 @@ async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
     Ok(flawed.map_or(0, |_| ErrorCode::Partial.exit()))
 }
 
-/// Fetches or imports the catalogs. Returns the totals and, after an import, its report.
+/// Fills a new home with catalogs, either from the network or from a bundle. Returns the catalog
+/// counts, and the import report if a bundle was used.
 async fn fill(
     session: &mut Session<'_>,
     network: &Network,

@@ -104,7 +104,8 @@ async fn run(session: &mut Session<'_>, args: DoctorArgs) -> Result<u8, Failure>
     Ok(exit_code(&response.data.checks))
 }
 
-/// Uses the same exit codes as `status`.
+/// Returns the exit code for the most severe of the `checks`. The codes are the same as for
+/// `status`.
 fn exit_code(checks: &[Check]) -> u8 {
     match checks.iter().map(|check| check.level).max() {
         Some(Level::Error) => ErrorCode::NotReady.exit(),

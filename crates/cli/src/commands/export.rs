@@ -91,8 +91,8 @@ pub(super) async fn run(session: &mut Session<'_>, args: ExportArgs) -> Result<u
     }
 }
 
-/// Exports catalogs as RDF. Defaults to the local catalog only, because a portal would attribute
-/// other catalogs to this county.
+/// Exports catalogs as DCAT (RDF). By default only the local catalog is exported, because a data
+/// portal would attribute all exported entries to this county.
 async fn dcat(session: &mut Session<'_>, args: DcatArgs) -> Result<u8, Failure> {
     let file = args.file;
     let programme = args

@@ -63,8 +63,8 @@ pub(crate) fn print(process: &mut Process<'_>, topic: Option<&str>) -> Result<u8
     output.text(&text).map(|()| 0)
 }
 
-/// Formats a help page for the terminal. A page taller than `height` refers to the global flags
-/// instead of listing them.
+/// Formats a help page for the terminal. If the page is taller than `height`, its list of global
+/// flags is replaced by a short pointer.
 fn page(
     topic: Option<&str>,
     language: Language,
@@ -240,7 +240,7 @@ mod tests {
     }
 
     #[test]
-    fn first_screen_has_twelve_commands_in_its_language() {
+    fn overview_lists_twelve_localised_commands() {
         for language in Language::ALL {
             let top = help_text(None, language).unwrap();
             assert!(top.lines().count() < 24, "{} lines", top.lines().count());

@@ -61,11 +61,10 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: InitArgs) -> Result
     invocation.with_session(|session| run(session, &args, sources))
 }
 
-/// Prompts for input and creates the recovery sheet's folder while still running as root, since
-/// paths such as `/media` need root access.
+/// Performs the steps of `init` that run before root is dropped. Prompts for missing values and
+/// creates the folder for the recovery sheet, which may need root access.
 ///
-/// Returns the answers as flags, to be passed on when the command is re-executed as the home's
-/// owner.
+/// Returns the user's answers as flags for re-executing the command as the home's owner.
 fn prepare_as_root(session: &mut Session<'_>, args: &InitArgs) -> Result<Vec<String>, Failure> {
     let (request, host) = request(session, args)?;
     let home = Home::new(session.home());
@@ -132,8 +131,8 @@ fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u
     Ok(0)
 }
 
-/// Returns the charter file from `--network`, or else the system-wide file. Readers and founders
-/// never use the system-wide file.
+/// Returns the charter file given with `--network`, or else the system-wide charter file. The
+/// system-wide file is not used when founding a network or converting a read-only home.
 fn network_file(session: &Session<'_>, args: &InitArgs) -> Option<PathBuf> {
     let is_chosen = args.found || Home::new(session.home()).is_reader();
     let system = session.loaded.system_charter_file();
@@ -265,7 +264,8 @@ fn render(response: &ApiResponse<InitData>, screen: &Screen) -> String {
     out
 }
 
-/// Renders the members to ask for a vouch, and the introduction to the application e-mail.
+/// Renders the list of members that the user should ask for a vouch, and introduces the e-mail to
+/// send to them.
 fn render_application(application: &Application, screen: &Screen) -> String {
     let (members, language) = (&application.members, screen.language);
     let mut text = "\n".to_owned();

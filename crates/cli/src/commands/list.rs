@@ -149,7 +149,8 @@ pub(super) async fn browse(session: &mut Session<'_>, mut query: Query) -> Resul
     }
 }
 
-/// Narrows `query` to the kind, topic or Land called `name`. Returns false if there is none.
+/// Adds a filter to `query` for the entry kind, topic or federal state called `name`. Returns
+/// `false` if `name` is none of these.
 fn add_filter(query: &mut Query, name: &str) -> bool {
     let wanted = slugify(name);
     let is_named = |schema: &&Schema| {
@@ -191,8 +192,8 @@ fn offers(mut query: Query) -> Query {
     query
 }
 
-/// Like [`offers`], but also lists the products that counties use, unless `query` asks what a
-/// publisher offers.
+/// Like [`offers`], but also includes third-party products that counties use. Products are left out
+/// if `query` filters by publisher.
 fn offers_and_products(query: Query) -> Query {
     let adds_products = query.kind.is_empty() && query.publisher.is_empty();
     let mut query = offers(query);
@@ -202,7 +203,7 @@ fn offers_and_products(query: Query) -> Query {
     query
 }
 
-/// Wraps `data` in the envelope of the response that it was derived from.
+/// Wraps `data` in a response that has the timestamp, source and warnings of `from`.
 fn derived<T: Document, U>(data: T, from: ApiResponse<U>) -> ApiResponse<T> {
     let mut response = ApiResponse::new(data, from.as_of, from.source);
     response.warnings = from.warnings;
@@ -309,8 +310,8 @@ fn render_entries(data: &SearchData, screen: &Screen) -> String {
     table + &next_hints(screen, &["list-next-show"], &args!["name" => first])
 }
 
-/// Renders entries in two lines each, numbered from `first_row`. Pipes and screen readers get the
-/// columns of `search`.
+/// Renders search hits as a list with two lines per hit, numbered from `first_row`. For pipes and
+/// screen readers, renders the same table as `search`.
 fn render_hits(hits: &[SearchHit], first_row: usize, screen: &Screen) -> String {
     if screen.layout() != Layout::Terminal {
         return search::table(hits, screen);
@@ -364,7 +365,7 @@ fn require_rows(fail_empty: bool, rows: usize) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Runs `query` for its facets only. Rejects the flags that apply only to lists of entries.
+/// Runs `query` to get only its facet counts, without any hits. Fails if `-o` or `--sort` is set.
 async fn count(
     session: &Session<'_>,
     backend: &Backend,

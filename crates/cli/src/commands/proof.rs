@@ -20,7 +20,8 @@ use crate::render::layout::{Fact, facts, marked_line, message_line, next_hint};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
 
-/// Maximum number of witnesses listed by name. The rest are only counted.
+/// Maximum number of witnesses that are listed by name. A witness is another publisher that has
+/// confirmed seeing the catalog.
 const NAMES_MAX: usize = 8;
 
 #[derive(clap::Parser, Debug)]

@@ -43,7 +43,7 @@ const FILES_SHOWN_MAX: usize = 20;
 /// Maximum number of slugs in a suggested command.
 const SLUGS_SHOWN_MAX: usize = 50;
 
-/// Unlisted files are grouped by folder, using this many leading path components.
+/// Number of leading path components by which files are grouped when there are too many to list.
 const FOLDER_DEPTH: usize = 2;
 
 #[derive(clap::Parser, Debug)]
@@ -182,8 +182,8 @@ pub(super) async fn hand_over(
     Some(handover)
 }
 
-/// Returns a nonzero code if `--wait` was given and the change is not fully copied to peers.
-/// Scripts rely on 0 to mean that this machine can shut down.
+/// Returns a nonzero exit code if `--wait` was given and peers do not yet have a complete copy of
+/// the change. Scripts treat 0 as a sign that this machine can shut down.
 fn exit_code(args: &PublishArgs, handover: Option<&Handover>) -> u8 {
     let is_incomplete = handover.is_some_and(|handover| !handover.is_complete());
     if is_incomplete && args.wait.is_some_and(|wait| wait > 0) {
@@ -233,7 +233,7 @@ fn request(loaded: &LoadedConfig, args: &PublishArgs) -> Result<PublishRequest, 
     Ok(request)
 }
 
-/// Like [`render`], but reports which peers have a copy according to `handover`, if given.
+/// Like [`render`], but also reports which peers received a copy during `handover`.
 pub(super) fn render_handover(
     response: &ApiResponse<PublishData>,
     handover: Option<&Handover>,
@@ -288,7 +288,8 @@ pub(super) fn render(response: &ApiResponse<PublishData>, screen: &Screen) -> St
     out + &undo(screen, data.undo.as_deref())
 }
 
-/// Renders the statement made by `publish --confirm`. Empty for any other publication.
+/// Renders a note that `publish --confirm` declares all entries to be still accurate. Returns an
+/// empty string unless `is_confirmation` is set.
 fn render_confirmation(is_confirmation: bool, screen: &Screen) -> String {
     if is_confirmation {
         message_line(screen, "publish-confirms", &Args::default())
@@ -444,7 +445,8 @@ fn changes(changes: &[Change], screen: &Screen) -> String {
     lines.map(|line| line + "\n").collect()
 }
 
-/// Returns the value of `--expect` for a plan.
+/// Returns the `--expect` value that identifies the catalog version on which the plan in `data` is
+/// based.
 pub(super) fn expect_value(data: &PublishData) -> String {
     let (epoch, seq) = (data.epoch, data.seq_before);
     kreisnetz_api::ExpectedHead::Position { epoch, seq }.to_string()

@@ -53,8 +53,8 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: RecoverArgs) -> Res
     invocation.with_session(|session| run(session, args))
 }
 
-/// Re-executes as the home's owner. That user cannot read root's files, so the sheets are passed as
-/// inherited memfds.
+/// Re-executes the program as the home's owner. The recovery sheets are passed as inherited memfds,
+/// because that user may be unable to read the original files.
 pub(super) fn drop_root_with_sheets(
     invocation: &Invocation<'_, '_>,
     sheets: &[PathBuf],

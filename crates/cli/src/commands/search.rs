@@ -55,7 +55,7 @@ pub(crate) struct Query {
     pub(super) publisher: Vec<String>,
     #[arg(long)]
     pub(super) adopted_by: Option<String>,
-    /// Set by `list similar`.
+    /// Restricts the search to what counties similar to this one use. Only `list similar` sets it.
     #[arg(skip)]
     pub(super) like: Option<String>,
     #[arg(long, value_name = "N", value_parser = parse_number)]
@@ -192,7 +192,8 @@ pub fn render(response: &ApiResponse<SearchData>, screen: &Screen) -> String {
     }
 }
 
-/// Returns the notes that are omitted from piped output. The caller prints them on stderr.
+/// Returns the notes to print on stderr when the search results are piped, such as a note that
+/// there are more hits.
 #[must_use]
 pub fn pipe_notes(data: &SearchData, screen: &Screen) -> String {
     match screen.layout() {
@@ -405,7 +406,8 @@ fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
     ]
 }
 
-/// Summarises the costs that adopters reported, excluding their effort in days.
+/// Formats a summary of the costs that counties reported for using the entry. Staff effort is not
+/// included.
 fn costs(hit: &SearchHit, screen: &Screen) -> String {
     kreisnetz_present::wording::costs::brief(screen.language, &hit.usage.costs)
 }
@@ -441,7 +443,8 @@ fn not_found_note(data: &SearchData, screen: &Screen) -> String {
     message_line(screen, "search-not-found", &args!["words" => words])
 }
 
-/// Names the other entries of the solution, or else the declared equivalents.
+/// Formats a note about other entries that describe the same software as `hit`, or that are
+/// declared to be equivalent.
 fn same_solution(hit: &SearchHit, screen: &Screen) -> String {
     match hit.solution {
         Some(_) => solution::other_entries(screen.language, hit),
@@ -449,7 +452,8 @@ fn same_solution(hit: &SearchHit, screen: &Screen) -> String {
     }
 }
 
-/// Names the first other publisher and counts the rest. Empty if there are none.
+/// Formats a note that names the first publisher in `notes` and counts the others. Returns an empty
+/// string if there are none.
 fn other_publishers(notes: &[Equivalence], screen: &Screen) -> String {
     let names: Vec<String> = notes
         .iter()

@@ -35,10 +35,11 @@ const NOTE_LINES_MAX: usize = 4;
 /// more lines.
 const COLUMNS_MIN: usize = 80;
 
-/// Maximum number of findings, measures and matches in an overview.
+/// Maximum number of items that the overview of an entry shows from each of its lists.
 const ITEMS_MAX: usize = 6;
 
-/// Range of lengths, in characters, to which a fact may be truncated to fit the screen.
+/// Minimum and maximum length, in characters, to which a value is truncated so that the overview
+/// fits on the screen.
 const FACT_CHARS: std::ops::RangeInclusive<usize> = 50..=600;
 
 #[derive(clap::Parser, Debug)]
@@ -144,8 +145,8 @@ fn explicit_county(text: &str) -> Option<&str> {
     before_slash.or_else(|| page_url::publisher(text))
 }
 
-/// Shows the publisher or list called `name`. This is the fallback if the local catalog has no such
-/// entry. `failure` is the error from that lookup.
+/// Shows the publisher or list called `name`. This is the fallback after looking up `name` as an
+/// entry has failed with `failure`.
 async fn show_other(
     session: &mut Session<'_>,
     backend: Backend,
@@ -237,8 +238,8 @@ pub fn render(response: &ApiResponse<ShowData>, screen: &Screen) -> String {
     page(&fit_overview(data, screen, fits), screen)
 }
 
-/// Shrinks the overview until it fits: first by listing fewer items, then by truncating texts, and
-/// finally by dropping trailing facts.
+/// Returns the labelled values of an entry's overview, shortened until `fits` accepts them. First
+/// shortens the lists, then truncates the texts, and finally drops values from the end.
 fn fit_overview(
     data: &ShowData,
     screen: &Screen,
@@ -372,7 +373,8 @@ fn introduction(data: &ShowData, screen: &Screen) -> String {
     paragraphs(screen, &join_nonempty(lines, "\n"))
 }
 
-/// Renders a list of facts. Repeated labels are shown only once, except for screen readers.
+/// Renders a list of labelled values. A repeated label is shown only once, except for screen
+/// readers.
 fn render_facts(screen: &Screen, items: &[wording::Fact]) -> String {
     let mut lines = Vec::new();
     for group in items.chunk_by(|a, b| a.name == b.name && screen.layout() != Layout::Accessible) {
@@ -460,7 +462,8 @@ fn file_lines(data: &ShowData, screen: &Screen) -> String {
     text
 }
 
-/// Returns our running adoption of an entry. Its version is private, so `show` does not carry it.
+/// Returns our adoption of the entry `reference`, unless it has ended. The result includes the
+/// version in use, which the `show` response omits.
 async fn own_adoption(backend: &Backend, reference: &str) -> Result<Option<AdoptionItem>, Failure> {
     let request = AdoptionsRequest {
         newer: false,
@@ -475,7 +478,7 @@ async fn own_adoption(backend: &Backend, reference: &str) -> Result<Option<Adopt
     Ok((items.into_iter()).find(|item| item.reference == reference && item.stage != "ended"))
 }
 
-/// Renders the version on offer, and the one that we use.
+/// Renders a table with the entry's current version and the version that this county uses.
 fn versions(data: &ShowData, ours: Option<&AdoptionItem>, screen: &Screen) -> String {
     let language = screen.language;
     let columns = vec![

@@ -199,7 +199,8 @@ pub(super) fn render(response: &ApiResponse<StatusData>, screen: &Screen) -> Str
     out + &health(response, screen)
 }
 
-/// Lists the heads that were signed elsewhere, each with its changes. Empty if there are none.
+/// Lists the catalog heads that another machine signed with our key, each with its changes. Returns
+/// an empty string if there are none.
 pub(super) fn foreign_heads(foreign: &ForeignHeads, screen: &Screen) -> String {
     if foreign.count == 0 {
         return String::new();
@@ -334,7 +335,8 @@ fn all_facts(response: &ApiResponse<StatusData>, screen: &Screen) -> Vec<Fact> {
     facts
 }
 
-/// Fills the message `key` with the same number of entries that `sync` reports.
+/// Formats the message `key` with the number of stored entries and publishers. Entries are counted
+/// in the same way as by `sync`.
 fn replica(data: &StatusData, screen: &Screen, key: &str) -> String {
     let (replica, language) = (&data.replica, screen.language);
     let entries = replica.entries.saturating_sub(replica.technical);
@@ -383,8 +385,8 @@ fn catalog(data: &StatusData, screen: &Screen) -> String {
     screen.language.text("status-head", &msg_args)
 }
 
-/// Returns advice about this county's vouches and about lapsed members. The advice does not affect
-/// the node's health.
+/// Returns status lines about this county's vouches and about publishers that have lost their
+/// membership. These lines are only advice and do not affect the node's health.
 fn membership(members: &kreisnetz_api::Members, screen: &Screen) -> Vec<Fact> {
     let language = screen.language;
     let listed = |[label, key]: [&str; 2], publishers: &[kreisnetz_api::Publisher], limit| {

@@ -12,11 +12,12 @@ use Meaning::{Hint, Run, Use};
 
 #[derive(Clone, Copy, Debug)]
 enum Meaning {
-    /// Runs this command instead, with the remaining arguments.
+    /// The given command runs instead, with the remaining arguments.
     Run(&'static str),
-    /// Fails with a hint to use this command.
+    /// The program fails and suggests the given command.
     Use(&'static str),
-    /// Fails with the message `hint-unknown_command-NAME`.
+    /// The program fails and shows the message `hint-unknown_command-NAME`, where `NAME` is the
+    /// given string.
     Hint(&'static str),
 }
 
@@ -40,7 +41,8 @@ const CLASSES: &[(&str, &str)] = &[
     ("CONFIG", "config|settings|setting|configure|configuration|conf|options|preferences|einstellungen|konfiguration|konfigurieren"),
 ];
 
-/// Patterns for the first words of a command line, each with its meaning. The first match applies.
+/// The command synonyms. Each has a pattern for the first words of a command line, and a meaning.
+/// The first matching pattern applies.
 ///
 /// - `|` separates alternatives.
 /// - `$` matches if no argument follows.
@@ -207,11 +209,11 @@ const FLAGS: &[(&str, &str)] = &[
     ("--name", "--title"),
 ];
 
-/// Replaces a synonym in the arguments by its command.
+/// Returns the arguments with any synonym replaced by the real command, for example `ls` by `list`.
 ///
 /// # Errors
 ///
-/// `unknown_command` if the synonym only leads to a hint.
+/// `unknown_command`, with a hint, for a synonym that must not run a command automatically.
 pub(crate) fn resolve(words: &[String]) -> Result<Vec<String>, Failure> {
     let positions = positionals(words);
     let mut words = words.to_vec();
@@ -255,8 +257,8 @@ pub(crate) fn flag(name: &str) -> Option<&'static str> {
     found.map(|(_, own)| *own)
 }
 
-/// Folds case and umlauts. References and paths are left unchanged, so they are never mistaken for
-/// a synonym.
+/// Converts `word` to lowercase and spells out its umlauts. Entry references and paths are left
+/// unchanged, so that they are never mistaken for a synonym.
 fn normalise(word: &str) -> String {
     if word.chars().all(|c| c.is_alphabetic() || c == '-') {
         slugify(word)
@@ -299,7 +301,7 @@ mod tests {
     }
 
     #[test]
-    fn replaces_reading_synonyms() {
+    fn read_only_synonyms_are_replaced() {
         for (typed, meant) in [
             ("ls", "list"),
             ("--lang de Stöbern themen", "--lang de list themen"),
@@ -322,7 +324,7 @@ mod tests {
     }
 
     #[test]
-    fn other_synonyms_name_the_command() {
+    fn unsafe_synonyms_only_suggest_a_command() {
         for (typed, named) in [
             ("push --yes", "kreisnetz publish"),
             ("rm kuubu", "kreisnetz withdraw"),
@@ -373,7 +375,7 @@ mod tests {
     }
 
     #[test]
-    fn synonyms_never_hide_a_command() {
+    fn synonyms_never_shadow_a_real_command() {
         let names = |command: &clap::Command| -> Vec<String> {
             let all = command.get_all_aliases().chain([command.get_name()]);
             all.map(str::to_owned).collect()

@@ -45,9 +45,10 @@ pub(super) async fn run(session: &mut Session<'_>, args: TrustArgs) -> Result<u8
     Ok(0)
 }
 
-/// Sets the local policy for a publisher. Asks for confirmation if:
-/// - the rule states that the user has compared the check digits, or
-/// - other publishers would lose their membership.
+/// Sets the local trust policy for a publisher. Asks for confirmation in two cases:
+///
+/// - `rule` is `confirm`, which states that the user has compared the publisher's check digits.
+/// - Other publishers would lose their membership.
 async fn set_rule(session: &mut Session<'_>, county: String, rule: &str) -> ApiResult<TrustData> {
     let client = node_or_embedded(session).await?;
     let mut request = SetTrustRequest {

@@ -153,7 +153,7 @@ fn render_file(item: &VerifiedFile, screen: &Screen) -> String {
     text
 }
 
-/// Warns about signatures whose keys have since been replaced by a recovery.
+/// Renders a warning for the signatures in a proof whose signing keys have since been replaced.
 fn render_superseded(summary: &ProofContents, screen: &Screen) -> String {
     let mut text = String::new();
     if summary.signed.superseded {

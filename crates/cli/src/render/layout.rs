@@ -193,7 +193,8 @@ pub(crate) fn sources(screen: &Screen) -> String {
         .concat()
 }
 
-/// Renders the undo command, if any. Of a long chain, only the first command is shown.
+/// Renders the undo command, if there is one. If undoing takes more than two commands, only the
+/// first is shown.
 pub(crate) fn undo(screen: &Screen, undo: Option<&str>) -> String {
     const COMMANDS_MAX: usize = 2;
     let Some(undo) = undo else {

@@ -55,7 +55,7 @@ impl Column {
         Self::new(screen, key, ColumnKind::Text)
     }
 
-    /// Creates a text column with `reference` as its heading.
+    /// Creates a text column whose heading is the entry reference `reference`.
     pub(crate) fn named(reference: &str) -> Self {
         Self {
             heading: terminal::line(reference),
@@ -84,8 +84,7 @@ impl Column {
         self
     }
 
-    /// Shows the column only to screen readers. Terminals show the content below the row, and
-    /// programs can get it from JSON.
+    /// Shows the column only in the layout for screen readers.
     pub(crate) const fn accessible_only(mut self) -> Self {
         self.layouts = &[Layout::Accessible];
         self

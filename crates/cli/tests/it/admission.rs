@@ -7,7 +7,7 @@ use crate::town::{Node, Town, service, wait_for};
 
 const STRANGER: &str = "bernkastel-wittlich";
 
-/// Returns the row for `STRANGER` in the node's `pending` list.
+/// Returns the row for the non-member test county in the output of `pending`.
 fn pending(node: &Node) -> Option<Value> {
     let response = node.run(&["pending", "--json"]).ok().json();
     assert_eq!(response["schema"], "kreisnetz.pending/1");
@@ -131,7 +131,7 @@ fn membership_ends_only_when_vouches_are_withdrawn() {
 }
 
 #[test]
-fn disputed_members_are_marked_and_counted_once() {
+fn duplicate_county_identities_are_marked_and_counted_once() {
     let mut town = Town::started(2);
     town.join("3354", "luechow-dannenberg");
     let [uelzen, luechow, rival] = &town.nodes[..] else {

@@ -73,7 +73,8 @@ files = [{ path = "daten", role = "main" }]
 
 const REF: &str = "uelzen/kuubu";
 
-/// Creates a town with stewardship disabled, so nodes only fetch files that they adopt.
+/// Creates a test network whose nodes fetch only the files that they adopt. `uploads` is the upload
+/// rate limit.
 fn town(count: usize, uploads: &str) -> Town {
     let town = Town::founded(count);
     for node in &town.nodes {
@@ -288,7 +289,7 @@ fn adoption_completes_despite_bad_peers_and_a_crash() {
 }
 
 #[test]
-fn stewards_fetch_files_automatically() {
+fn nodes_replicate_files_without_adopting_them() {
     let town = Town::started(4);
     town.nodes.iter().for_each(|node| node.wait_peers(3));
     write_asset(&town.nodes[0], 12, 3_000_000);

@@ -52,7 +52,7 @@ fn counties_work_a_year_in_chromium() {
     assert!(status.unwrap().success());
 }
 
-/// Runs the sample configuration for each node, on loopback and without TLS.
+/// Starts nginx with the sample configuration for each node, on loopback and without TLS.
 fn start_nginx(folder: &Path, nodes: &[Node], ports: [u16; 2]) -> Nginx {
     let logins = folder.join("logins");
     fs::write(&logins, LOGINS).unwrap();

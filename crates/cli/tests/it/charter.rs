@@ -43,7 +43,8 @@ fn start(nodes: &mut [Node]) {
     nodes.iter().for_each(Node::wait_ready);
 }
 
-/// Runs a recipe, filling in the manual steps: recovery sheets and addresses.
+/// Runs the commands from a section of the manual. Fills in the recovery sheets and addresses that
+/// a user would supply.
 fn run_recipe(recipe: &Recipe, nodes: &[Node]) {
     let node_of = |slug: &str| nodes.iter().find(|node| node.slug == slug).unwrap();
     recipe.run(|county, mut words| {
@@ -317,7 +318,7 @@ fn applying_charter_needs_majority_or_consent() {
 }
 
 #[test]
-fn rival_charter_is_reported_until_it_is_merged() {
+fn charter_fork_is_reported_until_merged() {
     let mut town = Town::founded(3);
     let [uelzen, luechow, coesfeld] = &town.nodes[..] else {
         unreachable!()
@@ -348,7 +349,7 @@ fn rival_charter_is_reported_until_it_is_merged() {
 }
 
 #[test]
-fn old_peer_id_of_a_trustee_is_treated_as_a_guest() {
+fn old_peer_id_loses_membership_after_recovery() {
     let mut town = Town::founded(2);
     let stolen = address(&town.nodes[1]);
     let stolen = stolen.rsplit('/').next().unwrap();

@@ -25,7 +25,7 @@ fn names(folder: &Path) -> Vec<String> {
 }
 
 #[test]
-fn reader_connects_reads_and_syncs() {
+fn read_only_user_can_connect_search_and_sync() {
     let mut town = Town::founded(3);
     // Made while the node is stopped, and before the charter changes.
     let old = invitation(&town.nodes[0]);

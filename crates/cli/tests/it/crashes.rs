@@ -22,7 +22,7 @@ use crate::town::{COUNTIES, Node, STALL_TIMEOUT, Town, random_below, service, wa
 ///
 /// For a long run: `TEST_KILLS=1000 cargo test -p kreisnetz --test it crashes -- --nocapture`.
 const KILLS: usize = 22;
-/// Several nodes, so that one can be killed while the previous one restarts.
+/// Number of nodes. With several nodes, one can be killed while another restarts.
 const NODES: usize = 3;
 /// Number of entries that each county republishes.
 const ENTRIES: usize = 6;
@@ -42,9 +42,9 @@ enum KillPoint {
     Start,
 }
 
-/// Kill schedule, weighted towards publications and index commits.
+/// The points at which nodes are killed, in order. Publications and index commits occur most often.
 ///
-/// Its length is coprime to `NODES`, so every node is killed at every kind of moment.
+/// The length is coprime to `NODES`, so that every node is killed at every kind of point.
 const KILL_SCHEDULE: [KillPoint; 11] = {
     use KillPoint::{Anytime, IndexCommit, Publication, Replication, Start};
     [
@@ -86,7 +86,7 @@ struct Harness {
     heads: BTreeMap<(usize, u64, u64), String>,
     /// Last acknowledged sequence number, by county and entry.
     acknowledged: BTreeMap<(usize, usize), u64>,
-    /// Epoch and sequence number of the newest head seen, by node and county.
+    /// The newest catalog head that each node has for each county, as epoch and sequence number.
     held: BTreeMap<(usize, usize), (u64, u64)>,
     /// Maximum delay between the start of a write and the kill, in microseconds. Adapts to how long
     /// the writes take.
@@ -195,8 +195,8 @@ impl Harness {
         is_killed
     }
 
-    /// Starts a node that is missing another county's update, with the replication failpoint armed.
-    /// Returns whether the process was killed.
+    /// Tries to kill `node` while it stores an update from another county. Returns whether the
+    /// process was killed.
     fn try_kill_replicating(&mut self, node: usize) -> bool {
         self.town.nodes[node].kill();
         let author = (node + 1) % NODES;
@@ -342,8 +342,8 @@ impl Harness {
         self.check_invariants(node);
     }
 
-    /// Asserts that the node has everything it acknowledged, that none of its catalogs went
-    /// backwards, and that no county forked.
+    /// Asserts that the node has lost no acknowledged write, that none of its catalogs reverted to
+    /// an older version, and that no county signed conflicting heads.
     fn check_invariants(&mut self, node: usize) {
         for ((_, entry), seq) in self.acknowledged.range((node, 0)..(node + 1, 0)) {
             assert!(

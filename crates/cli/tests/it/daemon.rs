@@ -131,7 +131,7 @@ fn file_metadata(folder: &Path) -> Vec<(String, u32, i64, i64)> {
 
 #[test]
 #[ignore = "needs root"]
-fn root_cannot_run_node_and_drops_to_owner() {
+fn root_runs_commands_as_owner_but_not_node() {
     require_root();
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
@@ -182,8 +182,8 @@ fn root_cannot_run_node_and_drops_to_owner() {
     assert_eq!(foreign, []);
 }
 
-/// Recreates systemd's directory layout in a mount namespace, so that home and sockets are found at
-/// their default paths.
+/// Runs in a mount namespace with systemd's directory layout, so that the home and the sockets are
+/// at their default paths.
 #[test]
 #[ignore = "needs root and namespaces"]
 fn group_has_read_only_access_under_systemd() {

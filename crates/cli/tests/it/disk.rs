@@ -98,8 +98,8 @@ fn full_disk_allows_withdrawal_and_recovers() {
     assert_eq!(town.nodes[0].stop(), 0);
 }
 
-/// The store is on a different disk than the home. The node only monitors the home's disk, so it
-/// runs out of space without warning.
+/// Puts the store on a different disk than the home. The node monitors only the home's disk, so the
+/// store runs out of space without warning.
 #[test]
 #[ignore = "needs user namespaces"]
 fn exits_when_store_is_full_and_recovers() {

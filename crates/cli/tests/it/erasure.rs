@@ -13,7 +13,8 @@ use crate::interop::curl;
 use crate::portals::get;
 use crate::town::{Node, Town, free_port, service, wait_for, wait_until};
 
-/// An asset with a marker name in its title, description, file name and file content.
+/// A test asset whose title, description, file name and file content all contain a unique name that
+/// the tests search for.
 struct MarkedAsset {
     reference: &'static str,
     name: &'static str,
@@ -34,7 +35,8 @@ lessons = ["Ein Verein als Gastgeber zählt mehr als Werbung."]
 limitations = "Ein Kreis, kein Vergleichskreis."
 "#;
 
-/// Starts all nodes as each other's stewards, with the web listener enabled. Returns the web ports.
+/// Starts all nodes with the web interface enabled, and returns its port on each node. The nodes
+/// keep copies of each other's files.
 fn start(town: &mut Town) -> Vec<u16> {
     let mut ports = Vec::new();
     for node in &mut town.nodes {
@@ -304,7 +306,7 @@ fn withdrawn_name_is_hidden_then_deleted() {
 }
 
 #[test]
-fn blocked_name_is_deleted_promptly() {
+fn blocked_entry_leaves_disk_within_a_minute() {
     let mut town = Town::founded(3);
     let ports = start(&mut town);
     let by_charter = MarkedAsset::publish(&town, [0, 1], "uelzen/kuubu", "Quirlbeck");
@@ -389,7 +391,7 @@ fn blocked_name_is_deleted_promptly() {
 }
 
 #[test]
-fn erasure_reaches_the_earlier_identity() {
+fn erasure_also_hides_entry_of_previous_identity() {
     let mut town = Town::started(3);
     let join = |town: &mut Town| {
         town.join("03351", "celle");

@@ -54,7 +54,7 @@ fn output_is_usable_from_any_folder() {
 }
 
 #[test]
-fn dash_means_stdout() {
+fn dash_as_output_file_writes_to_stdout() {
     let town = Town::started(2);
     write_asset(&town.nodes[0], 5, 300_000);
     town.nodes[0].publish();

@@ -163,7 +163,7 @@ fn ban(node: &Node, peer: &Value) {
 }
 
 #[test]
-fn node_raises_the_alarm_even_when_banned_by_its_peer() {
+fn banned_node_still_detects_its_forked_catalog() {
     let mut town = Town::started(2);
     let [uelzen, neighbour] = &mut town.nodes[..] else {
         unreachable!()

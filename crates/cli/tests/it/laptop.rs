@@ -14,7 +14,7 @@ const AGS: &str = "03360002";
 /// GitHub's limit on the size of a secret.
 const SECRET_BYTES_MAX: usize = 48_000;
 
-/// Returns a shell that runs `script` in `folder`, with the program on its path.
+/// Returns a shell command that runs `script` in `folder`, with `kreisnetz` in its `PATH`.
 fn shell(script: &str, folder: &Path) -> Command {
     let programs = Path::new(PROGRAM).parent().unwrap().display();
     let mut command = Command::new("sh");

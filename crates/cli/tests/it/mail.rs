@@ -13,7 +13,7 @@ const STAFF: &str = "team-digital@kreis.example";
 const ADMINS: &str = "it@kreis.example";
 const PAGE: &str = "https://intranet.kreis.example/katalog";
 
-/// `testnet/tests/foreign/smtp_relay.py`.
+/// An SMTP server process that runs `testnet/tests/foreign/smtp_relay.py`.
 struct Relay(Child);
 
 impl Relay {

@@ -97,7 +97,7 @@ fn wait_assets(node: &Node, count: usize) {
 }
 
 #[test]
-fn mirror_is_marked_and_its_user_can_move_to_the_maker() {
+fn adoption_can_move_from_mirror_to_original() {
     let mut town = Town::started(3);
     let directory = Directory::with(&town, &["Rufbus", "Kitaplatz"]);
     let [uelzen, maker, reader] = &mut town.nodes[..] else {
@@ -267,7 +267,7 @@ fn mirroring_avoids_slug_clashes_and_bad_data() {
 }
 
 #[test]
-fn unchanged_mirror_is_redated_every_quarter() {
+fn unchanged_mirror_gets_a_new_date_quarterly() {
     let mut town = Town::founded(1);
     let directory = Directory::with(&town, &["Rufbus"]);
     let [first, second, third] = [0, 30, 100].map(|days| {
@@ -279,8 +279,8 @@ fn unchanged_mirror_is_redated_every_quarter() {
     assert_ne!(second, third);
 }
 
-/// The drafts need the larger request size limit of `publish`. Set `TEST_MIRRORED` to change their
-/// number.
+/// Publishes enough drafts to need the raised request size limit of `publish`. The variable
+/// `TEST_MIRRORED` sets the number of drafts.
 #[test]
 fn mirrors_large_archive() {
     let count = std::env::var("TEST_MIRRORED").map_or(120, |count| count.parse().unwrap());

@@ -10,7 +10,8 @@ use crate::prerequisites::python;
 use crate::synthetic::address_of;
 use crate::town::Town;
 
-/// Options of `st run` for CI. The variable `SCHEMATHESIS_OPTIONS` replaces them.
+/// Default options for Schemathesis, which keep the run short enough for CI. The variable
+/// `SCHEMATHESIS_OPTIONS` overrides them.
 const SHORT_RUN: &str = "--seed 1 --max-examples 3";
 
 #[test]

@@ -26,7 +26,8 @@ fn verify(folder: &Path, arguments: &[&str]) -> CommandOutput {
         .into()
 }
 
-/// Starts two counties. The second witnesses the first by publishing after receiving its catalog.
+/// Starts two counties. The second one publishes after receiving the first one's catalog, and
+/// thereby attests that it has seen that catalog.
 fn witnessed_town() -> Town {
     let town = Town::started(2);
     for node in &town.nodes {

@@ -16,7 +16,7 @@ const APPROVER: &str = "Remote-User: k.meier\r\nRemote-Groups: it, Leitung\r\n";
 const PROPOSAL: &str = "/edit/proposals/0123456789abcdef";
 const MIB: usize = 1024 * 1024;
 
-/// A multipart form. The last part is followed by `filling` bytes.
+/// A multipart form whose last part is padded with `filling` extra bytes.
 #[derive(Default)]
 struct Form {
     parts: String,
@@ -300,7 +300,7 @@ fn owner_publishes_without_a_node(county: &Node, neighbour: &Node) {
 }
 
 #[test]
-fn county_joins_a_request_by_command() {
+fn county_can_join_a_support_request() {
     let town = Town::started(2);
     let (county, author) = (&town.nodes[0], &town.nodes[1]);
     let (original, title) = ("luechow-dannenberg/kalender", "Abfallkalender als App");

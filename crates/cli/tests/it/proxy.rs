@@ -22,7 +22,7 @@ use crate::town::{Node, Town, free_port, wait_for};
 
 /// Host name of the reachable county. Only the proxy can resolve it.
 pub(crate) const NAME: &str = "kreisnetz.landkreis-uelzen.de";
-/// `printf 'luechow:geheim' | base64`
+/// The credentials that the proxy requires: `luechow:geheim` in HTTP Basic encoding.
 const PASSWORD: &str = "Basic bHVlY2hvdzpnZWhlaW0=";
 
 /// A county's TLS-intercepting proxy, as required by BSI IT-Grundschutz NET.3.2.A21.
@@ -72,7 +72,7 @@ pub(crate) fn tls_acceptor(authority: &Path) -> TlsAcceptor {
     )
 }
 
-/// Like [`tls_acceptor`], with the names and dates of `server`.
+/// Like [`tls_acceptor`], but the certificate's names and validity dates come from `server`.
 pub(crate) fn tls_acceptor_with(authority: &Path, server: CertificateParams) -> TlsAcceptor {
     let authority_key = KeyPair::generate().unwrap();
     let mut params = CertificateParams::new(Vec::new()).unwrap();

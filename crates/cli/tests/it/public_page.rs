@@ -72,7 +72,7 @@ fn configure(node: &Node, public: u16, staff: u16) {
 }
 
 #[test]
-fn crawler_finds_nothing_local() {
+fn public_pages_leak_no_private_data() {
     let mut town = Town::founded(2);
     let (public, staff) = (free_port(), free_port());
     configure(&town.nodes[0], public, staff);

@@ -6,7 +6,8 @@ use std::path::Path;
 pub(crate) struct Recipe(String);
 
 impl Recipe {
-    /// `manual` is relative to the repository. The section ends at the next heading.
+    /// Loads the section `heading` from the file `manual`, whose path is relative to the repository
+    /// root.
     pub(crate) fn load(manual: &str, heading: &str) -> Self {
         let path = Path::new(env!("CARGO_MANIFEST_DIR"))
             .join("../..")

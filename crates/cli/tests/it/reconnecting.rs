@@ -20,8 +20,8 @@ fn connected_peers(node: &Node) -> BTreeMap<String, String> {
         .collect()
 }
 
-/// Founds a network with one address per node, and publishes the
-/// drafts created by `init`.
+/// Founds a network in which each node has one address. Starts the nodes and publishes their
+/// initial drafts.
 fn found_and_start(town: &mut Town, address: impl Fn(usize, &Node) -> String) {
     town.found(address);
     for node in &mut town.nodes {
@@ -84,8 +84,8 @@ fn founders_reconnect_after_outage() {
     }
 }
 
-/// A suspended process stops responding while its connections stay open. To peers, this looks like
-/// a power loss or a firewall that dropped its state.
+/// Suspends the peers, so that they stop responding while their connections stay open. This
+/// simulates a power loss or a firewall that dropped its state.
 #[test]
 fn unresponsive_peer_is_dropped_and_redialled() {
     let mut town = Town::unfounded(3);

@@ -101,7 +101,8 @@ fn head_is_renewed_after_a_week() {
     wait_for("the renewal", || node.log().contains("head_renewed"));
 }
 
-/// Loopback is always trusted as a reverse proxy, so this test needs a second address.
+/// Connects from a non-loopback address, because the node always trusts loopback as a reverse
+/// proxy.
 #[test]
 #[ignore = "needs user namespaces"]
 fn trusts_forwarded_for_only_from_https_proxies() {

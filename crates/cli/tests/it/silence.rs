@@ -73,7 +73,7 @@ fn assert_listed_as_silent(port: u16) {
 }
 
 #[test]
-fn entries_and_files_outlive_publisher_and_stewards() {
+fn entries_and_files_survive_loss_of_original_hosts() {
     let mut town = Town::founded(4);
     let (steward, survivor, adopter, port) = (1, 2, 3, free_port());
     set(&town.nodes[survivor], "assets.steward", "false");
@@ -175,7 +175,7 @@ fn entries_and_files_outlive_publisher_and_stewards() {
 
 #[test]
 #[ignore = "waits two minutes for stewards to be passed over"]
-fn substitutes_replace_unreachable_stewards() {
+fn files_reach_enough_copies_despite_offline_nodes() {
     // Four of the seven candidates publish an address but never respond.
     let mut town = Town::founded(8);
     for (_, county) in COUNTIES {

@@ -32,7 +32,8 @@ const OTHER: [(&str, &str, &str); 3] = [
     ),
 ];
 
-/// API client: the port, and a record of every response as path, schema name and document.
+/// A client for the software API. Contains the port, and the path, schema name and body of every
+/// response received.
 struct Portal(u16, RefCell<Vec<(String, String, Value)>>);
 
 impl Portal {

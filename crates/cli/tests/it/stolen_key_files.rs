@@ -46,7 +46,7 @@ fn items(node: &Node, command: &str) -> Vec<Value> {
     answer["data"]["items"].as_array().unwrap().clone()
 }
 
-/// Returns the reference and version of each inbox message about unconfirmed files.
+/// Returns the entry reference and version from each inbox message of the type `files_unconfirmed`.
 fn unconfirmed_reports(node: &Node) -> Vec<[Value; 2]> {
     let items = items(node, "inbox").into_iter();
     items

@@ -10,7 +10,7 @@ fn suggested(node: &Node, line: &str) -> Value {
 }
 
 #[test]
-fn commands_suggest_live_entries() {
+fn mistyped_references_suggest_published_entries() {
     let town = Town::started(2);
     let (uelzen, neighbour) = (&town.nodes[0], &town.nodes[1]);
     uelzen.write_draft("kuubu", &service("kuubu"));

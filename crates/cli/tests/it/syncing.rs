@@ -29,7 +29,7 @@ fn is_on_disk(node: &Node, text: &str) -> bool {
 }
 
 #[test]
-fn reader_follows_vouches_and_blocks() {
+fn read_only_home_applies_vouches_and_blocks() {
     let mut town = Town::started(3);
     town.join("07231", STRANGER);
     town.nodes[3].publish_service("landraeume", "Moselwein");

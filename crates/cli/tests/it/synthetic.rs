@@ -31,7 +31,8 @@ pub(crate) fn address_of(node: &crate::town::Node) -> String {
     addresses.find(|it| it.contains(&own)).unwrap().clone()
 }
 
-/// Replaces the charter of a stopped node with a first version that has the edited terms.
+/// Replaces the charter of a stopped node with a new initial charter, whose terms are modified by
+/// `edit`.
 pub(crate) fn edit_charter(home: &Path, edit: impl FnOnce(&mut Terms)) {
     let charter = refounded(&charter_of(home), edit);
     std::fs::write(home.join("charter.cbor"), charter.encode()).unwrap();
@@ -60,7 +61,7 @@ pub(crate) fn counties(network: NetworkId, count: usize, entries: usize) -> Vec<
     counties
 }
 
-/// Adds the counties to the charter of a stopped node as former trustees, which makes them members.
+/// Makes `counties` members by listing them as former trustees in the charter of a stopped node.
 pub(crate) fn add_members(home: &Path, counties: &[County]) {
     let ids = counties.iter().map(County::publisher);
     edit_charter(home, |terms| terms.former_trustees.extend(ids));

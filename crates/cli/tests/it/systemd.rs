@@ -17,7 +17,8 @@ use crate::town::{CommandOutput, Node, Town, service, wait_for};
 struct Systemd(UnixDatagram);
 
 impl Systemd {
-    /// Starts a node with a 0.6 s watchdog, using `failpoint` in its home as the failpoint file.
+    /// Starts a node that sends its systemd notifications to the socket `name`. The watchdog
+    /// timeout is 0.6 s. The file `failpoint` in the node's home controls fault injection.
     fn start(node: &mut Node, name: &str) -> Self {
         let address = match name.strip_prefix('@') {
             Some(name) => SocketAddr::from_abstract_name(name),
@@ -139,7 +140,7 @@ fn startup_failure_is_logged_with_error_priority() {
 }
 
 #[test]
-fn signs_with_credential_and_detects_when_it_is_stale() {
+fn systemd_credential_signs_until_key_is_replaced() {
     let mut town = Town::founded(1);
     let credential = town.folder().join("signing.key");
     let folder = town.folder().display().to_string();

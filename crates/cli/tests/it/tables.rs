@@ -21,7 +21,7 @@ fn outcomes(items: &[Value]) -> Value {
 }
 
 #[test]
-fn table_is_published_and_proposed_to_the_next_county() {
+fn import_recognises_products_that_another_county_published() {
     let town = Town::started(3);
     let (first, second) = (&town.nodes[0], &town.nodes[1]);
     let file = town.folder().join("liste.csv");

@@ -19,8 +19,8 @@ use tempfile::TempDir;
 pub(crate) const STALL_TIMEOUT: Duration = Duration::from_secs(400);
 /// `STALL_TIMEOUT` in seconds, for `curl --speed-time`.
 pub(crate) const CURL_STALL: &str = "400";
-/// Bounds of the polling interval. The interval grows while nothing changes, because most polls
-/// spawn a process.
+/// Minimum polling interval. The interval grows while nothing changes, because most polls spawn a
+/// process.
 const POLL_MIN: Duration = Duration::from_millis(50);
 const POLL_MAX: Duration = Duration::from_secs(1);
 /// The uid of `nobody`.
@@ -181,8 +181,8 @@ impl Town {
         }
     }
 
-    /// Founds a network with explicit multiaddresses. Each county creates its identity, then the
-    /// first assembles the charter with one address per county.
+    /// Founds a network in which `address` supplies the multiaddress of each node. Each county
+    /// creates its identity, and the first county then assembles the charter.
     pub(crate) fn found(&mut self, address: impl Fn(usize, &Node) -> String) {
         let file = self.folder.path().join("charter.cbor");
         std::fs::write(
@@ -220,7 +220,7 @@ impl Town {
         }
     }
 
-    /// Returns a node whose home does not exist yet, for `connect`.
+    /// Returns a node whose home does not exist yet, for testing `connect`.
     pub(crate) fn visitor(&self, name: &'static str) -> Node {
         Node::new(name, self.folder().join(name))
     }
@@ -502,8 +502,8 @@ impl Node {
             .host_path(&self.home.join(path))
     }
 
-    /// Gives a starting node some time to open its default socket. This is much cheaper than
-    /// polling with `status`, which also delays the start by opening the store.
+    /// Waits up to five seconds for a starting node to open its default socket. Polling with
+    /// `status` instead would be expensive and would delay the start.
     fn await_socket(&self) {
         let socket = match self.tmpfs {
             Some(_) => self.tmpfs_path("run/read.sock"),

@@ -11,7 +11,7 @@ use crate::path::SafePath;
 use crate::reference::Reference;
 use crate::{LocalNode, Slug};
 
-/// Supplies the external state needed to resolve a draft.
+/// Provides the data from outside a draft that is needed to convert the draft into an entry.
 pub trait Context {
     /// Returns the publisher of the draft.
     fn author(&self) -> Writer;
@@ -44,18 +44,17 @@ pub trait Context {
     /// Returns [`FilesError`] if the files cannot be listed.
     fn files(&self, slug: &Slug, path: &SafePath) -> Result<FileListing, FilesError>;
 
-    /// Returns the files and folders in the entry's folder that are outside all listed paths. The
-    /// result is sorted and omits hidden files.
+    /// Returns the files and folders in the entry's folder that the draft does not list. The result
+    /// is sorted and omits hidden files.
     fn unlisted_files(&self, _slug: &Slug, _listed: &[&str]) -> Vec<String> {
         Vec::new()
     }
 
-    /// Returns the five-digit AGS of each former county that a current county names as its
-    /// predecessor.
+    /// Returns the five-digit codes of former counties that have been merged into current counties.
     fn predecessors(&self) -> &BTreeSet<Ags>;
 
-    /// Returns the local node's peer id and addresses, which override those in the draft of the
-    /// `node` entry. Returns `None` if the draft's values apply.
+    /// Returns the peer id and addresses of the local node. They override the values in the draft
+    /// of the `node` entry. If this returns `None`, the draft's values are used.
     fn local_node(&self) -> Option<&LocalNode> {
         None
     }
@@ -85,11 +84,11 @@ pub enum RefError {
     /// The entry has the wrong kind. Contains its actual kind.
     #[error("wrong kind of entry: {0}")]
     Kind(String),
-    /// The entry has no such part.
+    /// The entry does not have the part that the reference names after `#`.
     #[error("no such part")]
     Part,
-    /// The reference could not be looked up. This is a note when linting and an error when
-    /// publishing.
+    /// The reference could not be looked up. Linting reports this as a note, and publishing reports
+    /// it as an error.
     #[error("reference not checked")]
     Unchecked,
 }
@@ -118,7 +117,8 @@ pub enum FilesError {
     /// The file at this path names a person.
     #[error("names a person: {0}")]
     Person(String),
-    /// The files were not checked. This is a note when linting and an error when publishing.
+    /// The files could not be checked. Linting reports this as a note, and publishing reports it as
+    /// an error.
     #[error("files not checked")]
     Unchecked,
 }

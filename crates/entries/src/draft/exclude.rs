@@ -51,13 +51,14 @@ const SECRET_EXTENSIONS: &[&str] = &[
 ];
 /// Prefixes of well-known access tokens.
 const TOKEN_PREFIXES: &[&[u8]] = &[b"github_pat_", b"ghp_", b"glpat-", b"xoxb-"];
-/// Minimum number of characters after the prefix, to distinguish a real token from a mention of
-/// one.
+/// Minimum number of characters that must follow an access token's prefix. A shorter string is
+/// taken to be a mention of the prefix, not a real token.
 const TOKEN_CHARS_MIN: usize = 16;
 
-/// Returns whether a file or folder is skipped when its parent folder is published.
+/// Returns whether a file or folder with this name is left out when its parent folder is published.
 ///
-/// Covers hidden files, version control data, lock files of office programs, and system files.
+/// This applies to hidden files, version control data, lock files of office programs, and system
+/// files.
 #[must_use]
 pub fn is_excluded(name: &str) -> bool {
     let name = name.to_lowercase();

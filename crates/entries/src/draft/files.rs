@@ -14,9 +14,11 @@ use crate::tree::{Tree, TreeMap};
 /// File roles that are displayed as images.
 const IMAGE_ROLES: &[&str] = &["screenshot", "logo"];
 
-/// Builds the manifest and inserts its summary (digest, size, file count) into the body.
+/// Builds the manifest of the draft's files, and inserts its digest, size and file count into the
+/// entry.
 ///
-/// On failure, inserts a placeholder so that the schema check does not report the problem again.
+/// On failure, inserts a placeholder instead, so that the later schema check does not report the
+/// same problem again.
 pub(super) fn add_manifest(
     root: &mut TreeMap,
     slug: &Slug,
@@ -141,7 +143,7 @@ fn list_files(
     Vec::new()
 }
 
-/// Reports the files skipped in a folder. The author can include one by naming it explicitly.
+/// Returns a warning about the files in `folder` that were skipped, or `None` if there are none.
 fn skipped_warning(at: &Path, folder: &SafePath, skipped: &[String]) -> Option<Issue> {
     let args = [
         ("path", folder.to_string()),

@@ -18,10 +18,10 @@ use crate::{lenient, text};
 pub(super) type Resolve<'r> =
     dyn FnMut(&Path, &Reference, &[&str]) -> Result<EntryRef, RefError> + 'r;
 
-/// State of an ongoing conversion.
+/// State used while converting a draft's TOML values into an entry.
 pub(super) struct Lowering<'r> {
     resolve: &'r mut Resolve<'r>,
-    /// Whether an unchecked reference is an error.
+    /// Whether a reference that cannot be looked up counts as an error.
     strict: bool,
     issues: Vec<Issue>,
     failed: Vec<Path>,
@@ -209,7 +209,8 @@ impl<'r> Lowering<'r> {
         }
     }
 
-    /// Converts a decimal or euro amount from its digits, avoiding floating point.
+    /// Converts a decimal number or a euro amount. It parses the digits directly, to avoid
+    /// floating-point rounding.
     fn amount(&mut self, path: &Path, shape: &Shape, raw: &RawValue) -> Converted {
         let digits = match raw {
             RawValue::Integer(number) => number.to_string(),
@@ -400,13 +401,13 @@ impl<'r> Lowering<'r> {
 /// Placeholder for a value that failed to convert or whose key is unknown.
 const PLACEHOLDER: Tree = Tree::Bool(false);
 
-/// Returns whether `shape` is a table with only optional fields, so that an empty table can be
-/// omitted.
+/// Returns whether `shape` is a table whose fields are all optional.
 fn is_optional_table(shape: &Shape) -> bool {
     matches!(shape, Shape::Table(fields) if fields.iter().all(|field| field.presence == Presence::Optional))
 }
 
-/// Maps a label to its vocabulary value. Unknown text is passed through for the check to report.
+/// Returns the vocabulary value whose label is `text`. Returns `text` unchanged if no label
+/// matches.
 fn value_of<'t>(vocabulary: &Vocabulary, text: &'t str) -> &'t str {
     vocabulary.by_label(text).map_or(text, |term| term.value)
 }

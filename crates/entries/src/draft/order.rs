@@ -11,19 +11,21 @@ use crate::schema::{Issue, Path, slug};
 struct Edge {
     path: Path,
     to: usize,
-    /// Whether the target is already published. If so, a cycle can be broken by referring to the
-    /// published version.
+    /// Whether this edge can be ignored to break a cycle. That is possible if the target draft
+    /// already has a published version to refer to.
     breakable: bool,
 }
 
-/// Returns the indices of `drafts`, ordered so that each draft comes after the drafts it refers to.
+/// Returns the indices of `drafts`, ordered so that each draft comes after the drafts that it
+/// refers to.
 ///
-/// `is_own` receives the publisher named in a reference, and tests whether that is the author.
-/// `is_published` tests whether a slug is currently published.
+/// `is_own` must return whether a publisher name refers to the author of the drafts. `is_published`
+/// must return whether a slug is currently published.
 ///
 /// # Errors
 ///
-/// If unpublished drafts form a reference cycle, returns one problem for each draft in it.
+/// If unpublished drafts refer to each other in a cycle, returns one problem for each draft in the
+/// cycle.
 pub fn order(
     drafts: &[Draft],
     is_own: impl Fn(&str) -> bool,

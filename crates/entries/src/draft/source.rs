@@ -157,8 +157,8 @@ impl Source {
         self.text(key).or_else(from_table)
     }
 
-    /// Returns the position of the value at `path`, or of its key if `at_key` is set. Falls
-    /// back to the parent if the path does not exist.
+    /// Returns the position of the value at `path`, or the position of its key if `at_key` is true.
+    /// If the path does not exist, uses the nearest parent that does.
     pub(super) fn position(&self, path: &Path, at_key: bool) -> SourcePosition {
         if let Some((key, value)) = self.positions.get(path) {
             return if at_key { *key } else { *value };
@@ -219,7 +219,8 @@ impl Source {
     }
 }
 
-/// Finds an unquoted string value at or before `column`.
+/// Returns the value at or before `column` in `line` if it looks like a string that lacks its
+/// quotes.
 fn unquoted(line: &str, column: usize) -> Option<&str> {
     let (equals, _) = line
         .char_indices()

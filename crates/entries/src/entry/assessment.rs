@@ -9,15 +9,16 @@ use crate::scalar;
 use crate::tree::TreeMap;
 use crate::vocabulary::CRITERION;
 
-/// Findings about one or more entries.
+/// Typed view of an evaluation, which reports findings about one or more entries.
 #[derive(Clone, Copy, Debug)]
 pub struct EvaluationView<'a>(&'a TreeMap);
 
-/// A trial with measurements before and after.
+/// Typed view of a pilot, which is a trial with measurements before and after.
 #[derive(Clone, Copy, Debug)]
 pub struct PilotView<'a>(&'a TreeMap);
 
-/// Aggregated user feedback on another publisher's entry, or a reply.
+/// Typed view of a feedback entry. It contains either aggregated user feedback on another
+/// publisher's entry, or a reply.
 #[derive(Clone, Copy, Debug)]
 pub struct FeedbackView<'a>(&'a TreeMap);
 
@@ -30,13 +31,15 @@ impl<'a> EvaluationView<'a> {
         body.get("limitations").map(|_| Self(body))
     }
 
-    /// Returns the commissioning organisation, if given as a reference.
+    /// Returns the organisation that commissioned the evaluation, if it is given as a reference to
+    /// an entry.
     #[must_use]
     pub fn commissioned_by(&self) -> Option<EntryRef> {
         EntryRef::from_map(self.0.map("commissioned_by")?.map("ref")?)
     }
 
-    /// Returns the commissioning organisation, if given by name.
+    /// Returns the name of the organisation that commissioned the evaluation, if it is given as
+    /// plain text.
     #[must_use]
     pub fn commissioned_by_name(&self) -> Option<&'a str> {
         self.0.map("commissioned_by")?.text("name")

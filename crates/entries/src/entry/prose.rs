@@ -5,10 +5,10 @@ use crate::language::LangMap;
 use crate::schema::{self, Field, Shape};
 use crate::tree::{Tree, TreeMap};
 
-/// Fields that are not indexed, because they label cost items rather than describe the entry.
+/// Fields that the search index skips, because their texts describe costs rather than the entry.
 const COST_FIELDS: [&str; 2] = ["costs", "fees"];
 
-/// Texts and names found in a body.
+/// The texts and organisation names that have been found in an entry.
 #[derive(Debug, Default)]
 struct TextCollector<'a> {
     texts: Vec<LangMap<'a>>,
@@ -16,15 +16,17 @@ struct TextCollector<'a> {
 }
 
 impl Entry {
-    /// Returns the texts in the body in schema order, such as the goals of a strategy.
+    /// Returns the texts in the entry's kind-specific fields, such as the goals of a strategy. They
+    /// are in schema order.
     ///
-    /// Excludes cost items and the features of an asset (see [`super::AssetView::features`]).
+    /// Cost descriptions are excluded. So are the features of an asset, which
+    /// [`super::AssetView::features`] returns.
     #[must_use]
     pub fn body_texts(&self) -> Vec<LangMap<'_>> {
         self.collect_texts().texts
     }
 
-    /// Returns the organisation names in the body.
+    /// Returns the organisation names in the entry's kind-specific fields.
     #[must_use]
     pub fn body_names(&self) -> Vec<&str> {
         self.collect_texts().names

@@ -11,27 +11,29 @@ pub struct SanitisedEntry {
     /// It may still contain unknown terms, languages and licences, which are safe to display as
     /// text.
     pub entry: Entry,
-    /// Whether the entry is searched and counted.
+    /// Whether this node can use the entry in search results and statistics.
     pub status: Status,
 }
 
-/// Whether a reader can use an entry. Entries are stored and relayed regardless of their status.
+/// Whether this node can use a received entry. Entries are stored and relayed regardless of their
+/// status.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Status {
-    /// Searched and counted, even if its kind is unknown.
+    /// The entry is included in search results and statistics. This applies even if its kind is
+    /// unknown.
     Readable {
         /// Errors that caused optional values to be removed.
         hidden: Vec<Issue>,
     },
-    /// The entry is ignored because it requires a newer program: its format version is newer, or it
-    /// marks an unknown field as critical (`crit`).
+    /// The entry is ignored because it requires a newer program. Either its format version is
+    /// newer, or it marks an unknown field as critical (`crit`).
     NeedsUpgrade,
-    /// Ignored, because a required field is missing or invalid.
+    /// The entry is ignored because a required field is missing or invalid.
     Invalid(Vec<Issue>),
 }
 
 impl Status {
-    /// Whether the entry is searched and counted.
+    /// Whether the entry is included in search results and statistics.
     #[must_use]
     pub const fn is_readable(&self) -> bool {
         matches!(self, Self::Readable { .. })

@@ -5,7 +5,8 @@ use super::views::getters;
 use crate::language::LangMap;
 use crate::tree::TreeMap;
 
-/// A publisher's warning against versions of one of its own entries.
+/// Typed view of a recall, in which a publisher warns against using certain versions of its own
+/// entry.
 #[derive(Clone, Copy, Debug)]
 pub struct RecallView<'a>(pub(super) &'a TreeMap);
 
@@ -18,9 +19,10 @@ impl<'a> RecallView<'a> {
         reason: lang;
         /// Returns the text that lifts the recall.
         all_clear: lang;
-        /// Returns the entry's title at the time of the recall.
+        /// Returns the title that the recalled entry had at the time of the recall.
         product: text;
-        /// Returns the entry's repository and homepage at the time of the recall.
+        /// Returns the repository and homepage URLs that the recalled entry had at the time of the
+        /// recall.
         addresses: texts;
     }
 }

@@ -10,7 +10,7 @@ use crate::language::LangMap;
 use crate::scalar;
 use crate::tree::{Tree, TreeMap};
 
-/// Generates getters that read the field of the same name.
+/// Generates getters that each read the entry field with the same name as the getter.
 macro_rules! getters {
     ($($(#[doc = $doc:literal])* $name:ident: $get:ident;)*) => {
         $($(#[doc = $doc])* #[must_use] pub fn $name(&self) -> getters!(@type $get) { getters!(@read self, $name, $get) })*
@@ -59,7 +59,7 @@ impl<'a> Contact<'a> {
     }
 }
 
-/// The origin of a mirrored asset.
+/// Describes the public software directory that an asset was copied from.
 #[derive(Clone, Copy, Debug)]
 pub struct MirrorView<'a>(pub(super) &'a TreeMap);
 
@@ -67,7 +67,7 @@ impl<'a> MirrorView<'a> {
     getters! {
         /// Returns the name or URL of the public directory.
         source: text;
-        /// Returns the date on which the entry was compared with the directory.
+        /// Returns the date on which the entry was last compared with the public directory.
         as_of: date;
     }
 
@@ -124,7 +124,7 @@ impl<'a> Cost<'a> {
     }
 }
 
-/// A publisher's profile.
+/// Typed view of a `county` entry, which is the profile of a county or another publisher.
 #[derive(Clone, Copy, Debug)]
 pub struct CountyView<'a>(&'a TreeMap);
 
@@ -140,11 +140,12 @@ impl<'a> CountyView<'a> {
         short_name: text;
         /// Returns the area in km², as a decimal string.
         area_km2: text;
-        /// The day on which the publisher last confirmed that its entries are still accurate.
+        /// Returns the day on which the publisher last confirmed that its entries are still
+        /// accurate.
         confirmed_on: date;
     }
 
-    /// Returns the AGS, or `None` for a partner.
+    /// Returns the official municipality code, or `None` for a partner organisation.
     #[must_use]
     pub fn ags(&self) -> Option<Ags> {
         self.0.text("ags")?.parse().ok()
@@ -155,7 +156,7 @@ impl<'a> CountyView<'a> {
         self.0.map("nuts3")?.text("code")
     }
 
-    /// Returns the population and its reference date.
+    /// Returns the number of inhabitants, and the date for which that number is valid.
     #[must_use]
     pub fn population(&self) -> Option<(u64, Date)> {
         let population = self.0.map("population")?;
@@ -165,28 +166,30 @@ impl<'a> CountyView<'a> {
         ))
     }
 
-    /// Returns the rural area classification as scheme and code.
+    /// Returns the type of rural area as a pair of the classification scheme and the code within
+    /// that scheme.
     #[must_use]
     pub fn rural_type(&self) -> Option<(&'a str, &'a str)> {
         let rural = self.0.map("rural_type")?;
         Some((rural.text("scheme")?, rural.text("code")?))
     }
 
-    /// Returns the AGS of the former counties that were merged into this one.
+    /// Returns the official codes of the former counties that were merged into this one.
     pub fn predecessors(&self) -> impl Iterator<Item = Ags> {
         self.0
             .texts("predecessors")
             .filter_map(|ags| ags.parse().ok())
     }
 
-    /// The counties that succeed this one after a merger or a split, in the stated order.
+    /// Returns the official codes of the counties that replace this one after a merger or a split.
     pub fn successors(&self) -> impl Iterator<Item = Ags> {
         self.0
             .texts("successors")
             .filter_map(|ags| ags.parse().ok())
     }
 
-    /// Returns the programmes the publisher takes part in, each with its role there.
+    /// Returns the funding programmes that the publisher takes part in, each with the publisher's
+    /// role.
     pub fn programmes(&self) -> impl Iterator<Item = (EntryRef, &'a str)> {
         let body: &'a TreeMap = self.0;
         body.items("programmes").iter().filter_map(|item| {
@@ -241,7 +244,7 @@ impl<'a> PeerView<'a> {
         peer_id: text;
         /// Returns the node's addresses. Empty if the node only makes outbound connections.
         addresses: texts;
-        /// Returns the storage pledged for other publishers' files, in GiB.
+        /// Returns how much storage the node offers for other publishers' files, in GiB.
         storage_gib: uint;
     }
 }
@@ -264,9 +267,10 @@ impl<'a> ServiceView<'a> {
         audience: texts;
         /// Returns the operating model (vocabulary `operating-model`).
         operating_model: text;
-        /// Returns the assets it uses.
+        /// Returns the assets that the service uses.
         uses: refs;
-        /// Returns the AGS of the areas served. Empty means the publisher's own area.
+        /// Returns the municipality codes of the areas where the service is available. An empty
+        /// list means the publisher's own area.
         area: texts;
         /// Returns the fees charged to users.
         fees: costs;
@@ -274,9 +278,9 @@ impl<'a> ServiceView<'a> {
         processing_days: uint;
         /// Returns the accessibility level (vocabulary `accessibility`).
         accessibility: text;
-        /// Returns the LeiKa keys.
+        /// Returns the service's keys in LeiKa, the German catalog of public services.
         leika: texts;
-        /// Returns the OZG keys.
+        /// Returns the service's ids under the German Online Access Act (OZG).
         ozg: texts;
     }
 
@@ -331,7 +335,7 @@ impl<'a> AssetView<'a> {
         features: langs;
         /// Returns the standards.
         standards: texts;
-        /// Returns the LeiKa keys.
+        /// Returns the related keys in LeiKa, the German catalog of public services.
         leika: texts;
         /// Returns the prerequisites for adopting the asset.
         requirements: lang;
@@ -377,13 +381,13 @@ impl<'a> AssetView<'a> {
         ))
     }
 
-    /// Returns the maintainer, if given as a reference.
+    /// Returns the maintainer, if it is given as a reference to an entry.
     #[must_use]
     pub fn maintainer(&self) -> Option<EntryRef> {
         EntryRef::from_map(self.0.map("maintenance")?.map("by")?.map("ref")?)
     }
 
-    /// Returns the maintainer, if given by name.
+    /// Returns the maintainer's name, if it is given as plain text.
     #[must_use]
     pub fn maintainer_name(&self) -> Option<&'a str> {
         self.0.map("maintenance")?.map("by")?.text("name")
@@ -450,7 +454,7 @@ impl ManifestSummary {
     }
 }
 
-/// A product that has no entry, as an adopter describes it.
+/// An adopter's description of a third-party product that has no entry of its own.
 #[derive(Clone, Copy, Debug)]
 pub struct ProductView<'a>(&'a TreeMap);
 
@@ -472,7 +476,8 @@ impl<'a> ProductView<'a> {
     }
 }
 
-/// A publisher's statement that it uses another publisher's entry or an outside product.
+/// Typed view of an adoption, in which a publisher states that it uses another publisher's entry or
+/// a third-party product.
 #[derive(Clone, Debug)]
 pub struct AdoptionView<'a>(&'a TreeMap, Option<EntryRef>, &'a str);
 
@@ -483,13 +488,13 @@ impl<'a> AdoptionView<'a> {
         (view.about().is_some() != view.product().is_some()).then_some(view)
     }
 
-    /// Returns the adopted entry. `None` for the use of a product.
+    /// Returns the adopted entry, or `None` if the adoption is for a product that has no entry.
     #[must_use]
     pub const fn about(&self) -> Option<&EntryRef> {
         self.1.as_ref()
     }
 
-    /// Returns the product in use. `None` for the adoption of an entry.
+    /// Returns the adopted product, or `None` if the adoption refers to an entry.
     #[must_use]
     pub fn product(&self) -> Option<ProductView<'a>> {
         ProductView::from_map(self.0.map("product")?)
@@ -512,7 +517,7 @@ impl<'a> AdoptionView<'a> {
     getters! {
         /// Returns the version in use, if the adopter chose to publish it.
         version: text;
-        /// Returns the date of the last confirmation.
+        /// Returns the date on which the adopter last confirmed that it still uses the solution.
         confirmed_on: date;
         /// Returns the operating model (vocabulary `operating-model`).
         operating_model: text;
@@ -522,7 +527,7 @@ impl<'a> AdoptionView<'a> {
         procurement: text;
         /// Returns the last day of the contract.
         contract_until: date;
-        /// Returns the assets that contain the adopter's papers, such as its tender.
+        /// Returns the assets that contain the adopter's documents, such as its tender.
         documents: refs;
         /// Returns the type of integration with existing software (vocabulary `connection`).
         connection: text;

@@ -14,7 +14,8 @@ const HONORIFICS: &str = "Herr Herrn Frau Hr. Fr. Dr Dr. Prof Prof. Mr Mr. Mrs M
 /// Fr.` (until Friday).
 const NOT_BEFORE_HONORIFIC: &str =
     "eine einer jede jeder keine keiner als mo. di. mi. do. bis jeden am";
-/// Roles that are followed by a full name.
+/// Role titles, such as `Ansprechpartner` (contact person), that are usually followed by a person's
+/// full name.
 const ROLES: &str = "Ansprechpartner Ansprechpartnerin Ansprechperson Kontakt Kontaktperson Autor \
     Autorin Projektleitung Projektleiter Projektleiterin Amtsleiter Amtsleiterin Sachbearbeiter \
     Sachbearbeiterin Landrat Landrätin Bürgermeister Bürgermeisterin Oberbürgermeister \
@@ -34,13 +35,13 @@ const GIVEN_NAMES: &str = "Ahmet Alexander Alexandra Ali Andrea Andreas Angelika
     Susanne Sven Tanja Thomas Thorsten Tim Tobias Torsten Ulrich Ulrike Ursula Ute Uwe Volker \
     Werner Wolfgang Yvonne";
 const PARTICLES: &str = "von van de zu";
-/// Suffixes of streets and institutions that are named after a person.
+/// Words such as `straße` or `schule`, which indicate a street or an institution that is named
+/// after a person.
 const EPONYM_SUFFIXES: &str = "straße str. allee platz schule gymnasium klinik haus preis";
-/// Maximum number of words in a name, excluding the word that introduces it.
+/// Maximum number of words in a personal name, not counting the honorific or role title before it.
 const WORDS_MAX: usize = 4;
 
-/// All words that can introduce a name. This is a set because every word of every received entry is
-/// looked up in it.
+/// The honorifics, role titles and given names that can start a personal name.
 static INTRODUCERS: LazyLock<HashSet<&str>> = LazyLock::new(|| {
     let lists = [HONORIFICS, ROLES, GIVEN_NAMES];
     lists.iter().flat_map(|list| list.split(' ')).collect()
@@ -82,7 +83,8 @@ fn name_at(previous: &str, word: &str, rest: &[&str]) -> Option<String> {
     is_person.then(|| format!("{word} {}", name.join(" ")))
 }
 
-/// Returns the leading words that can be part of a name, up to the first punctuation mark.
+/// Returns the words at the start of `words` that could form a personal name. Stops at the first
+/// punctuation mark.
 fn name_words<'a>(words: &[&'a str]) -> Vec<&'a str> {
     let mut name = Vec::new();
     for &word in words.iter().take(WORDS_MAX) {

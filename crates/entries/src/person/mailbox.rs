@@ -43,13 +43,14 @@ const CONSUMER_NAMES: &[&str] = &["aol", "gmx", "hotmail", "live", "outlook", "y
 /// The likely owner of an email address.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Owner {
-    /// An office: the local part contains an office keyword.
+    /// The address belongs to an office, because the part before the `@` contains a word that
+    /// indicates one.
     Role,
-    /// A person: the local part has the form `first.last`.
+    /// The address belongs to a person, because the part before the `@` has the form `first.last`.
     Person,
-    /// A person: the domain belongs to a consumer provider.
+    /// The address belongs to a person, because its domain is that of a consumer email provider.
     Consumer,
-    /// Cannot be determined, as for `muster@kreis.example`.
+    /// The owner cannot be determined, as with `muster@kreis.example`.
     Unknown,
 }
 
@@ -145,7 +146,8 @@ pub fn find_emails(text: &str) -> Vec<(Range<usize>, String)> {
     found
 }
 
-/// Returns the ranges of `@`, `(at)` and `[at]`. The last two include adjacent spaces.
+/// Returns the byte ranges of each `@`, `(at)` and `[at]` in `text`. The ranges of `(at)` and
+/// `[at]` include an adjacent space on either side.
 fn at_signs(text: &str) -> impl Iterator<Item = Range<usize>> {
     text.match_indices(['@', '(', '['])
         .filter_map(|(start, marker)| {

@@ -288,10 +288,11 @@ pub(super) fn is_role(word: &str) -> bool {
     ROLE_WORDS.contains(&word) || ROLE_SUFFIXES.iter().any(|suffix| word.ends_with(suffix))
 }
 
-/// Returns whether `part` of an email address names an office. Keywords also match inside compound
-/// words, such as `kreisentwicklung`.
+/// Returns whether `part` of an email address names an office. A keyword inside a compound word,
+/// such as `kreisentwicklung`, counts too.
 ///
-/// Do not use this for personal names: the surname `Stadtler` would match `stadt`.
+/// Do not call this function with personal names, because a surname such as `Stadtler` would match
+/// the keyword `stadt`.
 pub(super) fn is_office_in_mailbox(part: &str) -> bool {
     is_role(part)
         || ROLE_WORDS

@@ -2,7 +2,8 @@
 
 use std::ops::Range;
 
-/// Minimum number of significant digits. Shorter numbers would match years and versions.
+/// Minimum number of significant digits in a phone number. With a lower limit, years and version
+/// numbers would be mistaken for phone numbers.
 const DIGITS_MIN: usize = 6;
 
 /// Returns whether `text` is an international phone number: `^\+[1-9]\d{6,14}$`.
@@ -15,8 +16,8 @@ pub fn is_phone(text: &str) -> bool {
     })
 }
 
-/// Returns the byte ranges of likely phone numbers in `text`. Dates, official keys and amounts do
-/// not match.
+/// Returns the byte ranges of likely phone numbers in `text`. Dates, municipality codes and amounts
+/// are not included.
 #[must_use]
 pub fn find_phone_numbers(text: &str) -> Vec<Range<usize>> {
     let mut found = runs(text, |c| matches!(c, '+' | ' ' | '/' | '-' | '(' | ')'));
@@ -24,8 +25,8 @@ pub fn find_phone_numbers(text: &str) -> Vec<Range<usize>> {
     found
 }
 
-/// Returns the byte ranges of all digit sequences in `text`, allowing separators (including dots)
-/// between the digits.
+/// Returns the byte ranges of all digit sequences in `text`. A sequence may contain separators,
+/// including dots.
 #[must_use]
 pub fn find_digit_runs(text: &str) -> Vec<Range<usize>> {
     runs(text, |c| {
@@ -33,8 +34,8 @@ pub fn find_digit_runs(text: &str) -> Vec<Range<usize>> {
     })
 }
 
-/// Returns the digits of `number` without the country code and leading zeros, or `None` if too few
-/// remain.
+/// Returns the digits of the phone `number` without the country code and leading zeros. Returns
+/// `None` if too few digits remain.
 #[must_use]
 pub fn significant_digits(number: &str) -> Option<String> {
     let digits: String = number
@@ -117,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn normalises_spellings() {
+    fn normalises_phone_number_formats() {
         for text in [
             "+49 581 820-0123",
             "0049 581 8200123",

@@ -17,7 +17,7 @@ use super::{
 use crate::lifecycle;
 use crate::vocabulary::{CONNECTION, ENDED_REASON, OPERATING_MODEL, PROCUREMENT, STAGE};
 
-/// Stages in which the adoption of an entry requires an operating model.
+/// The stages in which an adoption must state how the solution is operated.
 const AGREED_STAGES: &[&str] = &["agreed", "rollout", "operation"];
 
 pub(super) const ADOPTION: Schema = Schema {
@@ -197,7 +197,8 @@ fn rules(check: &mut Check<'_>) {
     }
 }
 
-/// Requires either an entry or a product. A name alone does not identify a product.
+/// Checks that the adoption names either an entry or a product, but not both. A product must have a
+/// URL or a vendor.
 fn check_subject(check: &mut Check<'_>) {
     let body = check.body();
     if body.get("about").is_some() == body.get("product").is_some() {
@@ -279,7 +280,8 @@ fn check_date_order(check: &mut Check<'_>, stage: &str) {
     }
 }
 
-/// Requires the operating model from the `agreed` stage on, and also after such an adoption ended.
+/// Checks that the adoption states an operating model if it has ever reached the `agreed` stage or
+/// a later one.
 fn check_operating_model(check: &mut Check<'_>, stage: &str) {
     let was_agreed = check
         .body()

@@ -257,7 +257,8 @@ const SOFTWARE: Shape = Shape::Table(&[
     ),
 ]);
 
-/// Warns if the files changed without the version, or the version without its notes.
+/// Compares an asset with its previous version. Warns if the files changed but the version number
+/// did not, or if the version number changed but the release notes did not.
 fn check_release(body: &TreeMap, before: &TreeMap) -> Vec<Issue> {
     let Some((version, previous)) = body.text("version").zip(before.text("version")) else {
         return Vec::new();

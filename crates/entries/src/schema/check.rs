@@ -16,7 +16,8 @@ use crate::scalar;
 use crate::tree::{Tree, TreeMap};
 use crate::writer::Writer;
 
-/// Returns all rule violations in an entry. The caller must have validated `v` and `kind`.
+/// Returns all rule violations in an entry. The caller must already have validated the entry's
+/// format version and kind.
 pub(crate) fn check(schema: &Schema, root: &TreeMap, context: ValidationContext<'_>) -> Vec<Issue> {
     let empty = TreeMap::default();
     let body = root.map("body").unwrap_or(&empty);
@@ -77,7 +78,7 @@ impl<'a> Check<'a> {
         self.context.author
     }
 
-    /// Whether the entry is checked for a reader, not for its author.
+    /// Whether the entry was received from a peer, as opposed to being written locally.
     pub(super) const fn is_reader(&self) -> bool {
         self.context.is_reader
     }
@@ -101,15 +102,17 @@ impl<'a> Check<'a> {
         self.report_at(self.path.clone(), slug, args);
     }
 
-    /// Returns the latest date allowed for a past event: one day after `modified`.
+    /// Returns the latest date that the entry may give for a past event. This is one day after the
+    /// entry's modification date.
     pub(super) fn latest_past_date(&self) -> Option<Date> {
         self.modified?.checked_add(1.day()).ok()
     }
 
-    /// Returns whether `ags` belongs to a county in the official list or to a declared predecessor.
+    /// Returns whether the code `ags` belongs to a county in the official list or to a known former
+    /// county.
     ///
-    /// Readers accept any AGS, so that the result does not depend on which catalogs they have
-    /// received.
+    /// Always returns `true` if the context has no list of former counties. That is the case for
+    /// received entries, whose validity must not depend on which other catalogs a node has.
     pub(super) fn is_known_ags(&self, ags: Ags) -> bool {
         crate::county::by_ags(ags).is_some()
             || self
@@ -118,8 +121,8 @@ impl<'a> Check<'a> {
                 .is_none_or(|former| former.contains(&ags.county()))
     }
 
-    /// Checks that the reference under `key` includes a part, such as a file of an asset or a
-    /// measure of a strategy.
+    /// Checks that the reference in the field `key` points to a part of an entry, such as one file
+    /// of an asset.
     pub(super) fn require_part(&mut self, key: &'static str) {
         if self
             .body
@@ -130,8 +133,8 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// Checks that two dates in `table` are in order. `first` and `last` are their keys, and `path`
-    /// is the location of the table.
+    /// Checks that the date in the field `first` is not later than the date in the field `last`.
+    /// Both fields are in `table`, which is located at `path`.
     pub(super) fn require_date_order(
         &mut self,
         table: &TreeMap,
@@ -173,8 +176,8 @@ impl<'a> Check<'a> {
         self.path = before;
     }
 
-    /// Checks a table for unknown keys, missing fields and invalid values. Keys in `skip` are
-    /// checked elsewhere and skipped.
+    /// Checks a table for unknown keys, missing fields and invalid values. The keys in `skip` are
+    /// ignored.
     pub(super) fn table(&mut self, table: &'a TreeMap, fields: &[Field], skip: &[&str]) {
         for (key, value) in table.iter().filter(|(key, _)| !skip.contains(key)) {
             let field = fields.iter().find(|field| field.name == key);
@@ -234,7 +237,8 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// Evaluates `need`, returning `(required, allowed, condition)`.
+    /// Returns whether a field with the presence rule `need` is required in `table`, whether it is
+    /// allowed, and the condition that decided this.
     fn evaluate_presence(
         &self,
         table: &TreeMap,
@@ -262,7 +266,7 @@ impl<'a> Check<'a> {
             .or_else(|| self.root.text(key))
     }
 
-    /// Checks the cross-field rules of the envelope.
+    /// Checks the rules that involve several of the fields that all entry kinds share.
     fn envelope_rules(&mut self, schema: &Schema) {
         let (issued, modified) = (self.root.text("issued"), self.root.text("modified"));
         if issued

@@ -168,7 +168,8 @@ fn rules(check: &mut Check<'_>) {
     }
 }
 
-/// Checks that level, AGS length and short name agree with each other and with the official list.
+/// Checks that a profile's administrative level, municipality code and short name agree with each
+/// other and with the official county list.
 fn check_level_and_ags(check: &mut Check<'_>) {
     let (Some(level), Some(ags)) = (check.body().text("level"), own_ags(check)) else {
         return;
@@ -213,7 +214,8 @@ fn check_level_and_ags(check: &mut Check<'_>) {
     }
 }
 
-/// Checks that level and AGS match the publisher's inception.
+/// Checks that a profile's administrative level and municipality code match the identity of its
+/// author.
 fn author(check: &mut Check<'_>) {
     let Some(author) = check.author() else { return };
     let levels: &[&str] = match author.class() {

@@ -65,7 +65,8 @@ pub(super) const COSTS_8: Shape = Shape::list(&COST, 8);
 pub(super) const COSTS_4: Shape = Shape::list(&COST, 4);
 pub(super) const COSTS_6: Shape = Shape::list(&COST, 6);
 
-/// Returns the envelope fields for a kind in display order, excluding `body`.
+/// Returns the fields that all entry kinds share, configured for `schema` and in display order. The
+/// `body` field is excluded.
 #[must_use]
 pub fn envelope(schema: &Schema) -> Vec<Field> {
     // An optional summary can be a single word, such as the purpose of a product.
@@ -179,7 +180,8 @@ pub fn envelope(schema: &Schema) -> Vec<Field> {
     fields
 }
 
-/// Returns the top-level fields that a draft may set: the envelope, then the body.
+/// Returns the top-level fields that a draft may set. The fields that all kinds share come first,
+/// followed by the kind-specific ones.
 pub(crate) fn draft_fields(schema: &Schema) -> Vec<Field> {
     let mut fields = envelope(schema);
     fields.extend(schema.body);

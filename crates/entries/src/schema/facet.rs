@@ -4,10 +4,11 @@ use super::{Schema, Shape};
 use crate::tree::{Tree, TreeMap};
 use crate::vocabulary::Vocabulary;
 
-/// Number of Länder. Their codes start at 1.
+/// Number of German federal states. Their codes start at 1.
 const LAND_COUNT: u8 = 16;
 
-/// A search facet of one kind. Kinds that use the same name share the facet.
+/// A search facet of one entry kind. If several kinds declare a facet with the same name, they
+/// share that facet.
 #[derive(Clone, Copy, Debug)]
 pub struct Facet {
     /// The name used with `--where`.
@@ -26,7 +27,7 @@ enum Source {
 #[derive(Clone, Copy, Debug)]
 pub enum FacetValues {
     Terms(&'static Vocabulary),
-    /// Two-digit Land codes.
+    /// Two-digit codes of the federal states.
     Laender,
     Codes(&'static [&'static str]),
     /// Any text.
@@ -42,7 +43,8 @@ impl Facet {
         }
     }
 
-    /// Creates a facet that is `yes` while the entry's state is `open`.
+    /// Creates a facet that has the value `yes` if the entry's state is `open`, and no value
+    /// otherwise.
     pub(super) const fn if_open(name: &'static str) -> Self {
         Self {
             name,
@@ -50,7 +52,8 @@ impl Facet {
         }
     }
 
-    /// Creates a facet that is computed from the body. Empty `codes` allow any value.
+    /// Creates a facet whose values are computed from the entry's body. `codes` lists the possible
+    /// values, or is empty if any value is possible.
     pub(super) const fn computed(
         name: &'static str,
         codes: &'static [&'static str],
@@ -74,7 +77,7 @@ impl Facet {
         schema.shape_at(self.path()?)
     }
 
-    /// Returns the possible values of this facet of `schema`.
+    /// Returns the values that this facet can have for entries of the kind that `schema` describes.
     #[must_use]
     pub fn values(&self, schema: &Schema) -> FacetValues {
         match (self.source, self.shape(schema)) {
@@ -87,7 +90,7 @@ impl Facet {
         }
     }
 
-    /// Returns the values for an entry of `schema` with the given body and state.
+    /// Returns the values that this facet has for an entry with the given `body` and `state`.
     pub(crate) fn extract(
         &self,
         schema: &Schema,

@@ -13,9 +13,10 @@ pub struct Field {
     pub shape: Shape,
     /// Whether the field is required.
     pub presence: Presence,
-    /// Source of the value.
+    /// Whether the author or the program sets the value.
     pub set_by: SetBy,
-    /// German label. A hint for authors may follow it, separated by a comma, semicolon or colon.
+    /// German label of the field. It may be followed by a hint for authors, after a comma,
+    /// semicolon or colon.
     pub de: &'static str,
     /// English label, in the same format as `de`.
     pub en: &'static str,
@@ -34,8 +35,8 @@ pub enum Presence {
     ExactlyWhen(Condition),
 }
 
-/// A condition on the value of another field. The other field is looked up in the same table, then
-/// in the body, then at the top level of the entry.
+/// A condition on the value of another field. That field is searched for first in the same table,
+/// then in the entry's body, and finally at the top level.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Condition {
     /// Name of the field to test.
@@ -53,7 +54,8 @@ pub enum SetBy {
     Publish,
 }
 
-/// The type of a value. Parentheses give the notation used in the format specification.
+/// The type of a field's value. Each variant's comment gives the notation of the format
+/// specification in parentheses.
 #[derive(Clone, Copy, Debug)]
 pub enum Shape {
     /// One line of text (`s(max)`).
@@ -93,7 +95,7 @@ pub enum Shape {
     Euro,
     /// A calendar date (`date`).
     Date,
-    /// The date of a past event, no later than one day after the entry was written.
+    /// The date of a past event. It may be at most one day after the entry's modification date.
     PastDate,
     Bool,
     /// A term from a vocabulary.
@@ -106,17 +108,17 @@ pub enum Shape {
     RefOrUrl(Targets),
     /// An organisation, given by name or as a reference to an actor or county entry (`org`).
     Org,
-    /// The AGS of a county or municipality (`ags`).
+    /// The official code of a county or municipality (`ags`).
     Ags,
-    /// A five-digit county AGS, which need not be in the official list.
+    /// A five-digit county code, which does not have to be in the official list.
     CountyAgs,
-    /// The two-digit code of a Land. Every AGS in that Land starts with this code.
+    /// The two-digit code of a federal state.
     Land,
     /// A German NUTS 3 code.
     Nuts3,
-    /// A LeiKa key.
+    /// A key in LeiKa, the German catalog of public services.
     Leika,
-    /// An OZG key.
+    /// The id of a service under the German Online Access Act (OZG).
     Ozg,
     /// An SPDX licence expression.
     Spdx,
@@ -163,7 +165,7 @@ impl Shape {
 pub enum Targets {
     Any,
     Only(&'static [Kind]),
-    /// The kinds whose schema sets `adoptable`.
+    /// Any kind of entry that counties can adopt.
     Adoptable,
 }
 
@@ -220,12 +222,12 @@ impl Field {
         label(self.en)
     }
 
-    /// Overrides when the field is required.
+    /// Sets the rule for when the field is required.
     pub(crate) const fn with_presence(self, presence: Presence) -> Self {
         Self { presence, ..self }
     }
 
-    /// Marks the field as set automatically on publication.
+    /// Marks the field as one that the program fills in when the entry is published.
     pub(crate) const fn set_on_publish(self) -> Self {
         Self {
             set_by: SetBy::Publish,

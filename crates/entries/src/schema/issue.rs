@@ -14,8 +14,8 @@ pub enum PathStep {
     Index(usize),
 }
 
-/// The location of a value in a draft, such as `channels[0].url`. Body fields have no `body`
-/// prefix.
+/// The location of a value in a draft, such as `channels[0].url`. Kind-specific fields are written
+/// without a `body` prefix, as in drafts.
 #[derive(Clone, Debug, Default, Eq, Ord, PartialEq, PartialOrd)]
 pub struct Path(Vec<PathStep>);
 

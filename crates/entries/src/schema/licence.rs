@@ -5,9 +5,10 @@ use spdx::{Expression, ParseMode, identifiers};
 /// Maximum length of an expression in bytes.
 pub const LICENCE_BYTES_MAX: usize = 300;
 
-/// The licence of a product that its vendor sells. It is not an SPDX id and stands alone.
+/// The licence value for commercial products. It is not an SPDX id and cannot be combined with
+/// other licences in an expression.
 pub const PROPRIETARY: &str = "proprietary";
-/// Slugs of the words that authors write for [`PROPRIETARY`].
+/// The words that authors may write instead of [`PROPRIETARY`], in slug form.
 const PROPRIETARY_NAMES: [&str; 4] = [PROPRIETARY, "proprietaer", "commercial", "kommerziell"];
 
 /// A coarse licence category, used as a search facet.
@@ -47,14 +48,16 @@ pub struct LicenceError {
     pub nearest: Option<&'static str>,
 }
 
-/// Deprecated licence ids are accepted because published files still use them.
+/// Settings for parsing SPDX expressions. Deprecated licence ids are accepted, because published
+/// files still use them.
 const MODE: ParseMode = ParseMode {
     allow_deprecated: true,
     allow_postfix_plus_on_gpl: true,
     ..ParseMode::STRICT
 };
 
-/// Normalises the case and spacing of an SPDX expression, or the name of [`PROPRIETARY`].
+/// Returns an SPDX expression with normalised case and spacing. Any synonym of [`PROPRIETARY`] is
+/// converted to that value.
 ///
 /// # Errors
 ///
@@ -95,7 +98,8 @@ fn canonical_word(word: &str) -> String {
     }
 }
 
-/// Suggests a licence id: the newest version that starts with `text`, or else the most similar id.
+/// Returns a licence id to suggest for `text`. If `text` is a licence name without a version, this
+/// is its newest version. Otherwise it is the most similar id.
 fn nearest(text: &str) -> Option<&'static str> {
     let wanted = text.trim().to_ascii_lowercase();
     let names = || {
@@ -120,7 +124,7 @@ pub fn has_custom_licence(expression: &str) -> bool {
     expression.contains("LicenseRef-")
 }
 
-/// Whether the terms are the vendor's own: [`PROPRIETARY`] or a custom licence.
+/// Whether the licence is [`PROPRIETARY`], or a custom licence that is not known to be open.
 #[must_use]
 pub fn is_proprietary(expression: &str) -> bool {
     expression == PROPRIETARY
@@ -136,8 +140,8 @@ pub fn to_spdx(expression: &str) -> &str {
     }
 }
 
-/// Classifies an expression, taking the strictest operand of `AND` and the most permissive operand
-/// of `OR`.
+/// Returns the licence family of an SPDX expression. `AND` yields the stricter family of its
+/// operands, and `OR` yields the more permissive one.
 ///
 /// Returns [`Family::NotOpen`] if the expression is invalid.
 #[must_use]
@@ -157,7 +161,7 @@ pub fn family(expression: &str) -> Family {
         .unwrap_or(Family::NotOpen)
 }
 
-/// Whether this version knows every licence of an expression.
+/// Whether this version of the program knows every licence in `expression`.
 #[must_use]
 pub fn is_known(expression: &str) -> bool {
     expression == PROPRIETARY || Expression::parse_mode(expression, MODE).is_ok()

@@ -4,7 +4,7 @@ use super::check::Check;
 use super::{Field, Path, Shape, slug};
 use crate::tree::TreeMap;
 
-/// A date range. Without `until`, it is still ongoing.
+/// The type of a date range. A range that has no `until` date is still ongoing.
 pub(super) const PERIOD: Shape = Shape::Table(&[
     Field::required("from", Shape::Date, "von", "from"),
     Field::optional("until", Shape::Date, "bis", "until"),
@@ -30,7 +30,8 @@ pub(super) fn check_period(check: &mut Check<'_>) {
     check_period_in(check, check.body(), &Path::default());
 }
 
-/// Like `check_period`, for a nested table.
+/// Checks that the period in `table` does not end before it starts. `at` is the location of the
+/// table.
 pub(super) fn check_period_in(check: &mut Check<'_>, table: &TreeMap, at: &Path) {
     if let Some(period) = table.map("period") {
         check.require_date_order(period, &at.key("period"), "from", "until");
@@ -42,7 +43,8 @@ pub(super) fn check_metrics(check: &mut Check<'_>, key: &'static str) {
     check_metrics_in(check, check.body(), &Path::default(), key);
 }
 
-/// Like `check_metrics`, for a nested table.
+/// Checks that every metric under `key` in `table` has at least one value. `at` is the location of
+/// the table.
 pub(super) fn check_metrics_in(
     check: &mut Check<'_>,
     table: &TreeMap,

@@ -7,7 +7,7 @@
 use super::{Field, Issue, Path, Shape, slug};
 use crate::tree::TreeMap;
 
-/// Name of the field.
+/// Name of the field that marks an asset as a copy from a public directory.
 pub const KEY: &str = "mirror";
 /// Maximum length of a source name in characters.
 pub const SOURCE_CHARS_MAX: usize = 100;
@@ -53,7 +53,8 @@ pub(crate) fn is_mirrored(root: &TreeMap) -> bool {
     root.map("body").is_some_and(|body| body.map(KEY).is_some())
 }
 
-/// Adjusts `issues`, the result of the regular check, to the rules for mirrored assets.
+/// Applies the rules for mirrored assets to `issues`. Removes the issues that do not apply to
+/// mirrored assets, and adds one if the repository is missing.
 pub(super) fn adjust(body: &TreeMap, issues: &mut Vec<Issue>) {
     let is_optional = |path: &Path| {
         OPTIONAL

@@ -12,8 +12,8 @@ macro_rules! problems {
         /// All problem identifiers. Each has a message in every language.
         pub const PROBLEM_SLUGS: &[&str] = &[$($slug),*];
 
-        /// Returns the names of a problem's message arguments, not counting its location. Returns
-        /// `None` for an unknown identifier.
+        /// Returns the names of the message arguments for the problem identifier `slug`, or `None`
+        /// if the identifier is unknown. The problem's location is not one of the arguments.
         #[must_use]
         pub fn problem_args(slug: &str) -> Option<&'static [&'static str]> {
             match slug {
@@ -193,7 +193,8 @@ problems! {
 /// The severity of a problem.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Level {
-    /// A rule violation, which prevents publishing. Readers may hide the field or the entry.
+    /// A rule violation, which prevents publishing. If a received entry has such a problem, the
+    /// node may hide the field or the whole entry.
     Error,
     /// Allowed, but probably unintended.
     Warning,

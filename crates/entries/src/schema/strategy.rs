@@ -162,8 +162,8 @@ fn rules(check: &mut Check<'_>) {
     }
 }
 
-/// Checks that ids are unique. Goals and measures share one namespace, because references address
-/// both as `#id`.
+/// Checks that the ids of goals and measures are unique. A goal and a measure must not have the
+/// same id, because a reference to either is written as `#id`.
 fn check_unique_ids(check: &mut Check<'_>, list: &'static str) {
     let mut seen: BTreeSet<&str> = if list == "measures" {
         ids(check.body(), "goals")

@@ -15,7 +15,7 @@ use crate::{lifecycle, scalar};
 
 /// Maximum validity period in months.
 const MONTHS_MAX: i64 = 12;
-/// States in which a request must name the matching offer.
+/// States in which a support request must refer to the offer that it accepted.
 const MATCHED: &[&str] = &["agreed", "fulfilled"];
 
 const ABOUT: Field = Field::optional(
@@ -130,8 +130,8 @@ fn deadline_month(body: &TreeMap) -> Vec<String> {
         .collect()
 }
 
-/// Checks that the date under `key` is at most a year after `modified`. In the states listed in
-/// `active`, the date must also be on or after `modified`.
+/// Checks that the date in the field `key` is at most a year after the entry's modification date.
+/// If the entry's state is in `active`, the date also must not be before the modification date.
 fn check_expiry_date(check: &mut Check<'_>, key: &'static str, active: &[&str]) {
     let Some((end, today)) = check
         .body()

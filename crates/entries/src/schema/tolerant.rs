@@ -11,7 +11,8 @@ use super::{
 };
 use crate::tree::{Tree, TreeMap};
 
-/// The fields that can be read in an entry of any kind and version.
+/// Fallback schema for entries of an unknown kind or version. It contains only the fields that can
+/// be read in any entry.
 pub(crate) const ANY_KIND: Schema = Schema {
     summary: Presence::Optional,
     topics: Presence::Optional,
@@ -24,8 +25,8 @@ pub(crate) const ANY_KIND: Schema = Schema {
     ..Schema::DEFAULT
 };
 
-/// Rules that only authors enforce. Readers skip them, because these rules may change between
-/// versions of the program.
+/// Problems that prevent publishing but are ignored in received entries. The rules behind these
+/// problems may change between versions of the program.
 const AUTHORS_ONLY: &[&str] = &[
     slug::PERSON_MAILBOX,
     slug::PERSON_DOMAIN,
@@ -48,8 +49,8 @@ fn errors(schema: &Schema, root: &TreeMap, context: ValidationContext<'_>) -> Ve
     issues
 }
 
-/// Returns whether this version understands every field that the entry marks as critical in `crit`.
-/// Each such field must be known and have a valid value (compare RFC 9052 §3.1).
+/// Returns whether every field that the entry marks as critical (`crit`) is known to this program
+/// and has a valid value. The mechanism is modelled on RFC 9052 §3.1.
 pub(crate) fn understands_critical_fields(schema: &Schema, root: &TreeMap) -> bool {
     let Some(crit) = root.get("crit") else {
         return true;
@@ -67,8 +68,9 @@ pub(crate) fn understands_critical_fields(schema: &Schema, root: &TreeMap) -> bo
     matches!(crit, Tree::List(names) if names.iter().all(|name| name.as_text().is_some_and(is_understood)))
 }
 
-/// Removes unknown and invalid values. Returns the errors found in the invalid values, or `Err` if
-/// a required field is missing afterwards.
+/// Removes unknown and invalid values from an entry, and returns the problems that were found.
+///
+/// The problems are returned in `Ok` if the remaining entry is valid, and in `Err` if it is not.
 pub(crate) fn prune(
     schema: &Schema,
     root: &mut TreeMap,

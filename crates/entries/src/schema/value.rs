@@ -17,7 +17,7 @@ pub(super) const REF_KEYS: &[&str] = &["publisher", "ags", "slug", "seq", "diges
 /// A score from 1 (weak) to 5 (strong).
 pub(crate) const SCORE: &Shape = &Shape::Uint { min: 1, max: 5 };
 
-/// Fields of an organisation. Exactly one of them must be set.
+/// The fields that identify an organisation. An entry must set exactly one of them.
 pub(crate) const ORGANISATION: &[Field] = &[
     Field::optional(
         "ref",
@@ -106,7 +106,7 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// Checks string types that need only a syntax check.
+    /// Checks the syntax of a string value, such as a URL or a phone number.
     fn syntax(&mut self, value: &str, shape: &Shape) {
         let (ok, error_slug) = match shape {
             Shape::Decimal => (
@@ -184,7 +184,8 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// Checks the characters and length of free text. For authors, also checks for personal data.
+    /// Checks the characters and length of free text. Unless the entry was received from a peer,
+    /// also checks the text for personal data.
     fn prose(&mut self, value: &str, min: usize, max: usize, form: TextFormat) {
         if let Err(error) = text::check(value, form) {
             self.text_error(error);
@@ -255,7 +256,7 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// Records that the value at `path` identifies a person.
+    /// Reports that the value at `path` contains personal data.
     pub(super) fn report_person_at(&mut self, path: Path, error: PersonalDataError) {
         let steps = path.steps().to_vec();
         let Some(PathStep::Key(key)) = steps.first() else {
@@ -382,8 +383,8 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// Checks the structure of a resolved reference. The target is not looked up, since a reader
-    /// may not have it.
+    /// Checks the structure of a reference to another entry. Does not check that the other entry
+    /// exists, because this node may not have received it.
     fn reference(&mut self, map: &'a TreeMap) {
         if let Some((key, _)) = map.iter().find(|(key, _)| !REF_KEYS.contains(key)) {
             self.descend(&PathStep::Key(key.to_owned()), |check| {

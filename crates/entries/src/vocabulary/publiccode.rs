@@ -4,7 +4,7 @@
 
 use super::Term;
 
-/// A category or scope.
+/// A software category or a scope (subject area) that publiccode.yml defines.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct FieldOfUse {
     pub term: Term,

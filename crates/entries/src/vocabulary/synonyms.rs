@@ -1,6 +1,6 @@
 //! Alternative wordings that are accepted for vocabulary values.
 
-/// Tuples of vocabulary name, value and synonyms.
+/// Accepted synonyms for vocabulary values, each as `(vocabulary name, value, synonyms)`.
 #[rustfmt::skip]
 pub(super) const SYNONYMS: &[(&str, &str, &[&str])] = &[
     ("accessibility", "full", &["barrierefrei", "fully accessible"]),

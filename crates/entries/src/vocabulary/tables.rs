@@ -6,7 +6,8 @@ const fn term(value: &'static str, de: &'static str, en: &'static str) -> Term {
     Term { value, de, en }
 }
 
-/// Subject areas. The first four are those of the Smarte.Land.Regionen programme.
+/// The topics that an entry can have. The first four come from the Smarte.Land.Regionen funding
+/// programme.
 pub const TOPIC: Vocabulary = Vocabulary {
     name: "topic",
     terms: &[
@@ -86,7 +87,8 @@ pub const LEVEL: Vocabulary = Vocabulary {
     ],
 };
 
-/// Types of rural area in the Thünen and BBSR schemes.
+/// Types of rural area, as classified by the Thünen Institute and by the federal research institute
+/// BBSR.
 pub const RURAL_TYPE: Vocabulary = Vocabulary {
     name: "rural-type",
     terms: &[
@@ -168,7 +170,7 @@ pub const FILE_ROLE: Vocabulary = Vocabulary {
     ],
 };
 
-/// The file roles of papers that another county can copy for its own procurement.
+/// The roles of files that another county can reuse for its own procurement, such as a tender.
 pub const PAPER_ROLES: &[&str] = &[
     "impact-assessment",
     "tender",
@@ -248,7 +250,7 @@ pub const CONNECTION: Vocabulary = Vocabulary {
     ],
 };
 
-/// Billing bases of cost items.
+/// The ways in which a cost can be charged, such as once or per year.
 pub const COST_BASIS: Vocabulary = Vocabulary {
     name: "cost-basis",
     terms: &[
@@ -491,7 +493,7 @@ pub const FUNDER_LEVEL: Vocabulary = Vocabulary {
     ],
 };
 
-/// Degrees of obligation in a funding programme.
+/// The degrees to which a funding programme requires something from its recipients.
 pub const DUTY: Vocabulary = Vocabulary {
     name: "duty",
     terms: &[
@@ -512,7 +514,7 @@ pub const PROGRAMME_ROLE: Vocabulary = Vocabulary {
     ],
 };
 
-/// Whether a programme entry comes from the funder or from a third party.
+/// The possible authors of an entry about a funding programme: the funder itself or a third party.
 pub const AUTHORITY: Vocabulary = Vocabulary {
     name: "authority",
     terms: &[
@@ -556,7 +558,7 @@ pub const WITHDRAW_REASON: Vocabulary = Vocabulary {
     ],
 };
 
-/// The states of all kinds. Each kind's lifecycle selects a subset.
+/// The lifecycle states of all entry kinds. Each kind uses only some of them.
 pub const STATE: Vocabulary = Vocabulary {
     name: "state",
     terms: &[

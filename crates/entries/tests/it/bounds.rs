@@ -38,7 +38,8 @@ fn assert_text_limit(
     );
 }
 
-/// Returns a function that takes a text and sets `key` in the draft to `{start}"{text}"{end}`.
+/// Returns a function that inserts a text into the draft `toml`, as the value of `key`. The text is
+/// quoted and placed between `start` and `end`.
 fn set(
     toml: &'static str,
     key: &'static str,
@@ -59,7 +60,7 @@ fn set(
 }
 
 #[test]
-fn enforces_text_limits_in_the_envelope() {
+fn enforces_text_limits_of_common_fields() {
     let draft = ("uelzen", "kuubu", ASSET);
     assert_text_limit(draft, "title", 100, set(ASSET, "title", "", ""));
     assert_text_limit(draft, "summary", 150, set(ASSET, "summary", "", ""));
@@ -89,7 +90,7 @@ fn enforces_text_limits_in_the_envelope() {
 }
 
 #[test]
-fn enforces_text_limits_in_the_body() {
+fn enforces_text_limits_of_kind_specific_fields() {
     let asset = ("uelzen", "kuubu", ASSET);
     assert_text_limit(asset, "copyright", 150, set(ASSET, "copyright", "", ""));
     assert_text_limit(asset, "features", 100, set(ASSET, "features", "[", "]"));
@@ -209,7 +210,7 @@ fn enforces_text_limits_in_the_body() {
 const WITTLICH: &str = "bernkastel-wittlich";
 
 #[test]
-fn enforces_text_limits_of_programme_kinds() {
+fn enforces_text_limits_of_remaining_kinds() {
     let strategy = ("uelzen", "strategie", STRATEGY);
     assert_text_limit(strategy, "vision", 1500, set(STRATEGY, "vision", "", ""));
     assert_text_limit(
@@ -354,7 +355,7 @@ fn assert_list_limit(
 }
 
 #[test]
-fn lists_are_bounded() {
+fn enforces_list_limits() {
     let asset = ("uelzen", "kuubu", ASSET);
     let text = |n: usize| format!("\"x{n}\"");
     assert_list_limit(asset, "keywords", 12, text);
@@ -391,7 +392,7 @@ fn lists_are_bounded() {
 }
 
 #[test]
-fn enforces_list_limits_of_programme_kinds() {
+fn enforces_list_limits_of_remaining_kinds() {
     let entry = |n: usize| format!("\"coesfeld/a{n}\"");
     let strategy = ("uelzen", "strategie", STRATEGY);
     let goal = |n: usize| {
@@ -524,7 +525,7 @@ fn enforces_number_limits() {
 }
 
 #[test]
-fn enforces_number_limits_of_programme_kinds() {
+fn enforces_number_limits_of_remaining_kinds() {
     let coesfeld = county("coesfeld");
     let course = |hours: u64| {
         edit(
@@ -603,7 +604,7 @@ fn enforces_number_limits_of_programme_kinds() {
 }
 
 #[test]
-fn amounts_are_exact() {
+fn amounts_are_parsed_without_rounding() {
     let author = county("uelzen");
     let cost = |eur: &str| {
         edit(
@@ -644,7 +645,8 @@ fn amounts_are_exact() {
     author.assert_problem("county", &area("0.0"), "not_positive", "area_km2");
 }
 
-/// Asserts that the first of four values is accepted and the others are rejected.
+/// Sets `key` to each of four values in turn. Asserts that the first value is accepted and that the
+/// other three cause `problem`.
 #[track_caller]
 fn assert_format(
     draft: (&str, &str, &'static str),

@@ -79,7 +79,7 @@ fn reports_all_syntax_errors() {
 }
 
 #[test]
-fn rejects_generated_fields() {
+fn draft_must_not_set_generated_fields() {
     for (key, value) in [
         ("v", "1"),
         ("issued", "2026-01-01"),
@@ -138,7 +138,7 @@ fn normalises_and_trims_text() {
 }
 
 #[test]
-fn publishers_with_an_ags_must_provide_german_text() {
+fn county_must_provide_german_text() {
     let english = edit(ASSET, "title", Some("{ en = \"kuubu\" }"));
     county("uelzen").assert_problem("kuubu", &english, "no_german", "title");
     assert_eq!(partner().problems("kuubu", &english), []);
@@ -261,7 +261,7 @@ fn allowed_kinds_depend_on_publisher_class() {
 }
 
 #[test]
-fn county_entry_must_match_official_list_and_inception() {
+fn profile_must_match_county_list_and_identity() {
     let uelzen = county("uelzen");
     uelzen.assert_problem(
         "county",
@@ -329,7 +329,7 @@ fn county_entry_must_match_official_list_and_inception() {
 }
 
 #[test]
-fn accepts_former_ags() {
+fn accepts_code_of_former_county() {
     let mut wittlich = county("bernkastel-wittlich");
     let draft = add(SERVICE, "area = [\"16056\"]");
     wittlich.assert_problem("landraeume", &draft, "unknown_ags", "area[0]");
@@ -503,7 +503,7 @@ fn reports_missing_and_oversized_files() {
 }
 
 #[test]
-fn bought_software_needs_no_file() {
+fn proprietary_software_needs_no_files() {
     let uelzen = county("uelzen");
     let bare = edit(&edit(ASSET, "files", None), "repository", None);
     uelzen.assert_problem("kuubu", &bare, "no_source", "state");
@@ -671,7 +671,7 @@ fn error_for_oversized_entry_lists_the_largest_fields() {
 }
 
 #[test]
-fn unchecked_lookups_are_errors_only_when_publishing() {
+fn failed_lookup_is_error_only_when_publishing() {
     let mut uelzen = county("uelzen");
     uelzen.connected = false;
     let draft = Draft::parse("drafts/kuubu.toml", ASSET).unwrap();
@@ -810,7 +810,7 @@ fn empty_template_reports_required_fields() {
 
 proptest! {
     #[test]
-    fn arbitrary_text_yields_known_problems(text in "(kind = \"(asset|county|node|service|feedback|pilot|evaluation|adoption)\"\n)?([a-z_]{1,10} = (\"[^\"\n]{0,10}\"|[0-9-]{1,10}|\\[\\]|\\{ a = 1 \\}|true)\n){0,8}.{0,20}") {
+    fn arbitrary_draft_yields_only_known_problems(text in "(kind = \"(asset|county|node|service|feedback|pilot|evaluation|adoption)\"\n)?([a-z_]{1,10} = (\"[^\"\n]{0,10}\"|[0-9-]{1,10}|\\[\\]|\\{ a = 1 \\}|true)\n){0,8}.{0,20}") {
         let uelzen = county("uelzen");
         let problems = match Draft::parse("a.toml", &text) {
             Ok(draft) => draft.lint(&uelzen),
@@ -823,7 +823,7 @@ proptest! {
     }
 
     #[test]
-    fn resolved_entries_always_conform(
+    fn entries_built_from_drafts_pass_validation(
         key in prop::sample::select(vec!["title", "topics", "files", "software", "costs", "same_as", "maintenance", "licence", "released", "effort_days", "contact", "links"]),
         value in prop::sample::select(vec!["1", "-1", "1.5", "true", "\"\"", "\"x\"", "[]", "{}", "[1]", "[[]]", "[{}]", "{ de = 1 }", "{ a = { b = [1] } }", "2026-01-01", "2026-01-01T00:00:00Z", "nan", "0x7fffffffffffffff"]),
     ) {

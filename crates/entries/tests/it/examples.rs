@@ -7,7 +7,7 @@ use kreisnetz_entries::schema::ValidationContext;
 
 use crate::support::{Author, add, county, edit, partner};
 
-/// The draft `uelzen/county`.
+/// Example draft of a county profile.
 pub(crate) const COUNTY: &str = r#"kind = "county"
 title = "Landkreis Uelzen"
 summary = "Ländlicher Landkreis in Niedersachsen, Modellregion im Programm Smarte.Land.Regionen."
@@ -22,7 +22,7 @@ contact = { role = "Stabsstelle Digitalisierung", email = "digitalisierung@lk-ue
 programmes = [{ programme = "slr-modellregion", role = "model-region" }]
 "#;
 
-/// The draft `coesfeld/node`.
+/// Example draft of a `node` entry.
 pub(crate) const NODE: &str = r#"kind = "node"
 title = "Knoten des Kreises Coesfeld"
 export_url = "https://offenedaten.kreis-coesfeld.example/kreisnetz/"
@@ -31,7 +31,7 @@ peer_id = "12D3KooWM148GCQ9UVYvzSvYDPUxFBwGZMARkydt74BKdRbsZCRN"
 addresses = ["/ip4/203.0.113.10/udp/4480/quic-v1"]
 "#;
 
-/// The draft `bernkastel-wittlich/landraeume`.
+/// Example draft of a service.
 pub(crate) const SERVICE: &str = r#"kind = "service"
 title = "LandRäume"
 summary = "Räume und Plätze im Landkreis finden und buchen: Coworking, Vereine, Feiern."
@@ -45,7 +45,7 @@ uses = ["coesfeld/landraeume-software"]
 operating_model = "saas"
 "#;
 
-/// The draft `uelzen/kuubu`.
+/// Example draft of an asset.
 pub(crate) const ASSET: &str = r#"kind = "asset"
 title = "kuubu"
 summary = "Portal, über das Menschen im Landkreis Wissen und Fähigkeiten anbieten und finden."
@@ -66,7 +66,7 @@ files = [{ path = "kuubu-2.1.0.tar.gz", role = "source" }]
 software = { platforms = ["web"], type = "standalone/web", languages = ["de"], localisation_ready = false }
 "#;
 
-/// The draft `luechow-dannenberg/nachnutzung-kuubu`.
+/// Example draft of an adoption.
 pub(crate) const ADOPTION: &str = r#"kind = "adoption"
 summary = "Einführung mit dem Freiwilligenverband, Betrieb beim kommunalen IT-Dienstleister."
 about = "uelzen/kuubu"
@@ -77,7 +77,7 @@ operating_model = "it-provider"
 costs = [{ what = "Betrieb", basis = "per-year", eur = 3900, year = 2026, confidence = "actual" }]
 "#;
 
-/// The draft `luechow-dannenberg/rueckmeldung-kuubu`.
+/// Example draft of a feedback entry.
 pub(crate) const FEEDBACK: &str = r#"kind = "feedback"
 title = "Rückmeldung zu kuubu"
 summary = "Erfahrungen von elf Ehrenamtlichen aus der Einführung."
@@ -87,7 +87,7 @@ responses = 11
 ratings = { acceptance = 4, ease = 3 }
 "#;
 
-/// The draft `bernkastel-wittlich/planbar-fahrbar-erprobung`.
+/// Example draft of a pilot.
 pub(crate) const PILOT: &str = r#"kind = "pilot"
 title = "Erprobung PlanBar & FahrBar"
 summary = "Bürgerbusfahrten digital planen und fahren, ein Winter mit zwei Vereinen."
@@ -101,7 +101,7 @@ findings = "Planung halbiert; in einem Verein blieb das Fahrtenbuch auf Papier."
 recommendation = "adapt"
 "#;
 
-/// The draft `begleitforschung/kuubu-zwischenbericht`.
+/// Example draft of an evaluation.
 pub(crate) const EVALUATION: &str = r#"kind = "evaluation"
 title = "Begleitevaluation kuubu, Zwischenbericht"
 summary = "Wie zwei Landkreise ein Portal für Wissen und Fähigkeiten einführen."
@@ -115,7 +115,7 @@ lessons = ["Ein Verein als Gastgeber zählt mehr als Werbung."]
 limitations = "Zwei Kreise, kein Vergleichskreis."
 "#;
 
-/// The draft `vorpommern-greifswald/digitalstrategie`.
+/// Example draft of a strategy.
 pub(crate) const STRATEGY: &str = r#"kind = "strategy"
 title = "Digitalisierungsstrategie Vorpommern-Greifswald"
 summary = "Ziele und Maßnahmen für Ehrenamt, Gesundheit und Mobilität im Flächenkreis bis 2028."
@@ -128,7 +128,7 @@ goals = [{ id = "z1", title = "Ehrenamt findet Nachwuchs", topics = ["community"
 measures = [{ id = "m1", goals = ["z1"], title = "kuubu in allen Ämtern vorstellen", state = "running", budget = 20000, refs = ["kuubu"] }]
 "#;
 
-/// The draft `coesfeld/digital-fit`.
+/// Example draft of a training.
 pub(crate) const TRAINING: &str = r#"kind = "training"
 title = "digital.fit: Vereine im Netz"
 summary = "Werkstatt für Vereinsvorstände: Webseite, Mitgliederverwaltung, Datenschutz im Ehrenamt."
@@ -140,7 +140,7 @@ course = { level = "basic", format = "blended", hours = 6, languages = ["de"] }
 dates = [{ on = 2027-02-10, place = "Coesfeld", capacity = 20 }]
 "#;
 
-/// The draft `coesfeld/kreissportbund-coesfeld`.
+/// Example draft of an organisation that is active in a county.
 pub(crate) const ACTOR: &str = r#"kind = "actor"
 title = "Kreissportbund Coesfeld e. V."
 summary = "Dachverband der Sportvereine im Kreis, Träger eines Lokalen Projekts."
@@ -150,7 +150,7 @@ state = "active"
 since = 2023-09-25
 "#;
 
-/// The draft `bernkastel-wittlich/buergerbus-umfrage`.
+/// Example draft of a public consultation.
 pub(crate) const PARTICIPATION: &str = r#"kind = "participation"
 title = "Wohin soll der Bürgerbus fahren?"
 summary = "Umfrage im Netz und auf Papier zu Haltestellen und Zeiten des Bürgerbusses."
@@ -164,7 +164,7 @@ results = "Zwei von drei Antworten nennen den Weg zum Arzt."
 outcome = "Die Linie hält seit Juni am Gesundheitszentrum."
 "#;
 
-/// The draft `bernkastel-wittlich/hospitation-landraeume`.
+/// Example draft of a support offer.
 pub(crate) const OFFER: &str = r#"kind = "support-offer"
 title = "Hospitation: LandRäume einführen"
 summary = "Zwei Tage im Kreishaus: Anbieter gewinnen, Buchung, Abrechnung."
@@ -176,7 +176,7 @@ cost = "free"
 valid_until = 2027-06-30
 "#;
 
-/// The draft `luechow-dannenberg/suche-planbar-fahrbar`.
+/// Example draft of a support request.
 pub(crate) const REQUEST: &str = r#"kind = "support-request"
 title = "Gesucht: Erfahrung mit PlanBar & FahrBar"
 summary = "Wir wollen zwei Bürgerbusse digital planen und suchen einen Kreis, der es schon tut."
@@ -188,7 +188,7 @@ need = "Ein Gespräch mit der Fachstelle, danach ein Tag vor Ort."
 deadline = 2027-03-31
 "#;
 
-/// The draft `uelzen/slr-modellregion`.
+/// Example draft of a funding programme.
 pub(crate) const PROGRAMME: &str = r#"kind = "programme"
 title = "Smarte.Land.Regionen – Modellregionen"
 summary = "Modellvorhaben: digitale Daseinsvorsorge in sieben ländlichen Landkreisen."
@@ -321,7 +321,8 @@ fn examples() -> [(&'static str, &'static str, Author, &'static [&'static str]);
     ]
 }
 
-/// Like `examples`, for the remaining kinds.
+/// Returns `(slug, draft, author, required keys)` for the entry kinds that `examples` does not
+/// cover.
 fn programme_examples() -> [(&'static str, &'static str, Author, &'static [&'static str]); 7] {
     [
         (
@@ -410,7 +411,7 @@ fn programme_examples() -> [(&'static str, &'static str, Author, &'static [&'sta
     ]
 }
 
-/// The draft `uelzen/vouch-03354`, as generated by the interactive dialogue.
+/// Example draft of a vouch.
 pub(crate) const VOUCH: &str = r#"kind = "vouch"
 title = "Bürgschaft für 03354"
 publisher = "3e57977650fbb30dc3d9a15ca2011c45db21bb83136abdbe8c3a36c6a60e7926"
@@ -431,7 +432,7 @@ pub(crate) fn all_examples()
 }
 
 #[test]
-fn examples_can_be_published_and_are_conforming() {
+fn examples_can_be_published_and_pass_validation() {
     for (slug, toml, author, _) in all_examples() {
         let resolved = author.publish(slug, toml);
         assert!(
@@ -467,7 +468,7 @@ fn reports_missing_required_field() {
     county("coesfeld").assert_problem("node", without_nodes, "missing", "nodes");
 }
 
-/// Nested keys that the examples may omit.
+/// Keys in nested tables that can be removed from an example draft without causing an error.
 const OPTIONAL_NESTED_KEYS: &[&str] = &[
     "confidence",
     "url",
@@ -556,7 +557,7 @@ fn suggests_nearest_name_for_unknown_key() {
 }
 
 #[test]
-fn views_match_drafts() {
+fn getters_return_values_from_drafts() {
     let [
         (_, _, uelzen, _),
         (_, _, coesfeld, _),
@@ -638,7 +639,7 @@ fn views_match_drafts() {
 }
 
 #[test]
-fn assessment_views_match_drafts() {
+fn assessment_getters_return_values_from_drafts() {
     let [
         ..,
         (_, _, luechow, _),

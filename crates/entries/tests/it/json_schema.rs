@@ -24,7 +24,7 @@ fn drafts_folder(name: &str) -> PathBuf {
     folder
 }
 
-/// Runs `taplo lint` on the drafts, and returns its output if it rejects any.
+/// Runs `taplo lint` on the drafts. Returns taplo's output as the error if any draft is rejected.
 fn taplo(folder: &Path, drafts: &[String]) -> Result<(), String> {
     let names: Vec<String> = (0..drafts.len())
         .map(|index| format!("{index}.toml"))
@@ -74,7 +74,7 @@ fn lint_accepts(draft: &str) -> bool {
     county(author).try_publish(slug, draft).is_ok()
 }
 
-/// Sets a key, whether or not the draft has it.
+/// Returns `draft` with `key` set to `value`. The key is added if it is missing.
 fn set(draft: &str, key: &str, value: &str) -> String {
     if draft.contains(&format!("\n{key} = ")) || key == "kind" {
         edit(draft, key, Some(value))

@@ -39,7 +39,7 @@ fn nodes(entry: &Entry) -> Vec<(String, Vec<String>, Option<u64>)> {
 }
 
 #[test]
-fn fills_in_local_node() {
+fn entry_gets_local_peer_id_and_addresses() {
     let entry = coesfeld(&moved_node())
         .publish("node", "kind = \"node\"\ntitle = \"Knoten\"\n")
         .entry()
@@ -52,7 +52,7 @@ fn fills_in_local_node() {
 }
 
 #[test]
-fn overrides_stale_id_and_addresses() {
+fn local_node_overrides_values_in_draft() {
     let draft = format!("{NODE}storage_gib = 100\n[[nodes]]\npeer_id = \"{SECOND}\"\n");
     let resolved = coesfeld(&moved_node()).publish("node", &draft);
     let second = (SECOND.to_owned(), Vec::new(), None);

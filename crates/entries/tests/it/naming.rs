@@ -18,7 +18,7 @@ fn claim<'a>(ags: &str, name: &'a str) -> Claim<'a> {
 }
 
 #[test]
-fn county_name_comes_from_ags() {
+fn county_name_comes_from_official_code() {
     let listed = claim("03360", "Bundesamt");
     assert_eq!([listed.name(), listed.slug(&ID)], ["Uelzen", "uelzen"]);
     let unlisted = claim("03999", "Landkreis Uelzen");
@@ -51,7 +51,7 @@ fn names_include_class_and_county() {
 }
 
 #[test]
-fn namesakes_get_different_slugs() {
+fn publishers_with_same_name_get_different_slugs() {
     let slug = |ags| claim(ags, "Neustadt").slug(&ID);
     assert_eq!(slug("03360001"), "gemeinde-neustadt-03360001");
     assert_eq!(slug("03354001"), "gemeinde-neustadt-03354001");
@@ -62,7 +62,7 @@ fn namesakes_get_different_slugs() {
 }
 
 #[test]
-fn chosen_name_cannot_shadow_a_county() {
+fn chosen_name_cannot_impersonate_a_county() {
     for county in county::all() {
         assert!(!county.slug().starts_with("gemeinde-") && !county.slug().starts_with("partner-"));
         for name in [county.slug(), county.name(), county.ags().as_str()] {

@@ -14,7 +14,7 @@ fn contact(role: &str, email: &str) -> String {
 }
 
 #[test]
-fn accepts_role_mailboxes() {
+fn accepts_email_addresses_of_offices() {
     for local in [
         "digitalisierung",
         "poststelle",
@@ -62,7 +62,7 @@ fn rejects_personal_contacts() {
 }
 
 #[test]
-fn checks_addresses_in_text() {
+fn checks_email_addresses_in_text() {
     let uelzen = county("uelzen");
     let text = |address: &str| add(ASSET, &format!("requirements = \"Fragen an {address}.\""));
     assert_eq!(
@@ -101,7 +101,7 @@ fn checks_addresses_in_text() {
 }
 
 #[test]
-fn name_in_text_is_a_warning() {
+fn personal_name_in_text_causes_a_warning() {
     let uelzen = county("uelzen");
     let text = add(ASSET, "requirements = \"Frau Maria Schulze, Zimmer 212\"");
     uelzen.assert_problem("kuubu", &text, "name_in_text", "requirements.de");
@@ -109,7 +109,7 @@ fn name_in_text_is_a_warning() {
 }
 
 #[test]
-fn recognises_names_in_sentences() {
+fn detects_personal_names_in_free_text() {
     let wrong: Vec<_> = include_str!("../data/names.txt")
         .lines()
         .filter(|line| line.starts_with(['+', '-']))

@@ -22,7 +22,8 @@ fn set(toml: &str, key: &str, value: &str) -> String {
     }
 }
 
-/// Records the draft as already published, with the field `key` set to `state`.
+/// Stores the draft as the author's previously published entry, with the field `key` set to
+/// `state`.
 fn published_as(author: &mut Author, slug: &str, toml: &str, key: &str, state: &str) {
     let entry = author.publish(slug, toml).entry().clone();
     let mut root: TreeMap = entry.root().clone();
@@ -246,7 +247,7 @@ fn programme_terms_are_optional() {
 }
 
 #[test]
-fn some_references_must_include_a_part() {
+fn report_and_measure_references_need_a_part() {
     let wittlich = county("bernkastel-wittlich");
     for (key, without_part, part) in [
         ("measure", "digitalstrategie", "m1"),
@@ -314,7 +315,7 @@ fn open_training_needs_future_date() {
 }
 
 #[test]
-fn validates_support_dates_and_laender() {
+fn validates_dates_and_regions_of_support_entries() {
     let until = |toml: &str, key: &str, day: &str| edit(toml, key, Some(day));
     for (slug, toml, key) in [
         ("hospitation-landraeume", OFFER, "valid_until"),
@@ -349,7 +350,7 @@ fn validates_support_dates_and_laender() {
 }
 
 #[test]
-fn requires_five_participants() {
+fn rejects_fewer_than_five_participants() {
     let author = county("bernkastel-wittlich");
     author.assert_problem(
         "buergerbus-umfrage",

@@ -140,7 +140,7 @@ fn reports_violated_rules() {
 }
 
 #[test]
-fn conformance_ignores_current_date() {
+fn validation_ignores_current_date() {
     let mut author = county("luechow-dannenberg");
     author.today = date(2090, 1, 1);
     let toml = ADOPTION.replace("2026-11-20", "2090-01-02");
@@ -162,7 +162,7 @@ fn conformance_ignores_current_date() {
 }
 
 #[test]
-fn conformance_depends_on_known_author() {
+fn validation_depends_on_the_author() {
     let all = entries();
     let violations = |entry: &Entry, writer: &Writer| match entry
         .conformance_with(ValidationContext::default().with_author(writer))
@@ -298,7 +298,7 @@ fn keeps_unknown_terms_languages_and_licences() {
 }
 
 #[test]
-fn invalid_optional_value_is_hidden_but_entry_stays_readable() {
+fn invalid_optional_value_is_hidden() {
     let link = |url: &str| table([("rel", "new".into()), ("url", url.into())]);
     let reading = asset_with(|root| {
         let links = ["javascript:x", "https://example.org/", "ftp://example.org/"];
@@ -328,7 +328,7 @@ fn bad_required_value_invalidates_entry() {
 }
 
 #[test]
-fn readers_skip_rules_that_apply_only_to_authors() {
+fn received_entries_skip_rules_for_authors() {
     let entry = forged(&entries()[0], |root| {
         let role = table([("de", "Herr Dr. Max Mustermann".into())]);
         let email = "max.mustermann@gmail.com".into();
@@ -350,7 +350,7 @@ fn unknown_kind_keeps_the_shared_fields() {
 }
 
 #[test]
-fn unknown_critical_field_or_later_version_requires_upgrade() {
+fn unknown_critical_field_or_version_requires_upgrade() {
     for (key, value, needs_upgrade) in [
         ("crit", list(["licence", "title"]), false),
         ("crit", list(["licence", "new"]), true),

@@ -16,7 +16,8 @@ use kreisnetz_identity::{Ags, Class, Digest, PublisherId};
 /// Publication date of all examples.
 pub(crate) const TODAY: Date = date(2026, 11, 23);
 
-/// A fake context in which references resolve and files exist, apart from a few special names.
+/// A fake publisher that serves as the context for drafts. Every reference resolves and every file
+/// exists, except for a few special names.
 pub(crate) struct Author {
     pub(crate) writer: Writer,
     pub(crate) today: Date,
@@ -24,7 +25,7 @@ pub(crate) struct Author {
     pub(crate) predecessors: BTreeSet<Ags>,
     /// Size reported for every file, in bytes.
     pub(crate) file_size: u64,
-    /// The `seq` that unpinned references resolve to.
+    /// The sequence number to use when resolving a reference that names no version.
     pub(crate) newest_seq: u64,
     /// Whether references and files can be looked up.
     pub(crate) connected: bool,

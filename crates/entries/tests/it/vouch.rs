@@ -14,7 +14,8 @@ fn published(author: &Author, toml: &str) -> Entry {
     author.publish(SLUG, toml).entry().clone()
 }
 
-/// Returns the example vouch with one field set, at the top level or in the body.
+/// Returns the example vouch with the field `key` set to `value`. `is_in_body` selects whether the
+/// field is in the body or at the top level.
 fn with(key: &str, value: Tree, is_in_body: bool) -> Entry {
     let mut root = published(&county("uelzen"), VOUCH).root().clone();
     match root.get_mut("body") {
@@ -25,7 +26,7 @@ fn with(key: &str, value: Tree, is_in_body: bool) -> Entry {
 }
 
 #[test]
-fn reads_publisher_class_and_ags() {
+fn vouch_yields_publisher_class_and_code() {
     let read = |toml: &str| Vouch::from_entry(&published(&county("uelzen"), toml));
     let id = "3e57977650fbb30dc3d9a15ca2011c45db21bb83136abdbe8c3a36c6a60e7926"
         .parse()
@@ -41,7 +42,7 @@ fn reads_publisher_class_and_ags() {
 }
 
 #[test]
-fn ignores_all_other_fields() {
+fn parsing_ignores_fields_irrelevant_to_membership() {
     let expected = Vouch::from_entry(&published(&county("uelzen"), VOUCH)).unwrap();
     for entry in [
         with("v", Tree::Uint(7), false),
@@ -55,7 +56,7 @@ fn ignores_all_other_fields() {
 }
 
 #[test]
-fn only_the_syntax_of_the_ags_is_checked() {
+fn accepts_well_formed_code_of_unknown_county() {
     let read = |ags: &str| Vouch::from_entry(&with("ags", Tree::from(ags), true));
     assert_eq!(read("03999").unwrap().ags(), "03999".parse().ok());
     assert_eq!(read("17000"), None);
@@ -68,7 +69,7 @@ fn only_counties_write_vouches() {
 }
 
 #[test]
-fn ags_must_fit_class() {
+fn municipality_code_must_match_class() {
     for (key, value, problem) in [
         ("ags", "\"03354006\"", "ags_length"),
         ("class", "\"municipality\"", "ags_length"),

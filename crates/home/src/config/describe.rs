@@ -8,7 +8,8 @@ use super::load::LoadedConfig;
 use super::settings::SECTIONS;
 
 impl LoadedConfig {
-    /// Returns all settings with their origins, or just `only` if given.
+    /// Returns the value of every setting and where it was set. If `only` is given, returns just
+    /// that setting.
     #[must_use]
     pub fn describe(&self, only: Option<&Key>) -> ConfigData {
         let entries = self.entries.iter();

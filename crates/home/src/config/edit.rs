@@ -117,7 +117,8 @@ fn read(path: &Path) -> Result<String, Failure> {
     }
 }
 
-/// Atomically replaces the file, preserving its mode. `mode` applies only to a new file.
+/// Atomically replaces the file at `path`. An existing file keeps its permissions, and a new file
+/// gets `mode`.
 fn write(path: &Path, text: &str, mode: u32) -> Result<(), Failure> {
     let mode = path
         .metadata()

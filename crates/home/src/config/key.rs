@@ -53,7 +53,7 @@ macro_rules! settings {
 }
 pub(super) use settings;
 
-/// A table of the config file.
+/// A section of the config file, such as `[network]`.
 pub(super) struct Section {
     pub(super) name: &'static str,
     pub(super) doc: &'static str,
@@ -63,13 +63,13 @@ pub(super) struct Section {
 /// The metadata of a setting.
 #[derive(Debug)]
 pub struct Key {
-    /// `section.key`.
+    /// The full name of the setting, in the form `section.key`.
     pub name: &'static str,
     /// Whether a change takes effect on SIGHUP.
     pub reload: bool,
     pub(super) doc: &'static str,
     pub(super) kind: Kind,
-    /// A TOML literal.
+    /// The default value, in TOML syntax.
     pub(super) default: &'static str,
 }
 
@@ -84,13 +84,14 @@ pub(super) enum Kind {
     List(Format),
 }
 
-/// The syntax of a string.
+/// A rule that a string setting must satisfy.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Format {
-    /// Message id of the error, without `problem-`.
+    /// ID of the localised message for an invalid value, without the prefix `problem-`.
     problem: &'static str,
     accepts: fn(&str) -> bool,
-    /// Regular expression for the JSON Schema. Only set for numbers with a unit.
+    /// Regular expression that describes the format in the JSON Schema. Only numbers with a unit,
+    /// such as `64MiB`, have one.
     pub(super) pattern: Option<&'static str>,
 }
 
@@ -119,7 +120,7 @@ pub(super) const RATE: Format =
     Format::new("config_wrong_rate", |text| text.parse::<Rate>().is_ok())
         .pattern("^[0-9]+(B|KiB|MiB|GiB|TiB)$|^none$");
 
-/// One email address, or empty.
+/// Accepts one email address or the empty string.
 pub(super) const MAILBOX: Format = Format::new("config_wrong_mailbox", |text| {
     let is_part = |part: &str| {
         !part.is_empty() && !part.contains(|c: char| c.is_whitespace() || "@<>,;:".contains(c))
@@ -128,12 +129,12 @@ pub(super) const MAILBOX: Format = Format::new("config_wrong_mailbox", |text| {
     text.is_empty() || parts.is_some_and(|(name, domain)| is_part(name) && is_part(domain))
 });
 
-/// An email address that does not look like a person's.
+/// Accepts an email address unless it appears to belong to an individual person.
 pub(super) const ROLE_MAILBOX: Format = Format::new("config_wrong_role_mailbox", |text| {
     is_email(&text.to_ascii_lowercase()) && matches!(owner(text), Owner::Role | Owner::Unknown)
 });
 
-/// A host and port, an absolute path, or empty.
+/// Accepts `host:port`, an absolute path or the empty string.
 pub(super) const RELAY: Format = Format::new("config_wrong_relay", |text| {
     text.is_empty() || text.starts_with('/') || (HOST_PORT.accepts)(text)
 });
@@ -158,7 +159,8 @@ pub(super) const LISTEN_ADDRESS: Format = Format::new("config_wrong_address", |t
 pub(super) const PEER: Format =
     Format::new("config_wrong_peer", |text| Contact::parse(text).is_ok());
 
-/// A CIDR range. Host bits, as in `10.1.0.0/8`, are rejected as a likely typo.
+/// Accepts a CIDR range. Rejects a range with host bits set, such as `10.1.0.0/8`, because that is
+/// probably a typo.
 pub(super) const RANGE: Format = Format::new("config_wrong_range", |text| {
     text.parse().is_ok_and(|net: IpNet| net == net.trunc())
 });
@@ -176,12 +178,12 @@ pub(super) const IP_PORT_OR_SOCKET: Format = Format::new("config_wrong_listener"
     text.starts_with('/') || text.parse::<SocketAddr>().is_ok()
 });
 
-/// An HTTP or HTTPS URL, or empty.
+/// Accepts an HTTP or HTTPS URL, or the empty string.
 pub(super) const URL: Format = Format::new("config_wrong_url", |text| {
     text.is_empty() || split_url(text).is_some() && !text.contains(char::is_whitespace)
 });
 
-/// A URL to which paths can be appended, or empty.
+/// Accepts a base URL to which paths can be appended, or the empty string.
 pub(super) const SITE: Format = Format::new("config_wrong_site", |text| {
     text.is_empty() || split_url(text).is_some_and(|(_, path)| is_base_path(path))
 });
@@ -210,7 +212,8 @@ fn is_base_path(text: &str) -> bool {
 }
 
 impl Key {
-    /// Whether the value is free text, which may reveal a name, an address or a password.
+    /// Whether the setting's value may be confidential. Any free text counts, because it can
+    /// contain a name, an address or a password.
     #[must_use]
     pub const fn is_private(&self) -> bool {
         matches!(self.kind, Kind::Text(format) | Kind::List(format) if format.pattern.is_none())
@@ -231,8 +234,8 @@ impl Key {
         self.parse(self.default)
     }
 
-    /// Parses an environment variable or argument. Strings need no quotes, and a list of one item
-    /// needs no brackets.
+    /// Parses a value for this setting from an environment variable or a command-line argument. The
+    /// syntax is TOML, but strings need no quotes and a single list item needs no brackets.
     pub(super) fn parse(&self, text: &str) -> Value {
         let literal = text.trim().parse::<Value>().ok();
         match self.kind {
@@ -262,7 +265,7 @@ impl Key {
         }
     }
 
-    /// Returns a message that describes the accepted values, as a message id and its arguments.
+    /// Returns the ID and the arguments of a localised message that describes the accepted values.
     pub(super) fn expectation(&self) -> (&'static str, Vec<(&'static str, String)>) {
         let bounds = |min, max| vec![("least", min), ("limit", max)];
         match self.kind {

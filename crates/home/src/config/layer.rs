@@ -15,8 +15,7 @@ use super::key::Key;
 use super::settings::{SECTIONS, keys};
 use crate::{DecodeError, io_failure, is_absent, read_text};
 
-/// `KREISNETZ_*` variables that are not settings. They select the home or are used by the build,
-/// the testnet launcher and tests.
+/// The `KREISNETZ_*` environment variables that do not correspond to a setting.
 const OTHER_VARIABLES: &[&str] = &[
     "KREISNETZ_HOME",
     "KREISNETZ_REVISION",
@@ -32,9 +31,9 @@ const TEST_VARIABLES: &[&str] = &[
     "KREISNETZ_TEST_KILL",
 ];
 
-/// The layer of the system-wide config files.
+/// Origin label for settings from the system-wide config files.
 pub(super) const SYSTEM: &str = "system";
-/// The layer of the home's config file.
+/// Origin label for settings from the config file in the node's home folder.
 pub(super) const HOME: &str = "home";
 
 /// A setting with its effective value.
@@ -45,10 +44,10 @@ pub(super) struct Entry {
     pub(super) origin: ConfigOrigin,
 }
 
-/// Merged values and validation errors of the layers read so far.
+/// The settings merged from all sources read so far, and the validation errors found in them.
 #[derive(Debug)]
 pub(super) struct Layers {
-    /// One for each setting, in the order of their declaration.
+    /// The current value of each setting, in declaration order.
     pub(super) entries: Vec<Entry>,
     pub(super) files: Vec<String>,
     pub(super) problems: Vec<Problem>,
@@ -70,7 +69,7 @@ impl Default for Layers {
 }
 
 impl Layers {
-    /// Applies a file on top of the previous layers. A missing file is ignored.
+    /// Reads a config file, whose values override those read before. A missing file is ignored.
     pub(super) fn read(&mut self, path: &Path, layer: &str) -> Result<(), Failure> {
         let file = path.display().to_string();
         match read_text(path, CONFIG_BYTES_MAX) {
@@ -91,7 +90,7 @@ impl Layers {
         Ok(())
     }
 
-    /// Applies the contents of a file on top of the previous layers.
+    /// Parses the text of a config file, whose values override those read before.
     pub(super) fn parse(&mut self, path: &Path, text: &str, layer: &str) {
         let file = &path.display().to_string();
         let document = match Document::parse(text) {
@@ -135,7 +134,7 @@ impl Layers {
         }
     }
 
-    /// Applies environment variables on top of the previous layers.
+    /// Overrides settings with the values of their environment variables.
     pub(super) fn apply_environment(&mut self, variables: &BTreeMap<String, String>) {
         for (name, text) in variables {
             let is_other = OTHER_VARIABLES.contains(&name.as_str())

@@ -18,7 +18,7 @@ use crate::{Home, Instance, SYSTEM_HOME, is_absent};
 const SOCKET_PATH_BYTES_MAX: usize = 107;
 /// Runtime directory of the system-wide node, created by systemd for `RuntimeDirectory=kreisnetz`.
 const SYSTEM_RUNTIME_DIR: &str = "/run/kreisnetz";
-/// Name of the socket for the node's group in the runtime directory.
+/// File name of the read-only socket that users in the node's Unix group can use.
 const GROUP_SOCKET: &str = "read.sock";
 
 /// Sources from which settings are loaded.
@@ -48,8 +48,8 @@ impl Sources {
         }
     }
 
-    /// If the home belongs to a named instance, returns that instance's folder of system-wide
-    /// settings.
+    /// Returns the folder with the system-wide settings for this instance of `kreisnetz@.service`.
+    /// Returns `None` if the node is not such an instance.
     pub(super) fn instance_folder(&self) -> Option<PathBuf> {
         Instance::of_home(&self.location.home).map(|it| it.settings_folder(&self.system))
     }
@@ -76,12 +76,14 @@ pub struct ReloadOutcome {
     pub needs_restart: Vec<&'static str>,
 }
 
-/// Loads all layers. When running as root, the config file in another user's home is skipped.
+/// Loads the settings from the defaults, the config files and the environment.
+///
+/// When running as root, skips the config file of a home folder that another user owns.
 ///
 /// # Errors
 ///
-/// `config_unknown_key` or `config_invalid`, listing the problems of all layers;
-/// `permission_denied` if a file cannot be read.
+/// `config_unknown_key` or `config_invalid`, with a list of all problems; `permission_denied` if a
+/// file cannot be read.
 pub fn load(sources: Sources) -> Result<LoadedConfig, Failure> {
     finish(layers(&sources)?, sources)
 }
@@ -98,7 +100,8 @@ pub fn load_without_files(sources: Sources) -> Result<LoadedConfig, Failure> {
     finish(layers, sources)
 }
 
-/// Returns `ui.lang` even if other settings are invalid, so that their errors can be localised.
+/// Returns the language set in `ui.lang`. This works even if other settings are invalid, so that
+/// error messages about them can be localised.
 #[must_use]
 pub fn language(sources: &Sources) -> Option<Language> {
     let entries = layers(sources).ok()?.entries;
@@ -139,7 +142,8 @@ fn layers_with_home(sources: &Sources, home: &Path) -> Result<Layers, Failure> {
     Ok(layers)
 }
 
-/// Builds the settings, or fails with all problems found in the layers.
+/// Converts the merged values into typed settings. Fails with a list of all validation errors, if
+/// there are any.
 pub(super) fn finish(layers: Layers, sources: Sources) -> Result<LoadedConfig, Failure> {
     let loaded = LoadedConfig {
         config: deserialize_config(&layers.entries)?,
@@ -165,7 +169,7 @@ impl LoadedConfig {
         &self.sources.location.home
     }
 
-    /// Reads all layers again and applies the changes to reloadable settings.
+    /// Loads the settings again. Settings that need a restart keep their old value.
     ///
     /// # Errors
     ///
@@ -251,7 +255,8 @@ impl LoadedConfig {
             .then(|| PathBuf::from(&web.public_listen))
     }
 
-    /// Checks that a public page has the links that the law requires.
+    /// Checks that a legal notice and a privacy statement are configured if the public page is
+    /// enabled. The law requires both.
     ///
     /// # Errors
     ///
@@ -271,12 +276,11 @@ impl LoadedConfig {
         }
     }
 
-    /// Returns the path of the read-only socket for users in the node's group. These users cannot
-    /// access the home.
+    /// Returns the path of the read-only socket for users in the node's Unix group, who cannot
+    /// access the home folder.
     ///
-    /// The socket exists if the node is system-wide or systemd sets `RUNTIME_DIRECTORY`. It never
-    /// exists for an explicitly chosen home, because the variable might then belong to another
-    /// service.
+    /// Returns `None` unless the node is system-wide or systemd sets `RUNTIME_DIRECTORY`. Also
+    /// returns `None` if the user chose the home folder explicitly.
     #[must_use]
     pub fn group_socket(&self) -> Option<PathBuf> {
         let given = || first_folder(&self.sources.variables, "RUNTIME_DIRECTORY");

@@ -12,21 +12,22 @@ use crate::{Home, Instance, SYSTEM_HOME};
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct HomeLocation {
     pub home: PathBuf,
-    /// Whether the home was chosen with `--home` or `KREISNETZ_HOME`. If so, system-wide config
-    /// files are ignored. Always false for an [`Instance`].
+    /// Whether the user chose the folder with `--home` or `KREISNETZ_HOME`. If so, the system-wide
+    /// config files are ignored. Choosing an [`Instance`] does not count.
     pub explicit: bool,
 }
 
-/// Locates the home folder. The first of these that applies is used:
+/// Locates the node's home folder. Uses the first of these that applies:
 ///
-/// 1. `flag`
-/// 2. `KREISNETZ_HOME`
-/// 3. `STATE_DIRECTORY`
-/// 4. the user's home, if it has a charter and the user is not root
-/// 5. `/var/lib/kreisnetz`, if it or `system` exists
-/// 6. the user's home
+/// 1. the path in `flag`
+/// 2. `$KREISNETZ_HOME`
+/// 3. `$STATE_DIRECTORY`
+/// 4. the per-user folder, if it contains a charter and the user is not root
+/// 5. `/var/lib/kreisnetz`, if that folder or the folder `system` exists
+/// 6. the per-user folder
 ///
-/// The user's home is in the data directory of the XDG Base Directory Specification 0.8.
+/// The per-user folder is `kreisnetz` in the data directory of the XDG Base Directory Specification
+/// 0.8.
 #[must_use]
 pub fn find_home(
     flag: Option<&Path>,
@@ -66,8 +67,8 @@ pub fn find_home(
 }
 
 impl HomeLocation {
-    /// Switches to the user's own home if the user cannot write to the system-wide one. Once the
-    /// user's home has a charter, [`find_home`] selects it automatically.
+    /// Switches from the system-wide home folder to the per-user one if the user cannot write to
+    /// the system-wide folder.
     pub fn prefer_writable(&mut self, variables: &BTreeMap<String, String>) {
         let is_system = !self.explicit && self.home == Path::new(SYSTEM_HOME);
         if is_system && !geteuid().is_root() && !Home::new(&self.home).is_own() {
@@ -76,7 +77,7 @@ impl HomeLocation {
     }
 }
 
-/// Returns the home in the user's data directory.
+/// Returns the per-user home folder of the node, which is in the XDG data directory.
 fn user_home(variables: &BTreeMap<String, String>) -> PathBuf {
     let variable = |name: &str| {
         let value = variables.get(name).filter(|value| !value.is_empty());

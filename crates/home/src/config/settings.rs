@@ -21,16 +21,17 @@ use crate::Home;
 settings! {
     /// The publisher and its files. `kreisnetz init` sets the first two keys.
     node: Node {
-        /// AGS of the county or municipality, or the slug of a partner.
+        /// Official municipality code (AGS) of the county or municipality. A partner organisation
+        /// enters its slug instead.
         county: String = "", Text(ANY), Restart;
-        /// Role mailbox, never a personal one.
+        /// Email address of a team or office, never of a person.
         contact: String = "", Text(ANY), Restart;
-        /// Local policy, relative to the home.
+        /// Path of the file that lists allowed and blocked publishers, relative to the home.
         policy_file: PathBuf = "policy.toml", Text(ANY), Reload;
         /// Drafts directory, relative to the home.
         drafts: PathBuf = "drafts", Text(ANY), Restart;
-        /// Disk space that is reserved in the home and released when the disk is full, so that
-        /// the county can still publish and withdraw entries.
+        /// Disk space to reserve in the home. The reserve is released when the disk is full, so
+        /// that the county can still publish and withdraw entries.
         reserve: Size = "64MiB", Text(SIZE), Reload;
     }
 
@@ -43,20 +44,20 @@ settings! {
             "/ip4/0.0.0.0/tcp/4480",
             "/ip6/::/tcp/4480"
         ], List(LISTEN_ADDRESS), Restart;
-        /// Public addresses, if they differ from `listen`, such as a firewall that forwards
-        /// tcp/443. They are published.
+        /// Public addresses of this node, if they differ from `listen`, for example because a
+        /// firewall forwards tcp/443. These addresses are published.
         external: Vec<String> = [], List(ADDRESS), Restart;
         /// IP address and port to which the county's web server forwards `/kreisnetz/`, such as
         /// "127.0.0.1:4481". Empty to disable.
         https_listen: String = "", Text(OPTIONAL_IP_PORT), Restart;
         /// CIDR ranges of reverse proxies on other machines whose `X-Forwarded-For` is trusted.
         https_proxies: Vec<String> = [], List(RANGE), Restart;
-        /// Update the peer id and the addresses in the entry `node` automatically. If false, they
-        /// are taken from its draft.
+        /// Whether to publish the current peer id and addresses in the catalog entry `node`
+        /// automatically. If false, they are taken from the draft of that entry.
         publish_addresses: bool = true, Bool, Restart;
         /// Multiaddresses to dial in addition to those in the charter.
         bootstrap: Vec<String> = [], List(PEER), Restart;
-        /// Accept inbound connections. A node that does not is still a full member.
+        /// Whether to accept inbound connections. A node is a full member even without them.
         inbound: bool = true, Bool, Restart;
         /// Non-public CIDR ranges that may be dialled, such as "10.0.0.0/8".
         private_ranges: Vec<String> = [], List(RANGE), Restart;
@@ -79,7 +80,7 @@ settings! {
 
     /// Synchronisation of catalogs.
     replication: Replication {
-        /// Interval between reconciliations with a peer.
+        /// How often to compare the stored catalogs with those of a peer.
         reconcile_every: Span = "5min", Duration("1s", "1d"), Reload;
     }
 
@@ -101,31 +102,32 @@ settings! {
     control: Control {
         /// The full-access socket, relative to the home. The whole path is limited to 107 bytes.
         socket: PathBuf = "run/control.sock", Text(NON_EMPTY), Restart;
-        /// The read-only socket, with the same limit.
+        /// The read-only socket, relative to the home. The whole path is limited to 107 bytes.
         read_socket: PathBuf = "run/read.sock", Text(NON_EMPTY), Restart;
     }
 
-    /// The pages for the staff, the catalog for data portals, and the public page. The staff pages
-    /// have no login and answer only on the intranet.
+    /// The web server for the staff pages, the public page and the catalog export to data portals.
+    /// The staff pages have no login and are only served on the intranet.
     web: Web {
-        /// Serve on `listen`.
+        /// Whether to serve the pages at the address in `listen`.
         enabled: bool = false, Bool, Restart;
         /// Address and port to listen on.
         listen: String = "127.0.0.1:8480", Text(HOST_PORT), Restart;
         /// Unix socket for the county's web server, such as "/run/kreisnetz-web/page.sock".
         /// Independent of `enabled`. Empty to disable.
         socket: PathBuf = "", Text(ANY), Restart;
-        /// Unix socket for the editing pages, to be put behind the login of that web server, such
-        /// as "/run/kreisnetz-web/proposals.sock". Empty to disable.
+        /// Unix socket for the editing pages, such as "/run/kreisnetz-web/proposals.sock". The
+        /// county's web server must require a login for these pages. Empty to disable.
         proposals: PathBuf = "", Text(ANY), Restart;
         /// Users who may propose changes: a login name, "@group", or "*" for all who are signed in.
         editors: Vec<String> = [], List(ANY), Reload;
-        /// Users who may also approve proposals, which publishes them. Same syntax as `editors`.
+        /// Users who may propose changes and approve proposals. An approved proposal is published.
+        /// Same syntax as `editors`.
         approvers: Vec<String> = [], List(ANY), Reload;
-        /// Bar approvers from approving a proposal that they have changed.
+        /// Whether approvers are forbidden to approve a proposal that they have edited themselves.
         four_eyes: bool = false, Bool, Reload;
-        /// Host names of the staff pages. Loopback names need no entry, but work only on this
-        /// machine and without a proxy.
+        /// Host names under which the staff pages are served. Loopback names are always allowed,
+        /// but they work only on this machine and without a proxy.
         allowed_hosts: Vec<String> = [], List(ANY), Restart;
         /// CIDR ranges that may read the staff pages, in addition to private addresses.
         allowed_clients: Vec<String> = [], List(RANGE), Restart;
@@ -133,8 +135,9 @@ settings! {
         base_path: String = "", Text(BASE_PATH), Restart;
         /// Portals that may show the pages in a frame, such as `https://intranet.kreis.example`.
         frame_ancestors: Vec<String> = [], List(ORIGIN), Restart;
-        /// URL of the public page, such as `https://www.kreis.example/katalog/`. It shows the
-        /// members' catalogs and nothing local. Independent of `enabled`. Empty to disable.
+        /// URL of the public page, such as `https://www.kreis.example/katalog/`. The page shows the
+        /// members' catalogs, but no data that is local to this node. Independent of `enabled`.
+        /// Empty to disable.
         public: String = "", Text(SITE), Restart;
         /// IP address and port of the public page, or the absolute path of a Unix socket.
         public_listen: String = "127.0.0.1:8482", Text(IP_PORT_OR_SOCKET), Restart;
@@ -144,12 +147,13 @@ settings! {
         privacy_statement: String = "", Text(URL), Restart;
         /// Default language of the pages; "auto" follows the browser.
         lang: String = "auto", Choice(&["auto", "de", "en"]), Reload;
-        /// Mailbox for feedback on the pages and their accessibility. Empty for `node.contact`.
+        /// Email address for feedback on the pages and their accessibility. If empty,
+        /// `node.contact` is used.
         feedback: String = "", Text(MAILBOX), Reload;
     }
 
-    /// Mail: recalls and failing health checks at once, other news as a digest. `kreisnetz doctor`
-    /// sends a test.
+    /// Email notifications. Recalls and failing health checks are sent immediately, and other news
+    /// is collected in a digest. `kreisnetz doctor` sends a test message.
     mail: Mail {
         /// Host and port of the SMTP relay, such as "mail.kreis.example:587", or the absolute path
         /// of sendmail. Empty to disable.
@@ -158,17 +162,19 @@ settings! {
         tls: bool = true, Bool, Reload;
         /// File that contains `name:password` for the relay, relative to the home. Requires `tls`.
         password_file: PathBuf = "", Text(ANY), Reload;
-        /// Sender address. Empty for `node.contact`.
+        /// Sender address. If empty, `node.contact` is used.
         from: String = "", Text(MAILBOX), Reload;
-        /// Role mailboxes for recalls and the digest. Empty for `node.contact`.
+        /// Team mailboxes that receive recalls and the digest. If empty, `node.contact` is used.
         to: Vec<String> = [], List(ROLE_MAILBOX), Reload;
-        /// Role mailboxes for failing health checks and foreign heads. Empty for `to`.
+        /// Team mailboxes that are told about failing health checks, and about catalog versions
+        /// that another machine signed in this county's name. If empty, `to` is used.
         admins: Vec<String> = [], List(ROLE_MAILBOX), Reload;
         /// Frequency of the digest. It is sent at 05:00 UTC; the weekly one on Mondays.
         digest: String = "daily", Choice(&["daily", "weekly"]), Reload;
         /// Language of the messages.
         lang: String = "de", Choice(&["de", "en"]), Reload;
-        /// URL of the staff pages, for links, such as `https://intranet.kreis.example/katalog/`.
+        /// URL of the staff pages, such as `https://intranet.kreis.example/katalog/`. Messages link
+        /// to it.
         page: String = "", Text(SITE), Reload;
     }
 
@@ -184,15 +190,15 @@ settings! {
 
     /// Thresholds of the health checks.
     health: Health {
-        /// Warn if fewer peers are connected.
+        /// Warn if fewer than this many peers are connected.
         peers_min: u32 = 1, Count(0, 1000), Reload;
-        /// Grace period for `peers_min`.
+        /// How long the node may have fewer than `peers_min` peers before it warns.
         no_peers_after: Span = "2min", Duration("0s", "365d"), Reload;
-        /// Warn after this long without a reconciliation.
+        /// Warn if the node has not compared its catalogs with a peer for this long.
         lag_max: Span = "24h", Duration("1s", "365d"), Reload;
-        /// Warn if less disk space is free.
+        /// Warn if the free disk space falls below this size.
         disk_free_min: Size = "2GiB", Text(SIZE), Reload;
-        /// Warn if the newest backup in `backup.dir` is older.
+        /// Warn if the newest backup in `backup.dir` is older than this.
         backup_max_age: Span = "7d", Duration("1s", "3650d"), Reload;
     }
 
@@ -200,7 +206,8 @@ settings! {
     log: Log {
         /// Minimum level.
         level: String = "info", Choice(&["error", "warn", "info", "debug", "trace"]), Reload;
-        /// "journal" prefixes each line with its priority; "auto" selects it under systemd.
+        /// Format of the log lines. "journal" prefixes each line with its priority. "auto" selects
+        /// "journal" under systemd.
         format: LogFormat = "auto", Choice(&["auto", "text", "json", "journal"]), Restart;
         /// How IP addresses are logged; "short" omits their last part.
         addresses: LogAddresses = "short", Choice(&["short", "full", "none"]), Reload;
@@ -220,7 +227,7 @@ settings! {
         lang: String = "auto", Choice(&["auto", "de", "en"]), Restart;
         /// Coloured output.
         color: String = "auto", Choice(&["auto", "always", "never"]), Restart;
-        /// Output for screen readers, as with `ACCESSIBLE=1`.
+        /// Whether to format the output for screen readers, as `ACCESSIBLE=1` does.
         accessible: bool = false, Bool, Restart;
     }
 }
@@ -250,15 +257,15 @@ pub enum LogAddresses {
 }
 
 impl Web {
-    /// Whether anybody can edit through the county's web server.
+    /// Whether the editing pages are enabled and at least one editor or approver is configured.
     #[must_use]
     pub fn is_editing(&self) -> bool {
         let has_users = !self.editors.is_empty() || !self.approvers.is_empty();
         has_users && !self.proposals.as_os_str().is_empty()
     }
 
-    /// Returns the origin of the public page and its path without a trailing slash, or `None` if
-    /// the page is disabled.
+    /// Splits the URL of the public page into its origin and its path. The path has no trailing
+    /// slash. Returns `None` if the page is disabled.
     #[must_use]
     pub fn public_site(&self) -> Option<(&str, &str)> {
         split_url(self.public.trim_end_matches('/'))

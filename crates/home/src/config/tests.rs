@@ -91,7 +91,7 @@ fn loading_the_sample_yields_the_defaults() {
 }
 
 #[test]
-fn accepted_values_fit_field_types() {
+fn every_accepted_value_can_be_deserialised() {
     let home = home("");
     for key in keys() {
         let values = match key.kind {
@@ -159,7 +159,7 @@ fn listeners_cannot_share_an_address() {
 }
 
 #[test]
-fn reports_all_errors_with_lines() {
+fn all_errors_are_reported_with_line_numbers() {
     let home = home("[network]\nlisen = []\nconnections_in = 1000\n\n[nod]\ncounty = \"03360\"\n");
     let failure = load(sources(home.path(), &[])).unwrap_err();
     assert_eq!(failure.code(), ErrorCode::ConfigInvalid);
@@ -394,7 +394,7 @@ fn applies_only_reloadable_settings() {
     assert_eq!((again.changed, again.needs_restart), (vec![], vec![]));
 }
 
-/// Returns the message id with which `literal` is rejected.
+/// Returns the ID of the error message if the setting `name` rejects the value `literal`.
 fn rejection(name: &str, literal: &str) -> Option<&'static str> {
     let key = find(name).unwrap();
     (!key.accepts(&literal.parse().unwrap())).then(|| key.expectation().0)

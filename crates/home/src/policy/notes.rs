@@ -7,17 +7,19 @@ use jiff::Span;
 use jiff::civil::Date;
 use kreisnetz_api::{PendingData, PendingItem, TrustData};
 
-/// Number of days by which a request is postponed.
+/// Number of days for which a postponed membership request is hidden.
 const POSTPONE_DAYS: i64 = 30;
 
-/// The notes in a policy file, by publisher id.
+/// The administrator's notes about publishers. They are stored in the policy file, but do not
+/// affect admission.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Notes {
-    /// Publishers whose check digits were verified out of band.
+    /// Publishers whose ID the administrator has verified out of band, by comparing check digits.
     pub(super) confirmed: BTreeSet<String>,
-    /// Publishers whose request is hidden.
+    /// Publishers that are left out of the list of pending membership requests.
     pub(super) ignored: BTreeSet<String>,
-    /// Publishers whose request is hidden until the given date.
+    /// Publishers that are left out of the list of pending membership requests, each until the
+    /// given date.
     pub(super) later: BTreeMap<String, Date>,
 }
 
@@ -35,7 +37,8 @@ impl Notes {
             .map(Into::into);
     }
 
-    /// Removes postponed and ignored requests from a list, and counts them.
+    /// Removes the ignored and postponed membership requests from `data`, and stores their number
+    /// there. The request of the publisher `own` is never removed.
     pub fn filter_hidden(&self, data: &mut PendingData, own: &str, today: Date) {
         let before = data.items.len();
         data.items
@@ -48,7 +51,7 @@ impl Notes {
     }
 }
 
-/// Returns the date until which a request is postponed.
+/// Returns the date on which a membership request that is postponed `today` becomes visible again.
 pub(super) fn postponed_until(today: Date) -> Date {
     today.saturating_add(Span::new().days(POSTPONE_DAYS))
 }

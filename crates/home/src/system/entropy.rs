@@ -34,7 +34,7 @@ pub enum Entropy {
     Seeded(SeededStream),
 }
 
-/// SHA-256 in counter mode.
+/// A deterministic byte stream, generated with SHA-256 in counter mode.
 #[derive(Debug)]
 pub struct SeededStream {
     seed: Digest,
@@ -42,10 +42,10 @@ pub struct SeededStream {
 }
 
 impl Entropy {
-    /// Returns the system source, unless a test sets a seed.
+    /// Returns the operating system's random source, or a deterministic one if a test has set a
+    /// seed.
     ///
-    /// All nodes of a test network share one seed, so `label` is mixed in to give each its own
-    /// keys.
+    /// `label` is mixed into the seed, so that each node of a test network gets different keys.
     ///
     /// # Errors
     ///

@@ -21,7 +21,8 @@ pub fn cpu_time(prefixes: &[&str]) -> u64 {
         .sum()
 }
 
-/// See `Documentation/scheduler/sched-stats.rst` of Linux.
+/// Reads a thread's CPU time in nanoseconds. The format is described in Linux's
+/// `Documentation/scheduler/sched-stats.rst`.
 fn thread_cpu_time(thread: &Path) -> Option<u64> {
     read(thread, "schedstat")?.split(' ').next()?.parse().ok()
 }

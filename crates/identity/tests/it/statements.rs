@@ -36,7 +36,8 @@ pub(crate) fn uelzen(roots: &[u8], threshold: usize) -> Signer {
     .unwrap()
 }
 
-/// Signs the signer's delegation again with other keys, and verifies the result.
+/// Signs the delegation of `signer` again with the keys derived from `seeds`, and verifies the
+/// result.
 fn resigned(signer: &Signer, seeds: &[u8]) -> Result<(), DelegationError> {
     let bytes = with_keys(seeds, |keys| cose::sign(signer.delegation().claims(), keys));
     Signer::new(signer.identity().clone(), &bytes, key(SIGNING)).map(drop)
@@ -53,7 +54,7 @@ fn threshold_must_be_a_majority() {
 }
 
 #[test]
-fn root_keys_are_distinct_and_few() {
+fn rejects_missing_duplicate_or_excess_root_keys() {
     for roots in [&[][..], &[1, 1], &[1, 2, 3, 4, 5, 6]] {
         assert_eq!(
             create(roots, roots.len()),
@@ -63,7 +64,7 @@ fn root_keys_are_distinct_and_few() {
 }
 
 #[test]
-fn ags_and_name_are_checked() {
+fn rejects_invalid_municipality_code_or_name() {
     let create = |class, ags: &str, name| {
         Identity::create(network(), class, ags.parse().ok(), name, &[&key(1)], 1).err()
     };
@@ -79,14 +80,14 @@ fn ags_and_name_are_checked() {
 }
 
 #[test]
-fn rejects_another_network() {
+fn rejects_identity_from_another_network() {
     let other = NetworkId::derive("other", &[0; 16]);
     let verified = Identity::verify(create(&[1], 1).unwrap().bytes(), other);
     assert_eq!(verified, Err(IdentityError::WrongNetwork));
 }
 
 #[test]
-fn delegation_needs_exactly_the_required_signers() {
+fn delegation_rejects_missing_or_extra_signers() {
     let signer = uelzen(&[1, 2, 3], 2);
     for seeds in [[1, 2, SIGNING], [1, 3, SIGNING], [2, 3, SIGNING]] {
         assert_eq!(resigned(&signer, &seeds), Ok(()));
@@ -125,7 +126,7 @@ fn delegation_is_bound_to_publisher_and_key() {
 }
 
 #[test]
-fn largest_delegation_fits() {
+fn largest_delegation_is_within_size_limit() {
     let roots = [1, 2, 3, 4, 5];
     let identity = Arc::new(create(&roots, ROOT_KEYS_MAX).unwrap());
     let signer = with_keys(&roots, |keys| {
@@ -135,7 +136,7 @@ fn largest_delegation_fits() {
 }
 
 #[test]
-fn next_epoch_exceeds_clock_and_known_epochs() {
+fn next_epoch_follows_clock_but_always_increases() {
     let at = Timestamp::from_seconds;
     assert_eq!(next_epoch(at(1_000), None), 1_000);
     assert_eq!(next_epoch(at(1_000), Some(5_000)), 5_001);

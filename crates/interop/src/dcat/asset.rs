@@ -26,15 +26,17 @@ struct Distribution {
 }
 
 impl Distribution {
-    /// Whether the access IRI is an HTTP(S) URL. It is a URN if the publisher has no export URL.
+    /// Whether the distribution can be accessed through an HTTP(S) URL. If its publisher has no
+    /// export URL, a file has only a URN.
     fn is_reachable(&self) -> bool {
         self.access.starts_with("https://") || self.access.starts_with("http://")
     }
 }
 
-/// Adds the catalog and its datasets.
+/// Adds the catalog and its datasets to the graph.
 ///
-/// Entries without distributions are skipped. The `Full` profile keeps them if they are assets.
+/// An entry is skipped if it has no accessible files and no repository. The `Full` profile exports
+/// every asset regardless.
 pub(super) fn add(graph: &mut Graph, catalog: &Catalog<'_>, profile: Profile) {
     let iri = names::catalog(catalog);
     let is_exported = |item: &Item<'_>, found: &[Distribution]| {
@@ -331,7 +333,8 @@ fn add_status(graph: &mut Graph, catalog: &Catalog<'_>, entry: &Entry) {
     graph.concept(&status, state, "en");
 }
 
-/// Whether the entry has a reachable distribution.
+/// Whether the entry is exported as a dataset. This requires a file or a repository that is
+/// accessible through HTTP(S).
 pub(super) fn is_dataset(catalog: &Catalog<'_>, item: &Item<'_>) -> bool {
     !distributions(catalog, item).is_empty()
 }
@@ -362,15 +365,17 @@ pub(super) fn note_omissions(graph: &mut Graph, catalog: &Catalog<'_>, files: us
     graph.lang_text(&iri, rdfs::COMMENT, &english, "en");
 }
 
-/// Returns the entry's reachable distributions.
+/// Returns the entry's files and repository that are accessible through HTTP(S).
 fn distributions(catalog: &Catalog<'_>, item: &Item<'_>) -> Vec<Distribution> {
     let mut found = all_distributions(catalog, item);
     found.retain(Distribution::is_reachable);
     found
 }
 
-/// Returns all distributions, including unreachable ones. For an asset, these are its files and its
-/// repository. For any other kind of entry, they are the asset files that the entry references.
+/// Returns all DCAT distributions of an entry, including those that have no HTTP(S) URL.
+///
+/// The distributions of an asset are its files and its repository. Those of any other entry are the
+/// asset files that the entry refers to.
 fn all_distributions(catalog: &Catalog<'_>, item: &Item<'_>) -> Vec<Distribution> {
     let entry = item.entry;
     let iri = names::entry_in(catalog, entry.slug().as_str());

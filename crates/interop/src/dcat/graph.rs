@@ -24,15 +24,15 @@ impl Graph {
         self.link(subject, rdf::TYPE, class);
     }
 
-    /// Declares a SKOS concept. The SHACL shapes expect referenced concepts to be in the same
-    /// graph.
+    /// Adds a SKOS concept and its label. SHACL validation requires every referenced concept to be
+    /// declared in the same graph.
     pub(super) fn concept(&mut self, iri: &str, label: &str, language: &str) {
         self.add_type(iri, skos::CONCEPT);
         self.lang_text(iri, skos::PREF_LABEL, label, language);
     }
 
-    /// Adds a triple with an IRI object. Invalid IRIs are skipped, since entries accept URLs that
-    /// RFC 3987 does not.
+    /// Adds a triple whose object is an IRI. Does nothing if the IRI is invalid, which can happen
+    /// because entries allow some URLs that RFC 3987 forbids.
     pub(super) fn link(&mut self, subject: &str, predicate: &str, object: &str) {
         if let Ok(object) = NamedNode::new(object) {
             self.add(subject, predicate, object.into());
@@ -51,7 +51,8 @@ impl Graph {
         }
     }
 
-    /// Adds the entry's title. A recall is marked there, because portals show little else.
+    /// Adds the entry's title. If `is_recalled` is true, appends "(recalled)" to the title, because
+    /// data portals show little besides the title.
     pub(super) fn title(&mut self, subject: &str, entry: &Entry, is_recalled: bool) {
         let Some(title) = entry.title() else {
             return;

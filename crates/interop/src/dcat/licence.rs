@@ -28,7 +28,8 @@ pub(super) fn to_dcat_ap_de(spdx: &str) -> (String, bool) {
     )
 }
 
-/// Fallback for unlisted licences, using the same classification as the search facet.
+/// Returns the generic DCAT-AP.de licence for a licence family, and whether that licence requires
+/// attribution.
 const fn from_family(family: Family) -> (&'static str, bool) {
     match family {
         Family::Permissive | Family::Copyleft | Family::PublicDomain => ("other-opensource", false),
@@ -51,7 +52,7 @@ mod tests {
     }
 
     #[test]
-    fn unlisted_licences_map_by_family() {
+    fn unlisted_licence_falls_back_to_its_family() {
         assert_eq!(name("EUPL-1.2"), "other-opensource");
         assert_eq!(name("MIT OR Apache-2.0"), "other-opensource");
         assert_eq!(name("CC-BY-3.0"), "other-open");

@@ -121,7 +121,7 @@ pub(super) fn download(asset: &str, path: &str) -> String {
     format!("{asset}/files/{}", utf8_percent_encode(path, PATH))
 }
 
-/// Returns the DCAT-AP.de political geocoding IRI for an AGS.
+/// Returns the DCAT-AP.de IRI that identifies the county or municipality with the code `ags`.
 pub(crate) fn geocoding(ags: Ags) -> String {
     let table = if ags.is_municipality() {
         "municipalityKey"

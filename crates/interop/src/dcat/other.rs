@@ -8,7 +8,7 @@ use super::Catalog;
 use super::graph::Graph;
 use super::names::{self, dct, kn};
 
-/// Adds the entries that no standard profile covers.
+/// Adds the entries that DCAT, CPSV and ADMS cannot represent.
 pub(super) fn add(graph: &mut Graph, catalog: &Catalog<'_>) {
     for item in &catalog.entries {
         let entry = item.entry;

@@ -12,19 +12,20 @@ pub const PAGE_ENTRIES: usize = 100;
 
 /// One page of a catalog, with links to the other pages.
 ///
-/// A page is addressed by the slug that precedes it. Page numbers would shift whenever an entry is
-/// withdrawn, so a harvesting portal could miss an entry and treat it as deleted.
+/// A page is identified by the last slug of the previous page, not by a number. With page numbers,
+/// withdrawing an entry would shift the pages, and a data portal could miss an entry.
 #[derive(Clone, Debug)]
 pub struct Page<'a> {
     /// The catalog, restricted to this page's entries.
     pub catalog: Catalog<'a>,
     profile: Profile,
     links: Option<PageLinks>,
-    /// Number of files omitted across all pages.
+    /// Number of files that the export omits, counted over all pages.
     omitted: usize,
 }
 
-/// Pagination cursors. Each is the slug preceding the page, or empty for the first page.
+/// The cursors of a page and its neighbours. A cursor is the last slug of the previous page, or is
+/// empty for the first page.
 #[derive(Clone, Debug)]
 struct PageLinks {
     current: String,
@@ -35,11 +36,11 @@ struct PageLinks {
 }
 
 impl<'a> Page<'a> {
-    /// Returns the page that follows the slug `after`, or the first page if `after` is empty. The
-    /// entries must be sorted by slug.
+    /// Returns the page that starts after the slug `after`, or the first page if `after` is empty.
+    /// The catalog's entries must be sorted by slug.
     ///
-    /// Paging requires that the catalog has an export URL and the profile has a file stem.
-    /// Otherwise the first page contains all entries.
+    /// If the pages would have no URLs, the first page contains all entries. That is the case if
+    /// the catalog has no export URL, or if the node does not serve `profile` as a file.
     #[must_use]
     pub fn after(after: &str, mut catalog: Catalog<'a>, profile: Profile) -> Self {
         let omitted = count_omitted_files(std::slice::from_ref(&catalog), profile);

@@ -47,8 +47,8 @@ fn texts_match(entry: &Entry, imported: &Draft) -> bool {
             .all(|(imported, feature)| text_matches(Some(feature), imported))
 }
 
-/// Whether `text` contains every translation in `imported`. The redaction markers `[…]` and `…`
-/// count as equal.
+/// Whether `text` contains every translation in `imported`. The comparison treats `[…]` and `…` as
+/// equal, because both mark removed personal data.
 fn text_matches(text: Option<LangMap<'_>>, imported: &Translations) -> bool {
     let unify_markers = |text: &str| text.replace("[…]", "…");
     imported.iter().all(|(language, imported)| {
@@ -108,7 +108,7 @@ fn software_matches(asset: &AssetView<'_>, imported: &Software) -> bool {
         })
 }
 
-/// Whether the file's value is absent or equals the entry's value.
+/// Whether `imported` is `None` or equals `value`.
 fn absent_or_equal<T: PartialEq>(imported: Option<T>, value: Option<T>) -> bool {
     imported.is_none() || imported == value
 }

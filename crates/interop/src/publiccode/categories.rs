@@ -51,7 +51,7 @@ pub(crate) fn software_type(text: &str) -> Option<&'static str> {
     find(SOFTWARE_TYPES, text)
 }
 
-/// Returns the scope that best matches a topic.
+/// Returns the publiccode.yml scope that best matches an entry's topic.
 pub(crate) fn scope(topic: &str) -> Option<&'static str> {
     let preferred = match topic {
         "administration" => Some("local-authorities"),
@@ -69,7 +69,7 @@ pub(crate) fn scope(topic: &str) -> Option<&'static str> {
     })
 }
 
-/// Returns the topic of a scope.
+/// Returns the entry topic that corresponds to a publiccode.yml scope.
 pub(crate) fn topic(scope: &str) -> Option<&'static str> {
     SCOPES
         .iter()
@@ -88,7 +88,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lookup_ignores_case_and_rejects_unknown() {
+    fn lookup_ignores_case_and_rejects_unknown_values() {
         assert_eq!(category("IT-Security "), Some("it-security"));
         assert_eq!(category("angular"), None);
         assert_eq!(

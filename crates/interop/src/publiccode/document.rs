@@ -40,7 +40,7 @@ pub(crate) enum Style {
 pub(crate) struct Pair {
     pub(crate) key: Node,
     pub(crate) value: Node,
-    /// Whether this duplicates an earlier key. The first occurrence wins.
+    /// Whether the same key appears earlier in the mapping. Only the first occurrence is used.
     pub(crate) is_duplicate: bool,
 }
 
@@ -375,7 +375,7 @@ mod tests {
     }
 
     #[test]
-    fn requires_single_mapping() {
+    fn document_must_be_a_single_mapping() {
         for file in [&b""[..], b"# only a comment\n", b"- a\n- b\n", b"text\n"] {
             assert_eq!(
                 parse_error(file).reason,

@@ -22,20 +22,21 @@ const VERSION: &str = "0.5";
 /// Maximum length of the `usedBy` list.
 const USED_BY_MAX: usize = 100;
 
-/// Export data that is not part of the entry: its publisher, users and contractor.
+/// Data that a publiccode.yml needs but that the entry does not contain, such as the publisher and
+/// the users.
 #[derive(Clone, Copy, Debug)]
 pub struct ExportContext<'a> {
     pub id: PublisherId,
-    /// `None` for partners.
+    /// Official municipality code, or `None` for a partner organisation.
     pub ags: Option<Ags>,
     /// The publisher's name.
     pub name: &'a str,
-    /// Fallback contact for entries without their own.
+    /// The contact to use if the entry has no contact of its own.
     pub contact: Option<Contact<'a>>,
     /// Names of the organisations that confirmed using the software.
     pub used_by: &'a [String],
-    /// Name of the maintenance contractor. Set if the asset links to the contractor's entry instead
-    /// of naming it.
+    /// Name of the maintenance contractor. It is needed only if the asset refers to the
+    /// contractor's entry instead of giving the name.
     pub contractor: Option<&'a str>,
 }
 
@@ -45,7 +46,8 @@ pub enum ExportError {
     /// The entry is not a software asset.
     #[error("only software has a publiccode.yml")]
     NotSoftware,
-    /// The entry is a mirror. An export would wrongly name its publisher as the author.
+    /// The entry was copied from a public directory. An export would wrongly present the entry's
+    /// publisher as the software's author.
     #[error("entry is a mirror; the original file is in its repository")]
     Mirrored,
     /// The entry has no repository, which the standard requires.
@@ -249,7 +251,8 @@ fn file<'a>(entry: &'a Entry, context: &ExportContext<'a>) -> Result<File<'a>, E
     })
 }
 
-/// Returns the organisation URI: the DCAT-AP.de geocoding IRI, or a kreisnetz URN for partners.
+/// Returns the URI that identifies the publisher. This is the DCAT-AP.de IRI for a county or
+/// municipality, and a kreisnetz URN for a partner organisation.
 fn organisation(context: &ExportContext<'_>) -> String {
     match context.ags {
         Some(ags) => crate::dcat::names::geocoding(ags),
@@ -280,8 +283,8 @@ fn files_with_role<'a>(
         .filter(|path| formats::has_extension(path, extensions))
 }
 
-/// Returns a section for each language that has both a summary and a description. The standard does
-/// not allow partial sections.
+/// Returns a `description` section for each language in which the entry has both a summary and a
+/// description. The standard does not allow incomplete sections.
 fn descriptions<'a>(entry: &'a Entry, name: &'a str) -> BTreeMap<&'a str, Description<'a>> {
     let (summary, description) = (entry.summary(), entry.description());
     let links = |rel: &'static str| {

@@ -6,7 +6,8 @@ use kreisnetz_entries::text::clean_line;
 
 use super::error::Mark;
 
-/// Maximum number of findings per file. Any excess is counted in a final `findings_more`.
+/// Maximum number of findings per file. Further findings are replaced by a single `findings_more`
+/// finding that gives their number.
 pub const FINDINGS_MAX: usize = 500;
 
 /// Severity of a finding.
@@ -28,18 +29,19 @@ pub struct Finding {
     /// 1-based column, in characters.
     pub column: u32,
     pub level: Level,
-    /// Path of the key, such as `description.de.features[2]`.
+    /// Path of the YAML key that the finding is about, such as `description.de.features[2]`.
     pub key: String,
-    /// One of [`FINDING_SLUGS`].
+    /// Identifier of the type of finding. It is one of [`FINDING_SLUGS`].
     pub slug: &'static str,
-    /// Message arguments. Values from the file are limited to 80 characters. Imports also sanitize
-    /// and redact them.
+    /// Arguments for the localized message. Values that come from the file are truncated to 80
+    /// characters. An import also removes control characters and personal data from them.
     pub args: BTreeMap<&'static str, String>,
 }
 
 macro_rules! slugs {
     ($($(#[$doc:meta])* $name:ident = $text:literal,)*) => {
-        /// Finding slugs, each documented with its level and arguments.
+        /// Identifiers of all types of finding. Each one's comment gives its level and its message
+        /// arguments.
         pub mod slug {
             $($(#[$doc])* pub const $name: &str = $text;)*
         }
@@ -65,16 +67,16 @@ slugs! {
     KEY_REPEATED = "key_repeated",
     /// Warning: the key is not a string.
     KEY_NOT_TEXT = "key_not_text",
-    /// Warning: a standard or extension key was not imported, because assets have no such field.
+    /// Warning: a key was not imported, because assets have no corresponding field.
     KEY_KEPT = "key_kept",
-    /// Warning: an unknown key was not imported and remains only in the file. Args: `nearest` (a
-    /// similar key, or empty).
+    /// Warning: an unknown key was not imported. Args: `nearest` (a similar known key, or empty).
     KEY_UNKNOWN = "key_unknown",
     /// Warning: `publiccodeYmlVersion` is missing.
     VERSION_MISSING = "version_missing",
-    /// Warning: the standard version is newer than supported. Args: `value`, `known`.
+    /// Warning: the file uses a newer version of the standard than this program supports. Args:
+    /// `value`, `known`.
     VERSION_NEWER = "version_newer",
-    /// Warning: unrecognized standard version. Args: `value`.
+    /// Warning: the file declares an unrecognized version of the standard. Args: `value`.
     VERSION_UNKNOWN = "version_unknown",
     /// Warning: the software has no name.
     NAME_MISSING = "name_missing",
@@ -82,10 +84,11 @@ slugs! {
     URL_MISSING = "url_missing",
     /// Warning: dropped a value that is not an absolute HTTP(S) URL. Args: `value`.
     URL_INVALID = "url_invalid",
-    /// Note: the file came from a repository other than its `url` (a technical fork). Args: `url`,
-    /// `place`.
+    /// Note: the file was imported from a fork, because its `url` names a different repository.
+    /// Args: `url`, `place`.
     FORK = "fork",
-    /// Note: the software is a variant of other software. Args: `count` (of `isBasedOn` URLs).
+    /// Note: the software is based on other software. Args: `count` (the number of `isBasedOn`
+    /// URLs).
     VARIANT = "variant",
     /// Warning: dropped an invalid date. Args: `value`.
     DATE_INVALID = "date_invalid",
@@ -97,19 +100,19 @@ slugs! {
     SOFTWARE_TYPE_UNKNOWN = "software_type_unknown",
     /// Note: an unknown category was imported as a keyword. Args: `value`.
     CATEGORY_TO_KEYWORD = "category_to_keyword",
-    /// Note: the scope has no matching topic. Args: `value`.
+    /// Note: an `intendedAudience` scope has no corresponding topic. Args: `value`.
     SCOPE_UNKNOWN = "scope_unknown",
-    /// Note: texts in an unsupported language remain only in the file. Args: `language`.
+    /// Note: texts in an unsupported language were not imported. Args: `language`.
     LANGUAGE_KEPT = "language_kept",
     /// Warning: dropped an invalid language tag. Args: `value`.
     LANGUAGE_INVALID = "language_invalid",
     /// Warning: two sections have the same language, such as `de` and `de-CH`. The section without
-    /// a region is used, or else the first one. Args: `language`.
+    /// a region is preferred. Otherwise the first section is used. Args: `language`.
     LANGUAGE_REPEATED = "language_repeated",
-    /// Warning: the feature lists differ in length, so only one language was imported. Args:
-    /// `language`.
+    /// Warning: the feature lists of different languages differ in length, so only one list was
+    /// imported. Args: `language`.
     FEATURES_UNPAIRED = "features_unpaired",
-    /// Note: no features.
+    /// Note: the file lists no features.
     FEATURES_MISSING = "features_missing",
     /// Warning: a text was truncated. Args: `limit`, `length` (in characters).
     TEXT_CUT = "text_cut",
@@ -123,16 +126,17 @@ slugs! {
     LIST_CUT = "list_cut",
     /// Warning: redacted a personal name, email address or phone number. Args: `count`.
     PERSON_REMOVED = "person_removed",
-    /// Note: contacts were replaced by the publisher's role mailbox. Args: `count`.
+    /// Note: the file's contacts were replaced by the email address of the publisher's office.
+    /// Args: `count`.
     CONTACTS_DROPPED = "contacts_dropped",
-    /// Warning: dropped an owner that may be an individual.
+    /// Warning: the owner was not imported, because the name may be that of a person.
     OWNER_UNCLEAR = "owner_unclear",
     /// Warning: the contractor's name may be personal data. It was dropped, or reduced to the name
     /// of the organisation.
     CONTRACTOR_UNCLEAR = "contractor_unclear",
-    /// Warning: a contract without contractors.
+    /// Warning: the maintenance type is `contract`, but no contractor is listed.
     CONTRACTORS_MISSING = "contractors_missing",
-    /// Warning: a contractor without `until`.
+    /// Warning: a contractor has no end date (`until`).
     CONTRACTOR_UNTIL_MISSING = "contractor_until_missing",
     /// Warning: a synonym of a maintenance type was normalized. Args: `value`, `used`.
     MAINTENANCE_RENAMED = "maintenance_renamed",
@@ -149,17 +153,17 @@ slugs! {
     LICENCE_FILE_NEEDED = "licence_file_needed",
     /// Warning: dropped an unrecognized licence. Args: `value`.
     LICENCE_UNKNOWN = "licence_unknown",
-    /// Note: the organisation is the publisher.
+    /// Note: the organisation in the file matches the publisher.
     ORGANISATION_AGREES = "organisation_agrees",
     /// Note: the file names no organisation.
     ORGANISATION_SILENT = "organisation_silent",
-    /// Warning: the organisation is not the publisher. Args: `value`, `ags`.
+    /// Warning: the organisation in the file does not match the publisher. Args: `value`, `ags`.
     ORGANISATION_CONTRADICTS = "organisation_contradicts",
-    /// Warning: an organisation without `uri`.
+    /// Warning: the organisation has no `uri`.
     ORGANISATION_URI_MISSING = "organisation_uri_missing",
-    /// Note: `usedBy` items do not count as adoptions. Args: `count`.
+    /// Note: the users listed in `usedBy` are not counted as adopters. Args: `count`.
     USED_BY = "used_by",
-    /// Note: `fundedBy` items remain only in the file. Args: `count`.
+    /// Note: the funders listed in `fundedBy` were not imported. Args: `count`.
     FUNDED_BY = "funded_by",
     /// Warning: a remote logo or screenshot was not fetched. Args: `value`.
     FILE_NOT_FETCHED = "file_not_fetched",
@@ -168,18 +172,22 @@ slugs! {
     /// Warning: the caller excluded a referenced file, e.g. because it is not an image. Args:
     /// `value`.
     FILE_NOT_TAKEN = "file_not_taken",
-    /// Warning: the path is not valid in a manifest. Args: `value`.
+    /// Warning: the path of a referenced file is not allowed in an asset. Args: `value`.
     FILE_PATH_INVALID = "file_path_invalid",
     /// Warning: dropped a `supports` identifier that is too long. Args: `value`, `limit` (in
     /// characters).
     STANDARD_TOO_LONG = "standard_too_long",
-    /// Warning: dropped a LeiKa key that is not 14 digits. Args: `value`.
+    /// Warning: dropped a LeiKa key (the id of a German public service) that does not have 14
+    /// digits. Args: `value`.
     LEIKA_INVALID = "leika_invalid",
-    /// Warning: a LeiKa key does not start with 99. Args: `value`.
+    /// Warning: a LeiKa key (the id of a German public service) does not start with 99. Args:
+    /// `value`.
     LEIKA_PREFIX = "leika_prefix",
-    /// Warning: personal data was replaced by role mailboxes in the replicated copy.
+    /// Warning: in the published copy of the file, personal data was replaced by the contact
+    /// details of an office.
     COPY_REDACTED = "copy_redacted",
-    /// Warning: the file is not replicated, because redaction failed or the import is a mirror.
+    /// Warning: no copy of the file is published. Either its personal data could not be removed, or
+    /// the import mirrors third-party software.
     COPY_WITHHELD = "copy_withheld",
     /// Error: a required key is missing or empty.
     MANDATORY_MISSING = "mandatory_missing",
@@ -208,17 +216,22 @@ slugs! {
     PHONE_UNQUOTED = "phone_unquoted",
     /// Error: invalid SPDX expression. Args: `value`.
     LICENCE_INVALID = "licence_invalid",
-    /// Warning: the key is deprecated in the declared version. Args: `since`.
+    /// Warning: the key is deprecated in the version of the standard that the file declares. Args:
+    /// `since`.
     KEY_DEPRECATED = "key_deprecated",
-    /// Error: the key is newer than the declared version. Args: `since`.
+    /// Error: the key does not exist yet in the version of the standard that the file declares.
+    /// Args: `since`.
     KEY_NEWER = "key_newer",
     /// Warning (strict mode only): the key is an extension to the standard.
     KEY_EXTENSION = "key_extension",
-    /// Error: the key is not allowed here, because it requires `condition`. Args: `condition`.
+    /// Error: the key is allowed only under a condition that the file does not meet. Args:
+    /// `condition`.
     KEY_UNWANTED = "key_unwanted",
-    /// Error: the value is newer than the declared version. Args: `value`, `since`.
+    /// Error: the value does not exist yet in the version of the standard that the file declares.
+    /// Args: `value`, `since`.
     VALUE_NEWER = "value_newer",
-    /// Warning: the spelling is deprecated in the declared version. Args: `value`, `used`.
+    /// Warning: this spelling of the value is deprecated in the version of the standard that the
+    /// file declares. Args: `value`, `used`.
     VALUE_DEPRECATED = "value_deprecated",
     /// Warning: further findings were omitted. Args: `count`.
     FINDINGS_MORE = "findings_more",
@@ -278,8 +291,8 @@ impl Findings {
     }
 }
 
-/// Removes control and invisible characters. Keeps whitespace, since a finding may be about
-/// whitespace.
+/// Removes control and invisible characters from `text`. Text without such characters is returned
+/// unchanged, including its whitespace.
 fn sanitize(text: &str) -> String {
     let cleaned = clean_line(text);
     if cleaned.removed > 0 || text.contains(char::is_control) {

@@ -97,7 +97,7 @@ pub(super) fn is_media_type(text: &str) -> bool {
     })
 }
 
-/// Whether `text` is an email address (RFC 5322 `addr-spec`) with a dotted domain.
+/// Whether `text` is an email address (RFC 5322 `addr-spec`) whose domain contains a dot.
 pub(super) fn is_email(text: &str) -> bool {
     let options = Options::default()
         .with_required_tld()

@@ -6,8 +6,10 @@
 use super::categories::SOFTWARE_TYPES;
 use super::{formats, standard};
 
-/// A key of the standard. Versions are given by their minor number, so 5 means 0.5. By default, a
-/// nested key is available whenever its parent is.
+/// A key that the publiccode.yml standard defines.
+///
+/// Versions of the standard are given by their minor number, so 5 means 0.5. By default, a nested
+/// key exists in every version in which its parent exists.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Key {
     pub(super) name: &'static str,
@@ -54,7 +56,7 @@ pub(super) enum ScalarFormat {
     Phone,
     /// A URI.
     Uri,
-    /// A URI or a predefined alias.
+    /// The id of a supported standard, given as a URI or as a predefined alias.
     Standard,
     Language,
     Country,
@@ -165,7 +167,10 @@ const AUDIENCE: &[Key] = &[
     key("unsupportedCountries", List(ScalarFormat::Country)),
 ];
 
-/// `longDescription` and `features` are also required, but only in one language.
+/// The keys of the description in one language.
+///
+/// `longDescription` and `features` are not marked as required, because they have to be present in
+/// only one language.
 const DESCRIPTION: &[Key] = &[
     key("localisedName", One(ScalarFormat::Any)),
     key("genericName", One(ScalarFormat::Any))

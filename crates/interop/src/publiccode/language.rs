@@ -30,7 +30,8 @@ pub(crate) type Translations = BTreeMap<Language, String>;
 /// Result of parsing a language tag.
 #[derive(Debug, Eq, PartialEq)]
 pub(crate) enum Tag {
-    /// A supported language, and whether the tag matches exactly (`de` as opposed to `de-CH`).
+    /// A supported language. The flag is true if the tag matches exactly, as `de` does, and false
+    /// for a regional variant such as `de-CH`.
     Known(Language, bool),
     /// A well-formed tag for an unsupported language.
     Unsupported,
@@ -47,7 +48,7 @@ impl Language {
             .unwrap_or_else(|| &MIRRORED_LANGUAGES[self.0 - CODES.len()])
     }
 
-    /// Parses the tag of a language that is only allowed in mirrored entries.
+    /// Parses `tag` as one of the additional languages that only mirrored entries may use.
     pub(crate) fn mirrored(tag: &str) -> Option<Self> {
         let primary = tag.trim().split(['-', '_']).next()?;
         let index = MIRRORED_LANGUAGES
@@ -86,7 +87,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn regional_tags_match_inexactly() {
+    fn regional_tag_maps_to_its_base_language() {
         assert_eq!(parse_tag("de"), Tag::Known(Language::GERMAN, true));
         for text in ["de-CH", "de_AT", "DE-ch"] {
             assert_eq!(

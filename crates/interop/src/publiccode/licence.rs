@@ -5,14 +5,14 @@ use kreisnetz_entries::schema::licence;
 /// Result of parsing a licence.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(crate) enum Licence {
-    /// An expression in canonical case.
+    /// A valid SPDX expression, with its case normalized.
     Spdx(String),
     /// An expression with a deprecated identifier such as `AGPL-3.0`. Such an identifier does not
     /// specify whether later licence versions are allowed.
     Deprecated(String),
-    /// An unambiguous alternative name.
+    /// The SPDX expression for an informal but unambiguous licence name.
     Alias(String),
-    /// A best guess for an ambiguous name. Needs confirmation.
+    /// The most likely SPDX expression for an ambiguous licence name. The user must confirm it.
     Guessed(String),
     /// A custom licence (`LicenseRef-…`), whose text must be supplied as a file.
     Custom(String),

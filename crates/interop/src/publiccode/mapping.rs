@@ -56,7 +56,8 @@ const KEYS: &[&str] = &[
     "supports",
 ];
 
-/// The draft plus additional information from the file.
+/// The result of converting a publiccode.yml: the draft, and information that the draft does not
+/// contain.
 #[derive(Debug)]
 pub(crate) struct Mapped {
     pub(crate) draft: Draft,
@@ -66,7 +67,7 @@ pub(crate) struct Mapped {
     pub(crate) lineage: Lineage,
 }
 
-/// Maps all keys of a file.
+/// Converts all keys of a publiccode.yml into a draft.
 pub(crate) fn map(
     reader: &mut Reader<'_>,
     root: &Node,
@@ -170,7 +171,7 @@ fn is_country(name: &str) -> bool {
     name.len() == 2 && name.bytes().all(|byte| byte.is_ascii_alphabetic())
 }
 
-/// Reports that `value` was replaced by `used`.
+/// Reports that the import replaced `value` from the file with the value `used`.
 pub(crate) fn report_substitution(
     reader: &mut Reader<'_>,
     entry: &Entry<'_>,

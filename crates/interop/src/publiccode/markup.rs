@@ -4,7 +4,8 @@
 //! `a < b` unchanged. Any remaining text that resembles an image or a tag is escaped, because
 //! [`kreisnetz_entries::text::check`] would reject it.
 
-/// Maximum lookahead in bytes for the end of an image or tag. Avoids quadratic run time.
+/// Maximum number of bytes to search for the end of an image or tag. The limit prevents quadratic
+/// run time.
 const SPAN_MAX: usize = 1_000;
 
 /// Elements whose tags are removed without inserting a space.
@@ -12,8 +13,7 @@ const INLINE: [&str; 18] = [
     "a", "abbr", "b", "big", "cite", "code", "em", "font", "i", "kbd", "mark", "small", "span",
     "strong", "sub", "tt", "u", "var",
 ];
-/// Elements that separate words. An unknown name in angle brackets, such as `<Name>`, is treated as
-/// text.
+/// HTML elements whose tags are replaced with whitespace, because they separate words.
 const SEPARATING: [&str; 28] = [
     "blockquote",
     "br",
@@ -51,8 +51,8 @@ pub(crate) fn strip(text: &str) -> Option<String> {
     (plain != text).then_some(plain)
 }
 
-/// Escapes anything that resembles the start of an image or tag: `<https://…>` loses its brackets,
-/// and `a<b` becomes `a< b`.
+/// Changes any text that could be parsed as the start of an image or an HTML tag. For example,
+/// `<https://…>` loses its brackets, and `a<b` becomes `a< b`.
 pub(crate) fn escape(text: &str) -> String {
     let mut plain = String::with_capacity(text.len());
     let mut rest = text;

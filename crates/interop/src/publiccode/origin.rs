@@ -22,22 +22,24 @@ pub struct Origin {
 pub struct LocalFile {
     /// Path relative to the publiccode.yml, NFC-normalized and valid in a manifest.
     pub path: String,
-    /// `logo` or `screenshot`.
+    /// Role of the file: `logo` or `screenshot`.
     pub role: &'static str,
 }
 
 /// Publisher-specific import settings.
 #[derive(Clone, Debug, Default)]
 pub struct Context {
-    /// The publisher's AGS (5 or 8 digits). `None` for partners or if unknown.
+    /// The publisher's municipality code, with 5 or 8 digits. It is `None` for a partner
+    /// organisation or if the code is unknown.
     pub ags: Option<String>,
     /// Suggested slug for the draft. If absent or invalid, it is derived from the software name.
     pub slug: Option<String>,
-    /// The publisher's role mailbox, which replaces personal contacts in the replicated copy.
+    /// Contact details of the publisher's office. They replace personal contacts in the published
+    /// copy of the file.
     pub mailbox: Option<Mailbox>,
 }
 
-/// A role name and its email address.
+/// The name and email address of an office.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Mailbox {
     role: String,
@@ -54,10 +56,10 @@ impl Origin {
         }
     }
 
-    /// Sets the Git remote that the file came from. The remote is used to distinguish originals,
-    /// forks and variants.
+    /// Sets the Git remote that the file came from. The import uses the remote to detect whether
+    /// the file comes from a fork.
     ///
-    /// Credentials are stripped. Remotes without a public host name are ignored.
+    /// Credentials in the remote are removed. A remote without a public host name is ignored.
     #[must_use]
     pub fn with_repository(mut self, repository: &str) -> Self {
         self.repository = web::from_git_remote(repository);
@@ -82,9 +84,11 @@ impl Origin {
         self
     }
 
-    /// Marks the import as a mirror of third-party software. Nobody will edit such a draft by hand.
+    /// Marks the import as an automatic copy of third-party software, whose draft nobody will
+    /// review.
     ///
-    /// The draft then contains no guessed values and no files, and may use any European language.
+    /// The draft then contains no guessed values and no files, and it may use any European
+    /// language.
     #[must_use]
     pub const fn mirrored(mut self) -> Self {
         self.is_mirrored = true;

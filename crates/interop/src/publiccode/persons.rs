@@ -12,7 +12,7 @@ use kreisnetz_entries::person::{self, Owner};
 use super::document::{Node, Value};
 use super::origin::Mailbox;
 
-/// Keys that list individuals, at any depth in the file.
+/// YAML keys whose values list people. They are recognized at any depth in the file.
 const PEOPLE_KEYS: &[&str] = &[
     "contacts",
     "contact",
@@ -28,8 +28,8 @@ const PEOPLE_KEYS: &[&str] = &[
     "person",
 ];
 
-/// Key of the contractor list. In that list, a single-word name is treated as a company rather than
-/// a surname.
+/// The YAML key that lists contractors. A one-word name in this list is treated as a company, not
+/// as a surname.
 const CONTRACTORS: &str = "contractors";
 
 /// Maximum number of words in a name when searching texts.
@@ -53,8 +53,8 @@ pub(crate) struct Scrubbed {
 }
 
 impl PersonalData {
-    /// Collects the personal data in a file. Personal contacts are marked for replacement by
-    /// `mailbox`.
+    /// Finds the personal data in a file. When the file is redacted later, `mailbox` replaces any
+    /// personal contacts.
     pub(crate) fn find(root: &Node, mailbox: Option<&Mailbox>) -> Self {
         let mut personal_data = Self::default();
         root.walk(&mut |node| {
@@ -87,7 +87,8 @@ impl PersonalData {
         Scrubbed { text, removed }
     }
 
-    /// Like [`Self::scrub`], but removes all phone numbers, since entry texts must not contain any.
+    /// Replaces personal data in `text` with `marker`, like [`Self::scrub`]. In addition, replaces
+    /// every phone number, because entry texts must not contain any.
     pub(crate) fn scrub_for_entry(&self, text: &str, marker: &str) -> Scrubbed {
         let scrubbed = self.scrub(text, marker);
         let numbers = person::find_phone_numbers(&scrubbed.text);
@@ -126,8 +127,8 @@ impl PersonalData {
         }
     }
 
-    /// Inspects one contact or contractor. If its name or email address is personal, its fields are
-    /// redacted. Only the fields that describe the organisation are kept.
+    /// Checks one contact or contractor for personal data. If the name or email address is
+    /// personal, marks all fields for redaction, except those that describe the organisation.
     fn collect_contact(&mut self, node: &Node, is_company: bool, mailbox: Option<&Mailbox>) {
         let text = |name: &str| {
             node.child(name)
@@ -181,8 +182,8 @@ impl PersonalData {
         }
     }
 
-    /// Redacts the owner's name if it may be that of an individual. Other occurrences of the name
-    /// in the file are kept, since it could also be an organisation.
+    /// Marks the owner's name for redaction if it may be a person's name. The same name is not
+    /// redacted elsewhere in the file, because it could also be the name of an organisation.
     fn collect_owner(&mut self, node: &Node) {
         if node
             .text()
@@ -248,7 +249,8 @@ pub(crate) fn strip_persons(name: &str) -> Option<String> {
     (!organisation_name.is_empty()).then(|| organisation_name.join(", "))
 }
 
-/// Returns the personal names within `name`, plus `name` itself if `include_full` is set.
+/// Returns the personal names that `name` contains. If `include_full` is true, the whole of `name`
+/// is returned as well.
 fn names_in(name: &str, include_full: bool) -> Vec<String> {
     let parts = parts(name).filter(|part| person::is_person_name(part));
     parts
@@ -264,8 +266,8 @@ fn is_lone_name(name: &str) -> bool {
         && !person::is_organisation(name)
 }
 
-/// Normalizes a name for text search, dropping honorifics. Returns `None` for a single word, which
-/// would cause too many false positives.
+/// Normalizes a personal name so that texts can be searched for it, and removes honorifics. Returns
+/// `None` for a one-word name, because searching for it would find too many false matches.
 fn full_name(name: &str) -> Option<String> {
     let words = words(name)
         .into_iter()
@@ -376,7 +378,7 @@ mod tests {
     }
 
     #[test]
-    fn redacts_personal_email_but_not_role_mailbox() {
+    fn redacts_personal_email_but_keeps_office_email() {
         let nobody = PersonalData::default();
         assert_eq!(
             scrub(
@@ -408,7 +410,7 @@ mod tests {
     }
 
     #[test]
-    fn key_decides_whether_single_word_is_personal_name() {
+    fn one_word_name_is_personal_unless_contractor() {
         assert!(
             personal_data("contractors: [{name: Dataport, email: muster@dataport.example}]")
                 .replacement(21)
@@ -421,7 +423,7 @@ mod tests {
     }
 
     #[test]
-    fn keeps_role_contact() {
+    fn keeps_contact_of_an_office() {
         let personal_data = personal_data(
             "contacts:\n  - {name: Team Digitales, email: digitalisierung@kreis.example}\n",
         );

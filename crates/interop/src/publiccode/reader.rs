@@ -12,7 +12,8 @@ use super::web;
 /// Maximum length in characters of a value or key shown in a finding.
 const DISPLAY_CHARS_MAX: usize = 80;
 
-/// Maximum number of redaction passes. A text that needs more passes is discarded as malicious.
+/// Maximum number of passes for removing personal data from one text. A text that needs more passes
+/// is assumed to be malicious and is discarded.
 const PASSES_MAX: usize = 8;
 
 /// Marker that replaces personal data.
@@ -68,7 +69,7 @@ impl Reader<'_> {
             .push(entry.node.at, Level::Note, &entry.path, slug, args);
     }
 
-    /// Warns with the value as the only argument.
+    /// Reports a warning whose only message argument is `value`.
     pub(crate) fn warn_value(&mut self, entry: &Entry<'_>, slug: &'static str, value: &str) {
         let value = self.display(value);
         self.warn(entry, slug, &[("value", value)]);
@@ -154,7 +155,8 @@ impl Reader<'_> {
         }
     }
 
-    /// Like [`Self::items`], but accepts a scalar without a warning.
+    /// Returns the items of a list, like [`Self::items`]. A single value is treated as a one-item
+    /// list, without a warning.
     pub(crate) fn one_or_more<'n>(&mut self, entry: &Entry<'n>) -> Vec<Entry<'n>> {
         match entry.node.value {
             Value::Scalar { .. } if !entry.node.is_null() => vec![entry.clone()],
@@ -182,7 +184,8 @@ impl Reader<'_> {
         self.line_from(entry, raw, limits)
     }
 
-    /// Like `line`, but uses `text` instead of the entry's value.
+    /// Cleans `text` as a single line and truncates it to `limits`. Any findings are reported at
+    /// the position of `entry`.
     pub(crate) fn line_from(
         &mut self,
         entry: &Entry<'_>,
@@ -240,8 +243,10 @@ impl Reader<'_> {
         (!text.is_empty()).then_some(text)
     }
 
-    /// Alternates redaction and cleaning until the text is stable. Cleaning can join fragments into
-    /// new personal data, and redaction can leave stray whitespace.
+    /// Removes personal data from `text`, and returns the result and the number of removals.
+    ///
+    /// Redaction and `reclean` are repeated until the text stops changing, because cleaning can
+    /// join fragments into new personal data.
     fn redact(&self, mut text: String, reclean: fn(&str) -> text::Cleaned) -> (String, usize) {
         let mut removed = 0;
         for _ in 0..PASSES_MAX {

@@ -6,10 +6,11 @@
 use super::document::{Node, Style, Value};
 use super::persons::PersonalData;
 
-/// Redaction marker. Valid as a plain YAML scalar in any position.
+/// The text that replaces personal data. It is valid anywhere in a YAML file without quoting.
 const REDACTION_MARKER: &str = "…";
 
-/// Redacts the file, or withholds it if redaction fails.
+/// Returns the version of the file that may be published, which contains no personal data.
+/// Withholds the file if the personal data cannot be removed.
 pub(crate) fn replica(root: &Node, source: &str, personal_data: &PersonalData) -> Replica {
     let copy = rewrite(root, source, personal_data);
     if copy == source {
@@ -66,7 +67,8 @@ fn redact_scalar(node: &Node, text: &str, personal_data: &PersonalData) -> Optio
     (scrubbed.removed > 0).then_some(scrubbed.text)
 }
 
-/// Redacts a block scalar in its source form, to preserve the indentation.
+/// Removes personal data from the source `lines` of a YAML block scalar, keeping their indentation.
+/// Returns `None` if nothing changes.
 fn redact_block(node: &Node, lines: &str, personal_data: &PersonalData) -> Option<String> {
     if let Some(replacement) = personal_data.replacement(node.bytes.start) {
         return Some(replacement.split_whitespace().collect::<Vec<_>>().join(" "));
@@ -109,14 +111,15 @@ fn quoted(text: &str) -> String {
     result
 }
 
-/// The version of the file that is safe to replicate.
+/// The version of an imported publiccode.yml that is safe to publish.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Replica {
     /// The original file, which contains no personal data.
     Verbatim,
-    /// A copy with personal contacts replaced by role mailboxes.
+    /// A copy in which the contact details of an office replace all personal contacts.
     Redacted(Vec<u8>),
-    /// The file is not replicated, because redaction failed or the import is a mirror.
+    /// No copy is published. Either the personal data could not be removed, or the import mirrors
+    /// third-party software.
     Withheld,
 }
 
@@ -149,7 +152,7 @@ mod tests {
     }
 
     #[test]
-    fn replaces_contact_with_role_mailbox() {
+    fn replaces_personal_contact_with_office() {
         let file = "# Pflege: Erika Muster\nname: kuubu\nmaintenance:\n  type: internal\n  contacts:\n    - name: Erika Muster # seit 2020\n      email: 'erika.muster@kreis.example'\n      phone: +49 581 8200123\n      affiliation: Kreis\n";
         let expected = "# Pflege: …\nname: kuubu\nmaintenance:\n  type: internal\n  contacts:\n    - name: \"Stabsstelle Digitalisierung\" # seit 2020\n      email: \"digitalisierung@lk-uelzen.example\"\n      phone: \"\"\n      affiliation: Kreis\n";
         assert_eq!(redacted(file), expected);
@@ -175,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn redacts_keys_and_duplicates() {
+    fn redacts_key_names_and_repeated_keys() {
         let copy =
             redacted("a: 1\na: max.muster@kreis.example\n? erika.muster@kreis.example\n: 2\n");
         assert!(!copy.contains("muster"), "{copy}");

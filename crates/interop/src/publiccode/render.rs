@@ -14,7 +14,7 @@ use super::language::{Language, Translations};
 pub struct Missing {
     /// Path of the field, such as `privacy` or `software.type`.
     pub key: &'static str,
-    /// The missing language, if the field is present in other languages.
+    /// The language whose translation is missing, if the field has a value in other languages.
     pub language: Option<&'static str>,
 }
 
@@ -134,7 +134,7 @@ impl TomlWriter {
         self.missing.push(Missing { key, language });
     }
 
-    /// Writes a multilingual text. German is required.
+    /// Writes a multilingual text. If there is no German translation, records it as missing.
     fn translations(&mut self, key: &'static str, translations: &Translations) {
         if translations.is_empty() {
             self.record_missing(key, None);
@@ -172,7 +172,8 @@ impl TomlWriter {
         }
     }
 
-    /// The version is required in the states `operation` and `piloted`.
+    /// Writes the `version` field. Records the field as missing if the draft has no version and its
+    /// state requires one.
     fn version(&mut self, draft: &Draft) {
         let required = matches!(draft.state, Some("operation" | "piloted"));
         match &draft.version {
@@ -215,7 +216,8 @@ impl TomlWriter {
         );
     }
 
-    /// Lists the publiccode.yml and the files it references. Unavailable files are commented out.
+    /// Writes the `files` field, which lists the publiccode.yml and the files that it refers to.
+    /// Files that are not available are written as comments.
     fn files(&mut self, files: &[File], with_copy: bool) {
         let own = File {
             path: "publiccode.yml".to_owned(),

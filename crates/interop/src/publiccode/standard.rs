@@ -31,7 +31,8 @@ pub(super) fn feature_max(minor: u32) -> Option<usize> {
     (minor == 2).then_some(100)
 }
 
-/// Categories added after 0.2, with the version that introduced them.
+/// Software categories that were added after version 0.2 of the standard, each with the minor
+/// version that added it.
 const LATER_CATEGORIES: &[(&str, u32)] = &[
     ("educational-content", 3),
     ("whistleblowing", 3),
@@ -91,7 +92,7 @@ pub(super) const ALIASES: &[(&str, &str)] = &[
     ("io", "https://io.italia.it/"),
 ];
 
-/// ISO 3166-1 alpha-2, officially assigned.
+/// The officially assigned ISO 3166-1 alpha-2 country codes.
 const COUNTRIES: &str = "\
     AD AE AF AG AI AL AM AO AQ AR AS AT AU AW AX AZ BA BB BD BE BF BG BH BI BJ BL BM BN BO BQ BR BS BT BV BW BY BZ CA CC CD CF CG CH CI CK \
     CL CM CN CO CR CU CV CW CX CY CZ DE DJ DK DM DO DZ EC EE EG EH ER ES ET FI FJ FK FM FO FR GA GB GD GE GF GG GH GI GL GM GN GP GQ GR GS \
@@ -119,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn later_categories_are_known() {
+    fn categories_added_after_0_2_are_recognized() {
         for (category, _) in LATER_CATEGORIES {
             assert!(
                 super::super::categories::category(category).is_some(),

@@ -13,7 +13,8 @@ use super::keys::{Key, ScalarFormat, Shape, TOP_LEVEL};
 use super::licence::{self, Licence};
 use super::{categories, formats, standard};
 
-/// Validates a publiccode.yml against its declared version. Version `0` means the latest known.
+/// Validates a publiccode.yml against the version of the standard that the file declares. A
+/// declared version of `0` means the latest known version.
 ///
 /// Violations of the standard are returned as findings with [`Level::Error`].
 ///
@@ -88,7 +89,8 @@ impl Linter {
         );
     }
 
-    /// Reads the declared version. It must be quoted, or YAML would parse `0.10` as the number 0.1.
+    /// Reads the version of the standard that the file declares. The version must be quoted,
+    /// because YAML would otherwise parse `0.10` as the number 0.1.
     fn version(&mut self, root: &Node) {
         let path = "publiccodeYmlVersion";
         let Some((node, text)) = root
@@ -129,8 +131,8 @@ impl Linter {
         }
     }
 
-    /// Returns a key's name and path. Reports non-string and duplicate keys, and returns `None` for
-    /// them.
+    /// Returns the name and path of a mapping key. If the key is not a string or is a duplicate,
+    /// reports an error and returns `None`.
     fn key_name<'a>(&mut self, pair: &'a Pair, path: &str) -> Option<(&'a str, String)> {
         let Some(name) = pair.key.text() else {
             self.error(&pair.key, path, slug::KEY_NOT_TEXT, &[]);
@@ -313,8 +315,8 @@ impl Linter {
         }
     }
 
-    /// Country codes are lowercase up to 0.4. From 0.5 they are uppercase, and lowercase is
-    /// deprecated. Mixed case is always an error.
+    /// Checks a country code. Up to version 0.4 of the standard, the code must be lowercase. From
+    /// 0.5, it should be uppercase, and lowercase is deprecated. Mixed case is always an error.
     fn country(&mut self, node: &Node, path: &str, text: &str) {
         let (lower, upper) = (text.to_ascii_lowercase(), text.to_ascii_uppercase());
         if !standard::is_country(&upper) {
@@ -463,7 +465,7 @@ impl Linter {
         }
     }
 
-    /// Rejects files that have both an `it` and an `IT` section.
+    /// Reports an error if the file has the section for Italy twice, as both `it` and `IT`.
     fn italy(&mut self, root: &Node) {
         if let (Some(lower), Some(_)) = (root.child("it"), root.child("IT")) {
             self.error(lower, "it", slug::KEY_REPEATED, &[]);

@@ -80,7 +80,7 @@ fn entry_matches_file_until_edited() {
 }
 
 #[test]
-fn additions_are_not_edits() {
+fn entry_with_added_translations_still_matches_file() {
     let english = file().replace("  de:\n", "  en:\n").replace(
         "Räume und Plätze finden und buchen.",
         "Find and book rooms and places.",

@@ -21,7 +21,7 @@ fn draft(imported: &Imported) -> toml::Table {
         .unwrap_or_else(|error| panic!("{error}\n{}", imported.draft))
 }
 
-/// Imports a file consisting of a name and `line`, and returns the draft field at `path`.
+/// Imports a minimal file that contains the YAML `line`, and returns the draft's value at `path`.
 fn field(line: &str, path: &str) -> Option<toml::Value> {
     let table = draft(&read(&format!("name: Räume\n{line}\n")));
     path.split('.')
@@ -64,7 +64,7 @@ fn reports_position_of_bad_indentation() {
 }
 
 #[test]
-fn accepts_standard_version_spellings() {
+fn accepts_any_spelling_of_declared_version() {
     for version in [
         "0", "'0'", "0.2", "\"0.2\"", "0.2.1", "0.4.0", "0.5", "0.7", "0.7.3", "v0.3",
     ] {
@@ -437,7 +437,7 @@ fn imports_only_local_files() {
 }
 
 #[test]
-fn normalizes_licences_and_drops_unknown() {
+fn normalizes_known_licences_and_drops_others() {
     for (written, licence) in [
         ("mit", "MIT"),
         ("'Apache License, Version 2.0'", "Apache-2.0"),
@@ -464,7 +464,7 @@ fn normalizes_licences_and_drops_unknown() {
 }
 
 #[test]
-fn drops_personal_owner() {
+fn drops_owner_who_is_a_person() {
     assert_eq!(
         text("legal: {mainCopyrightOwner: Landkreis Uelzen}", "copyright").as_deref(),
         Some("Landkreis Uelzen")
@@ -510,7 +510,7 @@ fn maps_maintenance_types() {
 }
 
 #[test]
-fn redacts_both_the_draft_and_the_copy() {
+fn removes_personal_data_from_draft_and_copy() {
     let file = "name: Räume\ndescription: {de: {shortDescription: 'Fragen an Erika Muster oder max.muster@kreis.example.'}}\nmaintenance:\n  type: contract\n  contractors: [{name: Max Muster - Beispiel GmbH, until: 2027-12-31}]\n  contacts: [{name: Erika Muster, email: emuster@kreis.example, phone: 0581 8200123}]\n";
     let mailbox = Some(Mailbox::new(
         "Stabsstelle Digitalisierung",
@@ -598,7 +598,7 @@ fn scopes_become_at_most_three_topics() {
 }
 
 #[test]
-fn imports_standards_and_leika_keys() {
+fn imports_standards_and_public_service_ids() {
     assert_eq!(
         text(
             "supports: [{id: 'alias:gdpr'}, {id: 'urn:iso:std:iso:19115'}, OParl]",
@@ -736,7 +736,7 @@ fn slug_fallbacks_are_tried_in_order() {
 }
 
 #[test]
-fn missing_fields_are_reported_and_get_no_defaults() {
+fn missing_fields_are_reported_not_defaulted() {
     let imported = read("{}");
     let keys: Vec<_> = imported.missing.iter().map(|missing| missing.key).collect();
     assert_eq!(

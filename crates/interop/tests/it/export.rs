@@ -184,7 +184,7 @@ fn exported_file_passes_lint_and_survives_round_trip() {
 }
 
 #[test]
-fn ambiguous_scalars_stay_strings() {
+fn strings_that_look_like_numbers_stay_strings() {
     // Numeric-looking versions, a user called "no", colons and quotes must all round-trip
     // unchanged.
     let telephone = r#"email = "digital@uelzen.example", phone = "+495818200""#;

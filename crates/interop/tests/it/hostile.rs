@@ -42,8 +42,8 @@ dependsOn: {open: [{name: PostgreSQL, versionMin: 14}]}
 de: {leika: ["99001001001000"]}
 "#;
 
-/// Fragments that violate the rules for texts, paths, personal data or dates. Some do so only in
-/// combination.
+/// Text fragments from which the tests build malicious input. Alone or in combination, they violate
+/// the rules for texts, paths, personal data or dates.
 const PIECES: &[&str] = &[
     "Räume",
     " ",
@@ -184,7 +184,7 @@ proptest! {
     }
 
     #[test]
-    fn survives_moved_fragment(from in 0..FILE.len(), length in 0usize..200, to in 0..FILE.len()) {
+    fn survives_file_with_moved_bytes(from in 0..FILE.len(), length in 0usize..200, to in 0..FILE.len()) {
         let mut file = FILE.as_bytes().to_vec();
         let piece: Vec<u8> = file.drain(from..(from + length).min(FILE.len())).collect();
         let to = to.min(file.len());

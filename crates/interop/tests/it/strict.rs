@@ -213,7 +213,7 @@ fn feature_length_is_limited_only_in_version_0_2() {
 }
 
 #[test]
-fn one_complete_language_suffices() {
+fn full_description_is_required_in_one_language() {
     let second = valid_file().replace(
         "legal:\n",
         "  en:\n    shortDescription: Sharing knowledge\nlegal:\n",
@@ -232,10 +232,12 @@ fn one_complete_language_suffices() {
     );
 }
 
-/// Table of test cases. Each row has versions, a key, and the expected findings.
+/// Table of test cases. Each row gives the versions of the standard to test, a YAML line to insert,
+/// and the expected findings.
 const RULES: &str = include_str!("../data/standard.txt");
 
-/// Returns a valid file for version `0.minor`, with one key overridden.
+/// Returns a valid file for version `0.minor`, and replaces one top-level key in it with the YAML
+/// line `key`.
 fn with_key(minor: u32, key: &str) -> String {
     let generic = if minor == 2 {
         "genericName: Portal, "
@@ -259,7 +261,7 @@ fn with_key(minor: u32, key: &str) -> String {
 }
 
 #[test]
-fn enforces_rule_table_for_all_versions() {
+fn findings_match_the_table_of_test_cases() {
     let minor = |version: &str| version.strip_prefix("0.").unwrap().parse::<u32>().unwrap();
     let rows = RULES
         .lines()

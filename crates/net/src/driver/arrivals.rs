@@ -6,10 +6,10 @@ use std::time::Duration;
 use kreisnetz_catalog::Position;
 use kreisnetz_identity::PublisherId;
 
-/// Maximum number of arrivals kept per publisher.
+/// Maximum number of arrival times that are kept per publisher.
 const HEADS_MAX: usize = 16;
 
-/// Recent arrivals. Bounded by the frontier's capacity, since only members' heads are recorded.
+/// The times at which each member's recent catalog updates arrived by gossip.
 #[derive(Debug, Default)]
 pub(super) struct Arrivals {
     publishers: BTreeMap<PublisherId, VecDeque<(Position, Duration)>>,
@@ -39,7 +39,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn keeps_most_recent_heads() {
+    fn only_latest_arrival_times_are_kept() {
         let (uelzen, mut arrivals) = (PublisherId::from_bytes([1; 32]), Arrivals::default());
         for seq in 1..=20 {
             arrivals.heard(uelzen, Position { epoch: 1, seq }, Duration::from_secs(seq));

@@ -118,8 +118,8 @@ impl Driver {
         peers.len()
     }
 
-    /// Dials only the addresses given by the operator, so that the result applies to exactly those
-    /// addresses.
+    /// Dials a peer at the operator's request. Uses only the addresses in `contact`, so that the
+    /// result shows whether those addresses work.
     fn dial_by_hand(&mut self, contact: &Contact) -> Result<(), DialFailure> {
         let peer = contact.peer();
         self.dialler

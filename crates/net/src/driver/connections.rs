@@ -16,9 +16,10 @@ use libp2p::swarm::ConnectionId;
 
 use crate::limits::HANDSHAKE_OUT_MAX;
 
-/// Maximum gap between the two connections of a simultaneous dial.
+/// Maximum time between the two connections that result when both sides dial each other at once.
 const CROSSED_WITHIN: Duration = Duration::from_secs(2);
-/// Maximum gap between the TCP and QUIC connections of one dial. Equals the handshake timeout.
+/// Maximum time between the TCP and the QUIC connection when one dial succeeds over both
+/// transports.
 const ONE_DIAL_WITHIN: Duration = HANDSHAKE_OUT_MAX;
 /// Grace period for the peer to close a redundant connection.
 const DROPPED_WITHIN: Duration = Duration::from_secs(3);
@@ -34,13 +35,14 @@ struct Held {
     connection: ConnectionId,
     since: Duration,
     is_inbound: bool,
-    /// The peer has until this time to close the connection. Set when a newer inbound connection
-    /// arrives.
+    /// The time by which the peer must close this connection. `None` unless the peer has opened a
+    /// newer one.
     grace_until: Option<Duration>,
 }
 
 impl Held {
-    /// Returns whether this connection is presumed dead, now that the peer has opened a new one.
+    /// Returns whether this connection should be presumed dead if the peer opens a new one at
+    /// `now`.
     fn is_dead(&self, now: Duration) -> bool {
         let together = if self.is_inbound {
             ONE_DIAL_WITHIN
@@ -159,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn quick_reconnect_waits_for_grace_period() {
+    fn old_connection_gets_grace_period_after_quick_reconnect() {
         let mut connections = Connections::default();
         assert!(
             connections
@@ -177,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn dial_over_two_transports_keeps_the_surviving_connection() {
+    fn peer_may_close_either_of_two_parallel_connections() {
         for (dropped, kept) in [(1, 2), (2, 1)] {
             let mut connections = Connections::default();
             assert!(
@@ -201,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn simultaneous_and_outbound_dials_close_nothing() {
+    fn simultaneous_dials_do_not_mark_connections_dead() {
         let mut connections = Connections::default();
         assert!(
             connections

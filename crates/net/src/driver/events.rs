@@ -141,8 +141,8 @@ impl Driver {
         }
     }
 
-    /// Handles a failed dial. The dialled peer is looked up by `connection`, because libp2p's event
-    /// may name a different peer that responded instead.
+    /// Handles a failed dial. Identifies the dialled peer by `connection`, because the peer ID in
+    /// libp2p's event may be that of another peer that responded.
     fn dial_error(&mut self, connection: ConnectionId, error: &DialError) {
         let Some(peer) = self.dials.remove(&connection) else {
             return;
@@ -223,7 +223,8 @@ impl Driver {
         }
     }
 
-    /// Drops the stream if its request has been cancelled.
+    /// Hands a newly opened stream to the request that is waiting for it. Drops the stream if the
+    /// request was cancelled.
     fn opened(&mut self, id: OpenId, stream: SyncStream) {
         if let Some(reply) = self.opening_direct.remove(&id) {
             let _ = reply.send(Ok(stream));
@@ -257,7 +258,7 @@ impl Driver {
         }
     }
 
-    /// Discards frames of cancelled requests.
+    /// Passes a response frame to the replication engine, unless the request was cancelled.
     fn received(&mut self, request: RequestId, frame: Vec<u8>) {
         if self.in_flight.contains_key(&request) {
             self.feed(Input::Received { request, frame });

@@ -11,13 +11,15 @@ use libp2p::PeerId;
 
 use super::deadlines::Deadlines;
 
-/// A peer that has not subscribed after this time is greeted anyway.
+/// How long we wait for a peer's gossip subscription before we start comparing catalogs with it
+/// anyway.
 const SUBSCRIBED_WITHIN: Duration = Duration::from_secs(2);
 
-/// Minimum interval for greeting all peers. Peers accept ten greetings per minute.
+/// Minimum interval between two rounds in which we compare catalogs with all peers. A peer accepts
+/// ten such requests per minute.
 const GREET_ALL_INTERVAL: Duration = Duration::from_secs(10);
 
-/// Pending greetings. Bounded by the connection limits.
+/// Schedules greetings. A greeting is the request that starts a comparison of catalogs with a peer.
 #[derive(Debug, Default)]
 pub(super) struct Greetings {
     due: Deadlines,
@@ -26,7 +28,7 @@ pub(super) struct Greetings {
 }
 
 impl Greetings {
-    /// Defers the greeting until the peer subscribes.
+    /// Delays the first catalog comparison with `peer` until the peer has subscribed to gossip.
     pub(super) fn defer(&mut self, now: Duration, peer: PeerId) {
         self.due.set(peer, now + SUBSCRIBED_WITHIN);
     }
@@ -35,17 +37,19 @@ impl Greetings {
         self.due.contains(peer)
     }
 
-    /// Removes the peer's pending greeting and returns whether there was one.
+    /// Cancels the delayed catalog comparison with `peer`. Returns whether one was pending.
     pub(super) fn cancel(&mut self, peer: &PeerId) -> bool {
         self.due.remove(peer)
     }
 
-    /// Records that an announcement could not be gossiped.
+    /// Records that a catalog update could not be gossiped, so that all peers must be contacted
+    /// directly.
     pub(super) fn unannounced(&mut self) {
         self.is_pending = true;
     }
 
-    /// Returns whether all peers should be greeted now.
+    /// Returns whether it is time to compare catalogs with all peers. If so, records that this has
+    /// been done.
     pub(super) fn take_greet_all(&mut self, now: Duration) -> bool {
         let is_due = self.is_pending
             && self.last_greet_all.is_none_or(|last_greet_all| {
@@ -57,7 +61,7 @@ impl Greetings {
         is_due
     }
 
-    /// Removes and returns the peers that did not subscribe in time.
+    /// Removes and returns the peers that did not subscribe to gossip in time.
     pub(super) fn take_overdue(&mut self, now: Duration) -> Vec<PeerId> {
         self.due.take_overdue(now)
     }
@@ -71,7 +75,7 @@ mod tests {
     use crate::test_peers::{COESFELD, UELZEN, peer};
 
     #[test]
-    fn greets_each_peer_once() {
+    fn delayed_handshake_is_due_only_once() {
         let at = Duration::from_secs;
         let mut greetings = Greetings::default();
         greetings.defer(at(0), peer(UELZEN));

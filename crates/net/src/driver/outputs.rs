@@ -114,8 +114,8 @@ impl Driver {
         self.store(StoreJob::Catalog { delta, reply });
     }
 
-    /// Sends a response. Large responses to guests share a limited pool of slots, and are aborted
-    /// if they lose their slot.
+    /// Sends a response. A large response to a non-member needs one of a limited number of slots,
+    /// and is aborted if another request takes over its slot.
     fn respond<F>(&mut self, token: StreamToken, is_large: bool, send: impl FnOnce(SyncStream) -> F)
     where
         F: Future<Output = Result<(), FrameError>> + Send + 'static,
@@ -281,5 +281,6 @@ impl Driver {
 /// The retry delay that we send to a peer that has too many streams.
 const BUSY_MS: u64 = 5_000;
 
-/// The retry delay that we send to a guest if no slot is free for a large response.
+/// Retry delay that we send to a non-member if too many large responses are in progress, in
+/// milliseconds.
 const SLOT_BUSY_MS: u64 = 500;

@@ -22,8 +22,8 @@ struct PeerState {
     version: Option<String>,
     round_trip: Option<Duration>,
     compared: Option<(usize, usize, Timestamp)>,
-    /// Whether the peer has responded since the handshake. Even a peer that has banned us completes
-    /// the handshake before it disconnects.
+    /// Whether the peer has sent any response since the handshake. The handshake alone proves
+    /// little, because even a peer that has banned us completes it.
     has_responded: bool,
 }
 
@@ -32,11 +32,11 @@ struct PeerState {
 pub(super) struct PeerTable {
     connected: BTreeMap<PeerId, PeerState>,
     own: Option<PublisherId>,
-    /// The nodes of other members. Only these count for health checks, since anyone can be a guest.
+    /// The peers that belong to other members. Health checks count only these peers.
     members: BTreeSet<PeerId>,
-    /// Time of the last reconciliation with one of `members`.
+    /// When we last compared catalogs with another member's node.
     reconciled_at: Option<Timestamp>,
-    /// Maps a count of connected members to the last time that the count fell to that value.
+    /// For each number `n`, the last time at which the number of connected members dropped to `n`.
     dropped_to: BTreeMap<usize, Duration>,
 }
 
@@ -105,8 +105,8 @@ impl PeerTable {
         self.record_drop(before, now);
     }
 
-    /// Returns the current and past numbers of connected member nodes. `now` is the time since
-    /// start-up.
+    /// Returns how many members' nodes are connected, and when that number dropped. `now` is the
+    /// time since start-up.
     pub(super) fn connectivity(&self, now: Duration) -> Connectivity {
         Connectivity::new(
             self.connected_members().count(),
@@ -221,7 +221,7 @@ mod tests {
     use crate::test_peers::{COESFELD, UELZEN, peer};
 
     #[test]
-    fn counts_only_responsive_other_members() {
+    fn only_other_members_that_respond_count_as_connected() {
         let [own, other] = [b"a", b"b"].map(|name| PublisherId::from(Digest::of(name)));
         let (member, sibling, guest) = (peer(COESFELD), peer(UELZEN), PeerId::random());
         let owners = [(member, other), (sibling, own)].into_iter().collect();

@@ -14,8 +14,7 @@ use libp2p::PeerId;
 
 use super::deadlines::Deadlines;
 
-/// Subscription timeout. It is many times longer than a node needs to subscribe, even if hundreds
-/// of nodes start at once.
+/// How long a dialled peer may take to subscribe to gossip before we disconnect it.
 const SUBSCRIBED_WITHIN: Duration = Duration::from_secs(15);
 
 /// Dialled peers that have not subscribed yet. Bounded by the connection limits.
@@ -23,7 +22,7 @@ const SUBSCRIBED_WITHIN: Duration = Duration::from_secs(15);
 pub(super) struct SubscriptionTimeouts(Deadlines);
 
 impl SubscriptionTimeouts {
-    /// Starts the timeout when the first connection to a peer is outbound.
+    /// Starts waiting for the gossip subscription of a peer that we have just dialled.
     pub(super) fn dialled(&mut self, now: Duration, peer: PeerId) {
         self.0.set(peer, now + SUBSCRIBED_WITHIN);
     }

@@ -16,13 +16,14 @@ use libp2p::gossipsub::{MessageAcceptance, MessageId};
 use crate::gossip::VERDICT_HEARTBEATS;
 use crate::translate;
 
-/// Maximum deferral, slightly less than the time for which gossipsub caches a message.
+/// Maximum time for which the validation of a gossip message is postponed. It is slightly shorter
+/// than the time for which gossipsub caches the message.
 const HELD_MAX: Duration = Duration::from_secs(VERDICT_HEARTBEATS as u64 - 3);
 
-/// Maximum size of each collection of messages.
+/// Maximum number of gossip messages that are tracked in each state.
 const MESSAGES_MAX: usize = 1_024;
 
-/// A verdict to report to gossipsub.
+/// The result of validating a gossip message, ready to be reported to gossipsub.
 #[derive(Debug)]
 pub(super) struct Validation {
     pub(super) message: MessageId,
@@ -37,19 +38,20 @@ struct Held {
     due: Duration,
 }
 
-/// Messages with a pending or deferred verdict.
+/// Tracks the gossip messages whose validation result has not been reported to gossipsub yet.
 #[derive(Debug, Default)]
 pub(super) struct Verdicts {
-    /// Messages that the engine is validating, by token. The flag is `true` if the message contains
-    /// only a head.
+    /// Messages that the replication engine is validating, by token. The flag is `true` if the
+    /// message announces a catalog version without including its changes.
     awaited: BTreeMap<u64, (MessageId, bool)>,
     held: VecDeque<Held>,
-    /// Messages whose deferred verdict timed out. gossipsub will reject them as duplicates.
+    /// Messages whose postponed validation timed out. If we publish one of them later, gossipsub
+    /// rejects it as a duplicate.
     lapsed: VecDeque<MessageId>,
 }
 
 impl Verdicts {
-    /// Records that a message was passed to the engine.
+    /// Records that a gossip message was passed to the replication engine for validation.
     pub(super) fn submitted(&mut self, token: u64, message: MessageId, is_head: bool) {
         self.awaited.insert(token, (message, is_head));
         if self.awaited.len() > MESSAGES_MAX {
@@ -57,8 +59,10 @@ impl Verdicts {
         }
     }
 
-    /// Handles the engine's verdict. Returns the verdict to report now, or `None` if it is deferred
-    /// or the token is unknown.
+    /// Converts the result of validating a message into a report for gossipsub.
+    ///
+    /// Returns `None` if `token` is unknown, or if the report is postponed until the publisher's
+    /// identity has been fetched.
     pub(super) fn resolve(
         &mut self,
         now: Duration,
@@ -83,8 +87,8 @@ impl Verdicts {
         })
     }
 
-    /// Releases the deferred verdict on `message`, if there is one, as an `Accept`. The caller
-    /// reports it to gossipsub instead of publishing the message.
+    /// If the validation of `message` was postponed, returns a report that accepts the message. The
+    /// caller passes the report to gossipsub instead of publishing the message itself.
     pub(super) fn announced(&mut self, message: &MessageId) -> Option<Validation> {
         let index = self.held.iter().position(|held| held.message == *message)?;
         let Held {
@@ -97,12 +101,13 @@ impl Verdicts {
         })
     }
 
-    /// Returns whether a message was not forwarded because its deferred verdict timed out.
+    /// Returns whether `message` was never forwarded because its postponed validation timed out.
     pub(super) fn is_lapsed(&self, message: &MessageId) -> bool {
         self.lapsed.contains(message)
     }
 
-    /// Removes and returns the deferred verdicts that timed out.
+    /// Removes the messages whose postponed validation has timed out, and returns a report that
+    /// ignores each of them.
     pub(super) fn take_overdue(&mut self, now: Duration) -> Vec<Validation> {
         let count = self.held.iter().take_while(|held| held.due <= now).count();
         self.lapsed.extend(
@@ -145,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn reports_verdict_once() {
+    fn validation_result_is_reported_only_once() {
         let mut verdicts = Verdicts::default();
         verdicts.submitted(1, message(1), true);
         let validation = verdicts
@@ -166,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn accepts_deferred_head_once_stored() {
+    fn postponed_message_is_accepted_once_stored() {
         let mut verdicts = Verdicts::default();
         verdicts.submitted(1, message(1), true);
         assert!(verdicts.resolve(at(0), 1, peer(UELZEN), NEW_HERE).is_none());
@@ -177,7 +182,7 @@ mod tests {
     }
 
     #[test]
-    fn ignores_deferred_head_after_timeout() {
+    fn postponed_message_is_ignored_after_timeout() {
         let mut verdicts = Verdicts::default();
         for (number, time) in [(1, 0), (2, 30)] {
             verdicts.submitted(u64::from(number), message(number), true);

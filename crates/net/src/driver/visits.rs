@@ -11,11 +11,11 @@ use libp2p::{Multiaddr, PeerId};
 
 use super::Driver;
 
-/// Minimum duration of a visit. Reconciling and pulling take seconds.
+/// Minimum time for which a temporary connection stays open.
 const VISIT: Duration = Duration::from_secs(60);
 
-/// A visit that failed to connect is retried once, within this window. A peer at its connection
-/// limit frees a slot for a prompt retry (see [`crate::eviction`]).
+/// The period after a dial in which a failed temporary connection is retried once. A peer without a
+/// free slot makes room for a prompt retry (see [`crate::eviction`]).
 const RETRY_WINDOW: std::ops::Range<Duration> = Duration::from_secs(2)..Duration::from_secs(10);
 
 #[derive(Debug, Default)]
@@ -23,7 +23,7 @@ pub(super) struct Visits(BTreeMap<PeerId, Visit>);
 
 #[derive(Clone, Copy, Debug)]
 struct Visit {
-    /// When the visit was last requested.
+    /// When the temporary connection was last requested.
     requested_at: Duration,
     is_repeated: bool,
 }
@@ -37,7 +37,7 @@ impl Visits {
         self.0.entry(peer).or_insert(new).requested_at = now;
     }
 
-    /// Removes and returns the visits that are expired and idle.
+    /// Removes and returns the peers whose temporary connection has expired and is not in use.
     fn take_expired(&mut self, now: Duration, is_used: impl Fn(&PeerId) -> bool) -> Vec<PeerId> {
         self.0
             .extract_if(.., |peer, visit| {
@@ -47,7 +47,8 @@ impl Visits {
             .collect()
     }
 
-    /// Returns the unconnected peers to dial again now. Each visit is retried only once.
+    /// Returns the peers whose temporary connection has failed and should be retried now. Each peer
+    /// is returned only once.
     fn repeated(&mut self, now: Duration, is_connected: impl Fn(&PeerId) -> bool) -> Vec<PeerId> {
         let is_due = |peer: &PeerId, visit: &Visit| {
             !visit.is_repeated
@@ -66,8 +67,8 @@ impl Visits {
 }
 
 impl Driver {
-    /// Dials a peer at its known addresses, or at `fallback` if there are none. Returns whether
-    /// the peer is connected or being dialled.
+    /// Opens a temporary connection to `peer`. Uses the addresses in `fallback` if no others are
+    /// known. Returns whether the peer is connected or being dialled.
     pub(super) fn visit(&mut self, peer: PeerId, fallback: &[Multiaddr]) -> bool {
         let now = self.clocks.waiting.now();
         if let Some(visit) = self.visits.0.get_mut(&peer) {
@@ -91,7 +92,7 @@ impl Driver {
         }
     }
 
-    /// Retries visits that did not get a slot.
+    /// Redials the peers to which a temporary connection could not be established.
     pub(super) fn repeat_visits(&mut self) {
         let is_connected = |peer: &PeerId| self.swarm.is_connected(peer);
         let now = self.clocks.waiting.now();
@@ -100,7 +101,7 @@ impl Driver {
         }
     }
 
-    /// Closes expired visits if the dialler has enough connections without them.
+    /// Closes expired temporary connections, provided that the node has enough other connections.
     pub(super) fn end_visits(&mut self) {
         let files = &self.swarm.behaviour().files;
         let now = self.clocks.waiting.now();
@@ -129,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn visit_expires_unless_transferring() {
+    fn temporary_connection_expires_unless_in_use() {
         let (began, coesfeld) = (Duration::from_secs(100), peer(COESFELD));
         let mut visits = visits(began);
         assert_eq!(visits.take_expired(began + VISIT / 2, |_| false), []);
@@ -141,7 +142,7 @@ mod tests {
     }
 
     #[test]
-    fn retries_full_peer_once() {
+    fn failed_temporary_connection_is_retried_once() {
         let (began, coesfeld) = (Duration::from_secs(100), peer(COESFELD));
         let mut visits = visits(began);
         let mut after = |seconds| {

@@ -7,7 +7,7 @@ use std::time::Duration;
 use kreisnetz_identity::PublisherId;
 use tokio::sync::oneshot;
 
-/// Maximum number of publishers with a collection in progress.
+/// Maximum number of publishers for which we collect attestations from peers at the same time.
 const PUBLISHERS_MAX: usize = 16;
 
 #[derive(Debug, Default)]
@@ -15,7 +15,7 @@ pub(super) struct Witnesses {
     gathering: BTreeMap<PublisherId, Gathering>,
 }
 
-/// Timeout for a collection. Detecting that a peer has gone offline would take much longer.
+/// How long we wait for the peers to send their attestations.
 const GATHERED_WITHIN: Duration = Duration::from_secs(2);
 
 #[derive(Debug, Default)]
@@ -26,11 +26,11 @@ struct Gathering {
 }
 
 impl Witnesses {
-    /// Registers a request for the witnesses of `publisher`. Returns `true` if the peers must be
-    /// queried.
+    /// Registers a caller that wants the peers' attestations of `publisher`'s catalog. Returns
+    /// `true` if the caller must send the query to the peers.
     ///
-    /// Concurrent requests for one publisher share a result. If too many publishers are being
-    /// queried, `reply` immediately gets an empty result.
+    /// Concurrent callers for the same publisher share one result. If too many queries are running,
+    /// `reply` immediately gets an empty result.
     pub(super) fn wanted(
         &mut self,
         now: Duration,
@@ -54,14 +54,14 @@ impl Witnesses {
         is_new
     }
 
-    /// Records a witness from a peer.
+    /// Stores a peer's attestation that it has seen the catalog of `publisher`.
     pub(super) fn received(&mut self, publisher: &PublisherId, bytes: Vec<u8>) {
         if let Some(gathering) = self.gathering.get_mut(publisher) {
             gathering.received.push(bytes);
         }
     }
 
-    /// Completes timed-out collections with the witnesses received so far.
+    /// Ends the queries that have timed out. Their callers get the attestations received so far.
     pub(super) fn complete_overdue(&mut self, now: Duration) {
         let is_over =
             |gathering: &Gathering| now.saturating_sub(gathering.since) >= GATHERED_WITHIN;
@@ -74,7 +74,7 @@ impl Witnesses {
         over.iter().for_each(|publisher| self.gathered(publisher));
     }
 
-    /// Completes a collection and replies to its callers.
+    /// Ends the query for `publisher`, and sends the received attestations to the waiting callers.
     pub(super) fn gathered(&mut self, publisher: &PublisherId) {
         let Some(Gathering {
             received, waiting, ..

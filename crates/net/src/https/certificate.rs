@@ -56,7 +56,8 @@ impl Untrusted {
     }
 }
 
-/// Uses the system trust store, which is where the CA of a TLS-intercepting proxy is installed.
+/// Returns a TLS configuration that trusts the system's certificate authorities. These include the
+/// CA of a TLS-intercepting proxy, if one is installed.
 pub(super) fn tls_config() -> Result<Arc<ClientConfig>, Error> {
     let mut roots = RootCertStore::empty();
     let found = rustls_native_certs::load_native_certs();

@@ -28,13 +28,16 @@ use crate::limits::TCP_SILENCE_MAX;
 use crate::proxy::AGENT;
 use crate::web_address::{PORT_HTTPS, WebAddress};
 
-/// Maximum size of a buffered response body. Only greetings and acknowledgements are buffered.
+/// Maximum size of a response body that is read into memory as a whole. Does not apply to tunnelled
+/// data, which is streamed.
 const SMALL_BODY_MAX: usize = 1024;
 
-/// Minimum interval between empty polls. A well-behaved server holds them for [`HELD`].
+/// Minimum interval between long polls that return no data. Prevents a busy loop if the server
+/// responds immediately.
 const EMPTY_POLL_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Timeout for the local lookup of a name that the proxy will resolve again.
+/// Timeout for resolving a host name locally, which is done to check the name before it is passed
+/// to the proxy.
 const PRECHECK_WITHIN: Duration = Duration::from_secs(1);
 
 /// Request timeout, allowing for a long poll.
@@ -51,7 +54,7 @@ const PAUSE_MAX: Duration = Duration::from_secs(2);
 pub struct Hello {
     /// The node's libp2p peer ID.
     pub peer: String,
-    /// `kreisnetz/1`.
+    /// The protocol name, which is always `kreisnetz/1`.
     pub protocol: String,
 }
 
@@ -97,7 +100,7 @@ pub enum HttpsError {
 #[derive(Clone, Debug)]
 pub(crate) struct Web {
     rules: DialRules,
-    /// Initialised lazily, since most nodes never need it.
+    /// The TLS configuration. It is created on first use, since most nodes never need it.
     tls: Arc<OnceLock<Result<Arc<ClientConfig>, rustls::Error>>>,
 }
 
@@ -137,8 +140,8 @@ impl Web {
         Ok(stream)
     }
 
-    /// Resolves the host name locally, and fails if it leads to a forbidden address. This keeps the
-    /// proxy from connecting there.
+    /// Fails if the host name resolves locally to an address that must not be dialled. This keeps
+    /// the proxy from connecting to the intranet for us.
     ///
     /// A name that does not resolve is allowed, because in many networks only the proxy can resolve
     /// public names.
@@ -191,7 +194,8 @@ impl Web {
         Ok((requests, issuer.unwrap_or_default()))
     }
 
-    /// Resolves the name only once, so that we dial the same address that we checked.
+    /// Connects to `address` without a proxy. Resolves the name only once, so that the IP address
+    /// that is dialled is the one that was checked.
     async fn connect_directly(&self, address: &WebAddress) -> io::Result<TcpStream> {
         let unknown = || io::Error::other(HttpsError::Name(address.name.clone()));
         let found = tokio::net::lookup_host((address.name.as_str(), address.port)).await;
@@ -290,8 +294,8 @@ pub(super) fn request(
 /// Encodes `bytes` as a multipart form with one file, because web application firewalls reject
 /// other body types.
 ///
-/// Random bytes can also match a firewall rule by chance, so the data is XORed with a mask that
-/// varies per call. The mask is the first byte of the file.
+/// The data is XORed with a random mask byte, which is sent as the first byte of the file. If the
+/// data matches a firewall rule by chance, a retry with another mask can then get through.
 pub(super) fn form(boundary: &str, bytes: &[u8]) -> Bytes {
     let mask = masks()
         .find(|mask| !looks_like_boundary(bytes, *mask))
@@ -307,14 +311,14 @@ pub(super) fn form(boundary: &str, bytes: &[u8]) -> Bytes {
     form.into()
 }
 
-/// Iterates over all masks, starting at a random one.
+/// Iterates over all 256 byte values, starting at a random one.
 fn masks() -> impl Iterator<Item = u8> {
     let first = getrandom::u32().unwrap_or_default().to_be_bytes()[0];
     (0..=u8::MAX).map(move |step| first.wrapping_add(step))
 }
 
-/// Returns whether the masked bytes contain a line that starts with `--`. ModSecurity rejects such
-/// a line as a stray boundary. For a body of 256 KiB, one mask in 64 produces such a line.
+/// Returns whether `bytes`, XORed with `mask`, would contain a line that starts with `--`. The
+/// ModSecurity firewall rejects such a line as a stray multipart boundary.
 fn looks_like_boundary(bytes: &[u8], mask: u8) -> bool {
     let line = [b'\n' ^ mask, b'-' ^ mask, b'-' ^ mask];
     memchr::memmem::find(bytes, &line).is_some()
@@ -377,7 +381,8 @@ impl Link {
         }
     }
 
-    /// Sends a request, retrying on failure. Gives up after the remote node's session timeout.
+    /// Sends a request and retries it on failure. Gives up once the remote node would have closed
+    /// the session as idle.
     async fn send(
         &mut self,
         direction: &str,
@@ -456,7 +461,7 @@ mod tests {
     }
 
     #[test]
-    fn masking_avoids_boundary_lookalikes() {
+    fn masked_data_never_resembles_a_multipart_boundary() {
         let bytes = b"--Uelzen\n--Coesfeld\r\n--".repeat(64);
         for _ in 0..64 {
             let form = form("uelzen", &bytes);

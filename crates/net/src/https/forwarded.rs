@@ -6,7 +6,7 @@ use std::sync::Arc;
 use hyper::HeaderMap;
 use ipnet::IpNet;
 
-/// Each web server appends its client's address to this header.
+/// Name of the header to which each reverse proxy appends the address of its client.
 const FORWARDED_FOR: &str = "x-forwarded-for";
 
 /// Placeholder used when a trusted web server reports an unparsable address.
@@ -22,10 +22,11 @@ impl WebServers {
         Self(ranges.into())
     }
 
-    /// Returns the client address of a request received from `from`.
+    /// Returns the IP address of the client that sent a request. `from` is the address of the TCP
+    /// peer.
     ///
-    /// Scans the header from the right and stops at the first address that is not a trusted web
-    /// server. Earlier entries may be forged.
+    /// Follows `X-Forwarded-For` from right to left, and stops at the first address that is not a
+    /// trusted web server. Addresses further to the left may be forged.
     pub(super) fn sender(&self, from: IpAddr, headers: &HeaderMap) -> IpAddr {
         let mut sender = from.to_canonical();
         let values = headers.get_all(FORWARDED_FOR).iter().rev();
@@ -93,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn garbage_in_header_never_yields_server_address() {
+    fn malformed_header_cannot_pose_as_the_web_server() {
         assert_eq!(sender("127.0.0.1", &["ä, 84.10.0.1"]), "84.10.0.1");
         assert_eq!(sender("127.0.0.1", &["84.10.0.1:50123"]), "84.10.0.1");
         assert_eq!(sender("127.0.0.1", &["84.10.0.1, unknown"]), "0.0.0.0");

@@ -27,17 +27,19 @@ use crate::ip_block::IpBlock;
 use crate::limits::{CONNECTIONS_IN_MAX, PENDING_PER_BLOCK_MAX};
 use crate::slots::{Slot, Slots};
 
-/// Maximum number of concurrent requests that do not belong to an established connection.
+/// Maximum number of concurrent HTTP requests from clients that have not completed the libp2p
+/// handshake.
 const ANONYMOUS_MAX: usize = 64;
 
-/// Like `ANONYMOUS_MAX`, but per address block. Allows two requests for each concurrent handshake.
+/// Maximum number of concurrent HTTP requests per IP block from clients that have not completed the
+/// libp2p handshake. Each handshake needs two requests.
 const ANONYMOUS_PER_BLOCK_MAX: usize = 2 * PENDING_PER_BLOCK_MAX;
 
 /// Maximum number of TCP connections from hosts other than trusted web servers.
 const DIRECT_MAX: usize = 64;
 
-/// Maximum number of TCP connections. Allows two per established session, because a web server
-/// opens one connection per request. Must stay below the process's limit of 1,024 file descriptors.
+/// Maximum number of TCP connections to the listener. Each session needs two, one for each
+/// direction. The total must stay below the process's limit of 1,024 file descriptors.
 const CONNECTIONS_MAX: usize = 2 * CONNECTIONS_IN_MAX as usize + ANONYMOUS_MAX + DIRECT_MAX;
 
 /// Timeout for reading request headers and for writing a response.
@@ -144,8 +146,8 @@ async fn accept(listener: TcpListener, shared: Arc<Shared>) {
     }
 }
 
-/// Limits connections that bypass the web server, so that they cannot use up the slots that the web
-/// server needs.
+/// Serves a TCP connection. Connections that do not come from a trusted web server are limited in
+/// number, so that they cannot crowd out the web server.
 async fn admit(stream: TcpStream, from: SocketAddr, shared: &Shared) {
     let from = from.ip().to_canonical();
     if shared.servers.is_own(from) {
@@ -248,8 +250,8 @@ async fn handle(
     }
 }
 
-/// Holds `slot` during the session's handshake. Completes if the slot is evicted during that time,
-/// and stays pending forever otherwise.
+/// Completes if another client takes over `slot` before the session has finished its handshake.
+/// Otherwise never completes.
 async fn evicted_during_handshake(slot: Option<Slot>, session: &Session) {
     if let Some(slot) = slot {
         tokio::select! {
@@ -301,7 +303,8 @@ async fn test_response(request: Request<Incoming>, shared: &Shared) -> Response<
     hello_response(shared)
 }
 
-/// Unmasks the uploaded file and passes it to the session.
+/// Decodes the data in an upload request and passes it to `session`. `at` is the data's offset in
+/// the stream.
 async fn receive(request: Request<Incoming>, session: &Session, at: u64) -> Result<(), Refused> {
     let kind = request.headers().get(CONTENT_TYPE);
     let boundary = kind

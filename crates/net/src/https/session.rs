@@ -26,8 +26,8 @@ const SESSIONS_MAX: usize = 2 * (CONNECTIONS_IN_MAX as usize + PENDING_IN_MAX);
 /// How long the remaining data of a closed connection can still be fetched.
 const LINGERS: Duration = Duration::from_secs(5);
 
-/// A connection counts as established at this age. If its handshake had failed or a limit had
-/// refused it, it would be closed by then.
+/// Age at which an open connection is assumed to be established. A connection whose handshake has
+/// failed is closed before this age.
 const ESTABLISHED_AFTER: Duration = Duration::from_secs(HANDSHAKE_IN_MAX.as_secs() + 1);
 
 /// Why a request is refused.
@@ -39,7 +39,7 @@ pub(super) enum Refused {
     /// The offset does not match the position in the stream.
     #[error("bytes are missing before this place")]
     Misplaced,
-    /// Superseded by a later request in the same direction.
+    /// A newer request for the same direction of the stream has replaced this request.
     #[error("a later request took the place of this one")]
     Replaced,
     /// The body was truncated. The bytes received so far are kept.
@@ -48,12 +48,13 @@ pub(super) enum Refused {
     /// There are too many sessions.
     #[error("too many sessions")]
     Full,
-    /// The sender has too many requests that do not belong to an established connection.
+    /// The sender has too many concurrent requests and has not completed the libp2p handshake.
     #[error("too many requests")]
     Throttled,
 }
 
-/// libp2p's end of a session. Dropping it ends the session's requests.
+/// The byte stream through which libp2p uses an HTTPS session. Dropping it ends the session's HTTP
+/// requests.
 #[derive(Debug)]
 pub(crate) struct SessionStream {
     pipe: DuplexStream,
@@ -92,7 +93,7 @@ impl AsyncWrite for SessionStream {
 #[derive(Debug, Default)]
 pub(super) struct Sessions(Mutex<BTreeMap<u128, Arc<Session>>>);
 
-/// The HTTP side of one connection.
+/// The state of one libp2p connection that is tunnelled through HTTP requests.
 #[derive(Debug)]
 pub(super) struct Session {
     up: Direction<Up>,
@@ -100,12 +101,12 @@ pub(super) struct Session {
     /// When a request last began or ended.
     seen: Mutex<Instant>,
     established_at: Instant,
-    /// Cancelled when libp2p drops its end.
+    /// A token that is cancelled when libp2p drops the connection.
     closed: CancellationToken,
 }
 
-/// State of one direction. Only one request uses it at a time. A new request cancels the previous
-/// request, because the client has abandoned that one.
+/// The state of either the upload or the download direction of a session. Only one HTTP request
+/// uses it at a time, and a new request cancels the previous one.
 #[derive(Debug)]
 struct Direction<T> {
     state: tokio::sync::Mutex<T>,
@@ -220,8 +221,8 @@ impl Session {
         received.unwrap_or(Err(Refused::Ended))
     }
 
-    /// Returns the bytes from offset `at` onwards, long-polling if there are none. Discards all
-    /// earlier bytes.
+    /// Returns the outgoing bytes from offset `at` onwards, and waits for a while if there are
+    /// none. The bytes before `at` count as acknowledged and are discarded.
     pub(super) async fn send(&self, at: u64) -> Result<Bytes, Refused> {
         self.touch();
         let sent = self.down.work(async |down| {
@@ -276,8 +277,8 @@ impl Session {
 }
 
 impl Sessions {
-    /// Returns the session with this ID. If there is none and `at` is 0, creates the session and
-    /// also returns the stream for libp2p.
+    /// Returns the session with the ID `number`. If it does not exist and the offset `at` is 0,
+    /// creates it. A new session is returned together with its stream for libp2p.
     pub(super) fn get(
         &self,
         number: u128,

@@ -12,11 +12,11 @@ use crate::web_address::WebAddress;
 /// The kind of test request.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum TestRequest {
-    /// Only identify the node.
+    /// A request that only asks for the node's peer ID.
     Greet,
-    /// Upload a maximum-size body.
+    /// A request with a body of the maximum size.
     Upload,
-    /// Wait for a full-length long poll.
+    /// A request that the node answers only after the maximum duration of a long poll.
     Wait,
 }
 
@@ -24,7 +24,7 @@ pub enum TestRequest {
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Visit {
     pub hello: Hello,
-    /// The issuer of the certificate received. This is the county's proxy if it intercepts TLS.
+    /// The issuer of the server's certificate. If a proxy intercepts TLS, this names the proxy.
     pub issuer: String,
     /// The web server's `Date` header (RFC 9110 §5.6.7).
     pub date: Option<String>,

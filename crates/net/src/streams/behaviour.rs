@@ -25,7 +25,8 @@ pub struct Streams {
     /// Established connections per peer. The connection that the peer most recently established or
     /// used comes last.
     connections: BTreeMap<PeerId, Vec<ConnectionId>>,
-    /// Cloned by each open stream, so the reference count shows whether a peer is in use.
+    /// A reference count for each peer. Every open stream holds a clone, so the count shows whether
+    /// the peer has open streams.
     used: BTreeMap<PeerId, Arc<()>>,
     /// Outbound streams that are being opened, up to [`Bounds::opened`] per connection.
     opening: BTreeMap<OpenId, ConnectionId>,
@@ -46,11 +47,11 @@ impl Streams {
         }
     }
 
-    /// Requests a stream to a connected peer. The result arrives as [`StreamEvent::Opened`] or
-    /// [`StreamEvent::OpenFailed`] with the returned ID.
+    /// Starts opening a stream to a connected peer. The result arrives as [`StreamEvent::Opened`]
+    /// or [`StreamEvent::OpenFailed`] with the returned ID.
     ///
-    /// Uses the connection that the peer most recently established or used. Others may be dead, or
-    /// lead to a clone with the same peer ID.
+    /// If there are several connections to the peer, uses the most recently active one, because the
+    /// others may be dead.
     ///
     /// # Errors
     ///
@@ -198,8 +199,8 @@ impl NetworkBehaviour for Streams {
         self.emit(event);
     }
 
-    /// No waker is needed: the swarm polls this behaviour after each call into it, and the driver
-    /// polls the swarm.
+    /// Returns the next queued action. No waker is registered, because the swarm polls this
+    /// behaviour after every call that can queue an action.
     fn poll(&mut self, _: &mut Context<'_>) -> Poll<ToSwarm<Self::ToSwarm, THandlerInEvent<Self>>> {
         self.actions.pop_front().map_or(Poll::Pending, Poll::Ready)
     }

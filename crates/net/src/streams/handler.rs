@@ -80,10 +80,9 @@ pub struct Handler {
     busy: Arc<Semaphore>,
     opened: PollSemaphore,
     traffic: Traffic,
-    /// Outbound streams waiting for a permit, which a finished stream releases only once it has
-    /// closed. The behaviour bounds the length of this queue.
+    /// Requests for outbound streams that are waiting until another stream has closed.
     pending_opens: VecDeque<OpenId>,
-    /// Bounded, because every event that carries a stream holds a permit.
+    /// Events that are waiting to be passed to the behaviour. The stream limits bound their number.
     events: VecDeque<HandlerEvent>,
 }
 

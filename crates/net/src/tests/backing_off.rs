@@ -11,7 +11,7 @@ use crate::test_peers::{UELZEN, numbered, peer};
 
 const START: Duration = Duration::from_secs(1_800_000_000);
 
-/// Creates a dialler with this many contacts. If there are eight or fewer, all are anchors.
+/// Creates a dialler that knows `contacts` peers.
 fn dialler(contacts: u64) -> Dialler {
     let mut dialler = Dialler::new(peer(UELZEN), DialRules::default(), START);
     let contacts = (0..contacts).map(|number| {
@@ -68,7 +68,7 @@ fn only_a_long_lived_connection_resets_backoff() {
 }
 
 #[test]
-fn abandoned_dial_is_not_counted() {
+fn aborted_dial_does_not_increase_backoff() {
     let mut dialler = dialler(1);
     let five = Duration::from_secs(5);
     assert_eq!(pause(&mut dialler, DialOutcome::Aborted, 0), five);

@@ -76,7 +76,7 @@ async fn full_node_admits_member_on_retry() {
 }
 
 #[tokio::test]
-async fn dial_uses_responsive_address() {
+async fn dial_succeeds_if_one_address_responds() {
     let mut uelzen = Node::tcp("Uelzen");
     let mut coesfeld = Node::new(settings("Coesfeld", &[]));
     let address = uelzen.address().await;

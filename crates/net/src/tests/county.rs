@@ -115,8 +115,8 @@ impl Source for SharedStore {
 }
 
 impl SharedStore {
-    /// Runs jobs sequentially, like the storage thread. It is slow and has a queue of one, so that
-    /// the driver sees backpressure.
+    /// Spawns a task that runs store jobs in order, and returns its queue. The task is deliberately
+    /// slow, so that the network task sees backpressure.
     fn owner(&self) -> mpsc::Sender<StoreJob> {
         let (jobs, mut queue) = mpsc::channel(1);
         let memory_store = self.clone();
@@ -309,7 +309,7 @@ impl County {
         .await;
     }
 
-    /// Returns a publisher's stored live entries.
+    /// Returns the stored entries of `publisher`, excluding withdrawn ones.
     pub(super) fn holds(&self, publisher: &PublisherId) -> Vec<Vec<u8>> {
         let memory_store = self.memory_store.0.lock().unwrap();
         let Some((_, leaves)) = memory_store.held.get(publisher) else {

@@ -105,7 +105,7 @@ async fn replicates_through_common_neighbour() {
 }
 
 #[tokio::test]
-async fn reconnects_to_anchors_after_restart() {
+async fn node_reconnects_to_its_peers_after_restart() {
     let uelzen = County::start("Uelzen", Vec::new());
     let mut coesfeld = County::start("Coesfeld", vec![uelzen.contact().await]);
     coesfeld.connected().await;
@@ -117,9 +117,9 @@ async fn reconnects_to_anchors_after_restart() {
     again.connected().await;
 }
 
-/// A swarm that is not polled keeps its connection open, which simulates a machine that lost power.
+/// Simulates a power loss by no longer polling a swarm, which leaves its connection open.
 #[tokio::test]
-async fn gossip_resumes_after_unnoticed_restart() {
+async fn gossip_resumes_after_peer_crashes_and_restarts() {
     let mut coesfeld = County::start("Coesfeld", Vec::new());
     let contact = coesfeld.contact().await;
     let mut before = Node::tcp("Uelzen");
@@ -145,7 +145,7 @@ async fn gossip_resumes_after_unnoticed_restart() {
 
 /// Two swarms with the same key simulate a simultaneous dial.
 #[tokio::test]
-async fn greets_after_simultaneous_dial() {
+async fn sync_starts_after_both_sides_dial() {
     let mut dialled = Node::tcp("Uelzen");
     let address = dialled.address().await;
     let coesfeld = County::start("Coesfeld", vec![Contact::new(dialled.id(), vec![address])]);
@@ -306,7 +306,7 @@ async fn malformed_requests_lead_to_ban() {
 }
 
 #[tokio::test]
-async fn rejects_forged_heads() {
+async fn rejects_malformed_gossip_messages() {
     let mut uelzen = County::start("Uelzen", Vec::new());
     let mut hostile = hostile(&uelzen).await;
     until(&mut [&mut hostile], |_, _, event| match event {

@@ -27,7 +27,7 @@ async fn subscribed(first: &mut Node, second: &mut Node) -> gossipsub::TopicHash
 }
 
 #[tokio::test]
-async fn filters_out_foreign_topic() {
+async fn subscription_to_other_topic_is_ignored() {
     let mut foreign = settings("Hostile", &["/ip4/127.0.0.1/tcp/0"]);
     foreign.topic = IdentTopic::new("kreisnetz/1/ffffffffffffffff/heads");
     let mut hostile = Node::new(foreign);
@@ -48,7 +48,7 @@ async fn filters_out_foreign_topic() {
 }
 
 #[tokio::test]
-async fn relays_only_after_verdict() {
+async fn message_is_relayed_only_after_validation() {
     let (mut uelzen, mut coesfeld, mut heidekreis) = (
         Node::tcp("Uelzen"),
         Node::tcp("Coesfeld"),
@@ -114,7 +114,7 @@ async fn relays_only_after_verdict() {
 }
 
 #[tokio::test]
-async fn sender_is_graylisted_after_two_forgeries() {
+async fn sender_is_ignored_after_two_invalid_messages() {
     let (mut uelzen, mut hostile) = (Node::tcp("Uelzen"), Node::tcp("Hostile"));
     connect(&mut uelzen, &mut hostile).await;
     subscribed(&mut hostile, &mut uelzen).await;

@@ -19,7 +19,8 @@ use crate::test_peers::{COESFELD, UELZEN, numbered, peer};
 
 const EXEMPT: &str = "127.0.0.0/8";
 
-/// Creates limits for 40 members and 5 guests. The IP range `exempt` has no per-block limits.
+/// Creates limits with 40 inbound slots for members and 5 for non-members. The IP range `exempt`
+/// has no per-address limits.
 fn limits(exempt: &str, clock: Clock) -> ConnectionLimits {
     let rules = DialRules::new(&[exempt.parse().unwrap()], &[]);
     ConnectionLimits::new(45, 40, usize::MAX, rules, Reputation::default(), clock)
@@ -104,7 +105,7 @@ fn limits_handshakes_per_address() {
 }
 
 #[test]
-fn limits_guests_per_address() {
+fn limits_non_members_per_address() {
     let mut limits = limits("10.0.0.0/8", Clock::monotonic());
     limits.set_members(Arc::new([peer(UELZEN)].into()));
     for number in 0..24 {
@@ -121,7 +122,7 @@ fn limits_guests_per_address() {
 }
 
 #[test]
-fn twenty_guests_behind_one_address_start_at_once() {
+fn twenty_non_members_can_share_one_address() {
     const CENTRE: &str = "84.10.0.1";
     let mut limits = limits(EXEMPT, Clock::new(|| Duration::ZERO));
     limits.set_members(Arc::new([peer(UELZEN)].into()));
@@ -156,7 +157,7 @@ fn twenty_guests_behind_one_address_start_at_once() {
 }
 
 #[test]
-fn new_guest_evicts_idle_guest() {
+fn idle_non_member_is_evicted_for_new_one() {
     let seconds = Arc::new(AtomicU64::new(0));
     let source = Arc::clone(&seconds);
     let clock = Clock::new(move || Duration::from_secs(source.load(Ordering::Relaxed)));
@@ -184,7 +185,7 @@ fn new_guest_evicts_idle_guest() {
 }
 
 #[test]
-fn evicts_guests_from_largest_block() {
+fn address_with_most_connections_is_evicted_first() {
     let mut limits = limits(EXEMPT, Clock::monotonic());
     let first: Vec<PeerId> = (0..GUESTS_MAX as u64).map(numbered).collect();
     for (number, peer) in first.iter().enumerate() {
@@ -210,7 +211,7 @@ fn evicts_guests_from_largest_block() {
 }
 
 #[test]
-fn many_addresses_cannot_lock_out_guest() {
+fn attacker_with_many_addresses_cannot_block_newcomer() {
     let mut limits = limits(EXEMPT, Clock::monotonic());
     for number in 0..=GUESTS_MAX {
         let ip = format!("127.0.1.{number}");
@@ -220,7 +221,7 @@ fn many_addresses_cannot_lock_out_guest() {
 }
 
 #[test]
-fn handshake_flood_does_not_affect_members_or_other_carriers() {
+fn handshake_flood_spares_members_and_other_transports() {
     let mut limits = limits("10.0.0.0/8", Clock::monotonic());
     limits.set_members(Arc::new([peer(UELZEN)].into()));
     assert!(arrives(&mut limits, "127.0.0.9", 0, peer(UELZEN)));
@@ -240,7 +241,7 @@ fn handshake_flood_does_not_affect_members_or_other_carriers() {
 }
 
 #[test]
-fn member_evicts_guest_when_node_is_full() {
+fn member_evicts_non_member_when_node_is_full() {
     let mut limits = limits(EXEMPT, Clock::monotonic());
     limits.set_members(Arc::new((6..=45).map(numbered).collect()));
     for number in 0..=45 {
@@ -251,7 +252,7 @@ fn member_evicts_guest_when_node_is_full() {
 }
 
 #[test]
-fn members_do_not_count_as_guests() {
+fn members_do_not_use_non_member_slots() {
     let mut limits = limits(EXEMPT, Clock::monotonic());
     limits.set_members(Arc::new([peer(UELZEN)].into()));
     assert!(arrives(&mut limits, "127.0.0.9", 1, peer(UELZEN)));
@@ -263,7 +264,7 @@ fn members_do_not_count_as_guests() {
 }
 
 #[test]
-fn anchor_is_exempt_from_total_limit_but_not_from_peer_limit() {
+fn long_term_peer_bypasses_only_the_total_limit() {
     let mut limits = limits(EXEMPT, Clock::monotonic());
     let members = (0..41).map(numbered).chain([peer(COESFELD)]).collect();
     limits.set_members(Arc::new(members));
@@ -283,8 +284,8 @@ fn anchor_is_exempt_from_total_limit_but_not_from_peer_limit() {
     assert!(!arrives(&mut limits, "127.0.0.9", 54, peer(COESFELD)));
 }
 
-/// Returns a `ConnectionLimits` and its clock. All 40 member slots are filled. The connections were
-/// established one second apart.
+/// Returns connection limits in which all 40 slots for members are taken, and the clock that they
+/// use. The connections were established one second apart.
 fn full_of_members() -> (ConnectionLimits, Arc<AtomicU64>) {
     let seconds = Arc::new(AtomicU64::new(0));
     let source = Arc::clone(&seconds);
@@ -329,7 +330,7 @@ fn member_that_retries_evicts_oldest_member() {
 }
 
 #[test]
-fn full_node_keeps_slots_for_guests() {
+fn full_node_keeps_slots_for_non_members() {
     let (mut limits, seconds) = full_of_members();
     let mut guest = |ip, number| arrives(&mut limits, ip, number, numbered(number as u64));
     assert!((100..105).all(|number| guest("127.0.0.7", number)));

@@ -6,16 +6,16 @@ use std::process::Command;
 
 use super::county::County;
 
-/// Set in the re-executed process.
+/// Environment variable that tells the test that it is running in the child process.
 const INNER: &str = "KREISNETZ_TEST_SMALL_BUFFERS";
-/// The maximum catalog size.
+/// Number of entries that each node publishes. This is the maximum for a catalog.
 const ENTRIES: usize = 10_000;
 /// Caps TCP socket buffers at 64 KiB; see tcp(7).
 const BUFFERS: &str = "4096 65536 65536";
 
 #[test]
 #[ignore = "needs user namespaces"]
-fn two_nodes_that_bring_each_other_ten_thousand_entries_through_64_kib_do_not_block() {
+fn small_socket_buffers_do_not_deadlock_large_syncs() {
     if std::env::var_os(INNER).is_some() {
         return tokio::runtime::Builder::new_multi_thread()
             .worker_threads(2)

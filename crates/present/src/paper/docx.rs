@@ -27,11 +27,12 @@ const MARGIN: PageMargin = PageMargin {
 };
 const TEXT_WIDTH: usize = A4.0 as usize - (MARGIN.left + MARGIN.right) as usize;
 
-/// Id of the bullet list. The library reserves 1.
+/// Id of the numbering definition for bullet lists. docx-rs reserves the id 1.
 const BULLETS: usize = 2;
 
 impl Paper {
-    /// Renders an A4 document with named styles, which a county can replace with its own.
+    /// Renders the paper as an A4 document. The document uses named styles, which a county can
+    /// replace with its own.
     ///
     /// # Errors
     ///
@@ -162,7 +163,8 @@ fn table(headings: &[String], rows: &[Vec<TableCell>]) -> Table {
         .set_grid(widths)
 }
 
-/// Divides the width of the page by the longest text of each column, within limits.
+/// Returns the width of each table column. A column with longer text gets a larger share of the
+/// page.
 fn column_widths(headings: &[String], rows: &[Vec<TableCell>]) -> Vec<usize> {
     let weight = |column: usize| {
         let cells = rows.iter().filter_map(|row| row.get(column));
@@ -179,7 +181,8 @@ fn replace(xml: &[u8], from: &str, to: &str) -> Vec<u8> {
     String::from_utf8_lossy(xml).replace(from, to).into_bytes()
 }
 
-/// Returns `docProps/core.xml`. The library's own names the author "unknown" and the year 1970.
+/// Returns the contents of `docProps/core.xml`. It replaces the default of docx-rs, which gives
+/// "unknown" as the author and 1970 as the year.
 fn properties(title: &str, locale: &str) -> String {
     let title = (terminal::line(title).replace('&', "&amp;"))
         .replace('<', "&lt;")

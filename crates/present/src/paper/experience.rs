@@ -7,20 +7,19 @@ use crate::wording::{adopters, findings};
 use kreisnetz_api::i18n::{Language, args, utc_day};
 use kreisnetz_api::{Admission, Adopter, Contract, Costs, Moment, ShowData};
 
-/// Maximum number of quoted findings and lessons across all solutions.
+/// Maximum number of quotations in a paper, across all solutions.
 const QUOTES_MAX: usize = 4;
-/// Each solution may exceed `QUOTES_MAX` to get this many, so that no county is quoted alone.
+/// Number of quotations that each solution may have even if the total then exceeds `QUOTES_MAX`.
 const QUOTES_MIN: usize = 2;
-/// Maximum length of a quotation.
+/// Maximum length of a quotation, in characters.
 const QUOTE_CHARS_MAX: usize = 200;
 /// Maximum number of former adopters named per solution. The rest are only counted.
 const ENDED_MAX: usize = 3;
 
-/// Maximum number of entries cited for their costs or contracts, across all solutions. The rest are
-/// only counted.
+/// Maximum number of entries that a paper cites as sources for costs or contracts.
 const FIGURE_SOURCES_MAX: usize = 12;
 
-/// The section's bullet points and their sources.
+/// The bullet points in which a paper quotes other counties, and the sources of those points.
 #[derive(Default)]
 pub(super) struct Quotations {
     pub(super) points: Vec<String>,
@@ -124,7 +123,8 @@ impl Quotations {
         points
     }
 
-    /// Cites up to `max` further adoptions that state costs, a contract or a note.
+    /// Adds up to `max` adoptions of `solution` to the list of sources. Only adds adoptions that
+    /// are not cited yet and that state costs, a contract or a note.
     fn cite_figures(&mut self, language: Language, name: &str, solution: &ShowData, max: usize) {
         let mut reports: Vec<_> = solution.all_adopters().map(|it| &it.experience).collect();
         reports.retain(|it| {

@@ -11,17 +11,17 @@ use super::{Block, Paper, Section, TableCell};
 use crate::wording::text::{join_nonempty, line};
 use crate::wording::{labels, notices};
 
-/// Maximum number of hits that a record lists.
+/// Maximum number of hits listed in the printed record of a search.
 pub const RECORD_HITS_MAX: u64 = 20;
 
-// The groups of hits, named by the keys of their captions.
+// Message keys of the captions for the groups of hits.
 const SOLUTIONS: &str = "record-solutions";
 const PARTIAL: &str = "record-partial";
 const REQUESTS: &str = "record-requests";
 const OTHERS: &str = "record-others";
 
 impl Paper {
-    /// Builds the record of a search.
+    /// Builds a paper that documents a search: what was searched for, and what was found.
     #[must_use]
     pub fn search_record(
         response: &ApiResponse<SearchData>,

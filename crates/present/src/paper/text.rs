@@ -15,10 +15,10 @@ const NAME_CHARS_MAX: usize = 40;
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Paper {
     pub language: Language,
-    /// County, office and date.
+    /// The line above the title, which names the county, the office and the date.
     pub letterhead: String,
     pub title: String,
-    /// Occasion, solutions, procurement, experience, open points, proposed decision, sources.
+    /// The sections in the order in which they are printed.
     pub sections: Vec<Section>,
 }
 
@@ -36,7 +36,7 @@ pub enum Block {
     Note(String),
     /// Bullet points.
     List(Vec<String>),
-    /// Headings, and rows with a cell for each heading.
+    /// A table, given as its column headings and its rows.
     Table(Vec<String>, Vec<Vec<TableCell>>),
 }
 
@@ -170,7 +170,7 @@ fn origin(language: Language, entry: &Entry) -> UntrustedText {
     )
 }
 
-/// Explains the proposed amounts, and names the sources that report more.
+/// Returns a note that explains the proposed budget and names the sources that report higher costs.
 fn budget_notes(language: Language, solution: &ShowData) -> Vec<Block> {
     let (summary, budget) = (&solution.costs, solution.costs.budget);
     let sources = solution
@@ -292,7 +292,8 @@ fn overview(language: Language, solutions: &[(&str, &ShowData)]) -> Vec<Block> {
     blocks
 }
 
-/// Lists providers, procurement, offers, papers and notes. Empty if none of them is known.
+/// Builds the list that tells how to procure the solutions. Returns no blocks if nothing is known
+/// about that.
 fn procurement(language: Language, solutions: &[(&str, &ShowData)]) -> Vec<Block> {
     const NOTE_CHARS_MAX: usize = 200;
     let max = if solutions.len() == 1 { 2 } else { 1 };
@@ -382,7 +383,8 @@ fn unconfirmed_addresses(language: Language, solutions: &[(&str, &ShowData)]) ->
     points.collect()
 }
 
-/// Lists each open point once, grouping points that apply to the same solutions.
+/// Returns the bullet points for the open questions. Questions that concern the same solutions
+/// share one bullet point.
 fn open_points(language: Language, data: &PaperData, names: &[String]) -> Vec<String> {
     let mut affected: BTreeMap<OpenPoint, Vec<String>> = BTreeMap::new();
     for (item, name) in data.items.iter().zip(names) {

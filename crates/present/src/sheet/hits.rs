@@ -8,8 +8,8 @@ use super::{Cell, Sheet, csv};
 use crate::wording::text::{join_nonempty, line};
 use crate::wording::{costs, labels, solution};
 
-/// Returns the machine-readable columns of a hit, named after the JSON fields. Without a hit, all
-/// values are null.
+/// Returns the name and the value of each CSV column for `hit`. If `hit` is `None`, all values are
+/// null.
 fn record(hit: Option<&SearchHit>) -> [(&'static str, Value); 31] {
     let entry = hit.map(|hit| &hit.entry);
     let usage = hit.map(|hit| &hit.usage);
@@ -147,7 +147,8 @@ fn equivalents(hit: &SearchHit) -> String {
     join_nonempty(hit.same_list.iter().map(|it| it.reference.clone()), "; ")
 }
 
-/// Lists the other entries of the hit's solution.
+/// Returns the references of the other entries that describe the same solution as `hit`, separated
+/// by semicolons.
 fn joined(hit: &SearchHit) -> String {
     let entries = hit.solution.iter().flat_map(|it| &it.entries);
     let others = entries.filter(|it| it.reference != hit.entry.reference);

@@ -6,7 +6,8 @@ use kreisnetz_api::{Day, Entry, UntrustedText, terminal};
 use crate::wording::recalls;
 use crate::wording::text::line;
 
-/// The message key of a heading, and a function that returns an item's cell.
+/// A column definition: the message key of the heading, and a function that returns the cell for an
+/// item.
 type Column<'a, T> = (&'a str, &'a dyn Fn(&T) -> Cell);
 
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -28,7 +29,7 @@ pub struct Sheet {
     /// Label of the tab: up to 31 characters, without any of `[]:*?/\`.
     pub name: String,
     pub headings: Vec<String>,
-    /// Each row has one cell per heading.
+    /// The data rows. Each row has one cell per heading.
     pub rows: Vec<Vec<Cell>>,
 }
 
@@ -51,7 +52,8 @@ impl Cell {
         text.map_or(Self::Empty, |text| Self::Alert(terminal::line(&text)))
     }
 
-    /// Creates the cell that names a solution. A recalled one is marked in words and in colour.
+    /// Creates a cell with the name of a solution. If the solution is recalled, the cell says so
+    /// and is highlighted.
     pub(crate) fn marked(language: Language, name: String, is_recalled: bool) -> Self {
         match is_recalled {
             true => Self::alert(Some(recalls::marked(language, name, true))),

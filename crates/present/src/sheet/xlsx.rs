@@ -23,7 +23,7 @@ const COLUMN_CHARS: (usize, usize) = (11, 42);
 const ROW_LINES_MAX: usize = 27;
 /// Total column width that is printed on one page, in characters.
 const PAGE_CHARS: usize = 220;
-/// Paper size code.
+/// The code for the paper size A4 in the `.xlsx` format.
 const A4: u8 = 9;
 
 /// Encodes `sheets` as a workbook.
@@ -146,7 +146,7 @@ impl Formats {
     }
 }
 
-/// Returns the text of a cell that can wrap. Empty for other cells.
+/// Returns the content of a text cell, or an empty string for any other cell.
 fn text(cell: &Cell) -> &str {
     match cell {
         Cell::Text(text) | Cell::Alert(text) => text,
@@ -173,7 +173,8 @@ fn height<'a>(texts: impl Iterator<Item = &'a str>, widths: &[usize]) -> f64 {
     (lines.max().unwrap_or_default().clamp(1, ROW_LINES_MAX) * 15 + 2) as f64
 }
 
-/// Returns `None` for days before 1900, which the format cannot express.
+/// Converts `day` to an Excel date. Returns `None` for days before 1900, which Excel cannot
+/// represent.
 fn excel_day(day: Day) -> Option<ExcelDateTime> {
     let date = day.date();
     let year = u16::try_from(date.year()).ok().filter(|it| *it >= 1900)?;

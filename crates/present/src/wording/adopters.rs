@@ -10,8 +10,8 @@ use kreisnetz_api::{AdoptionCounts, Day, Experience, UntrustedText};
 /// Maximum number of counties named in a sentence.
 const NAMES_MAX: usize = 3;
 
-/// Summarises the adopter counts, for example "in 3 Kreisen in Betrieb, von 1 beendet". Includes
-/// the first few `names` of counties that operate the entry.
+/// Formats the adopter counts, for example "in 3 Kreisen in Betrieb, von 1 beendet". `names` are
+/// the counties that operate the entry. Only the first few are shown.
 #[must_use]
 pub fn usage_summary(
     language: Language,

@@ -6,7 +6,8 @@ use kreisnetz_entries::vocabulary::{STATE, TOPIC};
 
 use super::{fields, labels, value};
 
-/// Rows omitted from human-readable comparisons of solutions, because other rows cover them.
+/// Keys of the rows that appear only in machine-readable comparisons of solutions. Other rows give
+/// people the same information.
 const MACHINE_ONLY: [&str; 11] = [
     "confirmed",
     "unconfirmed",
@@ -28,8 +29,8 @@ pub struct Row<'a> {
     pub label: String,
     pub values: &'a [Option<FactValue>],
     pub texts: Vec<String>,
-    /// The value that all compared solutions share. `None` if they differ, or if the value makes no
-    /// sense without the row's label.
+    /// The value of this row, if it is the same for all compared solutions and is understandable
+    /// without the label.
     pub common: Option<String>,
 }
 
@@ -96,11 +97,11 @@ impl<'a> Row<'a> {
         }
     }
 
-    /// Returns the best column in this row, and the message key of its badge. The best column has
-    /// the most adopters or the lowest five-year cost.
+    /// Returns the index of the best column in this row, and the message key of the badge to show
+    /// there. The best column has the most adopters or the lowest five-year cost.
     ///
-    /// Returns `None` if a figure is missing, estimated or from a single source, or if there is no
-    /// clear winner. The gap to the runner-up must exceed 10% of the highest value.
+    /// Returns `None` if a figure is missing, is estimated or comes from a single source. Also
+    /// returns `None` if the lead over the second-best column is at most 10% of the highest value.
     #[must_use]
     pub fn best(&self) -> Option<(usize, &'static str)> {
         let bounds = |cell: &Option<FactValue>| match (self.key, cell.as_ref()?) {

@@ -13,8 +13,8 @@ use kreisnetz_api::{
 /// Maximum number of sources named in one remark.
 const NAMES_MAX: usize = 5;
 
-/// Formats an amount, such as "27 500 €" or "mindestens 25 500 €". For two sources this is a range
-/// such as "23 500–36 000 €", and for more it is their median.
+/// Formats an amount, such as "27 500 €" or "mindestens 25 500 €". Amounts from two sources are
+/// shown as a range, such as "23 500–36 000 €". With more sources, the median is shown.
 pub fn money(language: Language, range: impl Into<CostRange>) -> String {
     let range = range.into();
     let amount = match range.median() {
@@ -107,7 +107,8 @@ pub fn with_reliability(language: Language, range: impl Into<CostRange>) -> Stri
     phrase(language, "cost-plain", range.into())
 }
 
-/// Formats what one county pays per year, once and per unit. Empty if it states nothing.
+/// Formats one county's yearly cost, one-off cost and unit prices. Returns an empty string if the
+/// county states no costs.
 #[must_use]
 pub fn payments(language: Language, costs: &Costs) -> String {
     let amounts = [("cost-year", costs.year), ("cost-once", costs.once)].into_iter();
@@ -178,8 +179,8 @@ pub fn brief(language: Language, costs: &CostSummary) -> String {
     }
 }
 
-/// Summarises the costs of all sources in lines: yearly, one-off with effort, five-year, and the
-/// [`remarks`].
+/// Returns the lines of a cost summary: the yearly cost, the one-off cost and effort, the five-year
+/// total, and the [`remarks`].
 #[must_use]
 pub fn summary(language: Language, costs: &CostSummary) -> Vec<String> {
     let figures = lines(
@@ -194,7 +195,8 @@ pub fn summary(language: Language, costs: &CostSummary) -> Vec<String> {
         .collect()
 }
 
-/// Names the outliers and other unsupported figures, with one line for each kind of doubt.
+/// Returns sentences that list the doubtful figures. There is one sentence each for outliers,
+/// disputed figures and unconfirmed figures.
 #[must_use]
 pub fn remarks(language: Language, costs: &CostSummary) -> Vec<String> {
     let kinds = [
@@ -210,7 +212,7 @@ pub fn remarks(language: Language, costs: &CostSummary) -> Vec<String> {
     kinds.into_iter().filter_map(sentence).collect()
 }
 
-/// Lists the figures of `remarks` by source.
+/// Formats the figures in `remarks`, grouped by the source that reported them.
 pub(super) fn named<'a>(
     language: Language,
     remarks: impl Iterator<Item = &'a CostRemark>,
@@ -219,7 +221,8 @@ pub(super) fn named<'a>(
     by_source(language, figures)
 }
 
-/// Formats cents with their cost basis, or a number of `person-days`.
+/// Formats `value` together with its `basis`, such as "per year". `value` is in cents, unless
+/// `basis` is `person-days`.
 #[must_use]
 pub fn figure(language: Language, basis: &str, value: u64) -> String {
     let amount = labels::euros(language, value);
@@ -231,7 +234,8 @@ pub fn figure(language: Language, basis: &str, value: u64) -> String {
     }
 }
 
-/// Groups pairs of name and figure by name, such as "Lörrach (7 200 € im Jahr, 900 € einmalig)".
+/// Formats `(source, figure)` pairs, grouped by source. An example is "Lörrach (7 200 € im Jahr,
+/// 900 € einmalig)".
 pub fn by_source(
     language: Language,
     figures: impl IntoIterator<Item = (String, String)>,
@@ -247,7 +251,7 @@ pub fn by_source(
     format_list(language, names, NAMES_MAX)
 }
 
-/// Like `summary`, but for a single publisher or adopter.
+/// Returns the lines of a cost summary for a single publisher or adopter.
 #[must_use]
 pub fn single_source(language: Language, costs: &Costs) -> Vec<String> {
     let amounts =

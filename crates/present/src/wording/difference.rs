@@ -11,15 +11,16 @@ use serde_json::Value;
 use super::text::join_nonempty;
 use super::{fields, labels};
 
-/// Fields of a reference whose changes are hidden. Users see the reference's name and sequence
-/// number instead.
+/// Fields of an entry reference whose changes are not shown to users.
 const REFERENCE_INTERNALS: [&str; 3] = ["publisher", "slug", "digest"];
 /// Number of unchanged words shown on each side of a change.
 const CONTEXT_WORDS: usize = 5;
 const TEXT: Shape = Shape::Line { max: 0 };
 
-/// Formats a change as `label: before → after`. Returns `None` if another change already covers it.
-/// Paths that are not in the schema are shown as is.
+/// Formats a change as `label: before → after`. A field that is not in the schema is labelled with
+/// its path.
+///
+/// Returns `None` for internal fields that only change together with another field.
 #[must_use]
 pub fn change_text(kind: &str, change: &Difference, language: Language) -> Option<String> {
     let path = change.field.as_str();

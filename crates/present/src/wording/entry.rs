@@ -37,7 +37,7 @@ pub fn asset_type(language: Language, data: &ShowData) -> Option<String> {
     Some(term.label(language.tag()).to_owned())
 }
 
-/// Returns the in-sentence form of an entry's state or an adoption's stage.
+/// Returns the state of an entry, or the stage of an adoption, worded for use inside a sentence.
 #[must_use]
 pub fn state(language: Language, entry: &kreisnetz_api::Entry) -> Option<String> {
     let state = entry.state.as_ref()?;
@@ -46,7 +46,8 @@ pub fn state(language: Language, entry: &kreisnetz_api::Entry) -> Option<String>
     Some(labels::inline(vocabulary, language, state))
 }
 
-/// Returns warnings for an entry that is withdrawn, outdated or had characters removed.
+/// Returns the warnings to show for an entry. There are warnings for withdrawn, recalled and
+/// outdated entries, and for text from which unsafe characters were removed.
 #[must_use]
 pub fn warnings(language: Language, data: &ShowData) -> Vec<String> {
     let withdrawn = (data.entry.freshness == Freshness::Withdrawn).then(|| {
@@ -65,7 +66,7 @@ pub fn warnings(language: Language, data: &ShowData) -> Vec<String> {
         .collect()
 }
 
-/// Returns warnings for an entry that is old or expired, or whose publisher is silent.
+/// Returns warnings if the entry is old or expired, or if its publisher is inactive.
 #[must_use]
 pub fn age_warnings(language: Language, entry: &kreisnetz_api::Entry) -> Vec<String> {
     let dated = |key, at| language.text(key, &args!["day" => utc_day(language, at)]);
@@ -78,8 +79,8 @@ pub fn age_warnings(language: Language, entry: &kreisnetz_api::Entry) -> Vec<Str
     silence.into_iter().chain(age).collect()
 }
 
-/// Returns a `REFERENCE: note` line for each entry that is old or expired, or whose publisher is
-/// silent.
+/// Returns a `REFERENCE: note` line for each entry that is old, has expired or has an inactive
+/// publisher.
 #[must_use]
 pub fn age_notes(language: Language, entries: &[kreisnetz_api::Entry]) -> Vec<String> {
     let outdated = entries
@@ -93,7 +94,8 @@ pub fn age_notes(language: Language, entries: &[kreisnetz_api::Entry]) -> Vec<St
         .collect()
 }
 
-/// Describes the confirmed copies, such as "5 confirmed copies (3 Jan 2027)".
+/// Formats the number of confirmed copies of the entry's files, such as "5 confirmed copies (3 Jan
+/// 2027)".
 fn copies(language: Language, data: &ShowData) -> String {
     data.copies.map_or_else(
         || language.say("show-copies-unknown"),
@@ -107,10 +109,10 @@ fn copies(language: Language, data: &ShowData) -> String {
     )
 }
 
-/// Returns an entry's key facts. For a solution, these are its adopters, costs and results. For
-/// other kinds, they are the main fields.
+/// Returns the labelled statements for the short view of an entry. They cover the entry's main
+/// fields and, for a solution, its adopters, costs and results.
 ///
-/// `items` limits the length of each list of findings, measures or matches.
+/// `items` is the maximum length of each list within the overview.
 #[must_use]
 pub fn overview(language: Language, data: &ShowData, items: usize) -> Vec<Fact> {
     let kind = &data.entry.kind;
@@ -204,7 +206,8 @@ pub fn contacts(language: Language, data: &ShowData) -> Vec<Fact> {
         .collect()
 }
 
-/// Returns all facts except the description and the reports of individual adopters.
+/// Returns the labelled statements for the full view of an entry. They do not include the
+/// description or the reports of individual adopters.
 #[must_use]
 pub fn all_facts(language: Language, data: &ShowData) -> Vec<Fact> {
     let entry = &data.entry;
@@ -291,7 +294,8 @@ fn usage_and_costs(language: Language, data: &ShowData) -> Vec<Fact> {
     facts
 }
 
-/// Returns the findings of up to `max` counties, each followed by its limitations.
+/// Returns the results of evaluations, pilots and feedback from up to `max` counties. Each result
+/// is followed by its limitations.
 fn results(language: Language, data: &ShowData, max: Option<usize>) -> Vec<Fact> {
     let in_full = max.is_none();
     let fact = |text| Fact::new(language, "heading-results", text);

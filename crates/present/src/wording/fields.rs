@@ -15,8 +15,8 @@ use super::{Fact, adopters, findings, labels};
 use kreisnetz_api::i18n::{Args, Language, args, day, decimal_from_str, integer};
 use kreisnetz_api::{Day, Entry, PublisherKind, ShowData, terminal};
 
-/// Marks year fields: an integer field with this upper bound is formatted without thousands
-/// separators.
+/// The upper bound that identifies an integer field as a year. Years are formatted without
+/// thousands separators.
 const YEAR_MAX: u64 = 2099;
 
 /// Returns the fields present in `body`, in schema order. Long list items become separate facts.
@@ -73,8 +73,10 @@ pub fn field_fact(language: Language, kind: &str, name: &str, raw: &Value) -> Op
     })
 }
 
-/// Adjusts the `maintenance` field for display. The type `internal` is shown as "by the county", so
-/// it is changed to `maker` if no county made the asset.
+/// Returns the entry's `maintenance` field, adjusted for display.
+///
+/// The type `internal` is displayed as "by the county". If the asset was not made by a county, the
+/// type is therefore replaced with `maker`.
 pub(super) fn maintenance(entry: &Entry, raw: &Value) -> Value {
     let is_county_made = entry.publisher.kind == PublisherKind::County && entry.mirror.is_none();
     let mut field = raw.clone();
@@ -132,7 +134,8 @@ pub(super) fn name(field: &Field, language: Language) -> &'static str {
     }
 }
 
-/// Formats a value and wraps it in the message `phrase-PATH`, if that exists.
+/// Formats the value of a field. If a localised message `phrase-{path}` exists, the value is
+/// inserted into that message.
 pub(super) fn phrase(language: Language, path: &str, field: &Field, raw: &Value) -> String {
     let text = value(language, field.name, &field.shape, raw);
     if text.is_empty() {
@@ -238,8 +241,8 @@ fn field_of_use(language: Language, known: Option<&FieldOfUse>, word: &str) -> S
     )
 }
 
-/// Returns the categories and scopes of software. They tell the reader what an entry in a foreign
-/// language is about.
+/// Returns a line that lists the categories and scopes of a piece of software, or `None` if `body`
+/// has none.
 pub(super) fn fields_of_use(language: Language, body: &Map<String, Value>) -> Option<Fact> {
     let software = body.get("software")?;
     let names = ["categories", "scopes"].into_iter().flat_map(|name| {
@@ -319,8 +322,8 @@ fn table(language: Language, name: &str, fields: &[Field], map: &Map<String, Val
     }
 }
 
-/// Formats an approval. German needs the grammatical gender of the deciding body, which is guessed
-/// from its suffix.
+/// Formats a phrase which says that the committee `body` gave its approval on `day`. The German
+/// gender of `body` is guessed from its ending.
 fn approval(language: Language, body: &str, day: &str) -> String {
     let noun = body.split(' ').next().unwrap_or_default().to_lowercase();
     let ends = |endings: &[&str]| endings.iter().any(|ending| noun.ends_with(ending));

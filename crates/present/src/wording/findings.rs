@@ -8,7 +8,8 @@ use super::text::{join_nonempty, line, quoted, truncate_words};
 use kreisnetz_api::JudgementInfo;
 use kreisnetz_api::i18n::{Language, args};
 
-/// Formats a finding with its author, quoting up to `max` characters.
+/// Formats the author and the result of an evaluation, a pilot or feedback. Quotes up to `max`
+/// characters.
 #[must_use]
 pub fn finding(language: Language, note: &JudgementInfo, max: usize) -> String {
     let key = match (note.kind.as_str(), note.independent) {
@@ -39,8 +40,8 @@ pub fn finding(language: Language, note: &JudgementInfo, max: usize) -> String {
     )
 }
 
-/// Describes the scope of a finding: an evaluation's limitations (up to `max` characters), the
-/// number of feedback responses, or a pilot's period.
+/// Describes how far a result can be trusted. Returns the limitations of an evaluation, the number
+/// of responses behind feedback, or the period of a pilot. Limitations are cut to `max` characters.
 #[must_use]
 pub fn scope(language: Language, note: &JudgementInfo, max: usize) -> Option<String> {
     if let Some(limitations) = &note.limits {
@@ -59,7 +60,7 @@ pub fn scope(language: Language, note: &JudgementInfo, max: usize) -> Option<Str
     Some(language.text("finding-period", &args!["period" => period]))
 }
 
-/// Formats the publisher's replies to a finding.
+/// Formats the publisher's replies to an evaluation, a pilot or feedback.
 pub fn replies(language: Language, note: &JudgementInfo) -> impl Iterator<Item = String> {
     note.replies.iter().map(move |reply| {
         let args = args!["publisher" => &reply.publisher.name, "text" => &reply.text];
@@ -67,7 +68,8 @@ pub fn replies(language: Language, note: &JudgementInfo) -> impl Iterator<Item =
     })
 }
 
-/// Reports how many judgements from the same county are not listed.
+/// Returns a sentence that says how many more judgements by the same county were left out, if any
+/// were.
 #[must_use]
 pub fn omitted(language: Language, note: &JudgementInfo) -> Option<String> {
     let args = args!["count" => note.more, "name" => &note.publisher.name];

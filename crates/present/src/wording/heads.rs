@@ -5,8 +5,10 @@ use kreisnetz_api::{ConflictHead, ForeignHead, ForeignHeads};
 
 use super::Fact;
 
-/// Describes a head of our catalog that was signed on another machine. Returns a title and a list
-/// of the head's changes. For `unsaved`, see [`ForeignHeads::unsaved`].
+/// Describes a head of our catalog that was signed on another machine. Returns a title, and lines
+/// that list what the head changed.
+///
+/// `unsaved` is the value of [`ForeignHeads::unsaved`].
 #[must_use]
 pub fn foreign(language: Language, head: &ForeignHead, unsaved: u64) -> (String, Vec<String>) {
     let title = args![
@@ -51,14 +53,15 @@ pub fn foreign(language: Language, head: &ForeignHead, unsaved: u64) -> (String,
     (language.text("foreign-title", &title), lines)
 }
 
-/// Returns a line with the number of foreign heads that are not listed, if there are any.
+/// Returns a line that says how many heads signed on other machines are missing from the list, if
+/// any are.
 #[must_use]
 pub fn unlisted(language: Language, heads: &ForeignHeads) -> Option<String> {
     let count = heads.count.saturating_sub(heads.listed.len() as u64);
     (count > 0).then(|| language.text("foreign-unlisted", &args!["count" => count]))
 }
 
-/// Returns the date and digest of both heads of a conflict.
+/// Formats the date and the digest of two conflicting catalog heads.
 #[must_use]
 pub fn conflict(language: Language, [lower, higher]: &[ConflictHead; 2]) -> [Fact; 2] {
     let fact = |key, head: &ConflictHead| {

@@ -79,7 +79,8 @@ pub const fn admission_json_name(admission: Admission) -> &'static str {
     }
 }
 
-/// Returns how current an entry is, such as "publisher silent since 3 Jan 2027".
+/// Returns a label that says how up to date an entry is, such as "publisher silent since 3 Jan
+/// 2027".
 #[must_use]
 pub fn freshness(language: Language, entry: &Entry) -> String {
     let dated = |key, at| language.text(key, &args!["day" => utc_day(language, at)]);
@@ -114,7 +115,7 @@ pub fn full_name(publisher: &Publisher) -> String {
     county.map_or_else(|| line(&publisher.name), County::full_name)
 }
 
-/// Returns the publisher's name and AGS.
+/// Returns the publisher's name and its municipality code (AGS).
 #[must_use]
 pub fn publisher(publisher: &Publisher) -> String {
     let name = terminal::line(publisher.name.as_untrusted());
@@ -198,13 +199,14 @@ pub fn period(language: Language, from: Option<Day>, until: Option<Day>) -> Stri
     language.text(key, &args!["from" => from, "until" => until])
 }
 
-/// Returns the label of a method for comparing check digits.
+/// Returns the label of a vouch method, which is the way in which a county verified the identity
+/// that it vouches for.
 #[must_use]
 pub fn vouch_method(language: Language, value: &str) -> String {
     term(&VOUCH_METHOD, language, value)
 }
 
-/// Returns the name of the Land with this two-digit code.
+/// Returns the name of the federal state (Land) with this two-digit code.
 #[must_use]
 pub fn land(code: &str) -> String {
     let found = county::all()
@@ -222,7 +224,8 @@ pub fn term(vocabulary: &Vocabulary, language: Language, value: &str) -> String 
     )
 }
 
-/// Returns the in-sentence form of a vocabulary value, such as "telefonisch" for "Telefon".
+/// Returns the label of a vocabulary value, worded for use inside a sentence. An example is
+/// "telefonisch" instead of "Telefon".
 #[must_use]
 pub fn inline(vocabulary: &Vocabulary, language: Language, value: &str) -> String {
     language
@@ -245,8 +248,9 @@ pub fn format_contact(contact: &ContactInfo) -> String {
     )
 }
 
-/// Formats `target`, an equivalent entry or URL, together with why it is equivalent. `reason` comes
-/// from [`Equivalence::why`](kreisnetz_api::Equivalence::why).
+/// Formats a sentence which says that an entry is equivalent to `target`, and why. `target` is
+/// another entry or a URL. `reason` comes from
+/// [`Equivalence::why`](kreisnetz_api::Equivalence::why).
 #[must_use]
 pub fn equivalent(language: Language, reason: &str, target: &str) -> String {
     language.text(&format!("same-{reason}"), &args!["what" => target])

@@ -7,10 +7,11 @@ use kreisnetz_api::{
     AdoptionCounts, AdoptionItem, Day, Freshness, InboxItem, InboxKind, SearchHit,
 };
 
-/// Maximum number of email addresses in a notice. `adopters` lists all of them.
+/// Maximum number of email addresses in a notice.
 const ADDRESSES_MAX: usize = 20;
 
-/// Describes any item for the staff. `about` names the local entry that the item concerns.
+/// Formats an inbox item of any kind for the county's staff. `about` is the name of our own entry
+/// that the item concerns.
 #[must_use]
 pub fn summary(language: Language, item: &InboxItem, about: &str) -> String {
     let notice = text(language, item).or_else(|| super::recalls::release_notes(language, item));
@@ -69,7 +70,7 @@ pub fn text(language: Language, item: &InboxItem) -> Option<String> {
     Some(format!("{sentence} {users}"))
 }
 
-/// Reports how many further messages from the same county are held back.
+/// Returns a sentence that says how many more messages from the same county are hidden, if any are.
 #[must_use]
 pub fn held_back(language: Language, item: &InboxItem) -> Option<String> {
     let publisher = item.publisher.as_ref().filter(|_| item.more > 0)?;
@@ -112,7 +113,7 @@ pub fn provider_state(language: Language, item: &AdoptionItem) -> Option<String>
     }))
 }
 
-/// Returns the badge for an adopted entry whose publisher is silent.
+/// Returns a warning badge if the publisher of an adopted entry is inactive.
 #[must_use]
 pub fn silence_badge(language: Language, item: &AdoptionItem) -> Option<String> {
     item.silent_since

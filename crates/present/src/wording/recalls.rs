@@ -5,11 +5,13 @@ use kreisnetz_api::{AdopterItem, Freshness, InboxItem, InboxKind, RecallInfo, Sh
 
 use super::text::{join_nonempty, line, quoted};
 
-/// The schema's limit, so that a reason is never shortened.
+/// Maximum length of a recall's reason when displayed. It equals the schema's limit, so a reason is
+/// never shortened.
 const REASON_CHARS_MAX: usize = 500;
 const NOTES_CHARS_MAX: usize = 400;
 
-/// Returns one sentence per recall of an entry, and whether that recall is verified and in force.
+/// Returns a sentence for each recall of an entry. The accompanying flag is `true` if the recall is
+/// verified and still in force.
 pub fn of_entry(language: Language, data: &ShowData) -> impl Iterator<Item = (String, bool)> {
     data.recalls.iter().map(move |recall| {
         if recall.unverified {
@@ -23,7 +25,8 @@ pub fn of_entry(language: Language, data: &ShowData) -> impl Iterator<Item = (St
     })
 }
 
-/// Like [`of_entry`], for views that already mark a withdrawn entry as recalled.
+/// Like [`of_entry`], but omits a sentence that would only repeat that the entry was withdrawn. Use
+/// it in views that already show the withdrawal.
 pub fn beside_entry(language: Language, data: &ShowData) -> impl Iterator<Item = (String, bool)> {
     let is_repeated = data.entry.freshness == Freshness::Withdrawn
         && data.recalls.first().is_some_and(|it| it.reason.is_none());
@@ -39,7 +42,8 @@ pub fn marked(language: Language, name: String, is_recalled: bool) -> String {
     }
 }
 
-/// Reports that a recall affects an adopter, or may do so because its version is not public.
+/// Returns a warning if a recall affects an adopter. If the adopter has not published which version
+/// it uses, the warning says "possibly affected".
 #[must_use]
 pub fn of_adopter(language: Language, item: &AdopterItem) -> Option<String> {
     let key = match item.version {

@@ -10,8 +10,8 @@ use kreisnetz_api::{CountySize, Freshness, MatchKind, Need, ShowData, UntrustedT
 /// Maximum number of counties named in one line.
 const NAMES_MAX: usize = 4;
 
-/// Returns a strategy's measures. If `refs` is set, each is followed by the entries that implement
-/// it.
+/// Formats the measures of a strategy. If `refs` is `true`, each measure is followed by the entries
+/// that implement it.
 #[must_use]
 pub fn measures(language: Language, data: &ShowData, refs: bool) -> Vec<Fact> {
     let fact = |text| Fact::new(language, "heading-measures", text);
@@ -55,7 +55,8 @@ pub fn needed_by(language: Language, need: &Need) -> String {
     language.text("need-names", &args!["names" => names])
 }
 
-/// Returns the counties that have joined a request, or the request that it has joined itself.
+/// Lists the counties that have joined a support request. If the request has itself joined another
+/// request, describes that other request instead.
 #[must_use]
 pub fn requesters(language: Language, data: &ShowData) -> Vec<Fact> {
     let Some(need) = &data.need else {
@@ -107,7 +108,8 @@ pub fn matches(language: Language, data: &ShowData) -> Vec<Fact> {
         .collect()
 }
 
-/// Returns equivalent entries and URLs, each with the reason.
+/// Lists the entries and URLs that are equivalent to this entry, and says why each one is
+/// equivalent.
 #[must_use]
 pub fn equivalents(language: Language, data: &ShowData) -> Vec<Fact> {
     // The entries of the solution have their own facts.
@@ -163,7 +165,8 @@ pub fn size(language: Language, size: CountySize) -> String {
     ratios(language, size).join(", ")
 }
 
-/// Compares the population and the density with another county's.
+/// Returns two phrases that compare a county with another one: the first for population, the second
+/// for population density.
 #[must_use]
 pub fn ratios(language: Language, size: CountySize) -> [String; 2] {
     let compared = |(metric, percent): (&str, u64)| {

@@ -9,10 +9,11 @@ use kreisnetz_api::{
 
 /// Maximum number of counties named in a sentence.
 const NAMES_MAX: usize = 3;
-/// Maximum number of other assets and mirrors named in a hit.
+/// Maximum number of related assets and mirrors that are listed below a search hit.
 const HIT_ENTRIES_MAX: usize = 3;
 
-/// Returns the label of an entry's kind, which is "Produkt" for the use of a product.
+/// Returns the label of an entry's kind. An adoption of a third-party product is labelled
+/// "Produkt".
 #[must_use]
 pub fn kind(language: Language, entry: &Entry) -> String {
     match entry.product {
@@ -33,7 +34,7 @@ pub fn product(language: Language, entry: &Entry) -> String {
     join_nonempty([vendor, url, addresses(language, entry)], " · ")
 }
 
-/// Lists the unconfirmed addresses of a product, each with the users that state it.
+/// Lists the unconfirmed URLs of a product. Each URL is followed by the counties that gave it.
 pub(crate) fn addresses(language: Language, entry: &Entry) -> Option<String> {
     let stated = entry.product.as_ref()?.addresses.iter().map(|it| {
         let names = format_list(language, it.stated_by.iter().map(line), NAMES_MAX);
@@ -60,7 +61,8 @@ pub fn product_facts(language: Language, entry: &Entry) -> Vec<Fact> {
     facts.collect()
 }
 
-/// Returns one fact for each other asset and mirror of the solution, and one for its uses.
+/// Describes the other entries that belong to the same solution. Each asset and each mirror gets
+/// its own line, and all product adoptions share one line.
 #[must_use]
 pub fn facts(language: Language, data: &ShowData) -> Vec<Fact> {
     let Some(solution) = &data.solution else {
@@ -73,7 +75,8 @@ pub fn facts(language: Language, data: &ShowData) -> Vec<Fact> {
     others.chain(uses).collect()
 }
 
-/// Names the other entries that a hit stands for. Empty if there are none.
+/// Lists the other entries that were merged into a search hit. Returns an empty string if there are
+/// none.
 #[must_use]
 pub fn other_entries(language: Language, hit: &SearchHit) -> String {
     let Some(solution) = &hit.solution else {
@@ -99,8 +102,11 @@ fn other_assets<'a>(
     entries.filter(|it| it.role != SolutionRole::Use && it.reference != shown.reference)
 }
 
-/// Names the counties that use the product without an entry, and returns the first of those uses.
-/// `None` if `shown` is a use, whose figures already include them.
+/// Returns a sentence that names the counties that use `solution` as a third-party product, and the
+/// reference of the first such adoption.
+///
+/// Returns `None` if `shown` is itself a product adoption, because its figures already count those
+/// counties.
 fn uses<'a>(
     language: Language,
     solution: &'a Solution,
@@ -133,7 +139,7 @@ fn describe(language: Language, entry: &SolutionEntry) -> String {
     join_nonempty([Some(origin), users], ", ")
 }
 
-/// States which counties a list is based on.
+/// Returns a sentence that names the similar counties on which a result list is based.
 #[must_use]
 pub fn peer_group(language: Language, group: &PeerGroup) -> String {
     let key = match group.is_similar {
@@ -161,7 +167,7 @@ pub fn peer_use(language: Language, peer: &PeerUse) -> String {
     format!("{}: {}", line(&peer.county), join_nonempty(parts, ", "))
 }
 
-/// Returns all [`peer_use`] lines of a hit as one text.
+/// Joins the [`peer_use`] lines of a hit with semicolons.
 #[must_use]
 pub fn peer_uses(language: Language, hit: &SearchHit) -> String {
     join_nonempty(hit.peer_uses.iter().map(|it| peer_use(language, it)), "; ")

@@ -16,7 +16,8 @@ const PROVIDERS_MAX: usize = 5;
 /// Stages in which a county has actually chosen its provider and procedure.
 const CONTRACTED_STAGES: [&str; 3] = ["agreed", "rollout", "operation"];
 
-/// Returns providers, procurement, offers and papers. Lists up to `max` offers and `max` papers.
+/// Describes how to obtain a solution: its providers, the procurement procedures, offers to operate
+/// it, and reusable documents. Lists up to `max` offers and `max` documents.
 #[must_use]
 pub fn facts(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
     let contracts = || {
@@ -137,7 +138,8 @@ fn tally(language: Language, names: impl Iterator<Item = String>) -> String {
     join_nonempty([Some(join_nonempty(named, ", ")), more], " ")
 }
 
-/// Truncates `facts` to `max`. The last one states how many were omitted.
+/// Truncates `facts` to `max` items, and appends the number of omitted items to the last remaining
+/// one.
 fn limited(language: Language, mut facts: Vec<Fact>, max: usize) -> Vec<Fact> {
     let more = more(language, facts.len(), max);
     facts.truncate(max);

@@ -171,8 +171,8 @@ impl<'a> NameResolver<'a> {
 
 type ListItemsFn = fn(&Terms) -> BTreeSet<(PublisherId, Option<String>)>;
 
-/// The lists in a charter. Each element has the labels for an added and a removed item, and a
-/// function that reads the list.
+/// The lists in a charter that are compared between versions. Each element holds the labels for an
+/// added and for a removed item, and a function that reads the list.
 const LISTS: [([&str; 2], ListItemsFn); 5] = [
     (["blocked", "unblocked"], |terms| {
         terms.blocked.iter().map(|id| (*id, None)).collect()

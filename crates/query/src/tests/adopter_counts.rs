@@ -5,8 +5,8 @@ use kreisnetz_api::{AdoptersRequest, AdoptionCounts, SearchRequest};
 use super::entries::{adoption, forged_adoption, kuubu};
 use super::world::{BEVENSEN, COESFELD, LUECHOW, UELZEN, UELZEN_RIVAL, World};
 
-/// Returns kuubu's adoption counts, asserting that the adopter list, the search hit and the index
-/// agree.
+/// Returns the adoption counts of the test asset `kuubu`. Asserts that the adopter list, the search
+/// hit and the index all report the same counts.
 fn counts(world: &World, days: u64) -> AdoptionCounts {
     let catalogs = world.view(days);
     let list = catalogs
@@ -59,8 +59,9 @@ fn counts(world: &World, days: u64) -> AdoptionCounts {
     list.counts
 }
 
-/// Creates Coesfeld's node in a network where Uelzen offers kuubu. Two more members are tied to
-/// Uelzen: a second identity with its AGS, and one of its municipalities.
+/// Creates a network in which the county of Uelzen offers the asset `kuubu`, as seen from the
+/// county of Coesfeld. The members include a second identity of Uelzen and one of its
+/// municipalities.
 fn world() -> World {
     let mut world = World::new(COESFELD, &[UELZEN, UELZEN_RIVAL, BEVENSEN, COESFELD]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);

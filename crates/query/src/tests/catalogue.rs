@@ -13,7 +13,7 @@ use super::entries::{asset, dataset, kuubu, put, training};
 use super::world::{COESFELD, LUECHOW, UELZEN, World};
 use crate::QueryView;
 
-/// Coesfeld's node. Uelzen has an `export_url`; Lüchow-Dannenberg does not.
+/// Creates a test network in which only one of two publishers, Uelzen, has an `export_url`.
 fn world() -> World {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     let county = json!({
@@ -379,7 +379,7 @@ fn validate(profile: &str, files: &[(String, String)]) -> (bool, String) {
 
 #[test]
 #[ignore = "needs Python and test data"]
-fn shapes_accept_every_format() {
+fn every_format_passes_shacl_validation() {
     let world = world();
     let written = |profile: &str, format: &str, end: &str| {
         (
@@ -427,7 +427,7 @@ fn shapes_accept_every_format() {
 
 #[test]
 #[ignore = "needs Python and test data"]
-fn shapes_accept_pages() {
+fn paginated_export_passes_shacl_validation() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let assets =
         (0..101).map(|number| asset(&format!("baustein-{number:03}"), "Ein Baustein", "1"));
@@ -507,7 +507,7 @@ fn page(catalogs: &QueryView, publisher: &str, after: &str) -> String {
     String::from_utf8(catalogs.catalogue(&request).unwrap().bytes).unwrap()
 }
 
-/// Default number of counties. For the full run:
+/// Default number of counties in the export test. To test with all counties, run:
 ///
 /// `TEST_COUNTIES=400 cargo test -p kreisnetz-query --lib whole_country -- --ignored`
 const COUNTIES: usize = 12;
@@ -584,7 +584,7 @@ fn shapes_accept_whole_country() {
 
 #[test]
 #[ignore = "needs Python and test data"]
-fn shapes_reject_missing_titles() {
+fn missing_title_fails_shacl_validation() {
     let text = export(&world(), with_profile("de3"));
     let broken: String = text
         .lines()

@@ -3,7 +3,7 @@
 use super::world::{COESFELD, LUECHOW, UELZEN, World};
 
 #[test]
-fn more_trustees_are_advised_from_five_counties_in_three_laender() {
+fn larger_network_is_advised_to_add_trustees() {
     let needs_trustees = |others: &[&'static str]| {
         let counties = [&[UELZEN, LUECHOW, COESFELD], others].concat();
         let mut world = World::new(UELZEN, &counties);

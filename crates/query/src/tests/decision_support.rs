@@ -36,8 +36,8 @@ fn with_costs(change: Change, lines: &str) -> Change {
     with_json(change, "costs", &lines.split(", ").map(line).collect())
 }
 
-/// Creates the node of Lüchow-Dannenberg (48,424 inhabitants). Coesfeld and Neustadt use kuubu.
-/// Lörrach has stopped using it.
+/// Creates the node of a county with 48,424 inhabitants. Two other counties use the asset `kuubu`,
+/// and a third has stopped using it.
 fn world() -> World {
     let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW, NEUSTADT, LOERRACH]);
     let offered = with_costs(
@@ -190,7 +190,7 @@ fn computes_five_year_costs() {
 }
 
 #[test]
-fn municipality_does_not_use_its_countys_population() {
+fn municipality_costs_ignore_county_population() {
     let mut world = World::new(BEVENSEN, &[COESFELD, BEVENSEN]);
     world.publish(
         COESFELD,
@@ -247,7 +247,7 @@ fn summary_fits_one_screen() {
 }
 
 #[test]
-fn asset_shows_findings_about_its_services() {
+fn asset_shows_evaluations_of_its_services() {
     let mut world = world();
     world.publish(
         NEUSTADT,
@@ -308,7 +308,7 @@ fn comparison_fits_screen_and_shows_costs() {
 }
 
 #[test]
-fn proposed_budget_names_higher_amounts() {
+fn paper_names_costs_above_the_proposed_budget() {
     let mut world = world();
     let text = |world: &World| {
         Paper::new(&paper(world, &["uelzen/kuubu"]).unwrap(), Language::German).markdown()
@@ -378,7 +378,7 @@ fn sheet_starts_with_the_most_important_columns() {
 }
 
 #[test]
-fn paper_lists_dropouts_open_points_and_sources() {
+fn paper_lists_former_adopters_questions_and_sources() {
     let data = paper(&world(), &["uelzen/kuubu", "uelzen/hilfe"]).unwrap();
     let digest = format!(
         "Version 2.1.0, signiert von Uelzen am 20.11.2026, Prüfsumme {}",

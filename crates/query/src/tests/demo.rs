@@ -20,14 +20,14 @@ pub(super) const COUNTIES: [&str; 8] = [
     UELZEN, COESFELD, LUECHOW, "07231", "08336", "09374", "12069", "13075",
 ];
 
-/// Days after the first head until all content is published.
+/// Number of days from the start of the test until all demo content is published.
 pub(super) const DAYS: u64 = 20;
 
 pub(super) fn world() -> World {
     world_with(&[])
 }
 
-/// The demo world with additional members that have not published anything.
+/// Creates the demo network, and adds `others` as members that have not published anything.
 pub(super) fn world_with(others: &[&'static str]) -> World {
     let mut world = World::new(LUECHOW, &[&COUNTIES, others].concat());
     let mut waiting: VecDeque<_> = COUNTIES.into_iter().flat_map(drafts).collect();

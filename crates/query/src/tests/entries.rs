@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::world::CREATED;
 
-/// A valid asset with the given version.
+/// Returns the standard test asset, a valid entry with the slug `kuubu`.
 pub(super) fn kuubu(version: &str) -> Change {
     asset("kuubu", "kuubu: Portal für ehrenamtliche Hilfe", version)
 }
@@ -249,7 +249,7 @@ pub(super) fn service_on(slug: &str, asset: &EntryRef, state: &str) -> Change {
     with_field(put(slug, &root), "uses", Tree::List(vec![asset.to_tree()]))
 }
 
-/// kuubu, with a maintenance contract that references `contractor`.
+/// Returns the standard test asset with a maintenance contract that refers to `contractor`.
 pub(super) fn kuubu_maintained_by(contractor: &EntryRef) -> Change {
     let Change::Put { entry, .. } = kuubu("2.1.0") else {
         unreachable!()

@@ -20,7 +20,7 @@ fn show(world: &World, reference: &str) -> ShowData {
     world.view(3).show(&request).unwrap().data
 }
 
-/// Uelzen offers kuubu; this is Coesfeld's node.
+/// Creates Coesfeld's node in a network where Uelzen offers the asset `kuubu`.
 fn world() -> World {
     let mut world = World::new(COESFELD, &[UELZEN, BEVENSEN, COESFELD, LUECHOW]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);

@@ -51,7 +51,7 @@ fn diff(world: &World) -> Result<Vec<(String, String, String)>, ErrorCode> {
         .collect())
 }
 
-/// Coesfeld uses Uelzen's kuubu; this is Coesfeld's node.
+/// Creates the node of Coesfeld, which has adopted Uelzen's asset `kuubu`.
 fn adopted() -> World {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
@@ -106,7 +106,7 @@ fn diff_requires_adoption() {
 }
 
 #[test]
-fn message_stays_hidden_after_reading_until_the_next_change() {
+fn read_message_stays_hidden_until_next_change() {
     let mut world = adopted();
     world.publish(UELZEN, vec![kuubu("2.2.0")]);
     let catalogs = world.view(3);
@@ -356,7 +356,7 @@ fn events_are_ordered_and_filtered() {
 }
 
 #[test]
-fn past_events_keep_their_meaning() {
+fn withdrawal_does_not_alter_earlier_events() {
     let mut world = adopted();
     world.publish(UELZEN, vec![kuubu("9.0")]);
     let events = |world: &World| {

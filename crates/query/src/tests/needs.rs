@@ -147,7 +147,7 @@ fn author_is_told_once_per_match() {
 }
 
 #[test]
-fn one_county_cannot_crowd_out_others() {
+fn one_county_cannot_fill_the_list_of_matches() {
     let mut world = world();
     world.publish(COESFELD, vec![request("gesuch", CALENDAR)]);
     world.publish(LOERRACH, vec![asset("app", "Müllkalender", "1")]);
@@ -164,7 +164,7 @@ fn one_county_cannot_crowd_out_others() {
 }
 
 #[test]
-fn each_county_joins_once() {
+fn county_joins_a_request_only_once() {
     let mut world = world();
     world.publish(COESFELD, vec![request("gesuch", CALENDAR)]);
     let original = world.entry_ref(COESFELD, "gesuch");
@@ -186,7 +186,7 @@ fn each_county_joins_once() {
 }
 
 #[test]
-fn start_page_offers_to_join() {
+fn start_page_offers_to_join_a_request() {
     let mut world = world();
     world.publish(UELZEN, vec![request("gesuch", CALENDAR)]);
     let original = world.entry_ref(UELZEN, "gesuch");
@@ -201,7 +201,7 @@ fn start_page_offers_to_join() {
 }
 
 #[test]
-fn joining_does_not_change_the_start_page() {
+fn joining_a_request_does_not_reorder_start_page() {
     let mut world = world();
     world.publish(UELZEN, vec![request("alt", CALENDAR)]);
     world.publish(UELZEN, vec![request("neu", "Brunnenbau")]);
@@ -217,7 +217,7 @@ fn joining_does_not_change_the_start_page() {
 }
 
 #[test]
-fn record_does_not_count_requests_as_solutions() {
+fn search_record_separates_requests_from_solutions() {
     let mut world = world();
     world.publish(COESFELD, vec![request("gesuch", CALENDAR)]);
     let record = page(&world, "/record", "q=Abfallkalender");
@@ -228,7 +228,7 @@ fn record_does_not_count_requests_as_solutions() {
 }
 
 #[test]
-fn record_states_the_scope_of_a_search() {
+fn search_record_states_what_was_searched() {
     let mut world = world();
     world.publish(UELZEN, vec![asset("app", CALENDAR, "1")]);
     world.publish(LUECHOW, vec![offer("a", "Brunnenbau")]);

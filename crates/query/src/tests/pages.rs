@@ -23,7 +23,7 @@ mod states;
 mod urls;
 mod verbatim;
 
-/// Renders `path` in English, `days` after the first head.
+/// Renders the page at `path` in English, `days` after the start of the test.
 pub(super) fn page(world: &super::world::World, days: u64, path: &str) -> String {
     let response = site::Site::new(world, days).respond(path, "en");
     String::from_utf8(response.body.to_vec()).unwrap()

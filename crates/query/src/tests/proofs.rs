@@ -11,7 +11,8 @@ use crate::proof_report;
 use kreisnetz_home::config::Config;
 use kreisnetz_replica::storage::{WitnessResult, store_witness};
 
-/// Coesfeld's node in a network of three, with Uelzen's kuubu stored.
+/// Creates Coesfeld's node in a network of three counties. Its store contains Uelzen's asset
+/// `kuubu`.
 fn world() -> World {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     world.publish(UELZEN, vec![super::entries::kuubu("2.1.0")]);
@@ -38,7 +39,7 @@ fn witnesses(world: &World) -> Option<u64> {
 }
 
 #[test]
-fn witness_statement_by_a_member_is_counted_and_included() {
+fn members_witness_statement_is_included_in_proof() {
     let mut world = world();
     assert_eq!(witnesses(&world), Some(0));
     let statement = world.witness(LUECHOW, UELZEN, 2);
@@ -85,7 +86,7 @@ fn ignores_irrelevant_witnesses() {
 }
 
 #[test]
-fn invalid_witness_is_rejected_and_unknown_witness_is_ignored() {
+fn invalid_and_unknown_witnesses_do_not_count() {
     let mut world = world();
     let mut elsewhere = super::proofs::world();
     let good = elsewhere.witness(LUECHOW, UELZEN, 2).encode();

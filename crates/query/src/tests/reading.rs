@@ -62,7 +62,7 @@ fn search_finds_inflected_forms_of_a_word() {
 }
 
 #[test]
-fn finds_actor_with_former_ags() {
+fn finds_organisation_with_former_municipality_code() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let actor = json!({
         "kind": "actor", "title": { "de": "Fahrverein Wartburg" }, "summary": { "de": "Ehrenamtliche, die den Rufbus lenken." },
@@ -287,7 +287,7 @@ fn confirmation_lasts_twelve_months() {
 }
 
 #[test]
-fn ignores_adoptions_that_are_own_unadmitted_or_invalid() {
+fn own_invalid_and_non_member_adoptions_are_ignored() {
     let mut world = World::with_kuubu();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(UELZEN, vec![adoption("selbst", &about, "operation")]);
@@ -532,7 +532,7 @@ fn adoptions_are_listed_with_costs_and_updates() {
 }
 
 #[test]
-fn silent_publishers_are_found_and_marked() {
+fn inactive_publishers_are_found_and_marked() {
     let world = World::with_kuubu();
     let first = |days| search(&world.view(days), "Ehrenamt").data.items.remove(0);
     let (before, after) = (first(30), first(31));
@@ -647,7 +647,7 @@ fn invalid_entry_is_shown_but_not_searched() {
 }
 
 #[test]
-fn root_of_the_head_can_be_recomputed_from_raw_leaves() {
+fn merkle_root_can_be_recomputed_from_leaves() {
     let mut world = World::with_kuubu();
     world.withdraw(UELZEN, "kuubu", "mistake");
     world.publish(UELZEN, vec![asset("anderes", "Ein anderer Baustein", "1")]);
@@ -676,7 +676,7 @@ fn root_of_the_head_can_be_recomputed_from_raw_leaves() {
 }
 
 #[test]
-fn publishers_are_listed_by_standing() {
+fn members_are_listed_before_non_members() {
     let mut world = World::with_kuubu();
     world.publish(LUECHOW, vec![kuubu("1")]);
     let publishers = world.view(0).publishers();

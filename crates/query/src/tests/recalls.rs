@@ -19,7 +19,7 @@ pub(super) fn recall(slug: &str, about: &EntryRef, version: &str) -> Change {
     with_field(change, "about", about.clone().with_pin(None).to_tree())
 }
 
-/// Coesfeld's node, and a reference to Uelzen's kuubu 2.1.0.
+/// Creates Coesfeld's node. Also returns a reference to version 2.1.0 of Uelzen's asset `kuubu`.
 fn world() -> (World, EntryRef) {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
@@ -45,7 +45,7 @@ fn show(world: &World, reference: &str) -> kreisnetz_api::ApiResult<kreisnetz_ap
 }
 
 #[test]
-fn corrected_typo_is_no_new_version() {
+fn typo_fix_is_not_reported_as_new_version() {
     let (mut world, about) = world();
     world.publish(COESFELD, vec![adoption("nutzung", &about, "rollout")]);
     let corrected =
@@ -60,7 +60,7 @@ fn corrected_typo_is_no_new_version() {
 }
 
 #[test]
-fn unknown_version_gets_every_recall() {
+fn adopter_with_unknown_version_gets_every_recall() {
     let (mut world, about) = world();
     let unpinned = about.clone().with_pin(None);
     world.publish(COESFELD, vec![adoption("nutzung", &unpinned, "rollout")]);
@@ -154,7 +154,7 @@ fn recall_reaches_users_of_the_same_product() {
 }
 
 #[test]
-fn recall_reaches_adopters_in_any_notation() {
+fn recall_matches_any_notation_of_the_version() {
     for name in ["2.0.0-2.1.3", "2.1", "v2.1.0", "<2.2", "alle"] {
         let (mut world, about) = world();
         world.publish(COESFELD, vec![adoption("nutzung", &about, "rollout")]);
@@ -196,7 +196,7 @@ fn product_users_keep_the_recall_after_a_withdrawal() {
 }
 
 #[test]
-fn all_clear_keeps_its_id_after_an_update() {
+fn lifted_recall_keeps_message_id_after_update() {
     let (mut world, about) = world();
     world.publish(COESFELD, vec![adoption("nutzung", &about, "rollout")]);
     let words = tree(&json!({ "de": "Fehlalarm." }));
@@ -213,7 +213,7 @@ fn all_clear_keeps_its_id_after_an_update() {
 }
 
 #[test]
-fn recall_survives_a_merge() {
+fn recall_survives_merging_a_forked_catalog() {
     let mut world = World::new(UELZEN, &[UELZEN, COESFELD]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
     let about = world.entry_ref(UELZEN, "kuubu");

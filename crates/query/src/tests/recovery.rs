@@ -50,7 +50,7 @@ fn conflict_is_reported_without_hiding_entries() {
 }
 
 #[test]
-fn conflict_and_dates_are_cleared_by_a_new_epoch() {
+fn key_recovery_clears_conflict_and_head_dates() {
     let mut world = World::with_kuubu();
     world.publish(UELZEN, Vec::new());
     let (id, conflict) = (world.id(UELZEN), world.fork(UELZEN));
@@ -129,7 +129,7 @@ fn watch_reports_only_real_changes() {
 }
 
 #[test]
-fn warns_about_foreign_head_until_it_is_acknowledged() {
+fn head_signed_elsewhere_warns_until_acknowledged() {
     let mut world = World::with_kuubu();
     world.publish(COESFELD, vec![asset("hilfe", "Hilfe im Ort", "1")]);
     world.receive_foreign_head(
@@ -152,7 +152,7 @@ fn warns_about_foreign_head_until_it_is_acknowledged() {
 }
 
 #[test]
-fn reports_moved_when_own_catalog_has_a_higher_epoch() {
+fn status_reports_that_our_key_was_replaced() {
     let mut world = World::with_kuubu();
     world.publish(COESFELD, Vec::new());
     world.recover(COESFELD, 0);

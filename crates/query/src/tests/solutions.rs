@@ -19,13 +19,12 @@ const CELLE: &str = "03351";
 const HANNOVER: &str = "03241";
 const REPOSITORY: &str = "https://github.com/heide/rufbus";
 
-/// Coesfeld's node.
 fn world() -> World {
     let members = [UELZEN, BEVENSEN, COESFELD, LUECHOW, CELLE, HANNOVER];
     World::new(COESFELD, &members)
 }
 
-/// The use of a product for 1,000 € per year.
+/// Returns an adoption of a third-party product that costs 1,000 € per year.
 fn usage(slug: &str, name: &str, url: &str, topic: &str) -> Change {
     let root = json!({
         "kind": "adoption", "topics": [topic],
@@ -51,7 +50,8 @@ fn mirror() -> Change {
     with_field(software("rufbus", "Rufbus"), "mirror", origin)
 }
 
-/// Three counties use Session, and one of them also SessionNet.
+/// Creates a network in which three counties use the product "Session". One of them also uses
+/// "SessionNet".
 fn with_products() -> World {
     let mut world = world();
     let page = "https://www.somacos.de/loesungen/session/";
@@ -98,7 +98,7 @@ fn adopters(view: &QueryView, reference: &str) -> Vec<String> {
 }
 
 #[test]
-fn uses_of_a_product_are_one_hit() {
+fn adoptions_of_one_product_are_one_hit() {
     let view = with_products().view(1);
     let expected = [
         ("celle/ris", "Session", 3),
@@ -148,7 +148,7 @@ fn products_can_be_compared_and_proposed() {
 }
 
 #[test]
-fn known_solutions_distinguish_name_from_maker() {
+fn same_name_with_other_vendor_is_only_similar() {
     let view = with_products().view(1);
     let known = |vendor| {
         let found = view.known_solutions("Session 6", None, vendor).unwrap();
@@ -160,7 +160,7 @@ fn known_solutions_distinguish_name_from_maker() {
 }
 
 #[test]
-fn users_of_a_mirror_stay_when_the_maker_joins() {
+fn mirror_keeps_its_adopters_when_the_maker_joins() {
     let mut world = world();
     world.publish(CELLE, vec![mirror()]);
     let about = world.entry_ref(CELLE, "rufbus");
@@ -199,7 +199,7 @@ fn users_of_a_mirror_stay_when_the_maker_joins() {
 }
 
 #[test]
-fn claim_does_not_take_over_a_product() {
+fn impostor_does_not_take_over_a_product() {
     let mut world = world();
     for ags in [CELLE, LUECHOW] {
         world.publish(ags, vec![usage("bus", "Rufbus", REPOSITORY, "mobility")]);
@@ -220,7 +220,7 @@ fn claim_does_not_take_over_a_product() {
 }
 
 #[test]
-fn claim_does_not_hide_an_entry_without_users() {
+fn impostor_does_not_hide_an_unadopted_entry() {
     for honest in [mirror(), software("rufbus", "Rufbus")] {
         let mut world = world();
         world.publish(CELLE, vec![honest]);
@@ -234,8 +234,9 @@ fn claim_does_not_hide_an_entry_without_users() {
     }
 }
 
-/// Uelzen publishes Rufbus, and Lüchow uses it as a product. Celle adopts Hannover's bait, which
-/// then takes the title and repository of Rufbus.
+/// Creates a network with a bait-and-switch attack. One county adopts the attacker's harmless entry
+/// in `stage`. The attacker then gives that entry the title and repository of another county's
+/// software.
 fn with_switched_bait(stage: &str) -> World {
     let mut world = world();
     world.publish(UELZEN, vec![software("bus", "Rufbus")]);
@@ -253,7 +254,7 @@ fn bait(world: &World) -> String {
 }
 
 #[test]
-fn interest_does_not_back_a_claim() {
+fn mere_interest_gives_an_impostor_no_adopters() {
     let world = with_switched_bait("interest");
     let view = world.view(1);
     assert_eq!(adopters(&view, &bait(&world)), ["celle"]);
@@ -263,7 +264,7 @@ fn interest_does_not_back_a_claim() {
 }
 
 #[test]
-fn operated_claim_neither_hides_an_asset_nor_takes_its_adopters() {
+fn adopted_impostor_does_not_displace_the_original() {
     let mut world = with_switched_bait("operation");
     let maker = world.entry_ref(UELZEN, "bus");
     world.publish(COESFELD, vec![adoption("bus", &maker, "rollout")]);
@@ -274,7 +275,7 @@ fn operated_claim_neither_hides_an_asset_nor_takes_its_adopters() {
 }
 
 #[test]
-fn recalled_entry_does_not_lead() {
+fn recalled_entry_does_not_inherit_adopters() {
     for (version, users) in [("0.9", 2), ("1", 1)] {
         let mut world = with_switched_bait("operation");
         let about = world.entry_ref(HANNOVER, "koeder").with_pin(None);
@@ -287,7 +288,7 @@ fn recalled_entry_does_not_lead() {
 }
 
 #[test]
-fn uses_do_not_hide_an_asset() {
+fn product_adoptions_do_not_hide_an_asset() {
     for name in ["Murks", "Rufbus"] {
         let mut world = world();
         world.publish(UELZEN, vec![software("bus", "Rufbus")]);
@@ -314,7 +315,7 @@ fn decision(paper: &Paper) -> String {
 }
 
 #[test]
-fn one_county_cannot_set_the_address() {
+fn one_county_cannot_dictate_a_product_url() {
     let used = |url| vec![usage("post", "Postfux", url, "administration")];
     let mut world = world();
     world.publish(UELZEN, used("https://postfux.de"));
@@ -338,7 +339,7 @@ fn one_county_cannot_set_the_address() {
 }
 
 #[test]
-fn product_is_not_called_reuse() {
+fn buying_a_product_is_not_called_reuse() {
     let mut world = with_products();
     let used = usage("akte", "Enaio", "https://enaio.example", "administration");
     world.publish(CELLE, vec![with_keywords(used, &["E-Akte"])]);
@@ -362,7 +363,7 @@ fn product_is_not_called_reuse() {
 }
 
 #[test]
-fn like_lists_what_similar_counties_use() {
+fn like_filter_lists_what_similar_counties_use() {
     let mut world = with_products();
     let own = usage("bus", "Rufbus", REPOSITORY, "mobility");
     world.publish(HANNOVER, vec![own]);

@@ -65,8 +65,9 @@ fn papers(data: &ShowData) -> Vec<&str> {
     papers.map(|paper| paper.reference.as_str()).collect()
 }
 
-/// Uelzen and Coesfeld use the same product. Coesfeld attaches its tender and offers to operate the
-/// product. Lüchow-Dannenberg names the product's address in an impact assessment.
+/// Creates a network in which two counties use the same product. One of them attaches its tender
+/// and offers to operate the product. A third county publishes an impact assessment that names the
+/// product's URL.
 fn product_world() -> World {
     let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW, DUELMEN]);
     world.publish(
@@ -154,7 +155,7 @@ fn expired_offers_and_withdrawn_papers_disappear() {
 }
 
 #[test]
-fn one_county_has_a_limited_share() {
+fn one_county_cannot_flood_offers_and_documents() {
     let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW, DUELMEN]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
     let about = world.entry_ref(UELZEN, "kuubu");
@@ -197,7 +198,7 @@ fn adopter_cannot_attach_papers_of_others() {
 }
 
 #[test]
-fn own_product_is_listed_without_updates_or_notices() {
+fn adopted_product_has_no_updates_or_notices() {
     let mut world = World::with_kuubu();
     world.publish(COESFELD, vec![product_use("Rechenzentrum Nord", "gut")]);
     let listed = world.view(400).adoptions(&AdoptionsRequest::default());

@@ -189,7 +189,7 @@ fn warns_of_few_copies() {
 }
 
 #[test]
-fn warns_of_lag_and_silence() {
+fn warns_of_sync_lag_and_inactivity() {
     let mut world = World::with_kuubu();
     let late = status(&world, &world.view(2), Some(&running()));
     assert_eq!(

@@ -32,7 +32,8 @@ fn continuing(change: Change, old: &EntryRef) -> Change {
     with_envelope(change, "continues", old.to_tree())
 }
 
-/// The node of Coesfeld, which uses and has evaluated Uelzen's kuubu.
+/// Creates the node of Coesfeld, which uses and has evaluated Uelzen's asset `kuubu`. Also returns
+/// a reference to that asset.
 fn adopted(members: &[&'static str]) -> (World, EntryRef) {
     let mut world = World::new(COESFELD, &[members, &[COESFELD, LUECHOW, CELLE]].concat());
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
@@ -106,7 +107,7 @@ fn adoptions_and_evaluations_follow_a_merger() {
 }
 
 #[test]
-fn reports_new_versions_by_successor_and_recall_by_predecessor() {
+fn messages_come_from_both_successor_and_predecessor() {
     let (mut world, old) = merged();
     world.publish(
         LUECHOW,
@@ -215,7 +216,7 @@ fn successor_listed_first_takes_precedence() {
 }
 
 #[test]
-fn merger_does_not_add_adopters_or_make_evaluations_independent() {
+fn merged_counties_count_as_one() {
     let (mut world, old) = merged();
     world.publish(UELZEN, vec![evaluation("eigenlob", &[&old], "interim")]);
     let shown = show(&world, "uelzen/kuubu");
@@ -256,7 +257,7 @@ fn references_follow_a_new_identity() {
 }
 
 #[test]
-fn claimed_ags_is_used_only_if_the_publisher_is_unknown() {
+fn municipality_code_resolves_only_unknown_publishers() {
     let (mut world, old) = adopted(&[UELZEN_RIVAL]);
     for ags in [UELZEN_RIVAL, CELLE] {
         world.publish(ags, vec![kuubu("2.1.0")]);
@@ -274,7 +275,7 @@ fn claimed_ags_is_used_only_if_the_publisher_is_unknown() {
 }
 
 #[test]
-fn references_are_not_redirected_if_the_ags_is_disputed() {
+fn disputed_county_gets_no_redirected_references() {
     let (mut world, old) = adopted(&[UELZEN, UELZEN_RIVAL]);
     world.publish(UELZEN_RIVAL, vec![kuubu("2.1.0")]);
     assert_eq!(target(&world, &old), world.id(UELZEN));

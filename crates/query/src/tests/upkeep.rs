@@ -25,7 +25,7 @@ fn adopted(own: &'static str, entry: Change) -> World {
     world
 }
 
-/// kuubu, with maintenance ending on day 200 (8 June 2027).
+/// Returns the standard test asset with maintenance that ends on day 200 of the test (8 June 2027).
 fn maintained_for_200_days() -> Change {
     let fields = [("type", "community"), ("until", "2027-06-08")];
     let fields = fields.map(|(key, value)| (key, Tree::from(value)));
@@ -116,7 +116,7 @@ fn change_without_new_version_is_reported_as_a_revision() {
 }
 
 #[test]
-fn end_of_maintenance_is_announced_twice() {
+fn maintenance_end_is_announced_before_and_after() {
     let mut world = adopted(COESFELD, maintained_for_200_days());
     assert!(inbox(&world, 19).is_empty());
     assert_notice_everywhere(&world, 20, InboxKind::MaintenanceEnding, "ends on");
@@ -127,7 +127,7 @@ fn end_of_maintenance_is_announced_twice() {
 }
 
 #[test]
-fn reports_silent_publisher_unless_this_node_was_offline() {
+fn reports_inactive_publisher_unless_node_was_offline() {
     let mut world = adopted(COESFELD, kuubu("1.4.0"));
     assert!(inbox(&world, 31).is_empty());
     renew_heads(&mut world, &[LUECHOW], 28);

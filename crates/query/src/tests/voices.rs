@@ -51,7 +51,8 @@ fn text(data: &PaperData) -> String {
     markdown.replace('\u{a0}', " ")
 }
 
-/// Lüchow-Dannenberg pays 3,900 euros a year and Neustadt 4,800. Neither states a one-off cost.
+/// Creates a network with two adopters that pay 3,900 and 4,800 euros a year. Neither states a
+/// one-off cost.
 fn two_honest_users() -> World {
     let mut world = World::new(UELZEN, &MEMBERS);
     world.publish(UELZEN, vec![kuubu("1")]);
@@ -61,7 +62,7 @@ fn two_honest_users() -> World {
 }
 
 #[test]
-fn budget_stays_between_two_honest_users() {
+fn false_costs_do_not_distort_the_budget() {
     for lie in [0, 1_500, 4_000, 14_000, 990_000] {
         let mut world = two_honest_users();
         let check = |world: &World| {
@@ -118,7 +119,7 @@ fn five_year_total_follows_from_the_shown_figures() {
 }
 
 #[test]
-fn plain_amount_has_no_label_and_replaces_an_older_invoice() {
+fn newer_unlabelled_cost_replaces_older_invoice() {
     let mut world = World::new(UELZEN, &MEMBERS);
     world.publish(UELZEN, vec![kuubu("1")]);
     let lines = json!([
@@ -174,7 +175,7 @@ fn disputed_amount_is_not_proposed() {
 }
 
 #[test]
-fn county_is_quoted_once() {
+fn paper_quotes_each_county_once() {
     let mut world = two_honest_users();
     world.publish(UELZEN, ["a", "b"].map(|it| asset(it, it, "1")).into());
     let about = world.entry_ref(UELZEN, "kuubu");
@@ -200,7 +201,7 @@ fn county_is_quoted_once() {
 }
 
 #[test]
-fn flood_does_not_bury_other_messages() {
+fn message_flood_does_not_hide_other_messages() {
     let mut world = World::new(UELZEN, &MEMBERS);
     let slugs = ["a", "b", "c"];
     world.publish(UELZEN, slugs.map(|it| asset(it, it, "1")).into());

@@ -31,7 +31,7 @@ pub(super) const START: Timestamp = Timestamp::from_seconds(1_795_176_000);
 pub(super) const UELZEN: &str = "03360";
 pub(super) const COESFELD: &str = "05558";
 pub(super) const LUECHOW: &str = "03354";
-/// A second identity claiming Uelzen's AGS, with a different key.
+/// A second identity that claims to be the county of Uelzen, with a different key.
 pub(super) const UELZEN_RIVAL: &str = "03360b";
 /// A municipality of Uelzen.
 pub(super) const BEVENSEN: &str = "03360025";
@@ -85,7 +85,7 @@ impl World {
         }
     }
 
-    /// Coesfeld's node in a network with Uelzen, which offers kuubu.
+    /// Creates Coesfeld's node in a network where Uelzen offers the asset `kuubu`.
     pub(super) fn with_kuubu() -> Self {
         let mut world = Self::new(COESFELD, &[UELZEN, COESFELD]);
         world.publish(UELZEN, vec![super::entries::kuubu("2.1.0")]);
@@ -167,7 +167,8 @@ impl World {
         kreisnetz_store::repair(&mut self.store, signer, delta, START, Vec::new()).unwrap();
     }
 
-    /// Republishes the unchanged catalog under a new epoch. The home keeps the old key.
+    /// Simulates a key recovery on another machine: the catalog of `ags` is signed again with a new
+    /// key. This node keeps its old key.
     pub(super) fn recover(&mut self, ags: &'static str, days: u64) {
         let (old, now) = (&self.publishers[ags], START.plus(days * DAY));
         let epoch = next_epoch(now, Some(old.epoch()));
@@ -179,7 +180,7 @@ impl World {
         self.store.put(&update).unwrap();
     }
 
-    /// Pins the adopted versions in the store, as the storage thread does.
+    /// Makes the store keep the adopted entry versions, as the storage thread would.
     fn pin_adopted(&mut self) {
         let derived = derive(self.store.reader()).unwrap();
         let adopted = kreisnetz_replica::storage::pinned_versions(&derived, self.id(self.own));
@@ -208,8 +209,8 @@ impl World {
         conflict
     }
 
-    /// Returns a witness statement, signed by `ags`, for the latest head of `about`. Stores the
-    /// signer's identity but not the statement.
+    /// Returns a statement in which the county `ags` attests to the latest head of the county
+    /// `about`. The signer's identity is stored, but the statement is not.
     pub(super) fn witness(&mut self, ags: &str, about: &str, days: u64) -> VerifiedWitness {
         let signer = &self.publishers[ags];
         self.store.put_identity(signer.identity()).unwrap();
@@ -236,7 +237,7 @@ impl World {
         .with_ags(self.publishers[ags].identity().ags())
     }
 
-    /// Returns the running node's query view, `days` after the first head.
+    /// Returns the query view of a running node, `days` after the start of the test.
     pub(super) fn view(&self, days: u64) -> QueryView {
         let now = START.plus(days * DAY);
         let reader = self.store.reader().clone();

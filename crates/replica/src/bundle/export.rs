@@ -16,14 +16,14 @@ use crate::bundle::chunks::{self, Chunk, ChunkWriter};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::panics::catch_silently;
 
-/// The contents of a bundle, known before it is written.
+/// A description of the catalogs that an export will write to a bundle.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 pub struct ExportPlan {
     /// Publishers of the catalogs, sorted by id.
     #[serde(skip)]
     pub publishers: Vec<PublisherId>,
-    /// Head of a snapshot to export instead of the current catalog. Only valid with a single
-    /// publisher.
+    /// Digest of the head of an older catalog version to export instead of the current one. Only
+    /// valid with a single publisher.
     #[serde(skip)]
     pub snapshot: Option<Digest>,
     /// Number of catalogs.

@@ -22,16 +22,16 @@ use crate::derived::{Derived, MembershipView};
 use crate::storage::{ImportOutcome, ImportPart};
 use kreisnetz_home::store::read_failure;
 
-/// A batch is stored once its entries reach this many bytes. Each batch is one transaction.
+/// Total size of entries, in bytes, at which a batch is stored. Each batch is one transaction.
 const BATCH_BYTES: u64 = 8 * 1024 * 1024;
 /// Maximum number of catalogs per batch.
 const BATCH_CATALOGS: usize = 64;
 
-/// Stores verified parts of a bundle and returns the outcome of each.
+/// A callback that stores verified parts of a bundle and returns the outcome for each part.
 pub(crate) type StoreBatch<'a> =
     dyn FnMut(Vec<ImportPart>) -> Result<Vec<ImportOutcome>, Failure> + 'a;
 
-/// Details of a queued catalog, kept to report its outcome.
+/// Details about a catalog that is waiting to be stored. They are needed to report the outcome.
 struct Pending {
     identity: Arc<Identity>,
     entries: u64,
@@ -45,7 +45,8 @@ pub struct Importer<'a> {
     derived: &'a Derived,
     membership: &'a MembershipView,
     store_batch: Option<&'a mut StoreBatch<'a>>,
-    /// In check mode, the charter that would be in force after the import.
+    /// The charter that would be in force after the import. Only used when the bundle is checked
+    /// but not stored.
     charter: Option<Chain>,
     batch: Vec<(ImportPart, Pending)>,
     batch_bytes: u64,

@@ -11,19 +11,21 @@ use kreisnetz_identity::PublisherId;
 use super::{Derived, MembershipView};
 
 impl MembershipView {
-    /// Builds a register from `derived`, which may be newer than the last admission run.
+    /// Builds the input for computing membership from `derived`, using this view's charter and
+    /// policy.
     #[must_use]
     pub fn current_register(&self, derived: &Derived) -> Register {
         derived.register(&self.charter, self.register.policy().clone())
     }
 
-    /// Returns the publishers that would lose membership through `change`, ordered by slug.
+    /// Returns the publishers that would lose their membership if `change` were applied, ordered by
+    /// slug.
     pub fn lapsing(&self, derived: &Derived, change: impl FnOnce(&mut Register)) -> Vec<Publisher> {
         self.publishers(derived, lapsed(self.current_register(derived), change))
     }
 
-    /// Returns the publishers that would lose membership if our vouches were replaced by `vouches`.
-    /// Checks both with and without our local policy, and returns the union.
+    /// Returns the publishers that would lose their membership if our vouches were replaced by
+    /// `vouches`. A publisher is included if it would lose it with our local policy or without it.
     pub fn lapsing_with_vouches(&self, derived: &Derived, vouches: &[Vouch]) -> Vec<Publisher> {
         let under = |policy| {
             lapsed(derived.register(&self.charter, policy), |register| {
@@ -55,7 +57,7 @@ fn lapsed(mut register: Register, change: impl FnOnce(&mut Register)) -> Vec<Pub
 }
 
 impl Derived {
-    /// Builds the input for admission.
+    /// Collects the identities and vouches from which membership is computed.
     #[must_use]
     pub fn register(&self, charter: &Terms, policy: Policy) -> Register {
         let mut register = Register::new(charter);
@@ -72,7 +74,7 @@ impl Derived {
         (self.publishers.iter()).any(|(id, known)| known.is_disputed != is_disputed(admission, id))
     }
 
-    /// Marks the members that share their AGS with another member.
+    /// Marks a member as disputed if another member has the same municipality code.
     pub(crate) fn mark_disputes(&mut self, admission: &Admission) {
         for (id, known) in &mut self.publishers {
             known.is_disputed = is_disputed(admission, id);

@@ -13,7 +13,7 @@ use kreisnetz_identity::{Ags, Digest, PublisherId};
 
 use super::Effort;
 
-/// An `operation` adoption counts as unconfirmed this many months after its last confirmation.
+/// Number of months for which a confirmation that an entry is in operation stays valid.
 const CONFIRMED_MONTHS: i32 = 12;
 
 /// The key of an entry: its publisher and its slug.
@@ -27,13 +27,13 @@ pub struct Adoption {
     pub slug: Slug,
     /// Sequence number of the adopter's head that last changed the adoption.
     pub rev: u64,
-    /// Modification date stated in the entry. Used as a tie-breaker, because a recovery gives all
-    /// entries the same `rev`.
+    /// The modification date that the entry states. It decides which of two adoptions with the same
+    /// `rev` is newer.
     pub modified: Option<Date>,
-    /// The adopted entry as named in the reference, without following mergers or identity changes.
-    /// The index uses the resolved entry instead.
+    /// The adopted entry exactly as the adoption names it, without following mergers or identity
+    /// changes.
     pub target: Subject,
-    /// The AGS given in the reference.
+    /// The municipality code that the adoption gives for the publisher of the adopted entry.
     pub target_ags: Option<Ags>,
     /// Sequence number and digest of the adopted entry, if the adopter published them.
     pub pin: Option<(u64, Digest)>,
@@ -62,8 +62,8 @@ pub enum AdoptionClass {
 }
 
 impl Adoption {
-    /// Extracts the adoption and its subject from an entry. Returns `None` if the entry is not an
-    /// adoption, or if it refers to one of `adopter`'s own entries.
+    /// Parses an adoption, and returns it together with the key of the adopted entry. Returns
+    /// `None` if `entry` is not an adoption, or if it adopts one of `adopter`'s own entries.
     #[must_use]
     pub fn from_entry(adopter: PublisherId, rev: u64, entry: &Entry) -> Option<(Subject, Self)> {
         let view = entry.adoption()?;
@@ -96,7 +96,7 @@ impl Adoption {
         Some((target, adoption))
     }
 
-    /// Whether the adoption names a product. Such a use is its own target.
+    /// Whether the adoption is about a third-party product rather than about another entry.
     #[must_use]
     pub fn is_product(&self) -> bool {
         self.target.0 == self.adopter
@@ -127,7 +127,7 @@ pub struct AdoptionIndex {
 }
 
 impl AdoptionIndex {
-    /// Inserts or replaces an adoption. Returns the subjects whose adopters changed.
+    /// Inserts or replaces an adoption of `subject`. Returns the entries whose adopters changed.
     pub fn insert(&mut self, subject: Subject, adoption: Adoption) -> Vec<Subject> {
         let entry = (adoption.adopter, adoption.slug.clone());
         let mut changed: Vec<Subject> = self.remove(&entry).into_iter().collect();
@@ -142,7 +142,7 @@ impl AdoptionIndex {
         changed
     }
 
-    /// Removes the adoption stored for `entry` and returns its subject.
+    /// Removes the adoption with the key `entry`. Returns the key of the entry that it had adopted.
     pub fn remove(&mut self, entry: &Subject) -> Option<Subject> {
         let subject = self.by_entry.remove(entry)?;
         if let Some(adoptions) = self.by_subject.get_mut(&subject) {
@@ -154,7 +154,7 @@ impl AdoptionIndex {
         Some(subject)
     }
 
-    /// Returns all adoptions with their resolved subjects.
+    /// Returns all adoptions, each with the key of the adopted entry.
     pub(super) fn all(&self) -> impl Iterator<Item = (&Subject, &Adoption)> {
         self.by_subject.iter().flat_map(|(subject, adoptions)| {
             adoptions.iter().map(move |adoption| (subject, adoption))
@@ -177,7 +177,7 @@ impl AdoptionIndex {
         newest.into_values().collect()
     }
 
-    /// Returns the subject of an adoption entry.
+    /// Returns the key of the entry that `adoption` adopts.
     #[must_use]
     pub fn subject_of(&self, adoption: &Subject) -> Option<&Subject> {
         self.by_entry.get(adoption)
@@ -200,7 +200,8 @@ impl AdoptionIndex {
         self.by_subject.keys()
     }
 
-    /// Returns a publisher's adoptions with their subjects, ordered by adoption slug.
+    /// Returns a publisher's adoptions, each with the key of the adopted entry. They are ordered by
+    /// the adoption's slug.
     pub fn by_adopter(&self, adopter: PublisherId) -> impl Iterator<Item = (&Subject, &Adoption)> {
         self.by_entry
             .iter()

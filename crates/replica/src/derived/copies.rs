@@ -10,16 +10,18 @@ use super::{Derived, MembershipView};
 
 /// Audits older than this are ignored.
 const VALID_SECONDS: u64 = 30 * 24 * 60 * 60;
-/// Minimum number of copies needed to survive the loss of two nodes.
+/// Minimum number of copies of an asset's files. With this many, the files survive the loss of two
+/// nodes.
 pub const COPIES_MIN: usize = 3;
 
-/// The last audit of one asset.
+/// The result of the last check of which members store an asset's files.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Audit {
     pub at: Timestamp,
     /// The members that passed the audit. May include our own publisher.
     pub holders: BTreeSet<PublisherId>,
-    /// Start of the current period with fewer than [`COPIES_MIN`] holders.
+    /// The time since which there have been fewer than [`COPIES_MIN`] holders. `None` if there are
+    /// enough.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub low_since: Option<Timestamp>,
 }
@@ -35,12 +37,14 @@ impl Audit {
         }
     }
 
-    /// Returns the age in seconds, as an absolute difference in case the clock was set back.
+    /// Returns the age of the audit in seconds. If the clock was set back, this is the absolute
+    /// difference.
     pub fn age(&self, now: Timestamp) -> u64 {
         now.as_seconds().abs_diff(self.at.as_seconds())
     }
 
-    /// Counts the holders that are still members, one per AGS. `None` if the audit is too old.
+    /// Returns the number of copies that members hold. Members with the same municipality code
+    /// count once. Returns `None` if the audit is too old.
     pub fn copies(
         &self,
         derived: &Derived,
@@ -61,7 +65,7 @@ impl Audit {
     }
 }
 
-/// The audits of one publisher's assets, by manifest.
+/// The audits of one publisher's assets, keyed by the digest of each asset's manifest.
 pub type Audits = BTreeMap<Digest, Audit>;
 
 /// Returns the store key for a publisher's audits.

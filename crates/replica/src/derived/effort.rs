@@ -16,16 +16,16 @@ pub struct Effort {
     pub days: Option<u64>,
     once: Option<Amount>,
     year: Option<Amount>,
-    /// In the order of [`PER_UNIT`].
+    /// The per-unit prices, in the order of [`PER_UNIT`].
     per_unit: [Option<Amount>; 3],
 }
 
 impl Effort {
-    /// Sums an entry's cost lines.
+    /// Sums the cost lines of an entry.
     ///
-    /// If an item has several lines, only the most certain lines count. This avoids adding a quote
-    /// to its own invoice. If several recurring lines are equally certain, only the latest year
-    /// counts.
+    /// If several lines describe the same item, only the most reliable ones count. For example, an
+    /// invoice replaces a quote. Among equally reliable recurring costs, only those of the latest
+    /// year count.
     #[must_use]
     pub fn from_costs(costs: &[Cost<'_>], days: Option<u64>) -> Self {
         let lines: Vec<CostLine<'_>> = costs.iter().filter_map(CostLine::from_cost).collect();
@@ -46,8 +46,8 @@ impl Effort {
         }
     }
 
-    /// Computes an adopter's costs. Recurring costs are ignored if they predate the latest year
-    /// with an amount that is neither a quote nor an estimate.
+    /// Computes the costs that an adoption reports. Recurring costs from before the latest year
+    /// with an actual amount are ignored. Quotes and estimates are not actual amounts.
     #[must_use]
     pub fn from_adoption(adoption: &AdoptionView<'_>) -> Self {
         let mut costs = adoption.costs();
@@ -108,8 +108,8 @@ impl Effort {
         }
     }
 
-    /// Returns `once` plus five times `year`, rounded. `missing_units` is set if a price per unit
-    /// is not included in `year`.
+    /// Returns the five-year total, which is `once` plus five times `year`, rounded. Pass
+    /// `missing_units` if there are per-unit prices that `year` does not include.
     #[must_use]
     pub fn five_years(
         once: Option<Amount>,

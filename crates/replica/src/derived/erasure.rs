@@ -10,10 +10,10 @@ use kreisnetz_store::Reader;
 use super::{Derived, MembershipView, Subject};
 use kreisnetz_home::store::read_failure;
 
-/// How long the files and drafts of a removed entry are kept for `recover`.
+/// How long the files and drafts of a removed entry are kept, so that `recover` can restore them.
 pub const GRACE_SECONDS: u64 = kreisnetz_store::QUARANTINE_SECONDS;
 
-/// Whether a withdrawal for this reason erases the entry.
+/// Whether withdrawing an entry with this `reason` also erases its content.
 #[must_use]
 pub fn is_erasure(reason: &str) -> bool {
     matches!(reason, "personal-data" | "legal")
@@ -24,10 +24,10 @@ pub fn is_deletion(reason: &str) -> bool {
     is_erasure(reason) || reason == BLOCKED_REASON
 }
 
-/// Whether an entry is erased. This is true in two cases:
+/// Whether an entry has been erased. An entry is erased in two cases:
 ///
-/// - The entry was withdrawn with an erasure reason.
-/// - The county has a new identity, which has deleted its own entry with the same slug.
+/// - It was withdrawn with a reason that requires erasure.
+/// - Its county has a new identity, and that identity's entry with the same slug was deleted.
 pub fn is_erased(reader: &Reader, (publisher, slug): &Subject) -> Result<bool, Failure> {
     let leaf = reader.leaf(publisher, slug).map_err(read_failure)?;
     Ok(leaf.is_some_and(|leaf| leaf.is_erased())
@@ -37,11 +37,8 @@ pub fn is_erased(reader: &Reader, (publisher, slug): &Subject) -> Result<bool, F
 }
 
 impl MembershipView {
-    /// Returns the member that replaces the non-member `publisher`: the only member with the same
-    /// AGS.
-    ///
-    /// Erasing or blocking an entry of that member also affects `publisher`'s entry with the same
-    /// slug.
+    /// Returns the member that has replaced `publisher`. A non-member counts as replaced if exactly
+    /// one member has the same municipality code.
     pub fn replacement(&self, publisher: &PublisherId) -> Option<PublisherId> {
         if self.is_member_or_own(publisher) {
             return None;
@@ -55,8 +52,8 @@ impl MembershipView {
         }
     }
 
-    /// Returns the entries blocked by the charter. A block on a member's entry extends to the same
-    /// slug under that member's earlier identities.
+    /// Returns the entries that the charter blocks. If a member's entry is blocked, so are the
+    /// entries with the same slug under that member's former identities.
     pub fn blocked_entries(&self, derived: &Derived) -> BTreeSet<Subject> {
         let named = &self.charter.blocked_entries;
         let mut blocked = named.clone();

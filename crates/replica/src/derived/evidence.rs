@@ -4,13 +4,13 @@ use kreisnetz_entries::kind::Kind;
 
 use super::{Derived, MembershipView, Subject};
 
-/// The publisher operates a service based on the entry.
+/// Evidence label: the publisher operates a service based on the entry.
 const OPERATED: &str = "own-operation";
-/// A county has confirmed that it operates the entry.
+/// Evidence label: a county has confirmed that it operates the entry.
 const ADOPTED: &str = "adopted";
-/// A pilot was completed.
+/// Evidence label: a pilot of the entry was completed.
 const PILOTED: &str = "piloted";
-/// There is a final, independent evaluation.
+/// Evidence label: the entry has a final, independent evaluation.
 pub(crate) const EVALUATED: &str = "evaluated";
 
 /// Returns the evidence labels that apply to an entry: `own-operation`, `piloted`, `adopted`,

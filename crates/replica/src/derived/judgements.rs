@@ -15,7 +15,7 @@ use super::Subject;
 /// The party that commissioned an evaluation, according to its author.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Client {
-    /// The publisher of the referenced entry.
+    /// A publisher, identified by a reference to one of its entries.
     Publisher(PublisherId),
     /// A free-text name, used if no entry is referenced.
     Named(String),
@@ -41,8 +41,8 @@ pub struct Judgement {
     pub slug: Slug,
     /// Sequence number of the author's head that last changed the judgement.
     pub rev: u64,
-    /// Modification date stated in the entry. Used as a tie-breaker, because a recovery gives all
-    /// entries the same `rev`.
+    /// The modification date that the entry states. It decides which of two judgements with the
+    /// same `rev` is newer.
     pub modified: Option<Date>,
     /// Evaluation, pilot, feedback or service.
     pub kind: Kind,
@@ -52,16 +52,17 @@ pub struct Judgement {
     pub audience: Option<String>,
     /// The party that commissioned an evaluation.
     pub client: Option<Client>,
-    /// The entries that `pins` resolve to.
+    /// The keys of the judged entries, resolved from `pins`.
     pub about: Vec<Subject>,
-    /// References to the exact versions being judged. For a reply, the entry it replies to.
+    /// References to the exact versions that are judged. For a reply, this references the judgement
+    /// that is answered.
     pub pins: Vec<EntryRef>,
     pub is_reply: bool,
 }
 
 impl Judgement {
-    /// Extracts the judgement from an entry. Returns `None` if the entry's kind is not a judgement.
-    /// A service counts only if it is in operation and uses one of its author's assets.
+    /// Parses a judgement, or returns `None` if `entry` is not one. A service counts as a judgement
+    /// only if it is in operation and runs on one of its author's assets.
     #[must_use]
     pub fn from_entry(author: PublisherId, rev: u64, entry: &Entry) -> Option<Self> {
         let (kind, evaluation, feedback) = (entry.kind()?, entry.evaluation(), entry.feedback());
@@ -96,7 +97,8 @@ impl Judgement {
     }
 }
 
-/// If `entry` is a service in operation, returns the assets it uses that `author` also published.
+/// Returns the assets that the service `entry` runs on and that `author` has published. Returns
+/// `None` if there are none, or if the service is not in operation.
 fn own_assets(author: PublisherId, entry: &Entry) -> Option<Vec<EntryRef>> {
     let mut assets = entry
         .service()
@@ -110,7 +112,7 @@ fn subject(reference: &EntryRef) -> Subject {
     (reference.publisher(), reference.slug().clone())
 }
 
-/// All live judgements, indexed by subject.
+/// All current judgements, indexed by the entry that they judge.
 #[derive(Clone, Debug, Default)]
 pub struct Judgements {
     by_entry: BTreeMap<Subject, Judgement>,
@@ -118,7 +120,7 @@ pub struct Judgements {
 }
 
 impl Judgements {
-    /// Inserts or replaces a judgement. Returns the affected subjects.
+    /// Inserts or replaces a judgement. Returns the entries whose judgements changed.
     pub fn insert(&mut self, judgement: Judgement) -> Vec<Subject> {
         let entry = judgement.entry();
         let mut changed: BTreeSet<Subject> = self.remove(&entry).into_iter().collect();
@@ -133,7 +135,8 @@ impl Judgements {
         changed.into_iter().collect()
     }
 
-    /// Removes the judgement stored for `entry` and returns its subjects.
+    /// Removes the judgement with the key `entry`. Returns the keys of the entries that it had
+    /// judged.
     pub fn remove(&mut self, entry: &Subject) -> Vec<Subject> {
         let Some(judgement) = self.by_entry.remove(entry) else {
             return Vec::new();

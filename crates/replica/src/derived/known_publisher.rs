@@ -32,8 +32,8 @@ const OFFICES: [&str; 7] = [
     "stadtverwaltung",
 ];
 
-/// The unit in which statements are counted. A county shares its voice with its municipalities and
-/// with any other identity that has its AGS.
+/// The party on whose behalf a publisher speaks. Statements are counted once per party, so a county
+/// and its municipalities count as one.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Voice {
     County(Ags),
@@ -43,23 +43,24 @@ pub enum Voice {
 /// This node's state for one publisher.
 #[derive(Clone, Debug)]
 pub struct KnownPublisher {
-    /// The verified inception.
+    /// The publisher's verified identity document.
     pub identity: Arc<Identity>,
-    /// The latest head, if any.
+    /// The latest signed head of the publisher's catalog, if any.
     pub head: Option<Verified<Head>>,
-    /// Issue times of the most recent heads of the current epoch, by `seq`.
+    /// Issue times of the most recent heads that were signed with the current key, by sequence
+    /// number.
     pub issued: Arc<BTreeMap<u64, Timestamp>>,
     /// Arrival times of the heads received since startup.
     pub received: Arc<ArrivalTimes>,
     pub(crate) postdated: Option<Postdated>,
-    /// Whether this publisher is a member that shares its AGS with another member.
+    /// Whether this publisher is a member and another member has the same municipality code.
     pub is_disputed: bool,
-    /// Two heads with the same sequence number in the current epoch.
+    /// Two different heads that have the same sequence number and were both signed with the current
+    /// key.
     pub conflict: Option<Arc<Conflict>>,
-    /// Rural area type from the `county` entry. Lets users search for entries from similar
-    /// counties.
+    /// The type of rural area, as stated in the publisher's `county` entry.
     pub rural_type: Option<String>,
-    /// Date on which the publisher last confirmed its entries, from its `county` entry.
+    /// The date on which the publisher last confirmed that its entries are up to date.
     pub confirmed_on: Option<Date>,
 }
 
@@ -88,7 +89,8 @@ impl KnownPublisher {
         }
     }
 
-    /// Records a newly stored head. A new epoch discards the dates and the conflict of the old one.
+    /// Records a newly stored head. If the head uses a new signing key, discards the issue times
+    /// and the conflict recorded under the old key.
     pub fn set_head(&mut self, head: Verified<Head>, received_unix_ms: u64) {
         if self.epoch() != Some(head.epoch) {
             (self.issued, self.conflict) = (Arc::default(), None);
@@ -102,8 +104,8 @@ impl KnownPublisher {
         self.head = Some(head);
     }
 
-    /// Records a conflict if it belongs to the current epoch and takes precedence over the conflict
-    /// already recorded.
+    /// Records a conflict between two heads. Ignores it if it concerns an old signing key, or if
+    /// the recorded conflict takes precedence.
     pub fn set_conflict(&mut self, conflict: Conflict) {
         let replaces = (self.conflict.as_ref()).is_none_or(|known| conflict.supersedes(known));
         if replaces && self.epoch() == Some(conflict.position().epoch) {
@@ -111,14 +113,14 @@ impl KnownPublisher {
         }
     }
 
-    /// Returns the epoch of the newest head.
+    /// Returns the epoch (signing key period) of the newest head.
     #[must_use]
     pub fn epoch(&self) -> Option<u64> {
         self.head.as_ref().map(|head| head.epoch)
     }
 
-    /// Returns the signing time of the latest head. If that head was postdated, returns the time at
-    /// which it was received.
+    /// Returns the time at which the latest head was signed. If the head claimed a time in the
+    /// future, returns the time at which it was received.
     #[must_use]
     pub fn last_signed(&self) -> Option<Timestamp> {
         self.head
@@ -126,7 +128,8 @@ impl KnownPublisher {
             .map(|head| self.corrected_time(head.seq, head.issued))
     }
 
-    /// Returns `claimed`, or the time of receipt if head `seq` was postdated.
+    /// Returns the time to use for the head with sequence number `seq`. That is `claimed`, unless
+    /// it was in the future when the head arrived. In that case, it is the time of arrival.
     pub fn corrected_time(&self, seq: u64, claimed: Timestamp) -> Timestamp {
         let postdated = self.postdated.zip(self.epoch());
         postdated.map_or(claimed, |(postdated, epoch)| {
@@ -155,7 +158,7 @@ impl KnownPublisher {
         self.identity.ags().and_then(county::by_ags)
     }
 
-    /// Returns the claims made in the publisher's inception.
+    /// Returns what the publisher claims about itself in its identity document.
     #[must_use]
     pub fn claim(&self) -> Claim<'_> {
         Claim::from_identity(&self.identity)
@@ -163,8 +166,7 @@ impl KnownPublisher {
 
     /// Returns the slug for human-readable references.
     ///
-    /// A disputed publisher's slug carries a marker, because some lists show only the slug:
-    /// `uelzen-umstritten-3e579776`.
+    /// If the publisher is disputed, the slug says so, as in `uelzen-umstritten-3e579776`.
     #[must_use]
     pub fn slug(&self) -> String {
         if self.is_disputed {
@@ -180,16 +182,16 @@ impl KnownPublisher {
         self.claim().slug(&self.identity.publisher())
     }
 
-    /// Returns the slug with an id suffix, to distinguish identities with the same AGS:
-    /// `uelzen-3e579776`.
+    /// Returns the slug followed by part of the id, such as `uelzen-3e579776`. This tells apart two
+    /// identities of the same county.
     #[must_use]
     pub fn slug_with_id(&self) -> String {
         let id = short_id(&self.identity.publisher());
         format!("{}-{id}", self.stable_slug())
     }
 
-    /// Whether `slug` is this publisher's slug with an id suffix, with or without the dispute
-    /// marker. Both forms are accepted even if there is no dispute.
+    /// Whether `slug` is one of this publisher's unambiguous slugs, such as `uelzen-3e579776` or
+    /// `uelzen-umstritten-3e579776`. Both forms are accepted even if there is no dispute.
     #[must_use]
     pub fn has_exact_slug(&self, slug: &str) -> bool {
         slug == self.slug_with_id() || slug == self.disputed_slug()
@@ -206,14 +208,14 @@ impl KnownPublisher {
         self.with_dispute_marker(self.claim().name()).into()
     }
 
-    /// Returns the name with a county's designation. See [`Claim::full_name`].
+    /// Returns the full name, such as "Landkreis Uelzen". See [`Claim::full_name`].
     #[must_use]
     pub fn full_name(&self) -> String {
         self.with_dispute_marker(self.claim().full_name())
     }
 
-    /// Appends the dispute marker if the publisher is disputed. The marker is part of the name so
-    /// that no output can omit it. It is bilingual because names are not translated.
+    /// Appends "disputed" to `name` if the publisher is disputed. The marker is in both German and
+    /// English, because names are not translated.
     fn with_dispute_marker(&self, name: String) -> String {
         if !self.is_disputed {
             return name;
@@ -242,10 +244,11 @@ impl KnownPublisher {
             .any(|own| own == input || bare == Some(own.as_str()))
     }
 
-    /// Returns when an entry last changed. This is normally the issue time of head `rev`.
+    /// Returns when an entry last changed. This is normally the issue time of the head with
+    /// sequence number `rev`.
     ///
-    /// The date stated in the entry is used instead if that head is unknown, or if a recovery has
-    /// reset `rev` to 1.
+    /// Falls back to the date in `entry` if that head is unknown, or if `rev` was reset to 1 when
+    /// the publisher replaced its key.
     #[must_use]
     pub fn updated_at(&self, rev: u64, entry: Option<&Entry>) -> Timestamp {
         let stated = || {
@@ -265,8 +268,8 @@ impl KnownPublisher {
             .unwrap_or_default()
     }
 
-    /// Returns the date on which the publisher last confirmed its entries. A date after the latest
-    /// head is implausible and yields `None`.
+    /// Returns the date on which the publisher last confirmed that its entries are up to date.
+    /// Returns `None` if that date is later than the publisher's latest head.
     #[must_use]
     pub fn last_confirmed(&self) -> Option<Date> {
         let limit = day_of(self.last_signed()?);
@@ -282,7 +285,7 @@ impl KnownPublisher {
             && municipality.is_none_or(|ags| Some(ags.county()) == self.identity.ags())
     }
 
-    /// Returns the publisher's attributes needed to validate its entries.
+    /// Returns the details of this publisher that are needed to validate its entries.
     #[must_use]
     pub fn writer(&self) -> Writer {
         Writer::new(
@@ -292,7 +295,7 @@ impl KnownPublisher {
         )
     }
 
-    /// Returns the publisher's frontier item, if it has a head.
+    /// Returns this publisher's element of the version vector, or `None` if it has no catalog yet.
     #[must_use]
     pub fn frontier_item(&self) -> Option<FrontierItem> {
         self.head.as_ref().map(FrontierItem::from_head)

@@ -9,17 +9,18 @@ use kreisnetz_interop::publiccode::normalise_url;
 
 use super::Subject;
 
-/// The role in which a document of the search index is referenced.
+/// The role in which one search document refers to another. The role decides which documents are
+/// grouped into one hit.
 #[derive(Clone, Copy)]
 pub(crate) enum AnchorRole {
     Entry,
-    /// A service is grouped with the software it runs on, but not with templates it uses.
+    /// The software that a service runs on.
     Software,
-    /// Teaching material is grouped with the training that lists it.
+    /// The teaching material that a training lists.
     Material,
 }
 
-/// Returns the number by which the search index refers to an entry.
+/// Returns the numeric id by which the search index refers to an entry in `role`.
 pub(crate) fn anchor(role: AnchorRole, publisher: PublisherId, slug: &Slug) -> u64 {
     let parts = [
         &[role as u8][..],
@@ -30,7 +31,7 @@ pub(crate) fn anchor(role: AnchorRole, publisher: PublisherId, slug: &Slug) -> u
     u64::from_be_bytes(std::array::from_fn(|at| digest.as_bytes()[at]))
 }
 
-/// Returns all link keys of an asset.
+/// Returns all keys under which an asset is indexed for finding related entries.
 pub fn asset_keys(asset: &AssetView<'_>) -> Vec<String> {
     let named = asset
         .same_as()
@@ -46,18 +47,18 @@ pub fn asset_keys(asset: &AssetView<'_>) -> Vec<String> {
         .collect()
 }
 
-/// Returns the key for assets whose source code is at `url`.
+/// Returns the index key for assets whose source code is at `url`.
 pub fn source_key(url: &str) -> Option<String> {
     repository_url(url).map(|address| format!("source {address}"))
 }
 
-/// Returns the key shared by assets that claim to be identical to this entry.
+/// Returns the index key for assets that claim to be identical to the given entry.
 pub fn same_as_key((publisher, slug): &Subject) -> String {
     format!("same {publisher}/{slug}")
 }
 
-/// Returns the keys under which an entry appears beside the solutions that it refers to. They exist
-/// for open offers of operation, for documents, and for services.
+/// Returns the index keys by which `entry` is found from the solutions that it refers to. Only
+/// services, documents and open offers to operate a solution have these keys.
 pub(crate) fn sourcing_keys(entry: &Entry, resolve: impl Fn(&EntryRef) -> Subject) -> Vec<String> {
     if let Some(service) = entry.service() {
         let used = service.uses().into_iter();
@@ -83,27 +84,27 @@ pub(crate) fn sourcing_keys(entry: &Entry, resolve: impl Fn(&EntryRef) -> Subjec
         .collect()
 }
 
-/// Returns the key for offers of operation and documents that refer to this entry.
+/// Returns the index key for documents about the given entry, and for offers to operate it.
 pub fn about_key((publisher, slug): &Subject) -> String {
     format!("about {publisher}/{slug}")
 }
 
-/// Returns the key for documents about the product at `url`.
+/// Returns the index key for documents about the product at `url`.
 pub fn about_url_key(url: &str) -> String {
     format!("about {}", normalise_url(url).trim_start_matches("www."))
 }
 
-/// Returns the key for services that run on this asset.
+/// Returns the index key for services that run on the given asset.
 pub fn uses_key((publisher, slug): &Subject) -> String {
     format!("uses {publisher}/{slug}")
 }
 
-/// Returns the key for entries funded by this programme.
+/// Returns the index key for entries that the given programme funds.
 pub(crate) fn funding_key((publisher, slug): &Subject) -> String {
     format!("funding {publisher}/{slug}")
 }
 
-/// Returns the key shared by assets that claim to be identical to the project at `url`.
+/// Returns the index key for assets that claim to be identical to the project at `url`.
 pub fn same_as_url_key(url: &str) -> Option<String> {
     repository_url(url).map(|address| format!("same {address}"))
 }

@@ -10,11 +10,11 @@ use kreisnetz_identity::{Class, PublisherId};
 
 use super::KnownPublisher;
 
-/// Placeholder id for a read-only node, which has no publisher. Real ids are digests, so none is
-/// all zeros.
+/// Placeholder id for a read-only node, which has no publisher. It is all zeros, so it cannot
+/// collide with a real id.
 pub const NOBODY: PublisherId = PublisherId::from_bytes([0; 32]);
 
-/// The result of admission on this node, with its input.
+/// This node's view of which publishers are members, and the data from which it was computed.
 #[derive(Clone, Debug)]
 pub struct MembershipView {
     /// Our own publisher, or [`NOBODY`].
@@ -23,13 +23,13 @@ pub struct MembershipView {
     pub charter: Arc<Chain>,
     /// The membership status of each publisher.
     pub admission: Admission,
-    /// The input of `admission`.
+    /// The identities, vouches and policy from which the membership was computed.
     pub register: Arc<Register>,
     sole_supports: OnceLock<Vec<PublisherId>>,
 }
 
 impl MembershipView {
-    /// Runs admission. `register` must have been built for `charter`.
+    /// Computes the membership from `register`, which must have been built for `charter`.
     #[must_use]
     pub fn new(own: PublisherId, charter: Arc<Chain>, register: Arc<Register>) -> Self {
         Self {
@@ -48,13 +48,13 @@ impl MembershipView {
         Self::new(own, charter, register)
     }
 
-    /// Whether this node has no identity.
+    /// Whether this is a read-only node, which has no publisher of its own.
     #[must_use]
     pub fn is_reader(&self) -> bool {
         self.own == NOBODY
     }
 
-    /// Whether `id` is a member or this node's own publisher. Searches cover only their catalogs.
+    /// Whether `id` is a member or this node's own publisher.
     #[must_use]
     pub fn is_member_or_own(&self, id: &PublisherId) -> bool {
         *id == self.own || self.admission.membership(id).is_member()
@@ -80,11 +80,10 @@ impl MembershipView {
         failure.with("publisher", slug)
     }
 
-    /// Returns the members that our own membership depends on. Losing any one of them would end our
+    /// Returns the members whose vouches are essential to us. Losing any one of them would end our
     /// membership.
     ///
-    /// The result is cached, because computing it takes many admission runs, and because monitoring
-    /// tools poll `status`.
+    /// The result is cached, because it is expensive to compute.
     pub fn sole_supports(&self) -> &[PublisherId] {
         self.sole_supports
             .get_or_init(|| self.register.critical_vouchers(&self.own))

@@ -5,8 +5,9 @@ use kreisnetz_entries::entry::Entry;
 
 use super::{Derived, Subject};
 
-/// Returns the assets in the solution of `subject` that are not mirrors, the most adopted first.
-/// Their publishers claim to be the maker, which cannot be verified offline.
+/// Returns the original assets for the same software as `subject`, the most adopted one first. An
+/// original is any asset that is not a mirror. Its publisher's claim to be the maker is not
+/// verified.
 #[must_use]
 pub fn originals<'a>(subject: &'a Subject, derived: &'a Derived) -> Vec<&'a Subject> {
     let mut entries = derived.solutions.entries(subject);
@@ -14,8 +15,8 @@ pub fn originals<'a>(subject: &'a Subject, derived: &'a Derived) -> Vec<&'a Subj
     entries
 }
 
-/// Whether an entry is a mirror that its source no longer lists and that nobody has adopted.
-/// Searches and exports omit such mirrors.
+/// Whether `entry` is a mirror that nobody uses and that was removed from its source directory.
+/// Such mirrors are left out of searches and exports.
 #[must_use]
 pub fn is_retired(subject: &Subject, entry: &Entry, derived: &Derived) -> bool {
     entry.mirror().is_some_and(|mirror| mirror.is_delisted())

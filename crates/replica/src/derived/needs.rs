@@ -8,30 +8,31 @@ use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 
-/// Key of all open requests.
+/// Search index key under which all open support requests are listed.
 pub const REQUESTS: &str = "open request";
-/// Key of all open offers.
+/// Search index key under which all open support offers are listed.
 pub const OFFERS: &str = "open offer";
-/// Key of all assets and services that are not discontinued.
+/// Search index key for all assets and services that are not discontinued.
 pub const SOLUTIONS: &str = "available solution";
-/// Key of all current uses of outside products.
+/// Search index key for all ongoing adoptions of third-party products.
 pub const USES: &str = "product use";
-/// Key of all strategies with [`pending_measures`].
+/// Search index key for all strategies that have [`pending_measures`].
 pub const PLANS: &str = "pending measure";
 
-/// Returns the key of open offers and requests that name an entry under `about`.
+/// Returns the search index key for open offers and requests that refer to the entry `slug`.
 #[must_use]
 pub fn about_key(slug: &Slug) -> String {
     format!("about {slug}")
 }
 
-/// Returns the key of requests that have accepted an offer.
+/// Returns the search index key for requests that have accepted the offer `slug`.
 #[must_use]
 pub fn accepted_key(slug: &Slug) -> String {
     format!("accepted {slug}")
 }
 
-/// Returns the key of the group in which an entry can be matched, if any.
+/// Returns the search index key of the group that `entry` belongs to for matching, such as the open
+/// requests. Returns `None` if the entry cannot be matched.
 #[must_use]
 pub fn pool(entry: &Entry) -> Option<&'static str> {
     let is_open = entry.state() == Some("open");

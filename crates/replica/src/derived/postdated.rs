@@ -12,7 +12,8 @@ use kreisnetz_home::system::clock::EARLIEST_PLAUSIBLE;
 /// Maximum time that a timestamp may be ahead of the local clock.
 const TOLERANCE_SECONDS: u64 = 24 * 60 * 60;
 
-/// Time of receipt of a publisher's latest postdated head. Persisted in the store.
+/// Records when a publisher's latest head with a future date was received. It is persisted in the
+/// store.
 #[derive(Clone, Copy, Debug, Deserialize, Serialize)]
 pub(crate) struct Postdated {
     epoch: u64,
@@ -21,8 +22,8 @@ pub(crate) struct Postdated {
 }
 
 impl Postdated {
-    /// Creates the record for a postdated head. Returns `None` if the head's date is plausible, or
-    /// if the local clock is certainly wrong.
+    /// Creates a record if `head` is dated in the future. Returns `None` if the head's date is
+    /// plausible, or if the local clock is obviously wrong.
     pub(crate) fn from_head(head: &Head, received: Timestamp) -> Option<Self> {
         let (epoch, seq) = (head.epoch, head.seq);
         let is_ahead = head.issued > received.plus(TOLERANCE_SECONDS);
@@ -38,8 +39,10 @@ impl Postdated {
         format!("postdated/{publisher}")
     }
 
-    /// Returns the time of receipt if `claimed` is postdated, and `claimed` otherwise. Only
-    /// corrects the recorded head and earlier heads of its epoch.
+    /// Returns the time of receipt if `claimed` lay in the future at that time. Otherwise returns
+    /// `claimed`.
+    ///
+    /// Only the recorded head and earlier heads with the same `epoch` are corrected.
     pub(super) fn correct(self, epoch: u64, seq: u64, claimed: Timestamp) -> Timestamp {
         let applies = epoch == self.epoch && seq <= self.seq;
         if applies && claimed > self.received.plus(TOLERANCE_SECONDS) {

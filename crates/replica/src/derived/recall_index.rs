@@ -11,18 +11,18 @@ use super::adoptions::Subject;
 use super::solutions::recall_keys;
 use super::version_names::may_cover;
 
-/// A warning against versions of an entry.
+/// A publisher's warning not to use some versions of an entry.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Recall {
     /// Key of the `recall` entry.
     pub entry: Subject,
     pub about: EntryRef,
-    /// Empty for all versions.
+    /// The recalled versions. An empty list means all versions.
     pub versions: Vec<String>,
-    /// Date of the all-clear if there is one, otherwise of the recall.
+    /// The date on which the recall was lifted or, if it is still in force, issued.
     pub modified: Option<Date>,
     pub is_cleared: bool,
-    /// Solution keys of the product that the recall names.
+    /// The hashes that identify the recalled product.
     keys: Vec<u64>,
 }
 
@@ -53,12 +53,13 @@ impl Recall {
 pub struct Recalls {
     by_entry: BTreeMap<Subject, Arc<Recall>>,
     by_subject: BTreeMap<Subject, Vec<Arc<Recall>>>,
-    /// The entries with a recall in force, by the keys of their product.
+    /// The entries that are currently recalled, indexed by the hashes that identify their product.
     by_product: BTreeMap<u64, BTreeSet<Subject>>,
 }
 
 impl Recalls {
-    /// Records or removes the recall in `entry`. Takes effect with the next [`Self::linked`].
+    /// Sets or removes the recall with the key `entry`. Lookups reflect the change only after
+    /// [`Self::linked`] has been called.
     pub(super) fn set(&mut self, entry: &Subject, recall: Option<Recall>) {
         match recall {
             Some(recall) => self.by_entry.insert(entry.clone(), Arc::new(recall)),
@@ -70,8 +71,8 @@ impl Recalls {
         self.by_entry.contains_key(entry)
     }
 
-    /// Returns the index with each recall filed under the entry that its reference leads to. The
-    /// schema ensures that the reference names an entry of the recall's author.
+    /// Returns a copy of the index with its lookup tables rebuilt. `resolve` maps a recall's
+    /// reference to the recalled entry.
     pub(super) fn linked(&self, resolve: impl Fn(&EntryRef) -> Subject) -> Self {
         let mut by_subject: BTreeMap<Subject, Vec<Arc<Recall>>> = BTreeMap::new();
         let mut by_product: BTreeMap<u64, BTreeSet<Subject>> = BTreeMap::new();

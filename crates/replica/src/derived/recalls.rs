@@ -26,8 +26,8 @@ pub fn in_use<'d>(
         .find(|adoption| adoption.adopter == own && adoption.stage != ENDED)
 }
 
-/// If `subject` was recalled while we still use it, returns the withdrawal leaf and the adopted
-/// version.
+/// Returns the leaf that withdraws `subject`, and the version that we adopted. Returns `None`
+/// unless we still use the entry and it was withdrawn with a recall.
 pub fn recalled(
     reader: &Reader,
     derived: &Derived,

@@ -12,7 +12,7 @@ pub const RECEIVED_MAX: usize = 64;
 pub struct ArrivalTimes(BTreeMap<Position, u64>);
 
 impl ArrivalTimes {
-    /// Records when a head was stored. Evicts the lowest position if full.
+    /// Records when a head was stored. If there are too many records, the oldest head is dropped.
     pub fn record(&mut self, position: Position, unix_ms: u64) {
         self.0.insert(position, unix_ms);
         if self.0.len() > RECEIVED_MAX {
@@ -20,8 +20,8 @@ impl ArrivalTimes {
         }
     }
 
-    /// Returns when the head at `position` was stored, in Unix milliseconds. `None` if it predates
-    /// startup or was evicted.
+    /// Returns when the head at `position` was stored, in Unix milliseconds. Returns `None` if the
+    /// head was stored before startup or its record was dropped.
     #[must_use]
     pub fn unix_ms(&self, position: Position) -> Option<u64> {
         self.0.get(&position).copied()

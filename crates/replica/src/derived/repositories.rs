@@ -9,7 +9,8 @@ use super::links;
 pub struct Repository(Digest);
 
 impl Repository {
-    /// Returns `None` for a bare host. URLs are case-insensitive, as on GitHub and GitLab.
+    /// Identifies the repository at `url`, ignoring case. Returns `None` if the URL has only a host
+    /// and no path.
     pub fn from_url(url: &str) -> Option<Self> {
         links::source_key(&url.to_lowercase()).map(|link| Self(Digest::of(link.as_bytes())))
     }

@@ -34,16 +34,18 @@ pub(super) use claim::recall_keys;
 
 use super::Subject;
 
-/// Maximum number of entries of one publisher in a solution. Any others are not grouped.
+/// Maximum number of entries that one publisher can have in a solution. Its further entries stay
+/// ungrouped.
 const PER_PUBLISHER_MAX: usize = 4;
 
-/// The solutions, and the claims that they are computed from.
+/// Groups the entries that describe the same product. Each group is called a solution.
 #[derive(Clone, Debug, Default)]
 pub struct Solutions {
-    /// Copy-on-write per catalog.
+    /// What each entry says about its product, by publisher and slug. Each catalog is copied on
+    /// write.
     claims: BTreeMap<PublisherId, Arc<BTreeMap<Slug, Claim>>>,
     grouping: Arc<Grouping>,
-    /// Whether an input of the grouping has changed.
+    /// Whether the grouping is out of date and must be recomputed.
     pub(super) is_stale: bool,
 }
 
@@ -51,31 +53,33 @@ pub struct Solutions {
 #[derive(Debug, Default)]
 pub(super) struct Grouping {
     solutions: Vec<Solution>,
-    /// Indices into `solutions`.
+    /// Maps each entry to the index of its solution.
     by_entry: HashMap<Subject, usize>,
-    /// Anchors of the entries that share a hit.
+    /// Groups of entries that are shown as one search hit, given by their ids in the search index.
     hits: Arc<Vec<Vec<u64>>>,
 }
 
 #[derive(Debug, Eq, PartialEq)]
 struct Solution {
-    /// In order of precedence, beginning with the lead.
+    /// The entries in order of precedence. The first one represents the solution.
     entries: Vec<Subject>,
-    /// Whether the figures of the mirrors and uses count for the lead.
+    /// Whether the first entry inherits the adoptions and judgements of the solution's mirrors and
+    /// product adoptions.
     is_backed: bool,
-    /// The domain that the counties agree on, as in [`Claim`].
+    /// Hash of the product's domain, if the counties agree on one.
     origin: Option<u64>,
-    /// The topics of all entries, as in [`Claim`].
+    /// The topics of all entries, as a bit set like the one in [`Claim`].
     topics: u64,
 }
 
-/// The context in which claims are grouped.
+/// Provides the information about publishers and entries that is needed to group entries into
+/// solutions.
 pub(super) trait Standing {
     /// Whether the publisher is a member or our own.
     fn is_member(&self, publisher: &PublisherId) -> bool;
     /// Whether a successor's entry has replaced this one.
     fn is_continued(&self, publisher: PublisherId, slug: &Slug) -> bool;
-    /// Returns `None` for a partner.
+    /// Returns the code of the publisher's county, or `None` for a partner organisation.
     fn county(&self, publisher: &PublisherId) -> Option<Ags>;
     /// Whether the entry has an adoption that has not ended.
     fn is_adopted(&self, subject: &Subject) -> bool;
@@ -85,7 +89,7 @@ pub(super) trait Standing {
     fn is_recalled(&self, subject: &Subject, version: Option<&str>) -> bool;
 }
 
-/// A member's claim.
+/// A member's entry that may be grouped into a solution.
 #[derive(Clone, Copy)]
 struct Candidate<'a> {
     publisher: PublisherId,
@@ -100,17 +104,18 @@ impl Candidate<'_> {
     }
 }
 
-/// A candidate and its standing within a solution.
+/// An entry of a solution, with the data that decides whether it represents the solution.
 #[derive(Clone, Copy)]
 struct Ranked<'a> {
     entry: Candidate<'a>,
-    /// Number of counties behind the entry, at least 1. For a use, these are those of all uses.
+    /// Number of counties that publish or operate the entry, at least 1. For a product adoption,
+    /// this counts all counties that use the product.
     backing: usize,
     is_recalled: bool,
 }
 
 impl Solutions {
-    /// Sets or clears the claim of an entry.
+    /// Sets or clears the description of the product that the entry `subject` is about.
     pub(super) fn set(&mut self, subject: &Subject, claim: Option<Claim>) {
         if self.claim(subject) == claim.as_ref() {
             return;
@@ -127,7 +132,7 @@ impl Solutions {
         self.claims.get(publisher)?.get(slug)
     }
 
-    /// Returns the stated and guessed keys of an entry.
+    /// Returns all hashes that may identify the product of an entry, including guessed ones.
     pub(super) fn keys(&self, subject: &Subject) -> Vec<u64> {
         let all = |claim: &Claim| [&claim.keys.stated[..], &claim.keys.guessed[..]].concat();
         self.claim(subject).map(all).unwrap_or_default()
@@ -137,13 +142,15 @@ impl Solutions {
         (self.grouping.solutions).get(*self.grouping.by_entry.get(subject)?)
     }
 
-    /// Returns `None` for an entry that cannot be part of a solution.
+    /// Returns whether an entry is an asset, a mirror or a product adoption. Returns `None` if it
+    /// cannot be part of a solution.
     #[must_use]
     pub fn role(&self, subject: &Subject) -> Option<SolutionRole> {
         Some(self.claim(subject)?.role)
     }
 
-    /// Returns all entries of the solution in order of precedence, or only `subject` itself.
+    /// Returns all entries that describe the same product as `subject`, in order of precedence. The
+    /// result includes `subject`.
     #[must_use]
     pub fn entries<'a>(&'a self, subject: &'a Subject) -> Vec<&'a Subject> {
         (self.solution(subject)).map_or_else(|| vec![subject], |it| it.entries.iter().collect())
@@ -158,8 +165,10 @@ impl Solutions {
 
     /// Returns the entries whose adoptions and judgements count for `subject`.
     ///
-    /// For a use, these are all entries of the solution. A lead that another county operates gets
-    /// those of the mirrors and uses. An asset that merely claims an address inherits nothing.
+    /// - For a product adoption, these are all entries of its solution.
+    /// - For an entry that represents its solution and that another county operates, these are the
+    ///   entry itself, the mirrors and the product adoptions.
+    /// - For any other entry, this is only the entry itself.
     #[must_use]
     pub fn pooled<'a>(&'a self, subject: &'a Subject) -> Vec<&'a Subject> {
         if self.role(subject) == Some(SolutionRole::Use) {
@@ -174,8 +183,10 @@ impl Solutions {
         entries
     }
 
-    /// Groups the uses of the solution by the domain of their address, the largest group first.
-    /// Empty unless `subject` states a domain that the other entries do not confirm.
+    /// Groups the product adoptions in the solution of `subject` by the domain of their URL,
+    /// largest group first.
+    ///
+    /// The result is empty unless `subject` gives a domain that the other entries do not confirm.
     #[must_use]
     pub fn unconfirmed_addresses(&self, subject: &Subject) -> Vec<Vec<&Subject>> {
         let origin = |entry: &Subject| {
@@ -200,7 +211,8 @@ impl Solutions {
         groups
     }
 
-    /// Returns the topics of all entries of the solution, if `subject` is its lead.
+    /// Returns the topics of all entries in the solution that `subject` represents. Returns nothing
+    /// if `subject` represents no solution.
     pub(crate) fn topics(&self, subject: &Subject) -> impl Iterator<Item = &'static str> + use<> {
         let led = (self.solution(subject)).filter(|it| it.entries.first() == Some(subject));
         let topics = led.map_or(0, |solution| solution.topics);
@@ -208,14 +220,15 @@ impl Solutions {
         positions.filter_map(move |(at, topic)| ((topics >> at) & 1 == 1).then_some(topic))
     }
 
-    /// Returns the groups for [`kreisnetz_search::Query::solutions`].
+    /// Returns the groups of entries that a search shows as one hit. Pass them as
+    /// [`kreisnetz_search::Query::solutions`].
     #[must_use]
     pub fn hits(&self) -> Arc<Vec<Vec<u64>>> {
         Arc::clone(&self.grouping.hits)
     }
 
-    /// Returns the entries with the same name or address as a product. The flag is set if the maker
-    /// is the same too. Scans the hashes of all claims.
+    /// Returns the entries whose product has the given name or URL. The flag next to each entry is
+    /// `true` if the maker matches too. This scans all entries.
     #[must_use]
     pub fn resembling(
         &self,
@@ -241,7 +254,7 @@ impl Solutions {
         found
     }
 
-    /// Computes the solutions from the current claims.
+    /// Computes which entries describe the same product.
     pub(super) fn group(&self, standing: &impl Standing) -> Grouping {
         let mut candidates = Vec::new();
         for (publisher, catalog) in &self.claims {
@@ -289,7 +302,8 @@ impl Solutions {
         grouping
     }
 
-    /// Installs `grouping`. Returns the old and new leads of the solutions that changed.
+    /// Replaces the current grouping. Returns the entries that represent a changed solution, before
+    /// or after the change.
     pub(super) fn replace(&mut self, grouping: Grouping) -> Vec<Subject> {
         let before = std::mem::replace(&mut self.grouping, Arc::new(grouping));
         self.is_stale = false;
@@ -307,10 +321,11 @@ impl Solutions {
     }
 }
 
-/// Moves the first entry that may lead to the front. Returns `false` if there is none.
+/// Chooses the entry that represents a solution, and moves it to the front of `ranked`. Returns
+/// `false` if no entry qualifies.
 ///
-/// A recalled entry never leads. An asset leads only with more backing than the assets of all
-/// other publishers, since either may be the false one.
+/// A recalled entry never qualifies. An asset qualifies only if more counties back it than back any
+/// other publisher's asset.
 fn choose_lead(ranked: &mut [Ranked<'_>]) -> bool {
     let is_asset = |it: &Ranked<'_>| it.entry.claim.role == SolutionRole::Asset;
     let is_rivalled = |asset: &Ranked<'_>| {
@@ -325,7 +340,8 @@ fn choose_lead(ranked: &mut [Ranked<'_>]) -> bool {
     true
 }
 
-/// Returns the anchors of the entries that share a hit. Each group begins with the entry shown.
+/// Groups the entries of a solution into search hits, and returns their ids in the search index.
+/// The first entry of each group is the one that is shown.
 fn fold(ranked: &[Ranked<'_>], is_backed: bool) -> Vec<Vec<u64>> {
     let mut groups: Vec<(&Ranked<'_>, Vec<u64>)> = Vec::new();
     for (at, other) in ranked.iter().enumerate() {
@@ -344,8 +360,9 @@ fn fold(ranked: &[Ranked<'_>], is_backed: bool) -> Vec<Vec<u64>> {
     groups.filter(|anchors| anchors.len() > 1).collect()
 }
 
-/// Whether the mirror or use `other` joins the hit of `shown`. Unless `shown` inherits the figures
-/// of `other`, the hit must not lose what `other` says.
+/// Whether `other` may be merged into the search hit for `shown`. `inherits` tells whether the
+/// adopters of `other` count for `shown`. If they do not, merging is allowed only if it hides no
+/// information.
 fn may_fold(shown: &Ranked<'_>, other: &Ranked<'_>, inherits: bool) -> bool {
     let (first, second) = (shown.entry.claim, other.entry.claim);
     let has_same_name = first.keys.name == second.keys.name;
@@ -359,8 +376,8 @@ fn may_fold(shown: &Ranked<'_>, other: &Ranked<'_>, inherits: bool) -> bool {
     }
 }
 
-/// Returns the domain that all entries state, or else the one that several counties state, and
-/// more than any other.
+/// Returns the hash of the domain that the entries agree on. Either all entries give that domain,
+/// or at least two counties do and no other domain has as many.
 fn agreed_origin(members: &[Candidate<'_>]) -> Option<u64> {
     let origin = |it: &Candidate<'_>| it.claim.wording.origin;
     let first = origin(members.first()?);

@@ -31,17 +31,19 @@ pub struct Derived {
     /// All live judgements.
     pub judgements: Judgements,
     pub recalls: Recalls,
-    /// Loaded from the home, not derived from the store.
+    /// Our private record of the versions that we use. It is loaded from a file, not derived from
+    /// the store.
     pub versions: Arc<PrivateVersions>,
     /// All live vouches.
     pub vouches: Vouches,
-    /// The assets, mirrors and uses that describe the same product.
+    /// The groups of entries that describe the same product.
     pub solutions: Solutions,
-    /// Live entries that need a newer version of the program.
+    /// The entries that can only be read by a newer version of this program.
     pub unsupported: BTreeSet<Subject>,
-    /// Predecessors, successors and `continues`.
+    /// What publishers have declared about their predecessors and successors, and about entries
+    /// that they took over.
     pub succession: Succession,
-    /// Members' entries that have been continued by a successor's entry.
+    /// The members' entries that a successor has taken over.
     pub(super) continued: BTreeSet<Subject>,
 }
 
@@ -57,10 +59,10 @@ impl Derived {
         self.publishers.get(id)?.head.as_ref()
     }
 
-    /// If the heads of all other members are stale, returns the date of the newest one.
+    /// Returns the date of the newest head of any other member, if even that head is stale.
     ///
-    /// In that case this node has probably been offline, so it cannot tell which members are
-    /// inactive.
+    /// A result of `Some` means that this node has probably been offline. It then cannot tell which
+    /// members are inactive.
     #[must_use]
     pub fn stale_since(&self, membership: &MembershipView, now: Timestamp) -> Option<Timestamp> {
         self.publishers
@@ -71,8 +73,7 @@ impl Derived {
             .filter(|newest| now.since(*newest) > STALE_AFTER_SECONDS)
     }
 
-    /// Returns the frontier items of all publishers except `own`, ordered by id. This is the input
-    /// to `seen_root`.
+    /// Returns the version vector of all catalogs except that of `own`, ordered by publisher id.
     pub fn frontier_without(&self, own: PublisherId) -> impl Iterator<Item = FrontierItem> + '_ {
         self.publishers
             .iter()
@@ -86,14 +87,14 @@ impl Derived {
         self.solutions.role(subject) == Some(SolutionRole::Use)
     }
 
-    /// Groups the entries of the members of `membership` into solutions. Returns the entries to
+    /// Recomputes which of the members' entries describe the same product. Returns the entries to
     /// reindex.
     pub fn regroup(&mut self, membership: &MembershipView) -> Vec<Subject> {
         let grouping = self.solutions.group(&(&*self, membership));
         self.solutions.replace(grouping)
     }
 
-    /// Returns every AGS that is declared as a predecessor.
+    /// Returns the municipality codes that any publisher has declared as its predecessors.
     #[must_use]
     pub fn predecessor_ags(&self) -> BTreeSet<Ags> {
         let publishers = self.succession.publishers();
@@ -136,8 +137,8 @@ impl Derived {
         self.resolver().successors(county)
     }
 
-    /// Returns the targets of all `continues` fields, even if the target's publisher has not agreed
-    /// to the succession.
+    /// Returns the entries that some other entry claims to continue. A claim is included even if
+    /// the original publisher has not agreed to it.
     pub(crate) fn continuation_targets(&self) -> impl Iterator<Item = Subject> {
         self.succession.continuation_targets().map(|named| {
             let publisher = (self.resolver()).current_identity(named.publisher(), named.ags());
@@ -152,7 +153,8 @@ impl Derived {
         self.relink()
     }
 
-    /// Re-resolves the subjects of all adoptions and judgements. Returns the entries to reindex.
+    /// Recomputes which entry each adoption and judgement refers to. Returns the entries to
+    /// reindex.
     pub(crate) fn relink(&mut self) -> Vec<Subject> {
         let continued = self
             .continuation_targets()
@@ -204,8 +206,8 @@ impl Derived {
         touched
     }
 
-    /// Returns the newest adoption of each publisher for each entry that counts for `subject`. See
-    /// [`Solutions::pooled`].
+    /// Returns the adoptions of `subject` and of the entries that are counted with it (see
+    /// [`Solutions::pooled`]). For each entry, only the newest adoption per publisher is returned.
     #[must_use]
     pub fn solution_adoptions(&self, subject: &Subject) -> Vec<&Adoption> {
         let entries = self.solutions.pooled(subject).into_iter();
@@ -213,13 +215,17 @@ impl Derived {
         adoptions.collect()
     }
 
-    /// Returns the adoptions that count for `subject` on `today`, one per county. See
-    /// [`Solutions::pooled`].
+    /// Returns one adoption per county for `subject` and the entries that are counted with it (see
+    /// [`Solutions::pooled`]).
     ///
-    /// Only adoptions by members and by this node's own county count. An adoption by the entry's
-    /// provider never counts. A municipality counts towards its county. Within a county, the
-    /// strongest class wins; on a tie, the county's own adoption beats a municipality's, and then
-    /// one with costs beats one without.
+    /// Only adoptions by members and by our own county count. Adoptions by the entry's provider do
+    /// not. A municipality counts towards its county.
+    ///
+    /// If a county has several adoptions, the choice is made in this order:
+    ///
+    /// 1. The adoption with the strongest class on `today`.
+    /// 2. The county's own adoption rather than a municipality's.
+    /// 3. An adoption that states costs.
     #[must_use]
     pub fn counted_adoptions(
         &self,
@@ -230,7 +236,7 @@ impl Derived {
         self.count(subject, &self.solutions.pooled(subject), membership, today)
     }
 
-    /// Like [`Self::counted_adoptions`], but without those of other entries of the solution.
+    /// Like [`Self::counted_adoptions`], but counts only the adoptions of `subject` itself.
     #[must_use]
     pub fn direct_adoptions(
         &self,
@@ -283,20 +289,21 @@ impl Derived {
         best.into_values().collect()
     }
 
-    /// Whether an adoption is a member's or our own, and no successor has replaced it.
+    /// Whether `adoption` was published by a member or by us, and has not been replaced by a
+    /// successor's entry.
     fn is_current(&self, adoption: &Adoption, membership: &MembershipView) -> bool {
         membership.is_member_or_own(&adoption.adopter)
             && (self.continued.is_empty()
                 || !self.is_continued(&(adoption.adopter, adoption.slug.clone())))
     }
 
-    /// Returns the county that a publisher counts towards.
+    /// Returns the code of the county that a publisher belongs to.
     fn county(&self, publisher: &PublisherId) -> Option<Ags> {
         Some(self.publisher(publisher)?.identity.ags()?.county())
     }
 
-    /// Returns the judgements that count for `subject`, by members and by this node's own county,
-    /// with their authors. Excludes services and superseded judgements.
+    /// Returns the judgements that count for `subject`, each with its author. Only judgements by
+    /// members and by our own county count. Services and superseded judgements do not.
     #[must_use]
     pub fn counted_judgements(
         &self,
@@ -320,8 +327,9 @@ impl Derived {
             .collect()
     }
 
-    /// Returns the recalls of `subject`, lifted ones included. A predecessor's recall counts while
-    /// the predecessor is a member, unless the successor has copied that recall.
+    /// Returns the recalls of `subject`, including lifted ones. A recall by the publisher's
+    /// predecessor counts only if the predecessor is still a member and the recall has not been
+    /// taken over.
     pub fn recalls_of<'a>(
         &'a self,
         subject: &Subject,
@@ -336,8 +344,8 @@ impl Derived {
         })
     }
 
-    /// Returns the other entries that claim to be the product of `subject` and may have a recall.
-    /// They include withdrawn ones.
+    /// Returns the other entries that claim to be the same product as `subject` and that have a
+    /// recall. The entries may be withdrawn, and the recalls may be lifted.
     #[must_use]
     pub fn recall_candidates<'a>(&'a self, subject: &'a Subject) -> Vec<&'a Subject> {
         let mut found = self.solutions.entries(subject);

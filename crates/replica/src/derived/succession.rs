@@ -35,15 +35,17 @@ impl Lineage {
     }
 }
 
-/// All statements about succession, whether or not the other side agrees.
+/// An index of what publishers have declared about their predecessors and successors. It includes
+/// declarations that the other side has not confirmed.
 #[derive(Clone, Debug, Default)]
 pub struct Succession {
     lineages: BTreeMap<PublisherId, Lineage>,
-    /// The `continues` of each entry that has one.
+    /// Maps each entry to the entry that it claims to continue.
     continues: BTreeMap<Subject, EntryRef>,
-    /// Reverse index of `continues`, by target slug.
+    /// The entries that claim to continue another entry, indexed by the slug of that other entry.
     by_target_slug: BTreeMap<Slug, BTreeSet<Subject>>,
-    /// `None` until admission has first run. No references are redirected until then.
+    /// The current membership. It is `None` at startup, and no references are redirected until it
+    /// is set.
     membership: Option<Arc<MembershipView>>,
 }
 
@@ -61,7 +63,8 @@ impl Succession {
         self.lineages.is_empty()
     }
 
-    /// Returns whether the lineage changed.
+    /// Sets the predecessors and successors that `publisher` declares. Returns whether they
+    /// changed.
     pub(super) fn set_lineage(&mut self, publisher: PublisherId, lineage: Lineage) -> bool {
         let before = if lineage == Lineage::default() {
             self.lineages.remove(&publisher)
@@ -102,7 +105,7 @@ impl Succession {
         self.lineages.keys()
     }
 
-    /// The entry that `entry` claims to continue.
+    /// Returns the entry that `entry` claims to continue.
     pub fn continuation_target(&self, entry: &Subject) -> Option<&EntryRef> {
         self.continues.get(entry)
     }
@@ -112,8 +115,7 @@ impl Succession {
     }
 }
 
-/// Resolves references across identity changes and successions. The module documentation lists the
-/// rules.
+/// Follows references to entries whose publisher has a new identity or a successor.
 #[derive(Clone, Copy)]
 pub(super) struct Resolver<'a> {
     pub(super) succession: &'a Succession,
@@ -121,8 +123,9 @@ pub(super) struct Resolver<'a> {
 }
 
 impl<'a> Resolver<'a> {
-    /// Resolves a reference. `ags` is the AGS that the reference gives for its publisher. On a
-    /// cycle, stops at the first repeated entry.
+    /// Follows a reference to the entry that it means today. `ags` is the municipality code that
+    /// the reference gives for its publisher. If the successions form a cycle, stops at the first
+    /// repeated entry.
     pub(super) fn resolve(
         self,
         publisher: PublisherId,
@@ -141,10 +144,10 @@ impl<'a> Resolver<'a> {
         current
     }
 
-    /// Maps a non-member to the only member with the same AGS. Returns `publisher` unchanged if it
-    /// is a member or there is no such match.
+    /// Returns the identity that `publisher` has today. If `publisher` is not a member and exactly
+    /// one member has its municipality code, returns that member. Otherwise returns `publisher`.
     ///
-    /// `ags` is used only if the publisher's identity is not stored.
+    /// `ags` supplies the municipality code if the publisher's identity is not stored.
     pub(super) fn current_identity(self, publisher: PublisherId, ags: Option<Ags>) -> PublisherId {
         let membership = self.succession.membership.as_ref();
         if membership.is_none_or(|membership| membership.is_member_or_own(&publisher)) {

@@ -10,8 +10,8 @@ use kreisnetz_store::Reader;
 use super::{Derived, MembershipView, NamingError};
 
 const SUGGESTIONS_MAX: usize = 5;
-/// Maximum number of fuzzy comparisons. Beyond it, the remaining catalogs are only checked for an
-/// exact match.
+/// Maximum number of fuzzy comparisons per lookup. Once it is reached, the remaining catalogs are
+/// only checked for an exact match.
 const COMPARED_MAX: usize = 50_000;
 /// Maximum input length in bytes. Longer input gets no suggestions.
 const INPUT_BYTES_MAX: usize = 200;
@@ -25,7 +25,7 @@ enum Similarity {
     Substring,
 }
 
-/// Suggests live entries from searchable catalogs.
+/// Suggests existing entries for a mistyped or incomplete reference.
 pub struct Suggester<'a> {
     pub reader: &'a Reader,
     pub derived: &'a Derived,

@@ -26,11 +26,11 @@ use kreisnetz_home::system::panics::catch_silently;
 
 /// Maximum number of threads that read the store at startup.
 const THREADS_MAX: usize = 4;
-/// Minimum number of publishers for which a thread is worthwhile.
+/// Minimum number of publishers to scan per thread.
 const PUBLISHERS_PER_THREAD_MIN: usize = 32;
 
-/// Whether an asset may be software with an address. Parsing an entry is slower than storing it, so
-/// the raw bytes are checked first.
+/// Whether the encoded entry `bytes` may describe software with a URL. This is a cheap check that
+/// avoids parsing most entries.
 fn may_have_address(bytes: &[u8]) -> bool {
     static WORDS: LazyLock<[Finder<'_>; 3]> =
         LazyLock::new(|| ["repository", "homepage", "software"].map(Finder::new));
@@ -67,11 +67,10 @@ pub fn derive(reader: &Reader) -> Result<Derived, Failure> {
     Ok(derived)
 }
 
-/// A publisher, and those of its leaves that affect the derived state.
+/// A publisher, with the catalog leaves that are needed to build the derived state.
 type Scanned = (KnownPublisher, Vec<Leaf>);
 
-/// Scans all publishers. Runs in parallel, because it delays every command while the node is
-/// stopped.
+/// Loads all publishers from the store, using several threads.
 fn scan_in_parallel(reader: &Reader) -> Result<Vec<Scanned>, Failure> {
     let publishers = reader.publishers().map_err(read_failure)?;
     let is_relevant = |bytes: &[u8]| needs_upgrade(bytes) || may_have_address(bytes);
@@ -98,7 +97,8 @@ fn scan_in_parallel(reader: &Reader) -> Result<Vec<Scanned>, Failure> {
     })
 }
 
-/// Keeps the leaves whose kind affects the derived state, and those whose entry is in `relevant`.
+/// Loads a publisher and the catalog leaves that affect the derived state. A leaf is kept because
+/// of its kind, or because the digest of its entry is in `relevant`.
 fn scan(
     publisher: &PublisherId,
     relevant: &BTreeSet<Digest>,
@@ -165,8 +165,8 @@ pub(crate) fn needs_update(subject: &Subject, kind: Option<&str>, derived: &Deri
     kind.is_none_or(affects_derived) || subject.1.as_str() == Kind::County.name() || is_indexed
 }
 
-/// Updates adoptions, judgements, vouches, succession and publisher details from one entry. Returns
-/// the other entries that are affected.
+/// Updates `derived` after the entry `subject` has changed. Returns the other entries that the
+/// change affects.
 pub(crate) fn update_statements(
     subject: &Subject,
     derived: &mut Derived,
@@ -233,8 +233,8 @@ pub(crate) fn update_statements(
     Ok(BTreeSet::from_iter(affected).into_iter().cloned().collect())
 }
 
-/// Records an entry's `continues` field. Skips the entry if its publisher declares no predecessor,
-/// because the field then has no effect.
+/// Records which entry `subject` claims to continue. The claim is ignored if the publisher declares
+/// no predecessor.
 fn update_continues(
     known: &KnownPublisher,
     subject: &Subject,
@@ -250,10 +250,11 @@ fn update_continues(
     Ok(())
 }
 
-/// Records which product an asset describes, and whether an entry needs a newer program version.
+/// Records which product an entry describes, and whether the entry needs a newer version of this
+/// program.
 ///
-/// The entry is read from the store unless it is in `received`. It is not validated: an invalid
-/// asset has no document in the index and no place in any list.
+/// The entry is taken from `received` if it is there, and from the store otherwise. It is not
+/// validated, because invalid entries are never shown anyway.
 pub(crate) fn update_claim(
     subject: &Subject,
     leaf: Option<&Leaf>,
@@ -294,7 +295,8 @@ fn needs_upgrade(bytes: &[u8]) -> bool {
     !is_plain && Entry::parse(bytes).is_ok_and(|entry| entry.needs_upgrade())
 }
 
-/// Returns the readable part of a live entry, or `None` if readers must skip it.
+/// Loads an entry and removes its unknown and invalid fields. Returns `None` if the entry is
+/// missing, withdrawn or unusable.
 pub(crate) fn readable_entry(
     known: &KnownPublisher,
     subject: &Subject,

@@ -8,13 +8,13 @@ use std::ops::Bound::{self, Excluded, Included, Unbounded};
 type Number = Vec<u64>;
 type Range = (Bound<Number>, Bound<Number>);
 
-/// Whether `name` is a version number, a series or a range.
+/// Whether `name` is a version number, a series such as `2.x`, or a range of versions.
 #[must_use]
 pub fn is_version_range(name: &str) -> bool {
     range(&normalise(name)).is_some()
 }
 
-/// Whether a recall that lists `name` may concern `version`.
+/// Whether the version or version range `name` may include `version`. Returns `true` if in doubt.
 #[must_use]
 pub fn may_cover(name: &str, version: &str) -> bool {
     let (name, version) = (normalise(name), normalise(version));

@@ -12,28 +12,29 @@ use serde::{Deserialize, Serialize};
 
 use super::{Adoption, Subject};
 
-/// Enough for a catalog that consists of adoptions only.
+/// Maximum size of the file. It is large enough for a catalog in which every entry is an adoption.
 const FILE_BYTES_MAX: usize = 512 * kreisnetz_catalog::ENTRIES_MAX;
 
 /// The adopted version, as far as it is known.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 pub struct VersionInUse {
-    /// Sequence number and digest of the entry as it was when adopted. Later changes are compared
-    /// with it.
+    /// Sequence number and digest of the entry at the time of adoption.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pin: Option<(u64, Digest)>,
-    /// The version that runs. It may differ from that of the pinned entry.
+    /// Name of the version that the county runs. It may differ from the version that the entry had
+    /// at the time of adoption.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
 }
 
-/// Maps the key of an own adoption to the entry that it names and the version in use.
+/// Our unpublished record of the versions that we use. It maps the key of each of our adoptions to
+/// the adopted entry and its version.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct PrivateVersions(BTreeMap<Subject, (Subject, VersionInUse)>);
 
 impl PrivateVersions {
-    /// Reads the record. An unreadable file is logged and treated as empty, because it must not
-    /// keep the node from receiving recalls.
+    /// Loads the versions from `path`. An unreadable file is logged and treated as empty, so that
+    /// the node still starts and receives recalls.
     #[must_use]
     pub fn load(path: &Path) -> Self {
         let rows: Result<Vec<(Subject, _)>, String> = match read_file(path, FILE_BYTES_MAX as u64) {
@@ -55,7 +56,8 @@ impl PrivateVersions {
         replace(path, SECRET_MODE, &bytes)
     }
 
-    /// Returns the record for `adoption`, unless it was made for another entry than `target`.
+    /// Returns the version recorded for `adoption`. Returns `None` if the record is about an entry
+    /// other than `target`.
     #[must_use]
     pub fn get(&self, adoption: &Subject, target: &Subject) -> Option<&VersionInUse> {
         let (recorded, version) = self.0.get(adoption)?;
@@ -70,7 +72,8 @@ impl PrivateVersions {
         self.0.remove(adoption);
     }
 
-    /// Returns the version in use. What the adoption states takes precedence over the record.
+    /// Returns the version in use for `adoption`. A version published in the adoption takes
+    /// precedence over the private record.
     #[must_use]
     pub fn of(&self, adoption: &Adoption) -> VersionInUse {
         let key = (adoption.adopter, adoption.slug.clone());
@@ -82,7 +85,7 @@ impl PrivateVersions {
         }
     }
 
-    /// Returns the digest of the entry as it was when adopted.
+    /// Returns the digest that the adopted entry had at the time of adoption.
     #[must_use]
     pub fn digest(&self, adoption: &Adoption) -> Option<Digest> {
         self.of(adoption).pin.map(|(_, digest)| digest)

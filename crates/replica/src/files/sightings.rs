@@ -21,21 +21,21 @@ use crate::derived::Derived;
 use crate::storage::StorageHandle;
 use kreisnetz_home::store::read_failure;
 
-/// Store key of the sightings list.
+/// Key under which the list of sightings is saved in the store.
 const STORE_KEY: &str = "file_sightings_1";
 
-/// A manifest that this county published, adopted or fetched.
+/// A record of an asset's files that this county has published, adopted or fetched.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Sighting {
     pub slug: Slug,
-    /// The publisher's latest epoch in which the manifest was live.
+    /// The latest epoch (signing key period) in which the publisher's catalog contained the files.
     pub epoch: u64,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub version: Option<String>,
     pub manifest: Digest,
     pub publisher: PublisherId,
-    /// Whether a user fetched the files. If so, the record never expires, because the user may have
-    /// kept copies.
+    /// Whether a user has fetched the files. Such a record is kept forever, so that the user can be
+    /// warned even if the node has deleted the files.
     pub is_fetched: bool,
 }
 
@@ -58,7 +58,8 @@ impl Sighting {
 
 pub type Table = BTreeMap<(PublisherId, Digest), Sighting>;
 
-/// Merges a sighting into the record of its manifest, and returns the result.
+/// Adds `sighting` to `table`, or updates the existing record for the same files. Returns the
+/// record.
 pub fn record(table: &mut Table, sighting: Sighting) -> &mut Sighting {
     let (epoch, slug) = (sighting.epoch, sighting.slug.clone());
     let known = table.entry(sighting.key()).or_insert(sighting);
@@ -68,7 +69,8 @@ pub fn record(table: &mut Table, sighting: Sighting) -> &mut Sighting {
     known
 }
 
-/// The only writer of the stored list. Clones share it.
+/// A handle for updating the stored list of sightings. All updates must go through this handle or
+/// its clones.
 #[derive(Clone, Debug)]
 pub struct Sightings {
     reader: Reader,

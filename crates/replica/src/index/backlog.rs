@@ -16,27 +16,24 @@ use kreisnetz_api::failure::Failure;
 
 use crate::derived::Subject;
 
-/// Indexing starts once nothing has been stored for this long. This keeps indexing from competing
-/// with ingestion.
+/// Time without new changes after which indexing starts. The wait keeps indexing from slowing down
+/// incoming catalogs.
 const QUIET_PERIOD: Duration = Duration::from_millis(400);
 /// Maximum indexing delay while changes keep arriving.
 const DELAY_MAX: Duration = Duration::from_secs(10);
-/// Maximum size of a small batch of changes. Such a batch is indexed so quickly that a search can
-/// wait for it.
+/// Maximum number of pending changes for which a search waits until they are indexed.
 const SMALL_BATCH_MAX: u64 = 128;
-/// Maximum delay for such a small batch if no search triggers indexing.
+/// Maximum time for which a small batch of changes stays unindexed if nobody searches.
 const SMALL_BATCH_DELAY_MAX: Duration = Duration::from_secs(120);
 /// Maximum time that a search waits for a small batch to be indexed. After that, the search runs
 /// without those changes.
 const CATCH_UP_MAX: Duration = Duration::from_secs(1);
-/// The quiet period lasts at least this many times as long as the last commit. `DELAY_COMMITS` does
-/// the same for the maximum delay.
-///
-/// This keeps frequent commits from slowing down ingestion on a busy machine.
+/// Minimum length of the pause before indexing starts, as a multiple of the duration of the last
+/// commit. This makes commits less frequent on a busy machine.
 const QUIET_COMMITS: u32 = 9;
 const DELAY_COMMITS: u32 = 20;
-/// Cap on the measured commit duration. Limits the indexing delay on a slow disk to this value
-/// times [`DELAY_COMMITS`].
+/// Upper limit for the measured duration of a commit. Even on a slow disk, indexing is delayed by
+/// at most [`DELAY_COMMITS`] times this value.
 const COMMIT_DURATION_MAX: Duration = Duration::from_secs(15);
 /// Maximum time spent indexing during shutdown. Remaining changes are indexed at the next start.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
@@ -54,7 +51,7 @@ struct State {
     upto: u64,
     /// Sequence number of the last change visible to searches.
     visible: u64,
-    /// Whether a new index is still being filled. `status` warns about this.
+    /// Whether a new index is still being filled.
     is_filling: bool,
     /// When searches started waiting for the index.
     awaited_since: Option<Instant>,
@@ -65,16 +62,16 @@ struct State {
     recount: bool,
     /// Duration of the last commit.
     commit_duration: Duration,
-    /// Callers waiting for `touched` to be indexed.
+    /// Callbacks to run once the additional entries in `touched` are indexed.
     waiters: Vec<Callback>,
     /// Callers waiting for the entire change log to be indexed.
     log_waiters: Vec<Callback>,
     /// Pending liveness checks of the index thread.
     pings: Vec<Callback>,
     shutdown_at: Option<Instant>,
-    /// While this is set, the thread only does work that a caller is waiting for.
+    /// Whether background indexing is paused. Work that a caller is waiting for is still done.
     paused: bool,
-    /// Whether the index is temporarily unavailable. Callers do not wait while this is set.
+    /// Whether the index is temporarily unavailable. Callers do not wait for an unavailable index.
     suspended: bool,
     /// Error from a failed search.
     search_error: Option<String>,
@@ -83,8 +80,8 @@ struct State {
 
 /// Next task for the index thread.
 pub(crate) enum Work {
-    /// Reindex `touched`, plus all adopted entries if `recount` is set, then commit and run
-    /// `answers`.
+    /// Reindex the `touched` entries, commit, and then call the `waiters`. If `recount` is set,
+    /// also reindex all adopted entries.
     Flush {
         touched: BTreeSet<Subject>,
         recount: bool,
@@ -164,7 +161,7 @@ impl Backlog {
         }
     }
 
-    /// If only a few changes are pending, returns the sequence number of the last one.
+    /// Returns the sequence number of the last pending change, if only a few changes are pending.
     pub(crate) fn small_batch_end(&self) -> Option<u64> {
         let state = self.lock();
         (state.has_small_batch() && !state.paused).then_some(state.upto)
@@ -209,8 +206,8 @@ impl Backlog {
         self.0.1.notify_one();
     }
 
-    /// Marks the index as temporarily unavailable. Wakes all waiting callers and requeues `touched`
-    /// and `recount`.
+    /// Marks the index as temporarily unavailable and wakes all waiting callers. `touched` and
+    /// `recount` describe unfinished work, which is put back into the backlog.
     pub(crate) fn suspend(&self, touched: BTreeSet<Subject>, recount: bool) {
         let waiters = {
             let mut state = self.lock();
@@ -360,8 +357,8 @@ impl State {
         }
     }
 
-    /// Returns the next task during shutdown. Flushes `touched` first, because it is not in the
-    /// change log and would be lost.
+    /// Returns the next task during shutdown. Pending entries that are not in the change log are
+    /// indexed first, because they would otherwise be lost.
     fn shutdown_work(&mut self) -> Work {
         if self.touched.is_empty() {
             Work::Shutdown
@@ -397,7 +394,7 @@ mod tests {
     }
 
     #[test]
-    fn entries_that_a_caller_waits_for_are_indexed_first() {
+    fn awaited_entries_are_indexed_first() {
         let backlog = Backlog::default();
         backlog.record_stored(900, [subject("radweg")]);
         backlog.on_indexed([subject("kuubu")], Box::new(|| {}));

@@ -25,8 +25,8 @@ pub const MIN_ADOPTERS_MAX: u64 = 100;
 
 /// Facets that are used for filtering but never displayed.
 pub mod hidden {
-    /// Maps the filters `files`, `cost` and `evaluation` to facet names. Each filter has its own
-    /// facet so that they combine with AND.
+    /// Pairs of a filter name and the facet that implements it. The facets are separate so that the
+    /// filters combine with AND.
     pub const HAS: [(&str, &str); 3] = [
         ("files", "has_files"),
         ("cost", "has_cost"),
@@ -39,11 +39,11 @@ pub mod hidden {
     pub fn contains(name: &str) -> bool {
         name == ADOPTED_BY || HAS.iter().any(|(_, facet)| *facet == name)
     }
-    /// The true value of a boolean facet.
+    /// The value that stands for `true` in a boolean facet.
     pub const YES: &str = "yes";
 }
 
-/// Indexed summary of an entry's adoptions and evaluations.
+/// The data about an entry's adoptions and evaluations that goes into the search index.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct AdoptionSummary {
     /// Number of counties with a confirmed adoption.
@@ -52,13 +52,13 @@ pub(crate) struct AdoptionSummary {
     pub has_unconfirmed: bool,
     /// Slugs of all adopters whose adoption has not ended.
     pub slugs: Vec<String>,
-    /// Whether a product use states costs.
+    /// Whether any adoption of the product states costs.
     pub has_costs: bool,
     /// Whether the entry has been evaluated.
     pub evaluated: bool,
     /// Names of the `Evidence` values that apply to the entry.
     pub evidence: Vec<&'static str>,
-    /// For an evaluation, whether it is independent of its subject. `None` for other kinds.
+    /// Whether the entry is an independent evaluation. `None` if it is not an evaluation.
     pub independent: Option<bool>,
 }
 
@@ -233,7 +233,7 @@ fn expires(entry: &Entry) -> Option<i64> {
     Some(next.timestamp().as_second() - 1)
 }
 
-/// Returns the publisher's term in the `level` vocabulary.
+/// Returns the publisher's administrative level, such as "county" or "city".
 fn level(publisher: &KnownPublisher) -> &'static str {
     match publisher.identity.class() {
         Class::Municipality => "municipality",
@@ -249,8 +249,7 @@ fn level(publisher: &KnownPublisher) -> &'static str {
     }
 }
 
-/// Returns every language used in the entry's texts. Looks beyond the title, which is often a name
-/// in just one language.
+/// Returns the languages in which any of the entry's texts is written.
 fn languages(entry: &Entry) -> BTreeSet<&str> {
     let texts = [entry.title(), entry.summary(), entry.description()];
     let adoption_texts = entry.adoption().map(|_| entry.body_texts());

@@ -23,8 +23,8 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::Clock;
 
 const THREAD_NAME: &str = "index";
-/// The index commits after this many processed entries, even if more are pending. This makes
-/// progress visible early. It also limits how long a concurrent publish has to wait for a commit.
+/// Number of processed entries after which the index is committed, even if more are pending. This
+/// limits how long searches and publications have to wait.
 const ENTRIES_PER_COMMIT: u64 = 65_536;
 /// Initial back-off after an index failure. Doubles with each consecutive failure.
 const RETRY_MIN: Duration = Duration::from_millis(250);
@@ -33,14 +33,14 @@ const RETRY_MAX: Duration = Duration::from_secs(5 * 60);
 /// Interval for checking whether a full disk has free space again.
 const DISK_POLL_INTERVAL: Duration = Duration::from_secs(5);
 
-/// Minimum interval between purges of erased entries, so that a member cannot keep the index busy.
-/// The daily recount ensures that a deferred purge eventually runs.
+/// Minimum time between two purges of erased entries from the index files. The limit keeps a member
+/// from overloading the index with erasures.
 const PURGE_INTERVAL_MIN: Duration = Duration::from_secs(24 * 60 * 60);
 
 /// Purge state, reset whenever the index is reopened.
 #[derive(Default)]
 struct Purges {
-    /// The last membership view for which blocked entries were purged from disk.
+    /// The membership that was current when blocked entries were last purged from disk.
     checked: Option<Arc<MembershipView>>,
     last: Option<Instant>,
 }
@@ -49,7 +49,7 @@ struct Purges {
 #[derive(Debug)]
 pub(crate) struct Indexer {
     pub folder: PathBuf,
-    /// `None` if the index could not be opened at startup.
+    /// The index writer, or `None` if the index could not be opened at startup.
     pub(crate) updater: Option<IndexUpdater>,
     pub view: watch::Sender<IndexView>,
     pub(crate) backlog: Backlog,
@@ -62,8 +62,8 @@ pub(crate) struct Indexer {
 }
 
 impl Indexer {
-    /// Spawns the thread. It runs until the backlog signals shutdown or the store becomes
-    /// unreadable. In the latter case it calls `on_failure` to notify the storage thread.
+    /// Spawns the index thread. It runs until shutdown, or until the store becomes unreadable. If
+    /// the store becomes unreadable, the thread calls `on_failure`.
     pub(crate) fn start(
         self,
         on_failure: impl Fn() + Send + 'static,
@@ -151,7 +151,8 @@ impl Indexer {
         }
     }
 
-    /// Purges blocked entries from disk immediately. Purges for erased entries are rate-limited.
+    /// Purges blocked and erased entries from the index files. Blocked entries are purged
+    /// immediately, and erased ones at most once a day.
     fn purge(&self, updater: &mut IndexUpdater, purges: &mut Purges) -> Result<(), IndexError> {
         let membership = self.membership.borrow().clone();
         let checked = purges.checked.replace(Arc::clone(&membership));

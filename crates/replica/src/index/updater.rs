@@ -94,7 +94,8 @@ pub(crate) struct IndexUpdater {
     synonyms: Synonyms,
     /// Sequence number of the last change processed.
     seen: u64,
-    /// Sequence number at which a new index is complete. 0 for an existing index.
+    /// Sequence number of the last change that a new index must process to be complete. It is 0 for
+    /// an existing index.
     complete_at: u64,
     /// Remaining work, if a rebuild is in progress.
     rebuilding: Option<RebuildProgress>,
@@ -154,8 +155,8 @@ pub(crate) struct IndexContext<'a> {
 }
 
 impl IndexUpdater {
-    /// Opens the index for a store whose last change is `sequence`. The index may lag behind. If it
-    /// is unusable for any reason, it is replaced with an empty one.
+    /// Opens the index in `folder`. `sequence` is the number of the store's last change, which the
+    /// index need not have reached yet. An unusable index is replaced with an empty one.
     pub(crate) fn open(folder: &Path, sequence: u64, is_reader: bool) -> Result<Self, IndexError> {
         match catch_panic(|| Self::open_existing(folder, sequence, is_reader)) {
             Ok(updater) if updater.seen <= sequence => Ok(updater),
@@ -230,7 +231,8 @@ impl IndexUpdater {
         self.uncommitted
     }
 
-    /// Starts a full rebuild, for when the change log does not reach back far enough.
+    /// Starts rebuilding the whole index. This is needed when the change log no longer reaches back
+    /// to the index's position.
     fn start_rebuild(&mut self, sequence: u64, context: &IndexContext<'_>) {
         tracing::info!(
             event = "index_rebuild",
@@ -247,7 +249,8 @@ impl IndexUpdater {
         });
     }
 
-    /// Indexes the next batch of changes, not going past `upto`. Returns whether more remain.
+    /// Indexes the next batch of changes, up to the sequence number `upto`. Returns whether more
+    /// changes remain.
     pub(crate) fn step(
         &mut self,
         upto: u64,
@@ -319,8 +322,8 @@ impl IndexUpdater {
         Ok(true)
     }
 
-    /// Reindexes all adopted and judged entries after the date or the membership has changed. Of
-    /// the uses of a product, only the lead carries the figures.
+    /// Reindexes all adopted and judged entries to update their counts. Call this after the date or
+    /// the membership has changed.
     pub(crate) fn recount(&mut self, context: &IndexContext<'_>) -> Result<(), IndexError> {
         let solutions = &context.derived.solutions;
         let judged = context.derived.judgements.subjects();
@@ -338,8 +341,8 @@ impl IndexUpdater {
         Ok(())
     }
 
-    /// Reindexes changed entries and the entries that they adopt or judge. Each is indexed once,
-    /// because counting an entry's judgements again for each of them would be quadratic.
+    /// Reindexes `subjects` and the entries that they adopt or judge. Each entry is indexed only
+    /// once.
     pub(crate) fn reindex_with_related<'a>(
         &mut self,
         subjects: impl IntoIterator<Item = &'a Subject>,
@@ -424,8 +427,8 @@ impl IndexUpdater {
         Ok(programmes)
     }
 
-    /// Reindexes the entries that a programme funds. Such entries should be searchable by the
-    /// programme's name, but they may have been indexed before the programme arrived.
+    /// Reindexes the entries that `programme` funds, so that they can be found by the programme's
+    /// current name.
     fn index_funded(
         &mut self,
         programme: &Subject,
@@ -543,8 +546,8 @@ pub fn index_in_memory(
     Ok(updater.searcher())
 }
 
-/// Returns the version of an entry to index, if any. For a recalled entry that we use, this is the
-/// adopted version, so that our users can find the recall.
+/// Returns the version of an entry that should be indexed, if any. If we use an entry that was
+/// recalled, the adopted version stays indexed so that our users can find the recall.
 fn indexable_entry(
     known: &KnownPublisher,
     subject: &Subject,
@@ -570,7 +573,7 @@ fn indexable_entry(
     }
 }
 
-/// Whether `subject` is a product use whose solution has another lead.
+/// Whether `subject` is a product adoption that is represented by another entry in search results.
 fn is_represented_use(subject: &Subject, derived: &Derived) -> bool {
     derived.solutions.lead(subject) != subject && derived.is_product_use(subject)
 }

@@ -26,7 +26,7 @@ pub enum IndexState {
 /// A searchable snapshot of the index; cheap to clone.
 #[derive(Clone, Debug)]
 pub struct IndexView {
-    /// `None` if the index could not be opened.
+    /// The searcher, or `None` if the index could not be opened.
     searcher: Option<Searcher>,
     state: IndexState,
     /// Link to the index thread, which reopens the index if a search fails. `None` for a stopped
@@ -34,8 +34,8 @@ pub struct IndexView {
     backlog: Option<Backlog>,
     /// The index of a stopped node. It is opened lazily, since most queries do not need it.
     on_demand: Option<Arc<OnDemand>>,
-    /// Set by the first search. A query may run many searches, but should wait for the index only
-    /// once.
+    /// Records that this view has already waited for pending changes to be indexed. A query waits
+    /// only once, even if it runs many searches.
     caught_up: OnceLock<()>,
 }
 
@@ -166,8 +166,8 @@ impl IndexView {
         self.all_linked([link], limit, |id| filter(id) && seen.insert(*id))
     }
 
-    /// Returns up to `limit` entries for each of `links`. `filter` is called once per entry, so it
-    /// can limit the share of a publisher.
+    /// Returns up to `limit` entries for each of `links`. `filter` is called with the publisher of
+    /// each entry, and decides whether the entry is included.
     ///
     /// # Errors
     ///

@@ -24,20 +24,21 @@ use kreisnetz_home::store;
 const THREAD_NAME: &str = "storage";
 
 impl Storage {
-    /// Returns our own identity, or `None` for a reader.
+    /// Returns our own identity, or `None` on a read-only node.
     #[must_use]
     pub fn identity(&self) -> Option<&Arc<Identity>> {
         self.signer.as_ref().map(Signer::identity)
     }
 
-    /// Returns the delegation under which this node signs, or `None` for a reader.
+    /// Returns the delegation that authorises this node's signing key, or `None` on a read-only
+    /// node.
     #[must_use]
     pub fn delegation(&self) -> Option<&Signed<Delegation>> {
         self.signer.as_ref().map(Signer::delegation)
     }
 
-    /// Pauses indexing, so that its cost can be measured. Our own entries are still indexed. The
-    /// index catches up on the next run.
+    /// Pauses background indexing, for use in benchmarks. Our own entries are still indexed. The
+    /// index catches up after the next start.
     pub fn pause_index(&self) {
         self.backlog.pause();
     }
@@ -306,13 +307,13 @@ impl Storage {
         Ok(())
     }
 
-    /// Runs admission under a new local policy.
+    /// Sets a new local policy and recomputes the membership.
     pub fn admit(&mut self, policy: Policy) -> Result<Arc<MembershipView>, Failure> {
         self.admission.set_policy(policy);
         self.readmit()
     }
 
-    /// Runs admission and publishes the result.
+    /// Recomputes the membership and makes the result visible to all readers.
     pub(crate) fn readmit(&mut self) -> Result<Arc<MembershipView>, Failure> {
         let before = self.membership.borrow().clone();
         let after = Arc::new(self.admission.view(before.own));

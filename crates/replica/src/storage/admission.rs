@@ -9,11 +9,11 @@ use tokio::sync::watch;
 
 use crate::derived::{Derived, KnownPublisher, MembershipView};
 
-/// The input of admission.
+/// Tracks the identities, vouches and policy from which membership is computed.
 #[derive(Debug)]
 pub(crate) struct AdmissionTracker {
     charter: Arc<Chain>,
-    /// Shared with the last published view, and copied on write.
+    /// The tracked data. It is shared with the latest membership view and copied on write.
     register: Arc<Register>,
     /// Incremented whenever an identity or vouch changes.
     changes: watch::Sender<u64>,
@@ -33,7 +33,7 @@ impl AdmissionTracker {
         self.changes.subscribe()
     }
 
-    /// Updates the register from the current identities and catalogs of these publishers.
+    /// Updates the tracked identities and vouches of `publishers` from `derived`.
     pub(crate) fn update<'a>(
         &mut self,
         publishers: impl IntoIterator<Item = &'a PublisherId>,
@@ -93,13 +93,14 @@ impl AdmissionTracker {
         }
     }
 
-    /// Runs admission.
+    /// Computes the current membership.
     pub(crate) fn view(&self, own: PublisherId) -> MembershipView {
         MembershipView::new(own, Arc::clone(&self.charter), Arc::clone(&self.register))
     }
 }
 
-/// Runs admission once and marks disputes in `derived`. For use without a storage thread.
+/// Computes the membership once, and marks disputed members in `derived`. Use this when no storage
+/// thread is running.
 pub fn compute_membership(
     own: PublisherId,
     charter: Arc<Chain>,
@@ -112,7 +113,7 @@ pub fn compute_membership(
     membership
 }
 
-/// Logs new members, lapsed members and new disputes.
+/// Logs the publishers that became members, lost their membership or became disputed.
 pub(super) fn log_changes(before: &Admission, after: &Admission) {
     for publisher in after.members() {
         if before.membership(&publisher).is_member() {

@@ -12,10 +12,9 @@ use tokio::sync::oneshot;
 use super::command::{Put, PutIdentity};
 use crate::storage::verify::VerifiedCatalog;
 
-/// A batch is full at this many identities or catalogs. Batching amortises the cost of syncing a
-/// commit.
+/// Maximum number of identities, and of catalogs, in one batch.
 const PUTS_PER_COMMIT: usize = 64;
-/// A batch is full at this many bytes of entries.
+/// Total size of entries, in bytes, at which a batch is full.
 const BYTES_PER_COMMIT: u64 = 32 * 1024 * 1024;
 
 /// Pending writes for one transaction, with no more than one catalog per publisher.
@@ -123,7 +122,7 @@ impl CommittedBatch {
             .map(|(put, _)| Arc::clone(&put.identity))
     }
 
-    /// Whether any catalog in the batch is a fork of the catalog that it replaced.
+    /// Whether the batch replaced a stored catalog with a competing version (a fork).
     pub(crate) fn has_loser(&self) -> bool {
         let mut outcomes = self.puts.iter().map(|(_, outcome)| outcome);
         outcomes.any(|outcome| {

@@ -8,7 +8,8 @@ use super::state::{Step, respond, respond_or_stop};
 use kreisnetz_home::charter_file::Update;
 
 impl Storage {
-    /// Persists the new charter, then reruns admission. Replies with whether the charter changed.
+    /// Persists the new charter and recomputes the membership. The reply says whether the charter
+    /// changed.
     pub(super) fn update_charter(
         &mut self,
         update: Update,

@@ -35,8 +35,8 @@ pub(crate) struct PutIdentity {
 #[derive(Debug)]
 pub(crate) enum Command {
     Put(Put),
-    /// A catalog to be verified on the storage thread. Used for our own catalog, and for catalogs
-    /// so small that handing them to another thread would be slower.
+    /// Verify a catalog on the storage thread, and then store it. This is used for our own catalog,
+    /// and for catalogs that are too small to be worth verifying on another thread.
     PutUnverified {
         delta: Box<Delta>,
         reply: oneshot::Sender<StoreOutcome>,
@@ -107,7 +107,7 @@ pub(crate) enum Exclusive {
         reply: oneshot::Sender<Result<WitnessResult, Failure>>,
     },
     Admit {
-        /// `None` keeps the current policy.
+        /// The new local policy, or `None` to keep the current one.
         policy: Option<Policy>,
         reply: oneshot::Sender<Result<Arc<MembershipView>, Failure>>,
     },
@@ -175,7 +175,8 @@ pub enum ImportPart {
 )]
 #[derive(Clone, Debug)]
 pub enum ImportOutcome {
-    /// The newly stored head. For our own catalog, this may be a merge head.
+    /// The catalog was stored with this head. For our own catalog, the head may be the result of a
+    /// merge.
     Stored(Verified<Head>),
     /// The same or a newer head is already stored.
     AlreadyStored,

@@ -21,17 +21,19 @@ use kreisnetz_home::store::{open_failure, read_failure, storage_failure};
 use kreisnetz_home::store_copy::{discard_all, require_free};
 
 const DAY: u64 = 24 * 60 * 60;
-/// Retention period for a former member's catalog. It is counted in full days, so these deletions
-/// cause at most one rewrite of the store per day.
+/// Number of days for which a former member's catalog is kept.
 const FORMER_MEMBER_RETENTION_DAYS: u64 = 366;
-/// Minimum time between two rewrites.
+/// Minimum time between two rewrites of the store file.
 const REWRITE_INTERVAL_MIN: Duration = Duration::from_secs(if cfg!(test) { 0 } else { 10 });
 /// How long a replaced store file stays open, so that reads in progress can finish.
 const REPLACED_FILE_GRACE: Duration = Duration::from_secs(60);
 
 impl Storage {
-    /// Runs all due deletions. Former members are deleted only if membership `is_settled`. Returns
-    /// the catalogs deleted since the last call. An error is fatal to the thread.
+    /// Runs all deletions that are due. The catalogs of former members are deleted only if
+    /// `is_settled` is `true`.
+    ///
+    /// Returns the publishers whose catalogs were deleted since the last call. An error stops the
+    /// storage thread.
     pub(super) fn sweep(&mut self, is_settled: bool) -> Result<Vec<PublisherId>, Failure> {
         let replaced = &mut self.erasure.replaced;
         replaced.retain(|(at, _)| at.elapsed() < REPLACED_FILE_GRACE);
@@ -50,8 +52,9 @@ impl Storage {
         Ok(std::mem::take(&mut self.erasure.deleted))
     }
 
-    /// Deletes blocked entries and catalogs. Returns whether anything was deleted, in which case
-    /// admission must be rerun. If the disk is full, defers to the next sweep.
+    /// Deletes blocked entries and catalogs. Returns `true` if anything was deleted, in which case
+    /// the caller must recompute the membership. If the disk is full, the deletion is left for a
+    /// later call.
     pub(super) fn apply_blocks(&mut self) -> Result<bool, Failure> {
         if !self.has_blocked() || !self.disk_space.make_space() {
             return Ok(false);
@@ -73,8 +76,8 @@ impl Storage {
         Ok(!entries.is_empty() || !catalogs.is_empty())
     }
 
-    /// Copies each member's erasures and entry blocks to that member's earlier identities. Returns
-    /// `false` if there is not enough disk space.
+    /// Deletes a member's erased and blocked entries from the catalogs of that member's former
+    /// identities. Returns `false` if there is not enough disk space.
     pub(super) fn inherit_blocks(&mut self) -> Result<bool, Failure> {
         let (derived, membership) = (
             self.derived.borrow().clone(),
@@ -116,7 +119,8 @@ impl Storage {
         Ok(true)
     }
 
-    /// Returns a publisher's slugs that may still have stored bytes, including pinned versions.
+    /// Returns the slugs of a publisher's entries whose content may still be stored, including old
+    /// versions that we keep.
     fn unblocked_slugs(&self, publisher: &PublisherId) -> Result<BTreeSet<Slug>, Failure> {
         let reader = self.store.reader();
         let pinned = pinned_versions(&self.derived.borrow(), self.own()).into_iter();
@@ -131,10 +135,12 @@ impl Storage {
         Some(self.derived.borrow().head(publisher)?.rank().digest)
     }
 
-    /// Deletes the catalog of a readmitted identity, so that it is pulled again in full. This
-    /// restores the entries that were blocked while another identity replaced it.
+    /// Restores entries that were deleted from a publisher's catalog while another identity
+    /// replaced it. Once the publisher is a member again, its catalog is deleted so that it is
+    /// fetched again in full.
     ///
-    /// Waits until the identity signs a new head, which proves that its node can serve the catalog.
+    /// This waits until the publisher has signed a new head, which shows that its node can serve
+    /// the catalog.
     fn refetch_readmitted(&mut self, is_settled: bool) -> Result<(), Failure> {
         if !is_settled {
             return Ok(());
@@ -180,7 +186,8 @@ impl Storage {
         self.apply_deletion(&subjects, Some(publisher))
     }
 
-    /// Ends the quarantines that have expired. Returns `false` if a full disk prevents this.
+    /// Finally deletes the erased entries whose quarantine has ended. Returns `false` if a full
+    /// disk prevents this.
     fn expire_erasures(&mut self) -> Result<bool, Failure> {
         let now = self.clock.now();
         let sequence = self.store.reader().sequence().map_err(read_failure)?;
@@ -236,8 +243,8 @@ impl Storage {
         Ok(())
     }
 
-    /// Rewrites the store file if it contains deleted bytes. Returns `false` if a required rewrite
-    /// failed.
+    /// Rewrites the store file if it still contains deleted data. Returns `false` if a rewrite was
+    /// needed but failed.
     fn rewrite(&mut self) -> Result<bool, Failure> {
         if !self.store.reader().needs_rewrite().map_err(read_failure)? {
             return Ok(true);
@@ -294,11 +301,12 @@ fn catalogs(derived: &Derived) -> impl Iterator<Item = (&PublisherId, &KnownPubl
     publishers.filter(|(_, known)| known.head.is_some())
 }
 
-/// Returns a lower and an upper bound on the current time, in case the local clock is wrong.
+/// Returns a lower and an upper bound on the true time, in case the local clock is wrong.
 ///
-/// - The lower bound is the earlier of `now` and the newest head of another member.
-/// - The upper bound is the later of `now` and the second-newest such head. A single member
-///   therefore cannot raise it by postdating a head.
+/// - The lower bound is `now` or the date of the newest head of another member, whichever is
+///   earlier.
+/// - The upper bound is `now` or the date of the second-newest head, whichever is later. Using the
+///   second-newest head keeps a single member from raising the bound.
 fn time_bounds(
     derived: &Derived,
     membership: &MembershipView,

@@ -13,17 +13,19 @@ use kreisnetz_store::{Reader, ReplacedFile};
 use kreisnetz_home::Home;
 use kreisnetz_home::store::read_failure;
 
-/// State kept across sweeps.
+/// The state that is kept between two runs of the periodic deletion.
 #[derive(Debug)]
 pub(crate) struct ErasureState {
     pub(super) home: Home,
     /// Digest of the charter whose entry blocks were last applied.
     pub(super) charter: Option<Digest>,
-    /// For each replaced identity, the state from which its inherited blocks were last computed.
+    /// The inputs with which each replaced identity was last checked for entries to delete. The
+    /// check is skipped while they are unchanged.
     pub(super) inherited: BTreeMap<PublisherId, Inheritance>,
-    /// Time range in which no quarantine expires. Reset to empty when the store changes.
+    /// A time range in which no erased entry is due for final deletion. It is reset when the store
+    /// changes.
     pub(super) quiet: Range<Timestamp>,
-    /// The store's sequence at the last sweep.
+    /// Sequence number of the store's last change at the time of the last deletion run.
     pub(super) sequence: u64,
     pub(super) former_members: BTreeMap<PublisherId, Timestamp>,
     /// Deleted catalogs that the network task has not been told about yet.
@@ -33,7 +35,7 @@ pub(crate) struct ErasureState {
     pub(super) is_overdue: Arc<AtomicBool>,
 }
 
-/// The inputs from which a replaced identity's blocked entries are computed.
+/// The inputs that determine which entries must be deleted from the catalog of a replaced identity.
 #[derive(Debug, Eq, PartialEq)]
 pub(super) struct Inheritance {
     pub(super) member: PublisherId,

@@ -12,8 +12,8 @@ use kreisnetz_home::failpoint::Failpoint;
 use kreisnetz_home::store::{read_failure, storage_failure};
 
 impl Storage {
-    /// Merges a received version of our own catalog with the stored version. It may come from a
-    /// peer or from a bundle. An error is fatal to the thread.
+    /// Merges a version of our own catalog, received from a peer or a bundle, with the stored
+    /// version. An error stops the storage thread.
     pub(super) fn repair(&mut self, delta: Delta) -> Result<StoreOutcome, Failure> {
         if !self.disk_space.make_space() {
             return Ok(StoreOutcome::Failed);
@@ -117,8 +117,9 @@ impl Storage {
         Ok(())
     }
 
-    /// Deletes expired catalogs that lost a fork, and starts the expiry timer for new ones. If the
-    /// disk is full, this is deferred to the next day.
+    /// Deletes the catalog versions that were replaced by a fork and whose retention has ended.
+    /// Starts the retention period for newly replaced versions. If the disk is full, this is
+    /// deferred to the next day.
     pub(super) fn expire_losers(&mut self) -> Result<(), Failure> {
         if self.disk_space.can_write() {
             self.store
@@ -129,8 +130,8 @@ impl Storage {
         Ok(())
     }
 
-    /// Logs a warning if an earlier run recorded an alarm, or recorded that the identity has moved
-    /// to another signing key.
+    /// Logs warnings at startup if another machine has signed heads in our name, or if our identity
+    /// has moved to another signing key.
     pub(super) fn warn_at_start(&self) -> Result<(), Failure> {
         let count = self.foreign_count()?;
         if count > 0 {
@@ -157,7 +158,8 @@ impl Storage {
         }
     }
 
-    /// Logs `head` and returns `true` if the number of foreign heads now exceeds `known`.
+    /// Logs a warning about `head` if it was signed on another machine, and returns whether it was.
+    /// `known` is the number of such heads before `head` was processed.
     fn warn_if_foreign(&self, head: &Verified<Head>, known: u64) -> Result<bool, Failure> {
         let is_new = self.foreign_count()? > known;
         if is_new {

@@ -22,7 +22,7 @@ use kreisnetz_home::charter_file::Update;
 /// Capacity of the command queue. Senders wait when it is full.
 pub const COMMANDS_MAX: usize = 256;
 
-/// Maximum number of catalogs verified concurrently. Enough to keep the storage thread busy.
+/// Maximum number of catalogs that are verified concurrently.
 const VERIFYING_MAX: usize = 2;
 
 /// The storage thread has exited.
@@ -136,7 +136,8 @@ impl StorageHandle {
             .map_err(|_| StorageStopped)
     }
 
-    /// Stores a pair of conflicting heads, unless the stored pair takes precedence.
+    /// Stores two conflicting heads of one catalog. Does nothing if an already stored conflict
+    /// takes precedence.
     ///
     /// # Errors
     ///
@@ -146,8 +147,8 @@ impl StorageHandle {
             .await?
     }
 
-    /// Compares a head with its publisher's stored history. Raises the alarm if the head is in our
-    /// name but was not signed by this machine.
+    /// Compares a head with the stored history of its publisher. If the head is in our name but was
+    /// signed on another machine, raises an alarm for the operator.
     ///
     /// # Errors
     ///
@@ -157,8 +158,8 @@ impl StorageHandle {
             .await?
     }
 
-    /// Clears the alarm. Returns `false` and changes nothing if `count` is not the current number
-    /// of foreign heads.
+    /// Clears the alarm about heads that another machine signed in our name. `count` must be the
+    /// current number of those heads. Otherwise nothing changes and the result is `false`.
     ///
     /// # Errors
     ///
@@ -168,13 +169,15 @@ impl StorageHandle {
             .await?
     }
 
-    /// Changes the charter durably and runs admission. Returns whether anything changed.
+    /// Stores a charter update durably and recomputes the membership. Returns whether anything
+    /// changed.
     pub async fn update_charter(&self, update: Update) -> Result<bool, Failure> {
         self.call_exclusive(|reply| Exclusive::UpdateCharter { update, reply })
             .await?
     }
 
-    /// Releases entries that lost a merge, after they have been saved as drafts.
+    /// Stops keeping entries that were displaced when a fork was merged. Call this after saving
+    /// them as drafts.
     ///
     /// # Errors
     ///
@@ -289,7 +292,8 @@ impl StorageHandle {
         .await?
     }
 
-    /// Verifies a witness statement received from a peer, and stores it if it adds information.
+    /// Verifies and stores a statement in which another member attests to having seen a head.
+    /// Redundant statements are not stored.
     ///
     /// # Errors
     ///
@@ -299,7 +303,8 @@ impl StorageHandle {
             .await?
     }
 
-    /// Runs the daily work if the date has changed: recounts adopters and expires losing catalogs.
+    /// Runs the daily tasks if the date has changed. They recount adopters and delete old catalog
+    /// versions that a fork replaced.
     ///
     /// # Errors
     ///
@@ -331,8 +336,10 @@ impl StorageHandle {
             .await?
     }
 
-    /// Runs all due deletions and purges the bytes from disk. Former members' catalogs are deleted
-    /// only if membership `is_settled`. Returns the catalogs deleted since the last call.
+    /// Runs all deletions that are due, and purges the deleted data from disk. The catalogs of
+    /// former members are deleted only if `is_settled` is `true`.
+    ///
+    /// Returns the publishers whose catalogs were deleted since the last call.
     ///
     /// # Errors
     ///

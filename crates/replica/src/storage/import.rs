@@ -15,7 +15,7 @@ use super::{ImportOutcome, ImportPart, Storage};
 use kreisnetz_home::store;
 
 impl Storage {
-    /// Returns the outcome of each part, in order.
+    /// Stores the parts of a bundle. Returns the outcome of each part, in order.
     pub(super) fn import(&mut self, parts: Vec<ImportPart>) -> Result<Vec<ImportOutcome>, Failure> {
         let (mut others, mut own) = (Vec::new(), Vec::new());
         for (index, part) in parts.into_iter().enumerate() {

@@ -176,7 +176,7 @@ fn open_index(
     Ok(updater)
 }
 
-/// Creates a backlog of the entries to reindex at startup, regardless of the index's position.
+/// Creates the backlog with the entries that must be reindexed at every startup.
 fn initial_backlog(
     context: &IndexContext<'_>,
     mut touched: Vec<Subject>,

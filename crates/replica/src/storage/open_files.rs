@@ -31,7 +31,8 @@ impl OpenFiles {
         lost.map(|(path, _)| path.clone()).collect()
     }
 
-    /// Runs `replace` and records the new files, so that they never appear as lost.
+    /// Runs `replace`, which may replace the files, and then records the new files. They are
+    /// therefore not reported as lost.
     pub(super) fn replace<T>(&self, replace: impl FnOnce() -> T) -> T {
         let mut files = self.lock();
         let result = replace();

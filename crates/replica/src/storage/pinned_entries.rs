@@ -31,8 +31,8 @@ fn version(to: &EntryRef) -> Option<PinnedVersion> {
     Some((to.publisher(), to.slug().clone(), to.pin()?.1))
 }
 
-/// Returns the versions of `subject` referenced by our adoptions and judgements, as pairs of head
-/// sequence number and digest. `None` stands for a reference whose version is unknown.
+/// Returns the versions of `subject` that our adoptions and judgements refer to, as `(sequence
+/// number, digest)`. An element is `None` if the version is unknown.
 pub fn referenced_versions(
     derived: &Derived,
     own: PublisherId,
@@ -54,8 +54,8 @@ pub fn referenced_versions(
 }
 
 impl Storage {
-    /// Pins the versions that `changes` reference. This happens before signing, since a publisher
-    /// may replace its version at any moment.
+    /// Makes the store keep the entry versions that `changes` refer to. Call this before signing,
+    /// because their publishers may replace them at any moment.
     pub fn pin_referenced(&mut self, changes: &[Change]) -> Result<(), Failure> {
         let (derived, own) = (self.derived.borrow().clone(), self.own());
         let mut private = PrivateVersions::clone(&derived.versions);
@@ -86,8 +86,8 @@ impl Storage {
             .map_err(|error| store::storage_failure(&error))
     }
 
-    /// Updates the record for an adoption that is about to be signed, and returns the version to
-    /// pin. A new record names no version, since only `adopt` knows which one runs.
+    /// Updates the private version record for an adoption that is about to be signed. Returns the
+    /// version of the adopted entry that the store must keep.
     fn track_adoption(
         &self,
         key: Subject,
@@ -130,7 +130,7 @@ impl Storage {
         Ok(pinned)
     }
 
-    /// Records the version in use for our adoption `slug`. Signs nothing.
+    /// Privately records which version we use for our adoption `slug`. Nothing is published.
     pub(super) fn record_version(
         &mut self,
         slug: Slug,

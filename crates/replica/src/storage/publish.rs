@@ -17,13 +17,13 @@ use kreisnetz_home::store;
 /// The changes to sign in a new head.
 #[derive(Debug)]
 pub struct PublishCommand {
-    /// If empty, the head is only renewed.
+    /// The changes to publish. If there are none, a new head is signed for the unchanged catalog.
     pub changes: Vec<Change>,
     /// The head that the changes were planned against. `None` for the first publication.
     pub based_on: Option<Rank>,
 }
 
-/// A signed and durable head that may be announced.
+/// A new head that is signed and durably stored, and can therefore be announced.
 #[derive(Clone, Debug)]
 pub struct PublishedHead {
     pub head: Verified<Head>,

@@ -30,7 +30,7 @@ pub struct Storage {
     pub(crate) files: OpenFiles,
     pub(crate) charter_file: std::path::PathBuf,
     pub(crate) versions_file: std::path::PathBuf,
-    /// `None` for a reader.
+    /// The signer for our catalog, or `None` on a read-only node.
     pub(crate) signer: Option<Signer>,
     /// See [`StoreView::fork_changes`](super::StoreView::fork_changes).
     pub(crate) forks: watch::Sender<()>,
@@ -40,7 +40,7 @@ pub struct Storage {
     pub(crate) membership: watch::Sender<Arc<MembershipView>>,
     pub(crate) admission: AdmissionTracker,
     pub(crate) clock: Clock,
-    /// Date of the last adopter count.
+    /// The date on which adopters were last recounted.
     pub(crate) counted_on: Date,
     pub(crate) disk_space: DiskSpace,
     pub(crate) erasure: ErasureState,
@@ -95,8 +95,8 @@ impl Storage {
         self.run_daily_tasks()
     }
 
-    /// Updates the derived state after `subjects` were deleted. `catalog` is set if the entire
-    /// catalog that contained them was deleted.
+    /// Updates the derived state after the entries `subjects` were deleted. If a whole catalog was
+    /// deleted, `catalog` is its publisher.
     pub(super) fn apply_deletion(
         &mut self,
         subjects: &[Subject],
@@ -121,8 +121,7 @@ impl Storage {
         Ok(())
     }
 
-    /// Persists the time of receipt. A write error is not fatal: the record then only lasts until
-    /// the next restart.
+    /// Persists when a head with a future date was received. A write error is only logged.
     fn store_postdated(
         &mut self,
         publisher: &PublisherId,
@@ -138,7 +137,8 @@ impl Storage {
         Ok(())
     }
 
-    /// Once per day, triggers an adopter recount and expires losing catalogs.
+    /// Runs the daily tasks if the date has changed. They recount adopters and delete old catalog
+    /// versions that a fork replaced.
     pub(super) fn run_daily_tasks(&mut self) -> Result<(), Failure> {
         let today = self.clock.today();
         if today != self.counted_on {
@@ -155,10 +155,8 @@ impl Storage {
         self.derived.send_replace(Arc::new(derived));
     }
 
-    /// Applies an update to `derived`. Returns the other entries that need reindexing:
-    ///
-    /// These are the entries whose adopters changed. If the publisher's rural type
-    /// changed, the result also includes the publisher's unchanged entries.
+    /// Applies a catalog update to `derived`. Returns the entries that need reindexing in addition
+    /// to the changed ones, such as entries whose adopters changed.
     fn apply_update(
         &self,
         update: &VerifiedUpdate,

@@ -50,7 +50,7 @@ fn create_store(path: &Path, signer: &Signer) -> Store {
     store
 }
 
-/// Uelzen's node, which knows Coesfeld's identity.
+/// A test node for the county of Uelzen. It knows the identity of the county of Coesfeld.
 struct Node {
     storage: StorageHandle,
     view: StoreView,
@@ -151,7 +151,7 @@ async fn merges_own_catalog_from_bundle() {
 }
 
 #[tokio::test]
-async fn foreign_head_raises_alarm_even_without_its_catalog() {
+async fn head_from_another_machine_raises_alarm_without_catalog() {
     let node = Node::start().await;
     let foreign = catalog(County::new(UELZEN), "kuubu");
     let examined = node.storage.examine(Box::new(foreign.head)).await.unwrap();
@@ -160,7 +160,7 @@ async fn foreign_head_raises_alarm_even_without_its_catalog() {
 }
 
 #[tokio::test]
-async fn signs_nothing_after_a_move() {
+async fn node_signs_nothing_after_its_key_is_replaced() {
     let node = Node::start().await;
     node.publish("rufbus").await.unwrap();
     let recovered = catalog(County::new(UELZEN).in_epoch(2), "kuubu");
@@ -194,7 +194,7 @@ async fn recovery_is_required_at_the_maximum_sequence_number() {
 }
 
 #[tokio::test]
-async fn postdated_head_is_dated_by_its_time_of_receipt() {
+async fn future_dated_head_gets_its_time_of_receipt() {
     let node = Node::start().await;
     let coesfeld = County::new(COESFELD);
     let mut delta = catalog(coesfeld.clone(), "kuubu");
@@ -217,7 +217,7 @@ async fn postdated_head_is_dated_by_its_time_of_receipt() {
 }
 
 #[tokio::test]
-async fn losing_catalogs_and_conflicts_of_other_publishers_are_kept() {
+async fn forks_and_conflicts_of_other_publishers_are_kept() {
     let node = Node::start().await;
     let mut forks = ["kuubu", "mobil"].map(|slug| catalog(County::new(COESFELD), slug));
     forks.sort_by_key(|delta| delta.head.rank());
@@ -260,7 +260,7 @@ async fn losing_catalogs_and_conflicts_of_other_publishers_are_kept() {
 }
 
 #[tokio::test]
-async fn ignores_witness_from_former_epoch() {
+async fn witness_statement_with_old_key_is_ignored() {
     let node = Node::start().await;
     let head = node.publish("rufbus").await.unwrap().head;
     let [(_, former), (catalog, current)] = [1, 2].map(|epoch| {

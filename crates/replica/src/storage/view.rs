@@ -57,14 +57,14 @@ impl StoreView {
         self.membership.clone()
     }
 
-    /// Returns a receiver that is notified when the input to admission changes.
+    /// Returns a receiver that is notified when an identity or a vouch changes.
     #[must_use]
     pub fn admission_changes(&self) -> watch::Receiver<u64> {
         self.admission.clone()
     }
 
-    /// Returns a receiver that is notified when the alarm, the lost entries or the losing catalogs
-    /// may have changed.
+    /// Returns a receiver that is notified when the state about forks may have changed. That state
+    /// comprises the alarm, and the entries and catalogs that a fork displaced.
     #[must_use]
     pub fn fork_changes(&self) -> watch::Receiver<()> {
         self.forks.clone()

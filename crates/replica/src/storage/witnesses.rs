@@ -5,15 +5,15 @@ use kreisnetz_store::{StorageError, Store, WitnessOutcome};
 
 use crate::derived::{Derived, MembershipView};
 
-/// The outcome for a witness statement that a peer sent.
+/// The result of processing a statement in which a member attests to having seen a head.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum WitnessResult {
-    /// Valid, and either stored or redundant.
+    /// The statement is valid. It was stored unless it was redundant.
     Accepted(WitnessOutcome),
-    /// Ignored without penalty. The statement is not from a member, is signed with a superseded
-    /// key, or concerns a catalog that is not stored.
+    /// The statement was ignored, and the peer is not penalised. This happens if it is not from a
+    /// member, is signed with a replaced key, or concerns a catalog that is not stored.
     Irrelevant,
-    /// Invalid. Counts against the peer that sent it.
+    /// The statement is invalid. The peer that sent it is penalised.
     Invalid(WitnessError),
 }
 

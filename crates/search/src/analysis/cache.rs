@@ -12,7 +12,7 @@ const SPELLING_BYTES_MAX: usize = 24;
 /// Handle to a word in a [`WordCache`]. Valid until the next [`WordCache::trim`].
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) struct WordId {
-    /// Offset in [`WordCache::text`] of the surface form, which is followed by the stem.
+    /// Offset of the word in [`WordCache::text`]. The word's stem is stored directly after it.
     start: u32,
     surface_len: u8,
     stem_len: u8,
@@ -23,9 +23,10 @@ pub(crate) struct WordId {
 #[derive(Debug)]
 pub(crate) struct WordCache {
     language: Language,
-    /// Words as written, padded with zeros. Inline keys save a CPU cache miss per lookup.
+    /// Maps each word as written to its ID. The keys are zero-padded arrays, which avoids a pointer
+    /// indirection per lookup.
     spellings: HashMap<[u8; SPELLING_BYTES_MAX], WordId>,
-    /// Folded words. All spellings of a word share one ID.
+    /// Maps each normalized word to its ID. All spellings of a word have the same ID.
     surfaces: HashMap<Box<str>, WordId>,
     text: String,
 }
@@ -76,7 +77,8 @@ impl WordCache {
         Some(id)
     }
 
-    /// Returns `None` if the word is empty or too long to be indexed.
+    /// Analyzes the word `raw`, adds it to the cache and returns its ID. Returns `None` if the word
+    /// is empty or too long to be indexed.
     fn intern(&mut self, raw: &str) -> Option<WordId> {
         let surface = Some(fold::fold(raw, self.language)).filter(|word| is_indexable(word))?;
         if let Some(id) = self.surfaces.get(surface.as_str()) {

@@ -10,7 +10,8 @@ const OPERATORS: [&str; 6] = ["AND", "OR", "NOT", "UND", "ODER", "NICHT"];
 /// Capitalization style of a text.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Capitalization {
-    /// False for multi-word text in all caps, where case carries no information.
+    /// Whether capitalization carries information. It does not if a text of several words is in all
+    /// caps.
     is_significant: bool,
 }
 

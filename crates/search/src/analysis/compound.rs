@@ -20,19 +20,19 @@ const ENDINGS: [&str; 12] = [
     "", "e", "n", "s", "en", "er", "es", "em", "ern", "se", "sen", "ses",
 ];
 
-/// Minimum lengths for accepting a word as the last part of a compound when the text before it is
-/// unknown. Each pair is `(word length, length of the text before it)`. Meeting one pair is enough.
+/// Minimum lengths for recognizing a word at the end of a compound whose beginning is unknown. Each
+/// pair is `(length of the word, length of the beginning)`. It is enough to meet one pair.
 const TRUSTED_HEAD_LENGTHS: [(usize, usize); 2] = [(6, 3), (5, 5)];
 
-/// Minimum length for accepting a word as the first part of a compound when the text after it is
+/// Minimum length that a word needs to be recognized at the start of a compound whose remainder is
 /// unknown.
 const TRUSTED_FIRST_PART_MIN: usize = 7;
 
-/// Minimum length for accepting a word as a middle part of a compound when only the text before it
-/// is known.
+/// Minimum length that a word needs to be recognized in the middle of a compound whose end is
+/// unknown.
 const TRUSTED_MIDDLE_PART_MIN: usize = 5;
 
-/// Verb prefixes. These derive a new word rather than forming a compound.
+/// German verb prefixes. A word with one of these prefixes is not a compound.
 const VERB_PREFIXES: [&str; 35] = [
     "ab", "an", "auf", "aus", "be", "bei", "dar", "durch", "ein", "emp", "ent", "er", "ge", "her",
     "hin", "miss", "mit", "nach", "uber", "um", "un", "unter", "ver", "vor", "weg", "wider",
@@ -60,7 +60,7 @@ pub(crate) fn bases(word: &Word) -> Vec<String> {
     bases
 }
 
-/// Prefix length used to prefilter lexicon lookups.
+/// Number of leading letters that are checked before a word is looked up in the lexicon.
 pub(crate) const PREFIX_LETTERS: usize = 5;
 
 /// The set of words that can be parts of compounds.
@@ -68,14 +68,15 @@ pub(crate) trait Lexicon {
     /// Whether `word` is in the lexicon.
     fn contains(&self, word: &str) -> bool;
 
-    /// Fast prefilter. If `false`, `text` does not start with a known word of at least
-    /// [`PREFIX_LETTERS`] letters. This rules out most positions in a compound.
+    /// Quickly checks whether `text` may start with a known word of at least [`PREFIX_LETTERS`]
+    /// letters. There are no false negatives.
     fn may_contain_prefix(&self, text: &str) -> bool {
         let _ = text;
         true
     }
 
-    /// Fast prefilter. If `false`, no known word has the same ending as `text`.
+    /// Quickly checks whether any known word may end in the same letters as `text`. There are no
+    /// false negatives.
     fn may_contain_ending(&self, text: &str) -> bool {
         let _ = text;
         true
@@ -113,11 +114,11 @@ pub(crate) struct Matcher<'a> {
     word: &'a Word,
     bases: &'a [String],
     lexicon: &'a dyn Lexicon,
-    /// Cache: whether a prefix consists of known words.
+    /// Caches whether the text before the word consists of known words.
     prefix_cache: RefCell<HashMap<&'a str, bool>>,
-    /// Cache: whether a suffix consists of known words.
+    /// Caches whether the text after the word consists of known words.
     suffix_cache: RefCell<HashMap<&'a str, bool>>,
-    /// Cache: whether `base` + `link` spells a known word with a different stem.
+    /// Caches whether a form of the word, followed by a linking element, spells an unrelated word.
     other_word_cache: RefCell<HashMap<(&'a str, &'static str), bool>>,
 }
 
@@ -133,7 +134,7 @@ impl<'a> Matcher<'a> {
         }
     }
 
-    /// Whether `compound` contains one of the word's bases as a part.
+    /// Whether `compound` has a form of the searched word as one of its parts.
     pub(crate) fn matches(&self, compound: &'a str) -> bool {
         if !compound.is_ascii() {
             return false;
@@ -158,7 +159,7 @@ impl<'a> Matcher<'a> {
     }
 }
 
-/// A compound split around an occurrence of `base`.
+/// A compound, split into an occurrence of the searched word and the text before and after it.
 struct Split<'s, 'a> {
     matcher: &'s Matcher<'a>,
     prefix: &'a str,
@@ -175,8 +176,7 @@ impl<'a> Split<'_, 'a> {
         is_prefix_known && (self.has_known_suffix() || self.has_trusted_suffix())
     }
 
-    /// Whether the text before `base` consists of known words. Checks the last letters first,
-    /// because that is cheap and rejects most candidates.
+    /// Whether the text before the searched word consists of known words.
     fn is_prefix_known(&self) -> bool {
         let before_link = |link: &&str| self.prefix.strip_suffix(*link);
         LINKING_ELEMENTS
@@ -208,8 +208,9 @@ impl<'a> Split<'_, 'a> {
                 && !self.splits_without_base())
     }
 
-    /// Whether the compound splits into known words, none of which contains `base`. For example,
-    /// *Landkreise* splits into *Land* + *Kreise*, which rules out *Reise* as a part.
+    /// Whether the compound can be split into known words that do not contain the searched word.
+    /// For example, *Landkreise* splits into *Land* and *Kreise*, so *Reise* is not one of its
+    /// parts.
     fn splits_without_base(&self) -> bool {
         let compound = format!("{}{}{}", self.prefix, self.base, self.suffix);
         is_segmentable(
@@ -243,11 +244,10 @@ impl<'a> Split<'_, 'a> {
             .or_insert_with(|| is_segmentable(suffix, &ENDINGS, self.matcher.lexicon))
     }
 
-    /// Whether to accept the text after `base` although it is not a known word.
+    /// Whether the text after the searched word is acceptable even though it is not a known word.
     ///
-    /// That text must be pronounceable, and `base` must be too long to have matched by chance. This
-    /// means five letters after a known word (*Hochwasserpegel*), or seven at the start of the
-    /// compound (*Energiemanagement*).
+    /// The text must be pronounceable, and the searched word must be too long to have matched by
+    /// chance. The word needs seven letters at the start of a compound, and five in the middle.
     fn has_trusted_suffix(&self) -> bool {
         let letters = if self.prefix.is_empty() {
             TRUSTED_FIRST_PART_MIN
@@ -259,8 +259,8 @@ impl<'a> Split<'_, 'a> {
             && is_plausible(self.suffix)
     }
 
-    /// Whether `base` + `link` is a known word with a different stem. *Burg* + *er* is *Bürger*,
-    /// whereas *Kind* + *er* is still a form of *Kind*.
+    /// Whether appending `link` to the searched word gives an unrelated known word. For example,
+    /// *Burg* + *er* gives *Bürger*, whereas *Kind* + *er* is still a form of *Kind*.
     fn is_other_word(&self, link: &'static str) -> bool {
         let is_other = || {
             let joined = format!("{}{link}", self.base);
@@ -299,7 +299,8 @@ fn is_segmentable(text: &str, endings: &[&str], lexicon: &dyn Lexicon) -> bool {
     Segmenter::segment(text, endings, lexicon).is_some()
 }
 
-/// Backtracking segmentation of a text into known words and linking elements, longest match first.
+/// Splits a text into known words and linking elements. It tries the longest word first and
+/// backtracks on failure.
 struct Segmenter<'a> {
     text: &'a str,
     /// Suffixes allowed after the last word.

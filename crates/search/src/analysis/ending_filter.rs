@@ -1,6 +1,6 @@
 //! A bit set of three-letter word endings, used to quickly reject unknown words.
 
-/// Length of an ending. Every compound part is at least this long.
+/// Number of letters that count as a word's ending.
 const ENDING_LETTERS: usize = 3;
 /// Size of the folded alphabet (`a` to `z`).
 const ALPHABET: usize = 26;

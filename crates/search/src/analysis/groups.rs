@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-/// Runs of alphanumeric characters that are joined by a single hyphen, dot or similar character.
-/// Each run is stored as a byte range into the text.
+/// One or more alphanumeric words that are joined by hyphens, dots or similar characters. Each word
+/// is stored as a byte range into the text.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(crate) struct Group {
     pub(crate) parts: Vec<Range<usize>>,
@@ -27,7 +27,8 @@ fn is_joiner(c: char) -> bool {
     )
 }
 
-/// Splits `text` into groups.
+/// Splits `text` at whitespace and punctuation. Words that are joined by a hyphen or a dot stay in
+/// one group.
 pub(crate) fn split(text: &str) -> impl Iterator<Item = Group> + '_ {
     let mut rest = parts(text).peekable();
     std::iter::from_fn(move || {

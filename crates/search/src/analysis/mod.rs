@@ -39,7 +39,7 @@ impl Language {
     }
 }
 
-/// A word's folded surface form and its stem.
+/// A word in its normalized spelling, together with its stem.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(crate) struct Word {
     pub(crate) surface: String,
@@ -55,7 +55,7 @@ pub(crate) struct QueryForm {
     pub(crate) english: Word,
 }
 
-/// A query token: its parts (e.g. between hyphens) and, if there are several, their concatenation.
+/// A word of a query. A hyphenated word is stored both as separate parts and as one joined word.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(crate) struct Token {
     /// The full token, including separators.
@@ -65,7 +65,7 @@ pub(crate) struct Token {
 }
 
 impl Token {
-    /// Whether the token starts with the *E* of *E-Akte*, which means nothing on its own.
+    /// Whether the token starts with *E-* for "electronic", as in *E-Akte*.
     pub(crate) fn has_e_prefix(&self) -> bool {
         self.joined.is_some() && self.parts.len() == 2 && self.parts[0].german.surface == "e"
     }
@@ -97,8 +97,8 @@ pub(crate) fn surfaces(text: &str, language: Language) -> Vec<String> {
     surfaces
 }
 
-/// Calls `visit` with each word as written. The second argument tells whether to keep the word even
-/// if it is a stop word.
+/// Calls `visit` with each word of `text` as written. The second argument of `visit` returns
+/// whether the word must be kept even if it is a stop word.
 fn for_each_raw_word(text: &str, mut visit: impl FnMut(&str, &dyn Fn() -> bool)) {
     let text: Cow<'_, str> = if text.is_ascii() || is_nfc(text) {
         text.into()

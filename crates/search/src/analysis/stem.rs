@@ -6,7 +6,7 @@ use tantivy::tokenizer::{
 
 use super::{Language, Word};
 
-/// Replacement stems for folded words from which Snowball removes too much or too little.
+/// Words that the Snowball stemmer gets wrong, each paired with its correct stem.
 const IRREGULAR: [(&str, &str); 25] = [
     ("arztin", "arzt"),
     ("arztinn", "arzt"),
@@ -51,8 +51,8 @@ pub(crate) fn words(surfaces: Vec<String>, language: Language) -> Vec<Word> {
         .collect()
 }
 
-/// Cheap check whether `surface` could have the stem `stem`. Relies on Snowball preserving the
-/// first letter.
+/// Cheaply checks whether the word `surface` could have the stem `stem`, by comparing their first
+/// letters.
 pub(crate) fn may_be_form_of(surface: &str, stem: &str) -> bool {
     let has_same_initial = |other: &str| surface.as_bytes().first() == other.as_bytes().first();
     has_same_initial(stem)
@@ -71,8 +71,8 @@ pub(crate) fn word(surface: String, language: Language) -> Word {
         })
 }
 
-/// Guesses related forms of a folded German verb. Snowball gives these forms a different stem, e.g.
-/// *gesperrt* → *sperren*, *angemeldet* → *anmelden*, *bewassern* → *bewasserung*.
+/// Guesses other forms of a German verb that the stemmer would not relate to it. For example,
+/// *gesperrt* gives *sperren*, and *bewassern* gives *bewasserung*.
 pub(crate) fn derivations(surface: &str) -> Vec<Word> {
     let mut forms = Vec::new();
     let plain = strip_inflection(surface);

@@ -37,14 +37,14 @@ pub(crate) fn is_stop_word(word: &str, language: Language) -> bool {
     }
 }
 
-/// Whether an unfolded word is a filler, i.e. a word that only serves to phrase a question. The
-/// verbs *sucht* and *wissen* are fillers, but the nouns *Sucht* and *Wissen* are not.
+/// Whether `typed` is a filler word, which only serves to phrase a question. Case matters: the verb
+/// *sucht* is a filler, but the noun *Sucht* is not.
 pub(crate) fn is_filler(typed: &str) -> bool {
     typed == "wissen" || (typed != "Sucht" && FILLER.contains(&fold(typed, Language::German)))
 }
 
-/// Whether a word is so generic that it applies to most entries. Sharing a stem with a generic word
-/// is not enough.
+/// Whether `word` is so generic that it applies to most entries. It is compared by spelling, not by
+/// stem.
 pub(crate) fn is_generic(word: &Word) -> bool {
     GENERIC_STEMS.contains(&word.stem) && !word.surface.starts_with("helfer")
 }
@@ -64,7 +64,7 @@ pub(crate) fn is_listed(word: &str) -> bool {
     PARTS.contains(word)
 }
 
-/// Whether `prefix` is the prefix hash of a listed compound part.
+/// Whether `prefix` is the hash of the first letters of a word in the list of compound parts.
 pub(crate) fn is_part_prefix(prefix: u64) -> bool {
     PART_PREFIX_HASHES.contains(&prefix)
 }

@@ -2,7 +2,7 @@
 
 use kreisnetz_search::{Document, LocalText};
 
-/// County, slug, language, kind, topic, title, summary.
+/// A test entry as `(county, slug, language, kind, topic, title, summary)`.
 pub(crate) type Row = (
     &'static str,
     &'static str,

@@ -148,8 +148,8 @@ const JUDGMENTS: &[Judgment] = &[
     ("nonsense", "\"\" ()", &[]),
 ];
 
-/// Queries for the held-out set. Their expected results were fixed before the first run, which had
-/// recall 0.907 and precision 1.000.
+/// Queries for the entries that were not used for tuning. The expected results were written down
+/// before the queries were first run.
 const HELD_OUT: &[Judgment] = &[
     ("inflection", "Impftermin", &["impftermine"]),
     ("inflection", "Loipen", &["loipen"]),

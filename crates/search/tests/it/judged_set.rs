@@ -7,9 +7,9 @@ use kreisnetz_search::{Document, LocalText, Query};
 
 use crate::build_index;
 
-/// Rank cutoff for precision.
+/// Number of top hits over which precision is measured.
 const RANK_CUTOFF: usize = 10;
-/// Required recall and precision at 10.
+/// Minimum recall within the top ten hits.
 const RECALL_MIN: f64 = 0.95;
 const PRECISION_MIN: f64 = 0.90;
 /// Minimum size of the data set.

@@ -118,7 +118,7 @@ fn counts_of_a_facet_ignore_its_own_filter() {
 }
 
 #[test]
-fn hit_needs_one_value_per_facet() {
+fn hit_must_match_every_filtered_facet() {
     let searcher = build_index(corpus::documents()).searcher();
     let count = |query: &Query| run_query(&searcher, query).total;
     let either = count(&filtered("", "topic", &["mobility", "safety"]));
@@ -140,7 +140,7 @@ fn hit_needs_one_value_per_facet() {
 }
 
 #[test]
-fn filters_do_not_affect_expansion() {
+fn filters_do_not_change_how_words_are_interpreted() {
     let searcher = build_index(corpus::documents()).searcher();
     let narrowed = run_query(&searcher, &filtered("Burg", "topic", &["mobility"]));
     assert_eq!(
@@ -207,7 +207,7 @@ fn only_admitted_publishers_are_searched() {
 }
 
 #[test]
-fn silent_publishers_rank_lower_unless_still_used() {
+fn inactive_publishers_rank_lower_unless_still_used() {
     let searcher = build_index(corpus::documents()).searcher();
     let before = run_query(&searcher, &text("Bus"));
     let first = &before.hits[0];

@@ -42,7 +42,7 @@ fn publishers(searcher: &Searcher, query: &Query) -> Vec<u8> {
 }
 
 #[test]
-fn flood_takes_three_of_ten_hits() {
+fn one_publisher_gets_three_of_ten_hits() {
     let searcher = build_index(flood(1).chain((2..10).map(honest)).collect()).searcher();
     assert_eq!(
         publishers(&searcher, &query()),
@@ -64,7 +64,7 @@ fn flood_takes_three_of_ten_hits() {
 }
 
 #[test]
-fn allied_publishers_have_one_share() {
+fn allied_publishers_count_as_one_publisher() {
     let documents = (1..5).flat_map(flood).chain([honest(5)]);
     let query = Query {
         allied_publishers: vec![(1..5).map(|publisher| [publisher; 32]).collect()],
@@ -77,7 +77,7 @@ fn allied_publishers_have_one_share() {
 }
 
 #[test]
-fn exact_title_outranks_repetition() {
+fn exact_title_outranks_repeated_keywords() {
     let named = document(2, 0, "Rufbus", "Fährt auf Bestellung.");
     let searcher = build_index(flood(1).chain([named]).collect()).searcher();
     assert_eq!(publishers(&searcher, &query())[0], 2);
@@ -119,7 +119,7 @@ fn pages_list_every_hit_once() {
 }
 
 #[test]
-fn author_does_not_boost_its_own_use() {
+fn authors_own_adoption_gives_no_boost() {
     let own_use = Document {
         adopters_confirmed: 1,
         is_author_counted: true,

@@ -81,7 +81,7 @@ fn unknown_words_are_reported_as_missing() {
 }
 
 #[test]
-fn e_prefix_is_not_an_italian_word() {
+fn e_akte_does_not_match_italian_word_e() {
     for text in ["E-Akte", "E Akte"] {
         let slugs: Vec<_> = search(text).into_iter().map(|hit| hit.slug).collect();
         assert_eq!(slugs, ["akte"], "{text}");

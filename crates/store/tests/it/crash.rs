@@ -11,13 +11,14 @@ use rand_chacha::rand_core::{Rng, SeedableRng};
 use crate::disk::{Image, Machine};
 use crate::fixtures::{assert_consistent, uelzen};
 
-/// Digests of acknowledged heads by sequence number. These numbers must never be reused.
+/// Digests of the catalog heads that the store reported as written, by sequence number.
 type AckedHeads = BTreeMap<u64, Digest>;
 
 const PUBLICATIONS: u64 = 12;
 const IMAGES: u64 = 200;
 
-/// Publishes a series of entries, withdrawing every third, and acknowledges each head.
+/// Publishes a series of entries and some withdrawals. Returns the catalog heads that the store
+/// reported as written.
 fn run(machine: &Machine, store: &mut Store) -> AckedHeads {
     let mut acked = AckedHeads::new();
     for number in 1..=PUBLICATIONS {
@@ -47,8 +48,8 @@ fn open(machine: &Machine) -> Store {
     Store::open_in(machine.store()).expect("store should open after a power cut")
 }
 
-/// Asserts that no acknowledged head was lost, the store is consistent, and the next sequence
-/// number is unused.
+/// Asserts that the store is consistent after a power cut. No head that was reported as written may
+/// be lost, and no sequence number may be reused.
 fn assert_recovered(image: &Image, acked: &AckedHeads, seed: &str) {
     let mut store = open(&image.machine);
     let county = uelzen();
@@ -94,7 +95,7 @@ fn assert_recovered(image: &Image, acked: &AckedHeads, seed: &str) {
 }
 
 #[test]
-fn power_cut_preserves_acknowledged_heads() {
+fn power_cut_loses_no_committed_catalog() {
     let start = empty_store_file();
     let machine = Machine::with_file(start.clone());
     let mut store = open(&machine);

@@ -36,7 +36,8 @@ enum Step {
         length: u64,
     },
     Sync,
-    /// Marker for the acknowledgement of a sequence number. Not a disk operation.
+    /// Marks the point at which the store reported this sequence number as written. This is not a
+    /// disk operation.
     Acknowledged(u64),
 }
 
@@ -51,7 +52,8 @@ pub(crate) enum InjectedFault {
     OnceAfter(u64),
 }
 
-/// The state of the file after a cut, and what was acknowledged before it.
+/// The state of the file after a power cut, and the last sequence number that was reported as
+/// written before the cut.
 pub(crate) struct Image {
     pub(crate) machine: Machine,
     pub(crate) acknowledged: u64,
@@ -96,8 +98,8 @@ impl Machine {
         self.0.lock().unwrap().journal.len()
     }
 
-    /// Simulates a power cut after `steps` journal entries. `start` is the file content at the
-    /// start of the journal.
+    /// Simulates a power cut after the first `steps` recorded operations. `start` is the content
+    /// that the file had before the first operation.
     pub(crate) fn cut_power(&self, start: &[u8], steps: usize, rng: &mut ChaCha8Rng) -> Image {
         let mut durable = start.to_vec();
         let mut pending = Vec::new();
@@ -179,7 +181,8 @@ fn apply(file: &mut Vec<u8>, step: &Step) {
     }
 }
 
-/// Randomly keeps, drops or tears each page of an unflushed write.
+/// Applies an unflushed write to `file`. Each page is randomly written in full, written in part, or
+/// not written.
 fn apply_partially(file: &mut Vec<u8>, step: &Step, rng: &mut ChaCha8Rng) {
     let Step::Write { offset, data } = step else {
         if rng.next_u32().is_multiple_of(2) {

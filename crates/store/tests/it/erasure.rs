@@ -37,7 +37,7 @@ fn store_with(county: &County, changes: &[Change]) -> Store {
     store
 }
 
-/// A node with an on-disk store that replicates from Uelzen's store, `origin`.
+/// A node with an on-disk store that copies its catalog from a publisher's store.
 struct Replica {
     store: Store,
     origin: Store,
@@ -67,8 +67,8 @@ impl Replica {
         self.store_catalog(catalog(&self.origin, &uelzen()));
     }
 
-    /// Verifies and stores a catalog while ignoring blocks. This simulates a pull that started
-    /// before the blocks arrived.
+    /// Verifies and stores a catalog without checking for blocked entries. This simulates a
+    /// download that started before the entries were blocked.
     fn store_catalog(&mut self, catalog: Delta) {
         let update = catalog.verify(&[], |_| None).unwrap();
         self.store.put(&update).unwrap();
@@ -110,7 +110,7 @@ impl Replica {
 }
 
 #[test]
-fn erased_entry_is_hidden_at_once_and_destroyed_later() {
+fn erased_entry_is_hidden_and_later_destroyed() {
     let (mut replica, second) = (Replica::new(), format!("{MARKER} 2"));
     replica.receive(vec![put("kuubu", MARKER), put("bus", "1")]);
     replica.pin("kuubu", MARKER);
@@ -138,7 +138,7 @@ fn erased_entry_is_hidden_at_once_and_destroyed_later() {
 }
 
 #[test]
-fn changing_the_reason_later_also_erases_the_entry() {
+fn withdrawn_entry_can_be_erased_later() {
     let mut replica = Replica::new();
     replica.receive(vec![put("kuubu", MARKER)]);
     replica.pin("kuubu", MARKER);
@@ -166,7 +166,7 @@ fn erasure_does_not_affect_other_publishers() {
 }
 
 #[test]
-fn flood_of_erasures_is_bounded() {
+fn many_erasures_cause_few_snapshots_and_rewrites() {
     let mut replica = Replica::new();
     let times = (0..40).map(|step| START.plus(step * step * 600));
     let times = Vec::from_iter(times);
@@ -184,7 +184,7 @@ fn flood_of_erasures_is_bounded() {
 }
 
 #[test]
-fn quarantine_restarts_if_receipt_time_is_wrong() {
+fn quarantine_restarts_after_implausible_clock_time() {
     for received in [Timestamp::from_seconds(DAY), START.plus(3650 * DAY)] {
         let mut replica = Replica::new();
         replica.store.set_time(received);
@@ -197,7 +197,7 @@ fn quarantine_restarts_if_receipt_time_is_wrong() {
 }
 
 #[test]
-fn losing_catalog_omits_erased_entry() {
+fn replaced_fork_omits_erased_entry() {
     let base = put("kuubu", MARKER);
     let lost = store_with(&uelzen(), &[base.clone(), put("bus", "1")]);
     let mut owner = store_with(&uelzen(), &[base, put("rad", "1"), erase("kuubu")]);
@@ -217,7 +217,7 @@ fn losing_catalog_omits_erased_entry() {
 }
 
 #[test]
-fn erased_entry_never_becomes_a_draft() {
+fn merge_never_saves_erased_entry_as_draft() {
     let mut owner = store_with(&uelzen(), &[put("kuubu", "1"), erase("kuubu")]);
     let clone = store_with(&uelzen(), &[put("kuubu", "1"), put("kuubu", MARKER)]);
     let foreign = catalog(&clone, &uelzen());
@@ -273,7 +273,7 @@ fn blocking_an_entry_ends_its_quarantine() {
 }
 
 #[test]
-fn owner_keeps_publishing_after_block() {
+fn publishing_continues_after_entry_is_blocked() {
     let uelzen = uelzen();
     let mut owner = store_with(&uelzen, &[put("kuubu", "1")]);
     let blocked = BTreeSet::from([(uelzen.id(), slug("kuubu"))]);

@@ -167,7 +167,8 @@ fn rejects_newer_layout() {
     );
 }
 
-/// Child process for the next test. Publishes in a loop and prints each head to stderr.
+/// Helper that another test runs as a child process and then kills. It publishes in a loop and
+/// prints each catalog head to stderr.
 #[test]
 #[ignore = "the child process of another test"]
 fn a_victim_publishes_until_it_is_killed() {
@@ -184,7 +185,7 @@ fn a_victim_publishes_until_it_is_killed() {
 }
 
 #[test]
-fn acknowledged_heads_survive_when_process_is_killed() {
+fn committed_catalogs_survive_a_killed_process() {
     use std::{
         collections::BTreeMap,
         io::{BufRead, BufReader},

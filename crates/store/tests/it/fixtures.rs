@@ -16,7 +16,7 @@ use redb::backends::InMemoryBackend;
 pub(crate) struct County {
     pub(crate) signer: Arc<Signer>,
     keys: kreisnetz_testkit::County,
-    /// Digest of the last head from [`County::full_update`].
+    /// Digest of the catalog head that [`County::full_update`] last signed.
     last: Cell<Digest>,
 }
 
@@ -75,8 +75,8 @@ impl County {
         self.keys.verify(&self.keys.forge(edit))
     }
 
-    /// Applies `changes` to the leaves `stored` and signs the result with sequence number `seq`.
-    /// `known` contains the entries of `stored`.
+    /// Applies `changes` to the catalog that consists of `stored`, and signs the result with
+    /// sequence number `seq`. `known` must contain the encoded entries of that catalog.
     pub(crate) fn full_update(
         &self,
         stored: &[Leaf],

@@ -10,7 +10,8 @@ use kreisnetz_testkit::{START, entry, put, slug, withdraw};
 
 use crate::fixtures::{assert_consistent, delta, memory_store, uelzen};
 
-/// Returns a store with an initial entry and the given changes. Each change gets its own head.
+/// Returns a store in which a county has published one initial entry, followed by each of `changes`
+/// in a separate catalog version.
 fn store_with(changes: &[Change]) -> Store {
     let mut store = memory_store(&[]);
     for change in [put("kuubu", "1")].iter().chain(changes) {
@@ -38,7 +39,7 @@ fn replicate(from: &Store, to: &mut Store) {
         .unwrap();
 }
 
-/// Describes leaves as `slug` or `slug:reason`.
+/// Formats each leaf as `slug`, or as `slug:reason` if the entry is withdrawn.
 fn describe(leaves: &[Leaf]) -> Vec<String> {
     let described = leaves.iter().map(|leaf| match leaf.content() {
         Content::Live { .. } => leaf.slug().to_string(),
@@ -48,7 +49,7 @@ fn describe(leaves: &[Leaf]) -> Vec<String> {
 }
 
 #[test]
-fn descendant_head_creates_no_losing_catalog() {
+fn later_version_is_not_treated_as_fork() {
     let changes = [
         put("a", "1"),
         put("b", "1"),
@@ -63,7 +64,7 @@ fn descendant_head_creates_no_losing_catalog() {
 }
 
 #[test]
-fn recall_survives_a_restored_snapshot() {
+fn recall_survives_restore_from_backup() {
     let lost = store_with(&[withdraw("kuubu", "recall")]);
     let mut restored = store_with(&[put("radweg", "1"), put("kuubu", "2"), put("bus", "1")]);
     let mut peer = memory_store(&[&uelzen()]);
@@ -114,7 +115,7 @@ fn recall_survives_a_restored_snapshot() {
 }
 
 #[test]
-fn clones_converge() {
+fn cloned_nodes_converge_on_one_catalog() {
     let (mut a, mut b) = (store_with(&[put("a", "1")]), store_with(&[put("b", "1")]));
     let mut signed = Vec::new();
     for _ in 0..3 {
@@ -135,7 +136,7 @@ fn clones_converge() {
 }
 
 #[test]
-fn earlier_head_of_this_node_raises_no_alarm() {
+fn receiving_own_older_catalog_raises_no_alarm() {
     let (earlier, mut store) = (catalog(&store_with(&[])), store_with(&[put("a", "1")]));
     assert!(
         !inspect_head(&mut store, &uelzen().signer, &earlier.head, START)
@@ -150,7 +151,7 @@ fn earlier_head_of_this_node_raises_no_alarm() {
 }
 
 #[test]
-fn recovery_restores_the_trusted_catalog() {
+fn recovery_undoes_changes_made_with_stolen_key() {
     let mut store = store_with(&[]);
     let thief = store_with(&[withdraw("kuubu", "legal"), put("malware", "1")]);
     assert!(matches!(
@@ -214,7 +215,7 @@ fn recovery_restores_the_trusted_catalog() {
 }
 
 #[test]
-fn node_stops_signing_after_it_sees_a_higher_epoch() {
+fn node_stops_signing_after_key_is_replaced() {
     let (mut old, mut new) = (store_with(&[put("a", "1")]), memory_store(&[]));
     uelzen()
         .in_epoch(2)
@@ -232,7 +233,7 @@ fn node_stops_signing_after_it_sees_a_higher_epoch() {
 }
 
 #[test]
-fn flood_of_foreign_heads_is_bounded() {
+fn alarm_lists_a_limited_number_of_heads() {
     let mut store = store_with(&[]);
     for seq in 2..100 {
         let head = uelzen().sign(|head| (head.seq, head.prev) = (seq, Some(Digest::default())));
@@ -246,7 +247,7 @@ fn flood_of_foreign_heads_is_bounded() {
 }
 
 #[test]
-fn losing_catalogs_are_limited_and_expire() {
+fn replaced_forks_are_limited_and_expire() {
     let mut peer = memory_store(&[&uelzen()]);
     for seq in 1..10 {
         peer.put(&uelzen().full_update(&[], vec![put(&format!("dienst-{seq}"), "1")], seq, &[]))
@@ -275,7 +276,7 @@ fn losing_catalogs_are_limited_and_expire() {
 }
 
 #[test]
-fn keeps_highest_conflict_of_current_epoch() {
+fn keeps_only_latest_conflict_of_current_key() {
     let conflict = |epoch, seq| {
         let head = |text| {
             uelzen()
@@ -297,7 +298,7 @@ fn keeps_highest_conflict_of_current_epoch() {
 }
 
 #[test]
-fn replaying_merged_predecessor_cannot_restore_a_recall() {
+fn replayed_old_catalog_cannot_restore_lifted_recall() {
     let recall = [withdraw("kuubu", "recall")];
     let fixed = store_with(&[recall[0].clone(), put("kuubu", "2")]);
     let mut restored = store_with(&[]);
@@ -317,7 +318,7 @@ fn replaying_merged_predecessor_cannot_restore_a_recall() {
 }
 
 #[test]
-fn alarm_reports_the_first_and_the_latest_heads() {
+fn alarm_lists_first_and_last_heads() {
     let mut store = store_with(&[]);
     for seq in 2..50 {
         let head = uelzen()

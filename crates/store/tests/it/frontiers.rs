@@ -35,7 +35,7 @@ fn publish_frontier(store: &mut Store, seen: Vec<FrontierItem>) -> u64 {
 }
 
 #[test]
-fn only_the_last_frontiers_are_kept() {
+fn only_recent_version_vectors_are_kept() {
     let mut store = memory_store(&[]);
     for seq in 1..=OWN_FRONTIERS_MAX + 3 {
         publish_frontier(&mut store, vec![item(1, 1), item(2, seq)]);
@@ -57,7 +57,7 @@ fn only_the_last_frontiers_are_kept() {
 }
 
 #[test]
-fn selects_newest_and_earliest_witness() {
+fn finds_newest_and_earliest_witness_statement() {
     let mut store = memory_store(&[]);
     for seen in [
         vec![item(1, 5)],
@@ -91,7 +91,7 @@ fn selects_newest_and_earliest_witness() {
 }
 
 #[test]
-fn node_provides_a_witness_for_a_stored_head() {
+fn node_attests_to_catalog_it_has_seen() {
     let mut store = memory_store(&[]);
     store.put_identity(coesfeld().identity()).unwrap();
     let head = coesfeld().full_update(&[], vec![put("kuubu", "1")], 1, &[]);
@@ -111,7 +111,7 @@ fn node_provides_a_witness_for_a_stored_head() {
 }
 
 #[test]
-fn detects_corrupt_frontier() {
+fn detects_corrupt_version_vector() {
     let home = tempfile::tempdir().unwrap();
     let path = home.path().join("store.redb");
     let mut store = Store::create(&path, network()).unwrap();
@@ -145,7 +145,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(16))]
 
     #[test]
-    fn kept_frontiers_match_seen_root(
+    fn stored_version_vectors_match_their_signed_hash(
         steps in proptest::collection::vec(proptest::collection::btree_map(0_u8..12, 1_u64..4, 0..12), 1..90),
     ) {
         let mut store = memory_store(&[]);

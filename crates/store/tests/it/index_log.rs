@@ -16,7 +16,7 @@ fn slugs_since(store: &Store, watermark: u64) -> Vec<(u64, String)> {
 }
 
 #[test]
-fn returns_changes_since_watermark() {
+fn returns_changes_after_given_sequence_number() {
     let uelzen = uelzen();
     let mut store = memory_store(&[&uelzen]);
     assert_eq!(slugs_since(&store, 0), []);
@@ -56,7 +56,7 @@ fn returns_changes_since_watermark() {
 }
 
 #[test]
-fn foreign_watermark_requires_rebuild() {
+fn unknown_sequence_number_requires_index_rebuild() {
     let store = memory_store(&[]);
     assert_eq!(
         store.reader().changes_since(7, 100).unwrap(),
@@ -65,7 +65,7 @@ fn foreign_watermark_requires_rebuild() {
 }
 
 #[test]
-fn stale_watermark_requires_rebuild() {
+fn outdated_sequence_number_requires_index_rebuild() {
     let uelzen = uelzen();
     let mut store = memory_store(&[&uelzen]);
     let mut sequence = 0;
@@ -107,7 +107,7 @@ fn full_catalog(county: &County, seq: u64) -> kreisnetz_catalog::VerifiedUpdate 
 }
 
 #[test]
-fn log_omits_rev_of_entries_unchanged_by_new_epoch() {
+fn unchanged_entry_logs_no_revision_after_key_change() {
     let uelzen = uelzen();
     let mut store = memory_store(&[&uelzen]);
     let entries = |text| vec![put("kuubu", "Nachnutzung"), put("radweg", text)];

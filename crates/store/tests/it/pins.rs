@@ -19,8 +19,8 @@ fn versions<const N: usize>(digests: [Digest; N]) -> BTreeSet<PinnedVersion> {
         .into()
 }
 
-/// Returns a store that has received two versions of one entry. If `keep` is set, the first version
-/// is pinned.
+/// Returns a store that has received two versions of one entry. If `keep` is true, the first
+/// version is pinned.
 fn store_with_kuubu(uelzen: &County, keep: bool) -> Store {
     let mut store = memory_store(&[uelzen]);
     let first = uelzen.full_update(&[], vec![put("kuubu", "2.1.0")], 1, &[]);
@@ -82,7 +82,7 @@ fn withdrawn_entry_survives_until_unpinned() {
 }
 
 #[test]
-fn unpinning_keeps_entry_that_is_still_listed() {
+fn unpinning_keeps_entry_that_is_still_published() {
     let uelzen = uelzen();
     let (digest, bytes) = kuubu("2.2.0");
     let mut store = store_with_kuubu(&uelzen, true);

@@ -7,7 +7,7 @@ use kreisnetz_testkit::{DAY, START, entry, put, slug, withdraw};
 use crate::fixtures::{assert_consistent, memory_store, uelzen};
 
 #[test]
-fn renewal_keeps_the_root() {
+fn signing_without_changes_keeps_merkle_root() {
     let mut store = memory_store(&[]);
     let first = uelzen()
         .publish(&mut store, vec![put("kuubu", "1")])
@@ -23,7 +23,7 @@ fn renewal_keeps_the_root() {
 }
 
 #[test]
-fn rejected_change_consumes_no_seq() {
+fn rejected_change_uses_no_sequence_number() {
     let mut store = memory_store(&[]);
     let refused = uelzen().publish(&mut store, vec![withdraw("kuubu", "mistake")]);
     assert!(matches!(
@@ -77,7 +77,7 @@ fn purges_ordinary_tombstones_after_180_days() {
 }
 
 #[test]
-fn withdrawal_can_only_be_upgraded_to_a_recall() {
+fn withdrawal_reason_can_change_to_recall_once() {
     let mut store = memory_store(&[]);
     let mut publish = |change| uelzen().publish(&mut store, vec![change]).is_ok();
     assert!(publish(put("kuubu", "1")) && publish(withdraw("kuubu", "mistake")));

@@ -299,7 +299,7 @@ fn serves_entries_in_leaf_order() {
 }
 
 #[test]
-fn served_delta_is_a_snapshot() {
+fn open_delta_stream_ignores_later_changes() {
     let uelzen = uelzen();
     let mut store = memory_store(&[&uelzen]);
     let first = uelzen.full_update(&[], vec![put("kuubu", "alt")], 1, &[]);

@@ -9,7 +9,8 @@ use crate::fixtures::{County, coesfeld, county, memory_store};
 
 const UELZEN: PublisherId = PublisherId::from_bytes([7; 32]);
 
-/// Returns a witness for Uelzen's head `seq`. The county `by` signs it on `day`.
+/// Returns a statement by the county `by` that it has seen the test publisher's catalog version
+/// `seq`. The statement is signed on `day`.
 fn witness_by(by: &County, seq: u64, day: u64) -> VerifiedWitness {
     let item = FrontierItem {
         publisher: UELZEN,
@@ -22,7 +23,7 @@ fn witness_by(by: &County, seq: u64, day: u64) -> VerifiedWitness {
 }
 
 #[test]
-fn prefers_newer_head_then_earlier_witness() {
+fn prefers_witness_of_newer_catalog_then_earlier_one() {
     let coesfeld = coesfeld();
     let mut store = memory_store(&[&coesfeld]);
     let steps = [
@@ -60,7 +61,7 @@ fn rejects_witness_with_unknown_identity() {
 }
 
 #[test]
-fn evicts_witness_of_oldest_head() {
+fn full_store_evicts_witness_of_oldest_catalog() {
     let mut store = memory_store(&[]);
     let counties: Vec<County> = (0..514)
         .map(|number| county(10, "03360", &format!("Kreis {number}")))

@@ -17,12 +17,13 @@ use super::values::{SCORE, is_multiline, is_within, next_row, parts, rows};
 use super::wording::Wording;
 use crate::desk::{Proposal, Values};
 
-/// Prefix of the radio buttons that choose a reference. Their value replaces the search words.
+/// Name prefix of the radio buttons with which the user picks an entry from search results.
 pub(super) const PICK: &str = "_pick:";
-/// The value of "another licence". The next rendering asks for its name.
+/// The value of the menu option "another licence". If it is chosen, the form then asks for the
+/// licence's name.
 const OTHER_LICENCE: &str = "?";
 
-/// Common licences, each with the suffix of its message `edit-licence-…`.
+/// Common licences. Each is paired with the suffix of its message key `edit-licence-…`.
 const LICENCES: [(&str, &str); 11] = [
     ("CC-BY-4.0", "documents"),
     ("CC-BY-SA-4.0", "share-alike"),
@@ -39,9 +40,9 @@ const LICENCES: [(&str, &str); 11] = [
 const PLATFORMS: [&str; 6] = ["web", "windows", "linux", "mac", "android", "ios"];
 const LANGUAGES: [&str; 6] = ["de", "en", "fr", "nl", "pl", "da"];
 const RADIOS_MAX: usize = 9;
-/// Maximum number of searches for references per page.
+/// Maximum number of entry searches that one form page runs.
 const SEARCHES_MAX: usize = 8;
-/// Plain text fields that allow at least this many characters get a text area.
+/// Length limit from which a plain text field is shown as a text area, in characters.
 const LONG_TEXT: usize = 500;
 
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
@@ -56,9 +57,9 @@ pub(super) enum Widget {
     Checkboxes,
     /// A single checkbox.
     Flag,
-    /// A search box for a reference, with the hits as choices.
+    /// A search box for picking an entry. The search results are offered as choices.
     Search,
-    /// A value that can only be removed, such as a chosen reference. `note` describes it.
+    /// A value that cannot be edited but can be removed, such as a picked entry.
     Fixed,
     Upload,
     Button,
@@ -69,11 +70,12 @@ pub(super) enum Widget {
 #[derive(Clone, Default)]
 pub(super) struct Control {
     pub(super) widget: Widget,
-    /// Key in the draft, by which errors are assigned. Empty for a button.
+    /// Path of the field that the control edits. Errors with this path are shown at the control.
+    /// Empty for a button.
     pub(super) key: String,
     pub(super) name: String,
     pub(super) label: String,
-    /// The labels of the enclosing groups and of the control.
+    /// The control's label, prefixed with the labels of the groups that contain it.
     pub(super) full_label: String,
     pub(super) hint: String,
     pub(super) note: String,
@@ -118,7 +120,7 @@ pub(super) struct Builder<'a> {
     proposal: &'a Proposal,
     /// The values of the published entry, which limit what can be changed.
     published: &'a Values,
-    /// The list that gets an empty row.
+    /// Name of the list to which the user asked to add a row.
     extended: &'a str,
     searches: usize,
     controls: Vec<Control>,
@@ -141,8 +143,8 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// Returns the controls for top-level fields. With `marks_optional`, labels name the fields
-    /// that can stay empty.
+    /// Returns the controls for the top-level `fields`. If `marks_optional` is set, the labels of
+    /// optional fields say that they are optional.
     pub(super) fn section(&mut self, fields: &[Field], marks_optional: bool) -> Vec<Control> {
         for field in fields {
             let start = self.controls.len();
@@ -169,7 +171,8 @@ impl<'a> Builder<'a> {
         std::mem::take(&mut self.controls)
     }
 
-    /// Returns the values of the form's fields that have no control.
+    /// Returns the names and values to render as hidden inputs. These are the values within
+    /// `fields` that have no visible control.
     pub(super) fn hidden(&self, fields: &BTreeSet<String>) -> Vec<(String, String)> {
         let values = self.proposal.values.clone().into_iter();
         values
@@ -260,7 +263,7 @@ impl<'a> Builder<'a> {
         self.push(Control::default(), Widget::End);
     }
 
-    /// Adds a button. The label of its group completes its text for screen readers.
+    /// Adds a button. Screen readers also read out the label of the group that contains it.
     fn button(&mut self, label: String, operation: String) {
         let control = Control {
             label,
@@ -271,7 +274,8 @@ impl<'a> Builder<'a> {
         self.push(control, Widget::Button);
     }
 
-    /// Adds a control for German, and one for each other language that the text has.
+    /// Adds one control for the German text, and one for each other language in which the text
+    /// exists.
     fn languages(&mut self, control: Control, widget: Widget) {
         let (name, label) = (control.name.clone(), control.label.clone());
         let german = Control {
@@ -309,7 +313,8 @@ impl<'a> Builder<'a> {
         values.into_iter().map(labelled).collect()
     }
 
-    /// Returns the id and the title of each goal of a strategy, including the empty row.
+    /// Returns the id and the label of each goal in a strategy's form, including a goal that was
+    /// just added.
     fn goals(&self) -> Vec<(String, String)> {
         let goal = |row: u16| {
             let number = self.wording.ui.fill("edit-goal", u64::from(row) + 1);
@@ -384,7 +389,8 @@ impl<'a> Builder<'a> {
         self.input(control, Widget::Select);
     }
 
-    /// Adds checkboxes. A ticked box keeps its index, so that the order of the list is kept.
+    /// Adds a group of checkboxes for a list. Values that are already ticked keep their positions
+    /// in the list.
     fn any_of(&mut self, mut control: Control, element: &Shape) {
         let (values, name) = (&self.proposal.values, control.name.clone());
         let ticked = rows(values, &name).into_iter();
@@ -441,7 +447,8 @@ impl<'a> Builder<'a> {
         self.input(control, Widget::Search);
     }
 
-    /// An organisation is typed by name, unless it already refers to an entry.
+    /// Adds a text input for the name of an organisation. If the organisation already refers to an
+    /// entry, adds a control for that reference instead.
     fn organisation(&mut self, mut control: Control) {
         control.name = format!("{}.ref", control.key);
         if self.value(&control.name).is_empty() {
@@ -508,7 +515,8 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// Adds a score for each criterion, or the existing date of each stage.
+    /// Adds the controls for a map of scores or dates. Every criterion gets a score control, but
+    /// only stages that already have a date get a date control.
     fn keyed(&mut self, control: Control, shape: &Shape) {
         let (Shape::DateOf(terms) | Shape::ScoreOf(terms)) = shape else {
             return;
@@ -530,8 +538,8 @@ impl<'a> Builder<'a> {
         });
     }
 
-    /// Returns the rows to show: the stored ones, and an empty one if it was requested. With
-    /// `at_least_one`, an empty list gets a row too.
+    /// Returns the indices of the rows to show for the list `name`. An empty row is added if the
+    /// user asked for one, or if the list is empty and `at_least_one` is set.
     fn rows_of(&self, name: &str, at_least_one: bool) -> BTreeSet<u16> {
         let mut shown = rows(&self.proposal.values, name);
         let next = next_row(&self.proposal.values, name);

@@ -28,7 +28,7 @@ pub(super) struct Difference {
     pub(super) after: Excerpt,
 }
 
-/// A text whose middle part differs from the other version.
+/// An excerpt of a changed text: the changed words, and some context before and after them.
 pub(super) struct Excerpt {
     pub(super) start: String,
     pub(super) changed: String,
@@ -42,7 +42,8 @@ impl Excerpt {
 }
 
 impl Description<'_> {
-    /// Describes a top-level field. Returns no lines if it has no value.
+    /// Formats the value of a top-level field as lines of text. Returns no lines if the field has
+    /// no value.
     pub(super) fn lines(&self, field: &Field) -> Vec<String> {
         self.describe(field.name, &field.shape)
     }
@@ -156,7 +157,7 @@ impl Description<'_> {
     }
 }
 
-/// Splits two texts at the first and the last word in which they differ.
+/// Returns an excerpt of each of two texts that shows where they differ.
 fn excerpts(texts: &[String; 2]) -> [Excerpt; 2] {
     let [before, after] =
         (texts.each_ref()).map(|text| Vec::from_iter(text.split_inclusive([' ', '\n'])));

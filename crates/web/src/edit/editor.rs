@@ -12,7 +12,7 @@ use crate::ui::Ui;
 #[derive(Clone, Debug)]
 pub enum Outcome {
     Page(Response),
-    /// A redirect to this URL. After a POST, it keeps a reload from sending the form again.
+    /// A redirect to this URL.
     SeeOther(String),
 }
 
@@ -35,7 +35,7 @@ impl Editor<'_> {
         terminal::line(&self.desk.user().name)
     }
 
-    /// Whether the URL of a proposal selects the short form for a release.
+    /// Whether the URL asks for the short form that releases a new version.
     pub(super) fn is_release(&self) -> bool {
         self.ui.parameter("view") == Some("release")
     }
@@ -70,7 +70,8 @@ impl Editor<'_> {
         self.ui.entry_link(&self.subject(action)?)
     }
 
-    /// Returns the comment of the approver who returned the proposal, as a sentence.
+    /// Returns a sentence with the comment of the approver who sent the proposal back, if there is
+    /// one.
     pub(super) fn comment(&self, summary: &Summary) -> Option<String> {
         let comment = summary.comment.as_ref()?;
         let args = kreisnetz_api::args!["user" => &comment.user, "text" => &comment.text];

@@ -32,12 +32,12 @@ struct Page<'a> {
     title: String,
     intro: Option<String>,
     subject: Option<Link>,
-    /// Links to related tasks and proposals, each introduced by its note.
+    /// Links to related tasks and proposals. The note of each link is shown in front of it.
     pointers: Vec<Link>,
     comment: Option<String>,
     is_stored_now: bool,
     errors_title: String,
-    /// The note of each link is the label of its control.
+    /// Links to the controls that have errors. The note of each link is the label of that control.
     errors: Vec<Link>,
     conflicts: Vec<Detail>,
     target: String,
@@ -46,7 +46,7 @@ struct Page<'a> {
     more: Vec<Control>,
     is_more_open: bool,
     has_upload: bool,
-    /// Target of the button that discards a stored proposal.
+    /// The URL to which the "discard" button posts. `None` if the proposal is not stored.
     discard: Option<String>,
 }
 
@@ -172,8 +172,9 @@ pub(super) fn page(
     Outcome::html(status, &page)
 }
 
-/// Returns the layout, and whether it is that of a release. The full form is used if the short one
-/// lacks a field that needs attention.
+/// Chooses the layout of the form, and returns whether it is the short form for releasing a
+/// version. Falls back to the full form if a field with an error or conflict is not in the short
+/// form.
 fn layout(
     proposal: &Proposal,
     is_release: bool,
@@ -191,7 +192,7 @@ fn layout(
     Ok((layout(is_release)?, is_release))
 }
 
-/// Returns the stage whose dates are in the form. A new adoption has none.
+/// Returns the stage that an adoption had before this edit, or an empty string for a new adoption.
 fn previous_stage(proposal: &Proposal) -> String {
     let is_known = proposal.is_saved || proposal.slug.is_some();
     let stage = proposal.values.get("stage").filter(|_| is_known);
@@ -239,8 +240,8 @@ fn pointers(editor: &Editor<'_>, proposal: &Proposal, is_recalled: bool) -> Vec<
     pointers
 }
 
-/// Attaches each mistake to the innermost control that contains its key. Returns the links for the
-/// summary, in the order of the form.
+/// Attaches each mistake to the most specific control for its field. Returns the links for the
+/// error summary, in the order of the form.
 fn assign(ui: &Ui<'_>, controls: &mut [&mut Control], mistakes: &[Mistake]) -> Vec<Link> {
     let mut links = Vec::new();
     for mistake in mistakes {
@@ -265,7 +266,7 @@ fn assign(ui: &Ui<'_>, controls: &mut [&mut Control], mistakes: &[Mistake]) -> V
     links
 }
 
-/// Describes the other version of each field that two people changed.
+/// Describes the conflicting values of each field that two people changed in different ways.
 fn conflicts(wording: Wording<'_>, proposal: &Proposal, layout: &Layout) -> Vec<Detail> {
     let mut fields = [layout.first.as_slice(), layout.more.as_slice()].concat();
     fields.extend(

@@ -17,7 +17,7 @@ use super::wording;
 use crate::desk::{Action, Edit, Proposal, State, Submission, Summary, Values, field_of};
 use crate::ui::Ui;
 
-/// Maximum length of an input name. The longest real one has about half as many bytes.
+/// Maximum length of an input name, in bytes.
 const NAME_BYTES_MAX: usize = 64;
 /// Maximum length of a title inside a generated summary.
 const QUOTED_TITLE_MAX: usize = 100;
@@ -86,7 +86,8 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
     }))
 }
 
-/// Returns the non-empty text fields without invisible characters, which word processors insert.
+/// Returns the form's non-empty text fields. Removes invisible characters, which word processors
+/// often insert.
 fn read(form: &Submission) -> Values {
     let is_plain = |name: &str| {
         let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"_-.[]".contains(&byte);
@@ -115,7 +116,8 @@ fn read(form: &Submission) -> Values {
     values
 }
 
-/// Removes rows that contain nothing but the id or the year that the form filled in.
+/// Removes the list rows that the user left empty. A prefilled id or year does not count as
+/// content.
 fn drop_empty_rows(values: &mut Values) {
     let presets = values.keys().filter(|name| {
         let Some((row, "id" | "year")) = name.rsplit_once('.') else {
@@ -128,7 +130,8 @@ fn drop_empty_rows(values: &mut Values) {
     }
 }
 
-/// Names the stored uploads in the values. Returns a mistake for each refused one.
+/// Adds the names of the uploaded files to `values`. Returns an error message for each upload that
+/// was refused.
 fn attach(ui: &Ui<'_>, action: &Action, form: &Submission, values: &mut Values) -> Vec<Mistake> {
     let is_table = *action == Action::Table;
     let mut mistakes = Vec::new();
@@ -170,8 +173,10 @@ fn guess_role(name: &str, has_main: bool) -> &'static str {
     }
 }
 
-/// Turns the answer to "since when" into the date of the chosen stage, and removes the dates that
-/// contradict it. Changes nothing if neither the stage nor that answer has changed.
+/// Stores the answer to "since when?" as the start date of the chosen adoption stage. Removes the
+/// dates of other stages that contradict it.
+///
+/// Does nothing if there is no answer and the stage still equals `previous`.
 fn date_stage(ui: &Ui<'_>, previous: &str, edit: &mut Edit) {
     let values = &mut edit.values;
     let Some(stage) = values.get("stage").and_then(|stage| STAGE.term(stage)) else {
@@ -202,7 +207,7 @@ fn date_stage(ui: &Ui<'_>, previous: &str, edit: &mut Edit) {
     }
 }
 
-/// Gives a request a summary if its author wrote none.
+/// Generates a summary for a support request if its author wrote none.
 fn summarise_request(values: &mut Values) {
     if let Some(title) = values.get("title.de") {
         let args = args!["title" => shorten(title, QUOTED_TITLE_MAX)];
@@ -211,7 +216,8 @@ fn summarise_request(values: &mut Values) {
     }
 }
 
-/// Shows the posted values again, so that they survive a failure to store them.
+/// Renders the form again with the posted values and an error message, after storing them has
+/// failed.
 fn unsaved(
     editor: &Editor<'_>,
     edit: Edit,

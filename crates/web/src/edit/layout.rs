@@ -10,7 +10,7 @@ use kreisnetz_entries::vocabulary::{VOUCH_METHOD, WITHDRAW_REASON};
 use super::values::{draft_fields, field};
 use crate::desk::Action;
 
-/// Fields that the program maintains. They keep their values.
+/// Fields that the program sets itself. Forms do not show or change them.
 const INTERNAL: &[&str] = &[
     "continues",
     "mirror",
@@ -23,7 +23,7 @@ const INTERNAL: &[&str] = &[
     "publisher",
 ];
 
-/// The first part of the form for an adoption, in order.
+/// The fields at the top of the adoption form, in display order.
 const ADOPTION: &[&str] = &[
     "product",
     "stage",
@@ -46,21 +46,23 @@ const METHODS: Shape = Shape::List {
 };
 
 pub(super) struct Layout {
-    /// Prefix of the form's own labels and hints: a kind or a task.
+    /// Name of the form, which is an entry kind or a task. It is part of the message keys for the
+    /// form's labels and hints.
     pub(super) form: &'static str,
     pub(super) first: Vec<Field>,
     /// Fields below "More details".
     pub(super) more: Vec<Field>,
 }
 
-/// Returns the kind with this name, if people write entries of that kind.
+/// Returns the entry kind called `name`, if users can create entries of that kind.
 pub(super) fn writable(name: &str) -> Option<Kind> {
     let kind: Kind = name.parse().ok()?;
     (kind == Kind::Adoption || schema::of(kind).origin == Origin::Draft).then_some(kind)
 }
 
 impl Layout {
-    /// Returns `None` if the action needs a form for `kind` and there is none.
+    /// Returns the layout of the form for `action`. Returns `None` if the action creates or changes
+    /// an entry of a `kind` that has no form.
     pub(super) fn new(action: &Action, kind: &str, is_release: bool) -> Option<Self> {
         let (form, first) = match action {
             Action::Use { .. } => return Some(Self::adoption(false)),
@@ -130,8 +132,8 @@ impl Layout {
         }
     }
 
-    /// With `is_product`, the form asks for an outside product. Otherwise the action names the
-    /// solution.
+    /// Returns the layout of the adoption form. If `is_product` is set, the form asks for the
+    /// details of a third-party product.
     fn adoption(is_product: bool) -> Self {
         let mut more = editable(Kind::Adoption);
         more.retain(|field| !["about", "version"].contains(&field.name));

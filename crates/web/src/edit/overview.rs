@@ -26,10 +26,10 @@ const RESULTS: [&str; 4] = ["published", "submitted", "returned", "discarded"];
 struct Start<'a> {
     ui: &'a Ui<'a>,
     user: String,
-    /// The result of the last decision.
+    /// A message that confirms the user's last action, such as an approval.
     done: Option<String>,
     published: Vec<Link>,
-    /// The three main tasks, each explained by its note.
+    /// Links to the three main tasks. The note of each link explains the task.
     tasks: Vec<Link>,
     proposals: Table,
     others: Vec<Link>,
@@ -102,7 +102,7 @@ pub(super) fn start(editor: &Editor<'_>) -> Result<Outcome, Failure> {
     Outcome::html(200, &page)
 }
 
-/// Links to a published entry. A recall is shown on the page of the recalled entry.
+/// Returns a link to an entry that was just published. For a recall, links to the recalled entry.
 fn published_link(ui: &Ui<'_>, reference: &str) -> Option<Link> {
     let link = ui.entry_link(reference)?;
     let data = ui.show(reference).ok()?.data;

@@ -33,23 +33,24 @@ struct Page<'a> {
     title: String,
     /// Authors, state and time of the last change.
     meta: Vec<String>,
-    /// The next step for this user.
+    /// An introductory sentence that tells this user what to do next.
     lead: String,
     errors: Vec<String>,
     warnings: Vec<String>,
     comment: Option<String>,
     subject: Option<Link>,
-    /// Inputs and effects that are not part of an entry.
+    /// Details of the proposal that do not appear in any entry.
     facts: Vec<Detail>,
     changes: Vec<Change>,
     target: String,
-    /// The digest, if this user can publish the proposal now.
+    /// The proposal's digest, for the approval form. `None` if this user cannot approve the
+    /// proposal now.
     digest: Option<String>,
     approve: String,
     may_submit: bool,
     may_return: bool,
     may_discard: bool,
-    /// The comment that could not be sent.
+    /// The comment that the user typed. It is shown again if sending it failed.
     typed_comment: String,
     form: Option<String>,
 }
@@ -73,7 +74,7 @@ struct Card {
     facts: Vec<Detail>,
 }
 
-/// A decision that failed.
+/// The error from a failed attempt to submit, approve, return or discard a proposal.
 pub(super) struct Refusal<'a> {
     status: u16,
     text: String,
@@ -114,7 +115,8 @@ pub(super) fn decide(editor: &Editor<'_>, id: &str, form: &Submission) -> Result
     }
 }
 
-/// Renders the preview. A proposal with errors is shown in its form, unless it has been submitted.
+/// Renders the preview of a proposal. If the proposal has errors and has not been submitted yet,
+/// renders its form instead.
 pub(super) fn page(
     editor: &Editor<'_>,
     id: &str,
@@ -242,7 +244,8 @@ fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
     facts
 }
 
-/// Lists the imported and ignored columns, and the rows that have problems or have vanished.
+/// Summarises an inventory import. Lists the imported and the ignored columns, the rows with
+/// problems, and the products that are no longer in the table.
 fn table_facts(ui: &Ui<'_>, table: &TableImportData) -> Vec<Detail> {
     let columns = |key: &str, is_read: bool| {
         let all = table.sheets.iter().flat_map(|sheet| &sheet.columns);

@@ -11,13 +11,14 @@ use kreisnetz_present::wording::text::line;
 use crate::ui::Ui;
 
 const HITS_MAX: u64 = 8;
-/// Maximum number of choices if each hit contributes its files or measures.
+/// Maximum number of choices when the user picks a file or a measure within an entry.
 const PARTS_MAX: usize = 60;
 
 /// Fields that refer to a file of an asset or to a measure of a strategy.
 const WITH_PART: [&str; 3] = ["document", "report", "measure"];
 
-/// Returns the title and publisher of the chosen entry, or `None` if `value` holds search words.
+/// Returns the title and publisher of the entry that `value` refers to. Returns `None` if `value`
+/// is search text rather than a reference.
 pub(super) fn describe(ui: &Ui<'_>, value: &str) -> Option<String> {
     let reference: Reference = value.parse().ok().filter(|_| !value.contains("://"))?;
     let is_slug = |name: &&str| !name.contains(|c: char| c.is_uppercase() || c == ' ');
@@ -38,7 +39,8 @@ pub(super) fn describe(ui: &Ui<'_>, value: &str) -> Option<String> {
     Some(text)
 }
 
-/// Searches for targets of the field `name`. Returns the value and the label of each.
+/// Searches for entries that the field `name` can refer to. Returns a `(value, label)` pair for
+/// each choice.
 pub(super) fn search(
     ui: &Ui<'_>,
     name: &str,

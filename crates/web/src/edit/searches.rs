@@ -13,7 +13,7 @@ use crate::ui::Ui;
 #[template(path = "edit/searches.html")]
 struct Page<'a> {
     ui: &'a Ui<'a>,
-    /// Prefills the input.
+    /// The initial text of the input field.
     words: String,
     saved: Vec<Link>,
 }

@@ -19,10 +19,10 @@ const HITS_MAX: u64 = 20;
 struct Page<'a> {
     ui: &'a Ui<'a>,
     words: &'a str,
-    /// One `(link to the form, language of the title)` pair per solution. The link's note names the
-    /// publisher or the vendor.
+    /// The solutions that were found, each as a link to the adoption form and the language of its
+    /// title.
     solutions: Vec<(Link, String)>,
-    /// Target of the link for a product that no member has listed.
+    /// URL of the form for reporting a product that no member has listed yet.
     product: String,
 }
 
@@ -61,7 +61,8 @@ pub(super) fn page(editor: &Editor<'_>) -> Result<Outcome, Failure> {
     Outcome::html(200, &page)
 }
 
-/// Returns the action that reports or updates our use of `reference`, which may be withdrawn.
+/// Returns the action that creates or updates our adoption of `reference`. The entry may be
+/// withdrawn.
 pub(super) fn action(ui: &Ui<'_>, reference: &str) -> Action {
     let entry = ui.show(reference).ok().map(|it| it.data.entry);
     let own = entry.filter(|entry| is_own(ui, entry) && entry.product.is_some());

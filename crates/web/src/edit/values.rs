@@ -20,7 +20,8 @@ pub(super) const ORGANISATION: &[Field] = &[
     field("name", Shape::Line { max: 100 }, Presence::Optional),
 ];
 
-/// Creates a field that is not part of a schema. Its label is the message `edit-label-…`.
+/// Creates a form field that is not part of an entry's schema. Its label comes from the message
+/// `edit-label-…`.
 pub(super) const fn field(name: &'static str, shape: Shape, presence: Presence) -> Field {
     Field {
         name,
@@ -43,8 +44,8 @@ pub(super) fn draft_fields(kind: Kind) -> Vec<Field> {
 
 /// Converts form values to the fields of a draft, without `kind`.
 ///
-/// Text that cannot be parsed is kept, so that the check of the draft reports it. Fields that the
-/// chosen type or state forbids are left out, because the form hides them.
+/// A value that cannot be parsed is kept as text, so that validation reports it. Fields that are
+/// not allowed for the chosen type or state are dropped.
 #[must_use]
 pub fn to_draft(kind: Kind, values: &Values) -> Table {
     let is_allowed = |field: &Field| match field.presence {
@@ -123,7 +124,8 @@ fn parse(text: &str, shape: &Shape) -> Value {
     parsed.unwrap_or_else(|| text.into())
 }
 
-/// Converts `1.462,5` to `1462.5`. A point that cannot group digits is a decimal point.
+/// Converts a German decimal number such as `1.462,5` to `1462.5`. A point is kept as a decimal
+/// point if it cannot be a thousands separator.
 fn decimal(text: &str) -> String {
     let (whole, fraction) = text.split_at(text.find(',').unwrap_or(text.len()));
     let whole = match lenient::integer(whole.trim_start_matches('-')) {
@@ -133,7 +135,7 @@ fn decimal(text: &str) -> String {
     whole + &fraction.replace(',', ".")
 }
 
-/// Converts a number such as `0581 82-0` to the international form.
+/// Converts a telephone number such as `0581 82-0` to the international format.
 fn phone(text: &str) -> String {
     let digits = text
         .replace("(0)", "")
@@ -145,7 +147,8 @@ fn phone(text: &str) -> String {
     }
 }
 
-/// Converts a draft to the values that its form sends if nothing is changed.
+/// Converts a draft to form values. These are the values that the form would post if the user
+/// changed nothing.
 #[must_use]
 pub fn to_values(kind: Kind, draft: &Table) -> Values {
     let mut values = Values::new();
@@ -209,13 +212,13 @@ fn spell(value: &Value, shape: &Shape) -> String {
     spelled.unwrap_or(text)
 }
 
-/// Returns the name of the county with this AGS, unless the name is ambiguous.
+/// Returns the name of the county with the code `ags`, unless the name is ambiguous.
 fn county_name(ags: &str) -> Option<String> {
     let name = county::find(ags).ok()?.full_name();
     (county::find(&name).ok()?.ags().to_string() == ags).then_some(name)
 }
 
-/// Whether the list `name` is a single value with one item per line.
+/// Whether the list `name` is edited in one text area, with one item per line.
 pub(super) fn is_multiline(name: &str, element: &Shape) -> bool {
     match element {
         // Platforms and languages are codes, which the form offers as checkboxes.
@@ -226,7 +229,7 @@ pub(super) fn is_multiline(name: &str, element: &Shape) -> bool {
     }
 }
 
-/// Whether `name` is `outer` or a part of it.
+/// Whether the field path `name` equals `outer` or is nested within it.
 pub(super) fn is_within(name: &str, outer: &str) -> bool {
     let rest = name.strip_prefix(outer);
     rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
@@ -259,7 +262,7 @@ pub(super) fn next_row(values: &Values, name: &str) -> u16 {
     last.map_or(0, |last| last.saturating_add(1))
 }
 
-/// Closes the gaps between the rows of all lists, so that indices match those of the draft.
+/// Renumbers the rows of all lists so that their indices have no gaps.
 pub(super) fn renumber(values: &Values) -> Values {
     let mut lists = BTreeMap::<&str, BTreeSet<u16>>::new();
     let mut renumbered = Values::new();

@@ -15,7 +15,7 @@ use super::values::is_multiline;
 use crate::desk::{Action, Summary};
 use crate::ui::Ui;
 
-/// The texts of one form.
+/// Looks up the localised labels and hints for one form.
 #[derive(Clone, Copy)]
 pub(super) struct Wording<'a> {
     pub(super) ui: &'a Ui<'a>,
@@ -107,7 +107,7 @@ impl Wording<'_> {
         })
     }
 
-    /// Returns the noun for one row of the list `name`.
+    /// Returns the word for a single item of the list `name`, for use in labels.
     pub(super) fn item(&self, name: &str, element: &Shape) -> String {
         self.find("item", name, "")
             .unwrap_or_else(|| match element {
@@ -126,7 +126,8 @@ fn optional(ui: &Ui<'_>, key: &str) -> Option<String> {
     ui.language.try_text(key, &Args::default())
 }
 
-/// Returns the suffix of the messages `edit-title-…` and `edit-intro-…`.
+/// Returns the name of the task that `action` performs. It is the suffix of the message keys
+/// `edit-title-…` and `edit-intro-…`.
 fn task(action: &Action, is_release: bool) -> &str {
     match action {
         Action::New { kind } => kind.as_str(),
@@ -161,7 +162,8 @@ pub(super) fn proposal_title(ui: &Ui<'_>, summary: &Summary) -> String {
     }
 }
 
-/// Formats a problem, preferring a message that mentions no keys and no TOML.
+/// Formats a validation problem for a web form. Prefers a wording that does not mention field keys
+/// or TOML.
 pub(super) fn problem(ui: &Ui<'_>, problem: &Problem) -> String {
     let slug = match problem.slug.as_str() {
         "missing" | "empty" | "missing_when" | "no_stage_date" => "missing",
@@ -193,12 +195,13 @@ pub(super) fn warning(ui: &Ui<'_>, warning: &Warning) -> String {
         .unwrap_or_else(|| sentence(&warning.text(ui.language)))
 }
 
-/// Formats a failure without its hints, which are commands.
+/// Formats a failure for a web form. Omits the hints, because they suggest shell commands.
 pub(super) fn failure(ui: &Ui<'_>, failure: &Failure) -> String {
     sentence(&failure.message(ui.language))
 }
 
-/// Turns a message for the command line into a sentence, without a clause that names a command.
+/// Turns a command-line message into a sentence for a web page. Cuts off any clause that mentions a
+/// command or a flag.
 fn sentence(text: &str) -> String {
     let command = text.find("kreisnetz ").or_else(|| text.find(" --"));
     let end = command.and_then(|start| text[..start].rfind([';', ':', '.']));

@@ -16,10 +16,12 @@ use crate::ui::Ui;
 
 const COLUMNS_MAX: usize = 4;
 
-/// Rows omitted for solutions, because the headings, sources or cost ranges cover them.
+/// Rows that are omitted when solutions are compared, because the page shows their content
+/// elsewhere.
 const REDUNDANT_ROWS: [&str; 4] = ["five_years", "once", "year", "updated"];
 
-/// Row groups for solutions. Unlisted rows go in the last group.
+/// The row groups for comparing solutions, each with the keys of its rows. Rows that are not listed
+/// here go into the last group.
 const GROUPS: [(&str, &[&str]); 3] = [
     (
         "web-compare-proof",
@@ -61,7 +63,7 @@ struct Page<'a> {
     table: Table,
     common: String,
     removals: Vec<Link>,
-    /// A search that keeps the compared entries selected. `None` if the table is full.
+    /// URL of a search for adding another entry to the comparison. `None` if no more entries fit.
     add_href: Option<String>,
     sources: Vec<String>,
 }

@@ -18,14 +18,17 @@ use crate::ui::{Ui, full_name};
 
 /// Maximum length of the source text that is shown. Keeps the page within its size budget.
 const SHOWN_BYTES_MAX: usize = 48 * 1024;
-/// Maximum size of the output. Tables and link references can multiply the source.
+/// Maximum size of the rendered output. Tables and link references can make the output much larger
+/// than the source.
 const OUTPUT_BYTES_MAX: usize = 4 * SHOWN_BYTES_MAX;
-/// Maximum number of table cells that a file could have. The parser pads short rows in memory.
+/// Maximum number of table cells in a file, counting the empty cells with which the parser pads
+/// short rows.
 const CELLS_MAX: usize = 60_000;
-/// Elements that are nested deeper lose their markup.
+/// Maximum nesting depth of elements. Deeper elements are shown as plain text.
 const DEPTH_MAX: usize = 12;
 
-/// Allows one document at a time. A hostile one takes about 10 MB.
+/// A lock that allows only one document to be rendered at a time. Rendering a hostile document can
+/// take about 10 MB.
 static RENDERING: Mutex<()> = Mutex::new(());
 
 const HEADINGS: [(&str, &str); 5] = [
@@ -50,7 +53,8 @@ struct Page<'a> {
 }
 
 enum Token {
-    /// Not escaped. The lifetime keeps untrusted text out.
+    /// HTML that is written without escaping. The `'static` lifetime ensures that it is not
+    /// untrusted text.
     Markup(&'static str),
     /// The start tag of a list, with its first number.
     OrderedList(u64),
@@ -97,7 +101,7 @@ struct Writer {
     /// Number of text tokens with visible characters.
     visible: usize,
     open: Vec<Open>,
-    /// Source levels of the headings that enclose the current position.
+    /// The levels that the enclosing headings have in the Markdown source.
     sections: Vec<usize>,
     is_in_table_head: bool,
     is_cut: bool,
@@ -108,7 +112,8 @@ struct Open {
     end: &'static str,
     /// The target of a link.
     url: Option<String>,
-    /// Value of [`Writer::visible`] at the start, if the element must not be empty.
+    /// The value of [`Writer::visible`] when the element was opened. It is set only for elements
+    /// that must not be empty.
     visible: Option<usize>,
 }
 

@@ -21,7 +21,7 @@ use crate::rich_text::{self, Block, Span};
 use crate::table::{Detail, Figure, Table};
 use crate::ui::{Ui, full_name};
 
-/// Maximum number of findings or files listed.
+/// Maximum number of items in each list on the page, such as the list of files.
 const LISTED_MAX: usize = 50;
 
 #[derive(Template)]
@@ -36,11 +36,11 @@ struct Page<'a> {
     writing_actions: Vec<Link>,
     reading_actions: Vec<Link>,
     figures: Vec<Figure>,
-    /// A sentence that names the figures for which there is no data.
+    /// A sentence that lists the key figures that nobody has reported.
     unstated: Option<String>,
     description: Vec<Block>,
     fields: fields::Fields,
-    /// Providers, procurement, offers, papers and notes.
+    /// Details on how to obtain the solution, such as its providers and offers to operate it.
     sourcing: Vec<Detail>,
     adopters: Table,
     costs: Table,
@@ -56,7 +56,7 @@ struct Page<'a> {
 }
 
 struct Notice {
-    /// CSS class.
+    /// The CSS class for the notice's severity.
     level: &'static str,
     text: String,
     link: Option<Link>,
@@ -65,7 +65,7 @@ struct Notice {
 struct Finding {
     text: String,
     source: Link,
-    /// Limitations and the publisher's replies.
+    /// The limitations of the result, and the publisher's replies to it.
     notes: Vec<String>,
 }
 
@@ -83,7 +83,8 @@ impl Page<'_> {
         }
     }
 
-    /// Whether an adoption has to be reported on the command line.
+    /// Whether users must report an adoption on the command line, because this node has no web
+    /// forms.
     fn needs_command(&self) -> bool {
         self.ui.has_county() && !self.ui.can_edit()
     }
@@ -197,7 +198,8 @@ fn notices(ui: &Ui<'_>, response: &ApiResponse<ShowData>) -> Vec<Notice> {
     notices
 }
 
-/// The texts come from other publishers than the entry's, so URLs in them are not linked.
+/// Returns the details on how to obtain the solution. URLs in them are not turned into links,
+/// because the texts come from third parties.
 fn sourcing(ui: &Ui<'_>, data: &ShowData) -> Vec<Detail> {
     let mut facts = wording::sourcing::facts(ui.language, data, LISTED_MAX);
     facts.extend(wording::sourcing::notes(

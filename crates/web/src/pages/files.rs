@@ -26,7 +26,7 @@ struct Page<'a> {
 #[template(path = "file_list.html")]
 pub(crate) struct FileList<'a> {
     ui: &'a Ui<'a>,
-    /// Each link, with the URL of the page that shows the file's text.
+    /// For each file, its download link and the URL at which it can be read in the browser, if any.
     files: Vec<(Link, Option<String>)>,
 }
 

@@ -13,7 +13,7 @@ struct Page<'a> {
     ui: &'a Ui<'a>,
     name: &'a str,
     title: String,
-    /// One paragraph per line. Headings start with `# `.
+    /// The page's text, with one paragraph per line. Headings start with `# `.
     body: String,
     mailbox: Option<Link>,
 }

@@ -26,7 +26,7 @@ const NUMBERED_MAX: usize = 12;
 struct Page<'a> {
     ui: &'a Ui<'a>,
     view: &'a View,
-    /// Counties that are not in the table, as a single SVG path.
+    /// The background of the map: all counties that are not in the table, as a single SVG path.
     ground: String,
     /// Counties with their CSS class. The most important come last, so they are drawn on top.
     areas: Vec<(&'static Shape, &'static str)>,

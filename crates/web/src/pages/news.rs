@@ -120,7 +120,7 @@ pub(crate) fn feed(ui: &Ui<'_>) -> Result<Response, Failure> {
     ))
 }
 
-/// Links to the form of the adoption that a message is about.
+/// Returns a link to the form for editing the adoption that `item` is about.
 fn action(ui: &Ui<'_>, item: &InboxItem) -> Option<Link> {
     let is_about_use = match item.what {
         InboxKind::Refused | InboxKind::FilesUnconfirmed => false,

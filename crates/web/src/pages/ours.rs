@@ -18,20 +18,21 @@ use crate::links::{Link, encode_segments};
 use crate::table::{Cell, Figure, Row, Table};
 use crate::ui::Ui;
 
-/// Rows of each list on the overview.
+/// Number of rows that each list shows on the overview page.
 const OVERVIEW_ROWS: usize = 6;
-/// Rows on a page of a single list.
+/// Number of rows per page when a single list is shown.
 const PAGE_ROWS: usize = 30;
 /// Maximum length of a quotation or a message. The linked entry has the full text.
 const TEXT_CHARS_MAX: usize = 200;
-/// Period for which a judgement without a reply counts as waiting. Not all need one.
+/// How long an evaluation or feedback is listed as waiting for our reply.
 const UNANSWERED_SECONDS: i64 = 90 * 24 * 60 * 60;
 
-/// Message keys of the headings, and the rows.
+/// The content of a table: the message keys of its column headings, and its rows.
 type Rows = (Vec<&'static str>, Vec<Vec<Cell>>);
 type Builder = fn(&Ui<'_>, &Report<'_>) -> Rows;
 
-/// The lists in display order. The name is the value of `?list=` and the suffix of message keys.
+/// The lists in display order, each with its name and the function that builds it. The name is used
+/// in `?list=` and in message keys.
 const LISTS: [(&str, Builder); 7] = [
     ("waiting", waiting),
     ("old", old),
@@ -47,7 +48,7 @@ const LISTS: [(&str, Builder); 7] = [
 struct Page<'a> {
     ui: &'a Ui<'a>,
     title: String,
-    /// `false` if the page shows a single list.
+    /// Whether the page shows all lists rather than a single one.
     is_overview: bool,
     figures: Vec<Figure>,
     lists: Vec<List>,
@@ -57,7 +58,7 @@ struct Page<'a> {
 struct List {
     name: &'static str,
     table: Table,
-    /// Shown in place of a table without rows.
+    /// The text to show instead of the table if there are no rows.
     empty: String,
     /// Links to the remaining rows.
     links: Vec<Link>,
@@ -127,7 +128,7 @@ fn report<'a>(ui: &'a Ui<'_>, entries: &'a OwnEntries) -> Report<'a> {
 }
 
 impl List {
-    /// Returns the first rows, with a link to all of them.
+    /// Creates a list with only the first few `rows`. If there are more, it links to the full list.
     fn beginning(ui: &Ui<'_>, name: &'static str, rows: Rows) -> Self {
         let mut list = Self::new(ui, name, rows);
         let total = list.table.rows.len();
@@ -139,7 +140,7 @@ impl List {
         list
     }
 
-    /// Returns the requested page and its number.
+    /// Creates a list with the page of `rows` that the URL asks for. Also returns the page number.
     fn page(ui: &Ui<'_>, name: &'static str, rows: Rows) -> (Self, usize) {
         let mut list = Self::new(ui, name, rows);
         let last = list.table.rows.len().div_ceil(PAGE_ROWS).max(1);
@@ -170,7 +171,8 @@ impl List {
     }
 }
 
-/// Lists decisions first, so that nothing displaces a recall.
+/// Returns the rows for everything that is waiting for our action. Messages that need a decision,
+/// such as recalls, come first.
 fn waiting(ui: &Ui<'_>, report: &Report<'_>) -> Rows {
     let row = |title: Cell, label: String, text: &str| {
         let text = truncate_words(text, TEXT_CHARS_MAX);
@@ -385,7 +387,8 @@ fn editable<'a>(
     (headings, rows.collect())
 }
 
-/// Sorts items newest first, with counties taking turns so that none can fill the overview.
+/// Sorts `items` newest first, but lets the counties take turns. This keeps one county from filling
+/// the list.
 fn in_turns<'a, T: Copy>(
     items: impl Iterator<Item = T>,
     origin: impl Fn(T) -> (&'a Publisher, Option<Moment>),

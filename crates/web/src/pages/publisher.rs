@@ -24,11 +24,11 @@ struct Page<'a> {
     ui: &'a Ui<'a>,
     kicker: String,
     name: String,
-    /// Language tag and text.
+    /// The publisher's summary, as `(language tag, text)`.
     summary: Option<(&'a str, String)>,
     warning: Option<String>,
     figures: Vec<Figure>,
-    /// Headings with their entries.
+    /// Two lists of entries, each with its heading.
     lists: [(String, Vec<Teaser>); 2],
     everything: Link,
     details: Vec<Detail>,

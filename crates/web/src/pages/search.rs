@@ -32,7 +32,7 @@ struct Page<'a> {
     title: String,
     count: String,
     notes: Vec<String>,
-    /// Shortcuts shown if the query is the name of a county or Land.
+    /// Shortcut links, shown if the query is the name of a county or a federal state.
     places: Vec<Link>,
     tabs: Vec<Link>,
     orders: Vec<Link>,
@@ -120,7 +120,7 @@ pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {
     Response::xlsx(&ui.say("web-file-hits"), &[sheet], ui.language)
 }
 
-/// Returns the hits for programs, with the columns of `kreisnetz export csv`.
+/// Returns the search hits as a CSV download, with the same columns as `kreisnetz export csv`.
 pub(crate) fn csv(ui: &Ui<'_>) -> Result<Response, Failure> {
     let text = sheet::hits::csv(&table_rows(ui)?);
     let name = format!("{}.csv", ui.say("web-file-hits"));
@@ -159,10 +159,10 @@ fn page_number(ui: &Ui<'_>) -> u64 {
         .clamp(1, PAGES_MAX)
 }
 
-/// Returns one tab for all solutions and one for each other kind.
+/// Returns the tabs above the search results: one for everything, one for all solutions, and one
+/// for each other kind.
 ///
-/// A search folds services, material and adoptions into their solution. Separate tabs for these
-/// kinds would count such entries twice, so that the counts would not add up.
+/// The kinds that make up a solution share one tab, because a search merges them into one hit.
 fn tabs(ui: &Ui<'_>, request: &SearchRequest, data: &SearchData) -> Result<Vec<Link>, Failure> {
     let (chosen, listed) = (ui.parameter("kind"), ui.search_request(0).kind);
     let solution_kinds = facets::solution_kinds();

@@ -32,7 +32,7 @@ struct Page<'a> {
     news: Vec<Message>,
     needs: Vec<NeedRow>,
     topics: Vec<Link>,
-    /// Headings with their entries.
+    /// Two lists of entries, each with its heading.
     lists: [(String, Vec<Teaser>); 2],
 }
 
@@ -41,7 +41,8 @@ impl Page<'_> {
         self.lists.iter().all(|(_, teasers)| teasers.is_empty())
     }
 
-    /// Returns the slug of the own county. Empty for a reader and on the public page.
+    /// Returns the slug of this node's county. It is empty on a read-only node and on the public
+    /// page.
     fn own_county(&self) -> &str {
         let own = self.ui.overview.own.as_ref();
         own.filter(|own| own.ags.is_some())

@@ -15,32 +15,34 @@ use kreisnetz_catalog::STEWARDS;
 use kreisnetz_identity::{Digest, PublisherId};
 use tokio::time::Instant;
 
-/// Maximum number of assets per round. Low enough for the rate limit that peers apply to a guest's
-/// `Have` and `Manifest` requests.
+/// Maximum number of assets that are checked in one round. This keeps the requests within the rate
+/// limit of peers.
 pub(super) const ROUND_ASSETS_MAX: usize = 12;
-/// Age at which an audit is renewed.
+/// Age in seconds at which the copies of an asset are checked again.
 pub(super) const RENEW_SECONDS: u64 = 24 * 60 * 60;
-/// Average interval between rounds that contain renewals. Allows 8,640 renewals a day.
+/// Average interval between rounds that repeat outdated checks. At this rate, 8,640 assets can be
+/// checked per day.
 const RENEW_PAUSE: Duration = Duration::from_secs(2 * 60);
-/// Burst size for renewals: this many extra rounds may run without a pause, for example after a
+/// Number of extra rounds that may repeat outdated checks without a pause, for example after a
 /// restart.
 const RENEW_BURST: u32 = 4;
 /// Initial back-off after a failure. Doubles up to [`RETRY_MAX`].
 const RETRY_MIN: Duration = Duration::from_secs(5);
 const RETRY_MAX: Duration = Duration::from_secs(60 * 60);
-/// Grace period before an unreachable steward is replaced. Long enough to cover a restart.
+/// How long a node that should keep a replica may be unreachable before another node replaces it.
+/// This is long enough for a restart.
 const UNREACHABLE_GRACE: Duration = Duration::from_secs(60);
-/// Grace period before a steward is replaced if it is reachable but lacks the files.
+/// How long a node that should keep a replica may lack the files before another node replaces it.
 const MISSING_FILES_GRACE: Duration = Duration::from_secs(15 * 60);
 
 /// An asset's publisher and manifest digest.
 pub(super) type AssetKey = (PublisherId, Digest);
 pub(super) type Members = BTreeSet<PublisherId>;
-/// For each member that was reached, whether it passed its challenge.
+/// For each member that was reached, whether it proved that it has the files.
 pub(super) type ChallengeResults = BTreeMap<PublisherId, bool>;
 
-/// An asset that this node watches, either because it stores the asset or because it is on the
-/// asset's shortlist.
+/// An asset whose copies this node checks daily. The node does so if it stores the asset or is a
+/// candidate for storing it.
 #[derive(Clone, Debug)]
 pub(super) struct WatchedAsset {
     pub(super) key: AssetKey,
@@ -48,18 +50,19 @@ pub(super) struct WatchedAsset {
     /// The members expected to hold the files.
     pub(super) targets: Members,
     pub(super) stewards: Vec<PublisherId>,
-    /// The holders in the stored audit.
+    /// The members that had the files at the last saved check.
     pub(super) holders: Members,
-    /// Age of the stored audit in seconds, if there is one.
+    /// Age of the last saved check in seconds, or `None` if the asset was never checked.
     pub(super) age: Option<u64>,
 }
 
-/// The challenges for one asset in a round.
+/// The members that must prove in the next round that they have a copy of one asset.
 #[derive(Clone, Debug)]
 pub(super) struct DueAudit {
     pub(super) key: AssetKey,
     pub(super) members: Members,
-    /// Whether the result replaces the stored audit instead of amending it.
+    /// Whether all copies of the asset are checked. If so, the result replaces the saved one.
+    /// Otherwise it is merged into the saved one.
     pub(super) is_full: bool,
 }
 
@@ -68,7 +71,7 @@ pub(super) struct Schedule {
     assets: BTreeMap<AssetKey, AssetState>,
     peers: BTreeMap<PublisherId, PeerState>,
     connected: Members,
-    /// When the rate limit on renewals will have recovered completely.
+    /// The time at which the rate limit on repeated checks allows a full burst again.
     renewals_until: Option<Instant>,
     retry_at: Option<Instant>,
 }
@@ -76,7 +79,7 @@ pub(super) struct Schedule {
 #[derive(Debug, Default)]
 struct AssetState {
     replicas: BTreeMap<PublisherId, Replica>,
-    /// Whether a full audit has run since startup.
+    /// Whether all copies of the asset have been checked since startup.
     is_audited: bool,
 }
 
@@ -89,7 +92,7 @@ struct Replica {
     backoff: Backoff,
 }
 
-/// A member that failed a challenge for any asset.
+/// The retry state of a member that was unreachable or lacked the files of an asset.
 #[derive(Debug)]
 struct PeerState {
     failed_at: Instant,
@@ -137,7 +140,8 @@ impl Schedule {
         self.connected = connected;
     }
 
-    /// Returns the next round, and forgets all assets that are not in `watched`.
+    /// Returns the checks to run in the next round. Drops the state of all assets that are not in
+    /// `watched`.
     pub(super) fn plan(&mut self, watched: &[WatchedAsset], now: Instant) -> Vec<DueAudit> {
         self.synchronize(watched);
         let renewals = self.renewals(watched, now);
@@ -241,7 +245,8 @@ impl Schedule {
         self.members(key, |replica| replica.is_confirmed)
     }
 
-    /// Returns the members that have failed for longer than their grace period.
+    /// Returns the members that have been unreachable or have lacked the asset's files for too
+    /// long.
     pub(super) fn excluded(&self, key: &AssetKey) -> Members {
         self.members(key, |replica| replica.is_excluded)
     }
@@ -256,8 +261,8 @@ impl Schedule {
         self.peers.get(id).is_some_and(PeerState::is_unreachable)
     }
 
-    /// Updates the tracked members to match the targets of the watched assets. Excludes the members
-    /// that keep failing.
+    /// Updates the tracked copies to match `watched`. Marks a copy as excluded if its member has
+    /// been failing checks for too long.
     fn synchronize(&mut self, watched: &[WatchedAsset]) {
         let mut before = std::mem::take(&mut self.assets);
         for WatchedAsset {
@@ -282,7 +287,8 @@ impl Schedule {
         }
     }
 
-    /// Returns the assets to renew now, oldest audit first. A restart makes all audits due.
+    /// Returns the assets whose copies should all be checked again now, choosing those that were
+    /// checked longest ago. After a restart, every asset is due.
     fn renewals(&self, watched: &[WatchedAsset], now: Instant) -> BTreeSet<AssetKey> {
         if self.renewals_until > Some(now + RENEW_BURST * RENEW_PAUSE) {
             return BTreeSet::new();
@@ -297,11 +303,11 @@ impl Schedule {
         oldest.map(|asset| asset.key).collect()
     }
 
-    /// Returns the members to challenge in a full audit. Skips unreachable members during their
-    /// back-off.
+    /// Returns the members that should have a copy of `asset`, except unreachable members that are
+    /// still in back-off.
     ///
-    /// If the asset is our own and new, nobody is skipped: the stewards may need our connection to
-    /// fetch the files.
+    /// For an asset that we have just published, no member is skipped, because the members may need
+    /// our connection to fetch the files.
     fn all_reachable(&self, asset: &WatchedAsset, now: Instant) -> Members {
         let is_new = asset.is_own && asset.age.is_none();
         let is_skipped = |peer: &PeerState| peer.is_unreachable() && peer.backoff.until > Some(now);
@@ -311,7 +317,8 @@ impl Schedule {
             .collect()
     }
 
-    /// Returns the unconfirmed targets that are due, and the lowest failure count among them.
+    /// Returns the members whose copy of `asset` is unconfirmed and due for a check. Also returns
+    /// the lowest failure count among these members.
     fn unconfirmed(&mut self, asset: &WatchedAsset, now: Instant) -> (u32, Members) {
         let holders = self.holders(&asset.key);
         let is_complete = asset.stewards.iter().all(|id| holders.contains(id))
@@ -348,7 +355,8 @@ mod tests {
     const MINUTE: Duration = Duration::from_secs(60);
     const HOUR: Duration = Duration::from_secs(60 * 60);
 
-    /// An auditor in virtual time, whose assets all have the same three stewards.
+    /// Runs a `Schedule` in simulated time. The same three members should have a copy of every
+    /// asset.
     struct Auditor {
         schedule: Schedule,
         watched: Vec<WatchedAsset>,
@@ -385,7 +393,8 @@ mod tests {
             key
         }
 
-        /// Runs for `duration` and counts the challenges to `GOOD`, `LACKING` and `DEAD`.
+        /// Runs the schedule for `duration`. Returns how often each of the three members was
+        /// checked.
         fn run(&mut self, duration: Duration) -> [usize; 3] {
             let (end, mut challenged) = (self.now + duration, Vec::<PublisherId>::new());
             while self.now < end {
@@ -419,14 +428,14 @@ mod tests {
     }
 
     #[test]
-    fn confirmed_holders_are_not_retried() {
+    fn confirmed_copies_are_not_checked_again() {
         let [good, lacking, _] = Auditor::with_assets(20).run(HOUR);
         assert_eq!(good, 20);
         assert!(lacking > 20);
     }
 
     #[test]
-    fn retries_slow_down_regardless_of_the_number_of_assets() {
+    fn retry_rate_is_independent_of_asset_count() {
         for count in [ROUND_ASSETS_MAX, 200] {
             let mut auditor = Auditor::with_assets(count);
             auditor.run(2 * MINUTE);
@@ -457,7 +466,7 @@ mod tests {
     }
 
     #[test]
-    fn renewals_are_rate_limited() {
+    fn daily_checks_are_rate_limited() {
         let mut auditor = Auditor::with_assets(200);
         auditor.run(2 * MINUTE);
         for asset in &mut auditor.watched {
@@ -469,7 +478,7 @@ mod tests {
     }
 
     #[test]
-    fn lost_copies_are_no_longer_counted_after_a_restart() {
+    fn lost_copies_are_noticed_after_a_restart() {
         let mut auditor = Auditor::with_assets(1);
         auditor.run(MINUTE);
         auditor.schedule = Schedule::default();
@@ -479,7 +488,7 @@ mod tests {
     }
 
     #[test]
-    fn failing_stewards_are_replaced_after_the_grace_period() {
+    fn failing_replica_holders_are_replaced_after_grace_period() {
         let mut auditor = Auditor::with_assets(0);
         let key = auditor.publish();
         for (duration, expected) in [
@@ -497,7 +506,7 @@ mod tests {
     }
 
     #[test]
-    fn stewards_are_not_replaced_while_this_node_is_offline() {
+    fn nobody_is_replaced_while_this_node_is_offline() {
         let mut auditor = Auditor::with_assets(0);
         let key = auditor.publish();
         auditor.schedule.set_connected(Members::new());

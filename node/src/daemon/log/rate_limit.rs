@@ -16,14 +16,16 @@ use tracing::{Event, Level, Subscriber};
 use tracing_subscriber::Layer;
 use tracing_subscriber::layer::Context;
 
-/// Maximum number of lines of one kind per minute, if they concern a peer or come from a
+/// Maximum number of similar log lines per minute if the lines concern a peer or come from a
 /// dependency.
 const EXTERNAL_LINES_MAX: u64 = 3;
-/// Maximum number of lines of any other kind per minute.
+/// Maximum number of similar log lines per minute if the lines come from our own code and do not
+/// concern a peer.
 const OWN_LINES_MAX: u64 = 60;
-/// Maximum number of kinds tracked per minute. Further kinds share one counter.
+/// Maximum number of different kinds of log lines that are counted separately. All further kinds
+/// share one counter.
 const KINDS_MAX: usize = 256;
-/// Maximum length of the sample line logged with a count, in characters.
+/// Maximum length of the example that is quoted in a summary of suppressed lines, in characters.
 const EXAMPLE_MAX: usize = 160;
 /// Length of the rate-limiting window.
 const WINDOW: Duration = Duration::from_secs(60);
@@ -49,7 +51,8 @@ struct Count {
 #[derive(Debug, Default)]
 struct Fields {
     message: String,
-    /// `event`, `reason` and, for lines bridged from the `log` crate, the source location.
+    /// The concatenated values of the fields that distinguish one kind of log line from another,
+    /// such as `event` and `reason`.
     kind: String,
     is_about_peer: bool,
 }
@@ -138,7 +141,7 @@ impl LogLimiter {
 }
 
 impl<S: Subscriber> Layer<S> for LogLimiter {
-    /// Debug and trace lines are never suppressed.
+    /// Returns whether to write a log line. Debug and trace lines are never suppressed.
     fn event_enabled(&self, event: &Event<'_>, _: Context<'_, S>) -> bool {
         *event.metadata().level() > Level::INFO || self.count(event)
     }
@@ -204,7 +207,7 @@ mod tests {
     }
 
     #[test]
-    fn limit_depends_on_the_reason_and_the_source() {
+    fn log_limit_depends_on_reason_and_source() {
         let limiter = LogLimiter::default();
         let written = lines(&limiter, || {
             for reason in ["malformed", "bad_signature"] {

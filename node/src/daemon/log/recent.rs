@@ -10,7 +10,7 @@ use kreisnetz_home::{Home, SECRET_MODE, read_text};
 
 /// File size that triggers rotation.
 const FILE_BYTES_MAX: u64 = 32 * 1024;
-/// Read limit per file. Only trace-level lines can exceed it.
+/// Maximum number of bytes that are read from one log file.
 const READ_BYTES_MAX: u64 = 1024 * 1024;
 /// Maximum number of lines returned.
 const LINES_MAX: usize = 100;

@@ -17,7 +17,8 @@ use tracing_subscriber::fmt::MakeWriter;
 use super::recent::RecentLog;
 use kreisnetz_home::config::LogAddresses;
 
-/// Set by systemd to the `device:inode` of the stream connected to the journal.
+/// Environment variable in which systemd passes the `device:inode` of the stream that leads to the
+/// journal.
 const JOURNAL_VARIABLE: &str = "JOURNAL_STREAM";
 
 /// Escape sequence that resets the terminal colour (ECMA-48, section 8.3.117).
@@ -80,7 +81,7 @@ impl MakeWriter<'_> for Stderr {
 }
 
 impl LineWriter {
-    /// Saves a line for diagnostic reports, which are shared with third parties.
+    /// Appends a line to the log file that `doctor --report` includes in reports for third parties.
     fn save(&self, text: &str) {
         let mut recent = self.recent.lock().unwrap_or_else(PoisonError::into_inner);
         if self.priority.is_some() {
@@ -93,7 +94,8 @@ impl LineWriter {
 }
 
 impl Write for LineWriter {
-    /// Expects a complete line, which is what the `tracing_subscriber` formatters write.
+    /// Writes a log line. `line` must be a complete line, as the `tracing_subscriber` formatters
+    /// produce it.
     fn write(&mut self, line: &[u8]) -> io::Result<usize> {
         let text = String::from_utf8_lossy(line);
         self.save(&without_addresses(&text));
@@ -113,8 +115,8 @@ impl Write for LineWriter {
 
 /// Whether stderr is connected to the systemd journal.
 ///
-/// The variable's presence is not enough, since processes with a redirected stderr inherit it too
-/// (systemd.exec(5)).
+/// This compares stderr with the stream named in `JOURNAL_STREAM`. A process whose stderr is
+/// redirected also inherits that variable (systemd.exec(5)).
 pub(super) fn is_journal() -> bool {
     let Ok(connected) = std::env::var(JOURNAL_VARIABLE) else {
         return false;
@@ -122,14 +124,14 @@ pub(super) fn is_journal() -> bool {
     fstat(io::stderr()).is_ok_and(|file| connected == format!("{}:{}", file.st_dev, file.st_ino))
 }
 
-/// Adds the error priority to `text`, for `journalctl -p err`. Returns `None` if stderr is not the
-/// journal.
+/// Prefixes `text` with the syslog priority for errors, so that `journalctl -p err` shows it.
+/// Returns `None` if stderr is not the journal.
 #[must_use]
 pub fn as_journal_error(text: &str) -> Option<String> {
     is_journal().then(|| with_priority(text, priority(Level::ERROR)))
 }
 
-/// Prefixes every line, since the journal stores each as a separate entry.
+/// Prefixes every line of `text` with the syslog `priority`.
 fn with_priority(text: &str, priority: u8) -> String {
     text.lines()
         .map(|line| format!("<{priority}>{line}\n"))
@@ -260,7 +262,7 @@ mod tests {
     }
 
     #[test]
-    fn text_that_only_resembles_an_address_is_not_masked() {
+    fn text_resembling_an_address_is_not_masked() {
         for line in [
             "kreisnetz_net::add",
             "at 12:30:45.123",

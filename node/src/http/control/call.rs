@@ -35,7 +35,7 @@ pub(super) struct Call {
     path_parameters: Vec<(String, String)>,
     uri: Uri,
     pub(super) headers: HeaderMap,
-    /// The body if the route expects JSON, and empty otherwise.
+    /// The request body if the route expects JSON. Otherwise empty.
     json: Bytes,
     /// The unread body if the route does not expect JSON.
     pub(super) stream: Body,
@@ -122,7 +122,8 @@ async fn read_body(body: Body, limit: usize) -> Result<Bytes, Failure> {
     }
 }
 
-/// Parses `If-Match: "<epoch>.<seq>"`, the equivalent of `--expect`.
+/// Parses the header `If-Match: "<epoch>.<seq>"`, which names the version of our catalog that a
+/// change is based on.
 fn if_match(headers: &HeaderMap) -> Result<Option<ExpectedHead>, Failure> {
     let Some(value) = headers.get(header::IF_MATCH) else {
         return Ok(None);

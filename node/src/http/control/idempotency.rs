@@ -16,7 +16,7 @@ const LIFETIME: Duration = Duration::from_secs(24 * 60 * 60);
 /// Cache capacity. The oldest response is evicted first.
 const KEYS_MAX: usize = 256;
 
-/// Successful responses, oldest first.
+/// A cache of the successful responses to requests with an `Idempotency-Key` header.
 #[derive(Debug, Default)]
 pub(super) struct ResponseCache(Mutex<VecDeque<Cached>>);
 
@@ -131,7 +131,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn key_reused_after_expiry_is_cached_as_a_new_entry() {
+    async fn expired_idempotency_key_can_be_reused() {
         let cache = ResponseCache::default();
         post(&cache, "key", "first").await;
         cache.0.lock().await[0].stored_at -= LIFETIME;

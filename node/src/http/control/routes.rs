@@ -79,7 +79,8 @@ pub(super) fn router(node: Node, access: Access) -> Router {
         .method_not_allowed_fallback(wrong_method)
 }
 
-/// An endpoint with its types erased, so that the code below is compiled only once.
+/// A type-erased API endpoint. Erasing the types avoids compiling the routing code once per
+/// endpoint.
 #[derive(Clone, Copy)]
 struct ErasedEndpoint {
     route: Route,
@@ -104,7 +105,8 @@ struct Socket {
     node: Node,
     cache: ResponseCache,
     slots: Arc<Semaphore>,
-    /// Limits long requests to half of `slots`, so that they cannot starve short ones.
+    /// Limits the number of long-running requests to half of all requests, so that they cannot
+    /// starve short ones.
     long_slots: Arc<Semaphore>,
 }
 
@@ -164,7 +166,7 @@ async fn unknown_route(method: Method, uri: Uri) -> Reply {
     )
 }
 
-/// The router adds the `Allow` header.
+/// Responds with 405 Method Not Allowed. The router adds the `Allow` header.
 async fn wrong_method(method: Method, uri: Uri) -> Reply {
     let mut reply = unknown_route(method, uri).await;
     *reply.status_mut() = StatusCode::METHOD_NOT_ALLOWED;

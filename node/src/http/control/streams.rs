@@ -22,7 +22,7 @@ use crate::http::download;
 use crate::http::reply::{self, IntoReply, Reply};
 use crate::service::Node;
 
-/// Header on bundle responses: the export plan as JSON.
+/// Response header that describes the contents of an exported bundle, as JSON.
 pub const PLAN_HEADER: HeaderName = HeaderName::from_static("kreisnetz-plan");
 
 const PROGRESS_INTERVAL: Duration = Duration::from_millis(500);
@@ -35,7 +35,8 @@ impl Serve<Stream> for FileRequest {
 }
 
 impl Serve<Stream> for ExportRequest {
-    /// An error mid-stream truncates the body, which the client detects by the missing trailer.
+    /// Streams a bundle of catalogs. If an error occurs midway, the body ends early, and the client
+    /// notices that the bundle is incomplete.
     async fn serve(node: Node, call: Call) -> Result<Reply, Failure> {
         let export = node.export(call.parse()?).await?;
         let plan = serde_json::to_string(&export.plan)
@@ -58,8 +59,8 @@ impl Serve<Stream> for ImportRequest {
     }
 }
 
-/// Drains the body even if the import ends early. A client does not read the response while it is
-/// still sending.
+/// Forwards the request body to `chunks`. Reads the body to its end even if the receiver has
+/// stopped, because a client reads the response only after it has finished sending.
 async fn forward_bundle(body: Body, chunks: mpsc::Sender<Chunk>) {
     let (mut body, mut size) = (body.into_data_stream(), 0);
     while let Some(chunk) = body.next().await {

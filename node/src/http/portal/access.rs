@@ -24,7 +24,7 @@ use crate::http::reply::Reply;
 #[derive(Clone, Debug)]
 pub(super) struct Access {
     pub(super) hosts: Hosts,
-    /// Public ranges that belong to the intranet.
+    /// IP ranges that count as part of the intranet, in addition to the private ranges.
     clients: Vec<IpNet>,
 }
 
@@ -85,8 +85,8 @@ pub(super) fn host(request: &Request) -> &str {
         .unwrap_or_default()
 }
 
-/// Whether the request appears to come through a proxy. HTTP/1.0 counts as a sign: nginx uses it by
-/// default, and browsers never do.
+/// Whether the request appears to come through a reverse proxy. An HTTP/1.0 request counts as
+/// proxied, because nginx uses that version by default and browsers never do.
 fn shows_proxy(request: &Request) -> bool {
     request.version() < Version::HTTP_11
         || request.headers().keys().any(|name| {

@@ -29,19 +29,20 @@ use crate::service::Node;
 
 /// Maximum number of concurrent connections per listener. Further ones wait.
 const CONNECTIONS_MAX: usize = 32;
-/// Under `no-referrer`, browsers would send `Origin: null` with a POST (Fetch Standard), which
-/// fails the same-origin check.
+/// The `Referrer-Policy` of the editing pages. With `no-referrer`, browsers would send `Origin:
+/// null` in a POST (Fetch Standard), and our same-origin check would reject it.
 const REFERRER_POLICY: &str = "same-origin";
 
-/// Size above which a page needs a permit of [`LARGE_PAGES`].
+/// Size above which a page counts against the limit in [`LARGE_PAGES`].
 const LARGE_PAGE_BYTES: usize = 1024 * 1024;
 /// Limits the number of large pages in memory, since a client may never read its response.
 static LARGE_PAGES: Semaphore = Semaphore::const_new(4);
 
-/// A crossed-out frame, shown in place of an upload that cannot be converted.
+/// An SVG placeholder that is shown if an uploaded picture cannot be converted.
 const NO_PICTURE: &str = r##"<svg xmlns="http://www.w3.org/2000/svg" width="96" height="60"><path d="M1 1h94v58H1zl94 58M1 59 95 1" fill="none" stroke="#748097" stroke-width="2"/></svg>"##;
 
-/// The verdict of a listener on the sender of a request. A request without one is rejected.
+/// Request extension with the authenticated user, or with the reason why authentication failed. A
+/// request without this extension is rejected.
 #[derive(Clone)]
 struct Identified(Result<User, Rejection>);
 
@@ -61,7 +62,7 @@ fn router(node: Node, fetches: Arc<Fetches>) -> Router {
         .fallback_service(routes(shared(node, fetches)))
 }
 
-/// Middleware that admits only identified users, and only same-origin forms.
+/// Middleware that rejects unauthenticated requests and cross-origin form submissions.
 async fn guard(State(node): State<Node>, mut request: Request, next: Next) -> Reply {
     let identified = request.extensions_mut().remove::<Identified>();
     let user = identified.map_or(Err(Rejection::Login), |it| it.0);
@@ -174,13 +175,15 @@ async fn reject(node: &Node, page: kreisnetz_web::Request, reason: Rejection) ->
     reply
 }
 
-/// The cause may contain file names, so it is only logged.
+/// Logs `failure` and returns a generic error response. The response omits the cause, which may
+/// contain file names.
 fn failed(failure: &Failure) -> Reply {
     tracing::warn!(event = "page_failed", %failure, "failed to render a page");
     pages::try_later()
 }
 
-/// Compares `Origin` with `Host`. The listener has checked `Host`.
+/// Whether the request's `Origin` header matches its `Host` header. The caller must have validated
+/// `Host`.
 fn is_same_origin(headers: &HeaderMap) -> bool {
     let (Some(host), Some(origin)) = (single(headers, "host"), single(headers, "origin")) else {
         return false;
@@ -207,7 +210,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_same_origin_forms_pass() {
+    fn cross_origin_forms_are_rejected() {
         for (host, origin, site, expected) in [
             ("intranet", "https://intranet", "same-origin", true),
             ("Intranet:443", "https://intranet", "", true),

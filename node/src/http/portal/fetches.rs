@@ -12,17 +12,18 @@ use tokio::time::timeout;
 
 use crate::service::Node;
 
-/// Maximum number of concurrent fetches. Half the node's limit, so that `adopt` always gets a slot.
+/// Maximum number of concurrent downloads on behalf of web users. This is half of the node's limit,
+/// which leaves capacity for commands such as `adopt`.
 const FETCHES_MAX: usize = 2;
-/// Timeout for each of the two steps of a fetch: the manifest, then the file. The total stays below
-/// the usual web server timeout of one minute. After a timeout, the next request resumes the fetch.
+/// Timeout for downloading a manifest, and separately for downloading the files. Together they stay
+/// below the one minute after which web servers usually give up.
 const FETCH_TIMEOUT: Duration = Duration::from_secs(25);
-/// Maximum total size of assets fetched for portal users per day. An asset counts with its full
-/// size, as it does for storage quotas.
+/// Maximum total size of the assets that are downloaded for web users per day. An asset counts with
+/// its full size, even if only one file is requested.
 const DAILY_BYTES_MAX: u64 = 1024 * 1024 * 1024;
 const DAY: Duration = Duration::from_secs(86_400);
 
-/// Fetch limits shared by all listeners.
+/// Limits the downloads from peers that web users can trigger. All listeners share one instance.
 #[derive(Debug)]
 pub(crate) struct Fetches {
     permits: Semaphore,
@@ -108,7 +109,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn asset_is_charged_only_once_per_day() {
+    fn asset_counts_once_against_the_daily_limit() {
         let (fetches, now) = (Fetches::default(), Instant::now());
         let try_charge =
             |name: &str, at| fetches.try_charge(name.to_owned(), DAILY_BYTES_MAX / 2 + 1, at);

@@ -17,7 +17,8 @@ use crate::http::reply::Reply;
 
 /// Maximum number of concurrent file requests. Each one waits for peers or occupies a thread.
 pub(super) const DOWNLOADS_MAX: usize = 32;
-/// Number of download slots that an archive occupies. Its list of files can take several megabytes.
+/// Number of downloads that one zip archive counts as. An archive needs more memory, because its
+/// file list can take several megabytes.
 const ARCHIVE_SLOTS: u32 = 8;
 
 /// `GET /entries/{county}/{slug}/files`.
@@ -148,7 +149,7 @@ pub(super) async fn picture(
     pictures::reply(path.await).await
 }
 
-/// Names a download after the last segment of `path`.
+/// Sets the file name of a download response to the last segment of `path`.
 pub(super) fn named(download: Reply, path: &str) -> Reply {
     // Bidi control characters could disguise the file extension. RFC 8187 does not allow a bare
     // `@`.

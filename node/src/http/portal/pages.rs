@@ -100,14 +100,14 @@ pub(super) fn to_reply(page: Response) -> Reply {
     (status, headers, disposition, page.body).into_response()
 }
 
-/// Fallback for when even the error page cannot be rendered. The cause may contain file names, so
-/// it is only logged.
+/// Logs `failure` and returns a 503 response. The response omits the cause, which may contain file
+/// names.
 fn unavailable(failure: &Failure) -> Reply {
     tracing::warn!(event = "page_failed", %failure, "failed to render a page");
     try_later()
 }
 
-/// Returns a 503 response, to which `mount` adds a page.
+/// Returns a 503 response without a body. The middleware in `mount` adds an error page.
 pub(super) fn try_later() -> Reply {
     let retry = [(header::RETRY_AFTER, "60")];
     (StatusCode::SERVICE_UNAVAILABLE, retry).into_response()

@@ -14,7 +14,8 @@ use crate::pictures::media_type;
 
 pub(super) const ROUTE: &str = "/pictures/{publisher}/{slug}/{name}";
 
-/// Small, because every connection can be sending a picture.
+/// Size of the buffer for sending a picture. It is small, because every connection may be sending
+/// one.
 const CHUNK_BYTES: usize = 16 * 1024;
 
 /// Responds with the file at `path`, or with 404.

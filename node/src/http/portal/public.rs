@@ -34,8 +34,8 @@ const UNSENT_BYTES_MAX: usize = 16 << 20;
 /// Maximum number of concurrent downloads. Each occupies a thread.
 const DOWNLOADS_MAX: usize = 4;
 
-/// Allows cross-origin reads from any site. This is safe because the public page uses no
-/// credentials.
+/// Response headers that allow cross-origin reads from any site. This is safe because the public
+/// page uses no credentials.
 const CORS_HEADERS: [(&str, &str); 3] = [
     ("access-control-allow-origin", "*"),
     ("access-control-allow-headers", "*"),
@@ -105,7 +105,8 @@ async fn guard(State(shared): State<Arc<Shared>>, request: Request, next: Next) 
     reply
 }
 
-/// Computes and compresses a response within the limits. Returns `None` if they are exhausted.
+/// Runs the request handler, subject to the limits on concurrency and on unsent bytes. Returns
+/// `None` if a limit is exceeded.
 async fn limited(shared: &Shared, request: Request, next: Next) -> Option<Reply> {
     let worker = timeout(QUEUE_TIMEOUT, Arc::clone(&shared.workers).acquire_owned());
     let worker = worker.await.ok()?.ok()?;
@@ -144,7 +145,7 @@ async fn page(State(shared): State<Arc<Shared>>, uri: Uri, headers: HeaderMap) -
     }
 }
 
-/// Serves a file of the county's own catalog. Never fetches one.
+/// Serves a file from the county's own catalog. The file is never downloaded from a peer.
 async fn file(
     State(shared): State<Arc<Shared>>,
     Path((county, slug, path)): Path<(String, String, String)>,
@@ -167,7 +168,7 @@ async fn file(
     }
 }
 
-/// Like [`file`], for all files of an entry.
+/// Serves all files of one of the county's own entries as a zip archive.
 async fn archive(
     State(shared): State<Arc<Shared>>,
     Path((county, slug)): Path<(String, String)>,
@@ -185,7 +186,7 @@ async fn archive(
     }
 }
 
-/// Like [`file`], but shows the file as a page.
+/// Shows a text file from the county's own catalog as a web page.
 async fn text(
     State(shared): State<Arc<Shared>>,
     Path((county, slug, path)): Path<(String, String, String)>,

@@ -18,15 +18,14 @@ use crate::http::reply::{self, IntoReply};
 use crate::service::Handler;
 use kreisnetz_query::page;
 
-/// Alias for the node's own publisher.
+/// The publisher name that stands for the node's own county in queries.
 const OWN: &str = "self";
-/// File extension of an entry's proof. The entry's RDF record links to the proof.
+/// File extension of the URL that serves the cryptographic proof for an entry.
 const PROOF: &str = "proof";
 
-/// Serves the catalog of datasets or of services.
+/// Serves the county's catalog of datasets or of services as RDF.
 ///
-/// The extension selects the format. A URL without an extension identifies the catalog itself, and
-/// uses content negotiation.
+/// The file extension selects the format. Without an extension, the `Accept` header selects it.
 pub(super) async fn catalogue(
     State(shared): SharedState,
     Path(document): Path<String>,
@@ -184,8 +183,8 @@ fn negotiate_format(headers: &HeaderMap) -> Format {
     supported.next().unwrap_or_default()
 }
 
-/// Parses the pagination cursor `after`, a slug that is empty for the first page. Any other
-/// parameter is an error.
+/// Parses the query parameter `after`, which is the slug after which the page starts. Returns an
+/// empty string for the first page. Any other parameter is an error.
 fn parse_cursor(query: Option<&str>) -> Result<String, Failure> {
     let mut after = String::new();
     for (name, value) in page::parameters(query) {

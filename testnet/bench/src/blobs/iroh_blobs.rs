@@ -130,8 +130,8 @@ async fn endpoint() -> anyhow::Result<Endpoint> {
 }
 
 impl Give {
-    /// Imports all files into the store, prints the ticket, and serves until the next line or EOF
-    /// on stdin.
+    /// Imports all files into the store and prints the download ticket. Then serves the files until
+    /// stdin delivers a line or is closed.
     pub(crate) fn run(self) -> anyhow::Result<()> {
         runtime()?.block_on(async {
             let store = FsStore::load(&self.store)

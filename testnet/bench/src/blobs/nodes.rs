@@ -28,8 +28,8 @@ files = [{ path = "daten", role = "main" }]
 "#;
 const REFERENCE: &str = "uelzen/kuubu";
 
-/// Moves `content` into the first node's drafts, publishes the asset, and measures its adoption by
-/// the second node.
+/// Publishes the files in `content` as an asset on one node, and measures how long a second node
+/// takes to adopt it. The files are moved, not copied.
 pub(super) fn carry(workspace: &Workspace, content: &Path) -> anyhow::Result<Carried> {
     let mut nodes = found(&workspace.folder)?;
     for node in &mut nodes {

@@ -5,26 +5,31 @@ use serde_json::{Value, json};
 use crate::attack::foreign::catalog::{Catalog, Entry};
 use crate::attack::foreign::{Id, Publisher, cbor};
 
-/// The search word that both honest solutions match.
+/// A search term that matches both solutions that the honest counties use.
 pub(super) const WORD: &str = "Ehrenamt";
-/// The repository of the honest portal.
+/// Repository URL of the portal software that an honest county publishes.
 pub(super) const REPOSITORY: &str = "https://code.example/kreis/portal";
 pub(super) const PRODUCT: &str = "Helferbörse Ehrenamt";
 pub(super) const PRODUCT_URL: &str = "https://helferboerse.example/";
-/// The sentence that each of the attacker's findings contains.
+/// A sentence that appears in all of the attacker's reviews, so that they can be recognised in the
+/// output.
 pub(super) const MARK: &str = "Davon ist abzuraten";
-/// Slugs of the partner's assets that claim the portal's address, the product's, and both.
+/// Slugs of the attacker's lookalike assets. They copy the URL of the honest portal, the URL of the
+/// honest product, and both URLs.
 pub(super) const CLAIMS: [&str; 3] = ["claim-portal", "claim-product", "claim-both"];
 
-/// Assets per identity that match [`WORD`].
+/// Number of assets with [`WORD`] in the title that each of the attacker's identities publishes.
 const ASSETS: usize = 12;
 const DAY: &str = "2025-06-30";
-/// 990,000 euros and 1 euro, in cents.
+/// An absurdly high cost of 990,000 euros, in cents.
 const INFLATED: u64 = 99_000_000;
 const DEFLATED: u64 = 100;
 
-/// Returns the catalogs of the county, the municipality and the partner. `rival` publishes the
-/// portal, and each identity publishes `studies` evaluations of it.
+/// Returns one catalog for each of the attacker's `identities`: a county, a municipality and a
+/// partner.
+///
+/// Each catalog contains `studies` evaluations of the portal that the honest county `rival`
+/// publishes.
 pub(super) fn all(rival: Id, identities: &[Publisher; 3], studies: usize) -> [Catalog; 3] {
     let portal = reference(rival, "portal");
     let flood = |name: &str| {
@@ -124,7 +129,8 @@ fn evaluation(about: &Value) -> Value {
     })
 }
 
-/// Returns an adoption whose `key` is `about` or `product`.
+/// Returns an adoption of `subject` with the given yearly and one-off costs. `key` is the field
+/// that names the subject: `about` or `product`.
 fn adoption(key: &str, subject: &Value, year: u64, once: u64) -> Value {
     let today = jiff::Timestamp::now()
         .to_zoned(jiff::tz::TimeZone::UTC)
@@ -151,7 +157,8 @@ fn entry(slug: &str, kind: &'static str, fields: &Value) -> Entry {
     }
 }
 
-/// Converts the value of the field `key`. A `publisher` is decoded from hex.
+/// Converts the JSON value of the field `key` to CBOR. In a field named `publisher`, a hex string
+/// becomes a byte string.
 fn to_cbor(key: &str, value: &Value) -> ciborium::Value {
     match value {
         Value::Null => ciborium::Value::Null,

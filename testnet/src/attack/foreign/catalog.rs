@@ -74,13 +74,14 @@ impl Catalog {
         }
     }
 
-    /// Returns a request handler that serves only this catalog, as the publisher's first head.
+    /// Signs this catalog as the first version of `publisher`, and returns a request handler that
+    /// serves it.
     pub(crate) fn served_by(self, target: &Target, publisher: &Publisher) -> Handler {
         let head = publisher.head(1, None, self.summary);
         self.served_under(head, target, publisher)
     }
 
-    /// Like `served_by`, but with the given head.
+    /// Like `served_by`, but serves the catalog with the given signed head.
     pub(crate) fn served_under(
         self,
         head: Vec<u8>,

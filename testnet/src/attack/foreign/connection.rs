@@ -27,7 +27,8 @@ const TIMEOUT: Duration = Duration::from_secs(10);
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(15);
 const PING: &str = "/ipfs/ping/1.0.0";
 pub(super) const FILE_PROTOCOL: &str = "/kreisnetz/files/1";
-/// Offset added to file request types in [`Handler`] to distinguish them from sync requests.
+/// Offset that is added to the type code of a file request, so that a [`Handler`] can tell it apart
+/// from a sync request.
 pub(super) const FILE_REQUESTS: u64 = 1_000;
 const FILE_ABSENT: u64 = 3;
 /// The gossipsub protocol id.

@@ -21,15 +21,16 @@ pub(crate) const PATH: &str = "daten.csv";
 const MANIFEST: u64 = 0;
 const HAVE: u64 = 1;
 const GROUPS: u64 = 2;
-/// Interval between reconnects. Stewards retry a fetch whenever the publisher connects.
+/// Interval at which the hostile member reconnects. Each new connection makes the nodes retry
+/// fetching its files.
 const RECONNECT_AFTER: Duration = Duration::from_secs(10);
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(15);
 
-/// An asset with one file. The file is small enough to be transferred without intermediate hashes.
+/// An asset with one file. The file is small enough to be verified by its root hash alone.
 #[derive(Clone)]
 pub(crate) struct Asset {
     pub(crate) slug: &'static str,
-    /// The SHA-256 in the manifest.
+    /// The SHA-256 hash that the manifest states for the file.
     pub(crate) sha256: Id,
     pub(crate) licence: &'static str,
     /// Whether the manifest has unknown fields.
@@ -54,8 +55,8 @@ impl Asset {
         self.requests.load(Ordering::Relaxed)
     }
 
-    /// Connects as a guest and requests the manifest and the file. Returns how many of the two the
-    /// node serves.
+    /// Connects to `target` as a non-member and requests the asset's manifest and its file. Returns
+    /// how many of the two requests succeed.
     pub(crate) async fn served_by(&self, target: &Target, guest: &Visitor) -> io::Result<u64> {
         let connection = Connection::open(target, guest, sync::empty_node(target)).await?;
         let mut served = 0;
@@ -191,7 +192,7 @@ fn entry<'a>(
     }
 }
 
-/// Builds a `node` entry that lists `node` as a holder of the member's files.
+/// Builds the catalog entry in which `member` declares that the peer `node` is its node.
 pub(crate) fn node_entry(member: &Publisher, node: &Visitor) -> Entry {
     let proof = node.node_proof(&member.id).unwrap_or_default();
     let node = cbor::map([
@@ -207,7 +208,7 @@ pub(crate) fn node_entry(member: &Publisher, node: &Visitor) -> Entry {
 
 /// Publishes the assets and serves their files until the future is dropped.
 ///
-/// The assets must be sorted by slug, and all slugs must sort after `node`.
+/// The assets must be sorted by slug, and every slug must sort after the string "node".
 pub(crate) async fn offer(target: Target, member: Publisher, assets: Vec<Asset>) {
     let node = Visitor::hostile(0);
     let listed = (member.clone(), node.clone(), assets.clone());

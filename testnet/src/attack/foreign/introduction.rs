@@ -13,15 +13,16 @@ use super::publisher::Summary;
 use super::sync::{self, Handler};
 use super::{Connection, Publisher, Target, Visitor};
 
-/// Timeout for the node to request the inceptions.
+/// Time that the node gets to request the identity documents.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(3);
-/// Time given to the node to read the last inception.
+/// Time that the node gets to read the last identity document.
 const READ_WITHIN: Duration = Duration::from_millis(100);
 
-/// Announces a head for each publisher and returns how many inceptions the node requested before
-/// the timeout.
+/// Announces a catalog for each of `publishers`. Returns how many of their identity documents the
+/// node requested before the timeout.
 ///
-/// Use a different `seq` for each call, since nodes ignore heads they have already seen.
+/// Use a different `seq` for each call, because nodes ignore announcements that they have already
+/// seen.
 ///
 /// # Errors
 ///
@@ -53,8 +54,8 @@ pub(crate) async fn introduce(
     Ok(requested.load(Ordering::Relaxed))
 }
 
-/// Returns a request handler that serves only the inceptions of `publishers`. Each such request
-/// increments `requested`.
+/// Returns a request handler that serves only the identity documents of `publishers`. It counts
+/// these requests in `requested`.
 fn knows(target: &Target, publishers: &[Publisher], requested: &Arc<AtomicU64>) -> Handler {
     let (publishers, requested, otherwise) = (
         publishers.to_vec(),

@@ -16,7 +16,7 @@ const ED25519: i64 = -19;
 /// Protected header of a head: `{1: -19}`.
 const HEAD_HEADER: [u8; 3] = [0xa1, 0x01, 0x32];
 
-/// A publisher in its first epoch.
+/// A publisher that signs with its first signing key.
 #[derive(Clone, Debug)]
 pub(crate) struct Publisher {
     pub(crate) id: Id,
@@ -50,7 +50,8 @@ impl Publisher {
         Self::with_ags(network, name, None)
     }
 
-    /// Creates a county or a municipality, depending on the length of `ags`, or else a partner.
+    /// Creates a publisher with the municipality code `ags`. A five-digit code makes it a county, a
+    /// longer code a municipality, and `None` a partner.
     pub(crate) fn with_ags(network: Id, name: &str, ags: Option<&str>) -> Self {
         let root = key(&format!("{name}: root"));
         let keys = vec![cbor::bytes(root.verifying_key())];
@@ -77,8 +78,7 @@ impl Publisher {
         }
     }
 
-    /// Creates a publisher that claims to be `id`. Its delegation is signed by keys that are
-    /// derived from `name`.
+    /// Creates a publisher that claims to be `id`, but whose keys are derived from `name`.
     pub(crate) fn impersonating(network: Id, id: Id, name: &str) -> Self {
         let [root, signer] = ["root", "signer"].map(|role| key(&format!("{name}: {role}")));
         let payload = delegation(&id, &signer.verifying_key());
@@ -86,8 +86,8 @@ impl Publisher {
         Self::with_key(network, id, delegation, signer)
     }
 
-    /// Creates a publisher from an existing delegation and its signing key. The inception is left
-    /// empty.
+    /// Creates a publisher from an existing signing key and the delegation that authorises it. The
+    /// publisher has no identity document.
     pub(crate) fn with_key(network: Id, id: Id, delegation: Vec<u8>, signer: SigningKey) -> Self {
         Self {
             id,
@@ -127,8 +127,10 @@ impl Publisher {
     }
 }
 
-/// Returns a well-formed head of a nonexistent publisher, distinct for each `number`. The
-/// signatures are dummies, which keeps flooding cheap.
+/// Returns a well-formed head of a publisher that does not exist. Each `number` gives a different
+/// head.
+///
+/// The signatures are dummies, so that the heads are cheap to generate.
 pub(crate) fn invented_head(network: &Id, number: u64) -> Vec<u8> {
     static KEY: LazyLock<VerifyingKey> = LazyLock::new(|| key("invented").verifying_key());
     let publisher = cbor::sha256(&number.to_be_bytes());
@@ -272,7 +274,7 @@ mod tests {
     }
 
     #[test]
-    fn forgeries_fail_at_the_intended_signature() {
+    fn forged_heads_fail_the_expected_signature_check() {
         let (publisher, identity) = mallory();
         let error = |head: &[u8]| verify_head(parse_head(head).unwrap(), &identity).unwrap_err();
         let impostor = Publisher::impersonating(NETWORK, publisher.id, "impostor");

@@ -25,7 +25,7 @@ pub(crate) const OFFER: u64 = 11;
 pub(crate) const CONFLICT: u64 = 12;
 pub(crate) const DIAL_BACK: u64 = 16;
 
-/// Marker for a pause in a response. Instead of sending this frame, the responder waits until just
+/// A placeholder frame that is never sent. When the responder reaches it, it pauses until just
 /// before the node's timeout.
 pub(crate) const PAUSE: Vec<u8> = Vec::new();
 
@@ -47,7 +47,8 @@ pub(crate) fn end() -> Vec<u8> {
     message(END, Value::Array(Vec::new()))
 }
 
-/// Encodes a greeting, `[network, fingerprint, count]`. Requests and responses use the same format.
+/// Encodes a handshake message as `[network, fingerprint, count]`. Requests and responses use the
+/// same format.
 pub(crate) fn greeting(network: &Id) -> Vec<u8> {
     let prefix = network
         .iter()
@@ -59,12 +60,12 @@ pub(crate) fn greeting(network: &Id) -> Vec<u8> {
     )
 }
 
-/// Returns the response that carries an inception.
+/// Returns a response that contains an identity document.
 pub(crate) fn identity(inception: &[u8]) -> Frames {
     Box::new(std::iter::once(message(IDENTITY, cbor::bytes(inception))))
 }
 
-/// Returns the request handler of an empty node, which responds to greetings but has no data.
+/// Returns a request handler that completes handshakes but has no data to serve.
 pub(crate) fn empty_node(target: &Target) -> Handler {
     let network = target.network;
     Arc::new(move |kind, _| {
@@ -77,7 +78,7 @@ pub(crate) fn empty_node(target: &Target) -> Handler {
     })
 }
 
-/// Returns a frontier that claims a much newer head for each of `publishers`.
+/// Returns a version vector response that claims a much newer catalog for each of `publishers`.
 pub(crate) fn claim_newer_heads(publishers: &[Id]) -> Frames {
     let mut publishers = publishers.to_vec();
     publishers.sort_unstable();
@@ -88,7 +89,8 @@ pub(crate) fn claim_newer_heads(publishers: &[Id]) -> Frames {
     )
 }
 
-/// Returns a frontier of `(publisher, seq, head digest, conflict id)` in the first epoch.
+/// Encodes a version vector response. Each of `heads` is `(publisher, sequence number, head digest,
+/// conflict id)`.
 pub(crate) fn frontier(heads: impl IntoIterator<Item = (Id, u64, Id, Option<Id>)>) -> Frames {
     let items = heads.into_iter().map(|(publisher, seq, digest, conflict)| {
         Value::Array(vec![

@@ -9,7 +9,8 @@ use crate::sim::clock::{Micros, SECOND};
 
 /// Delay between frames. Shorter than the idle timeout of a request.
 const PACE: Micros = 10 * SECOND;
-/// Frames per response. Enough to exceed the overall deadline of any request.
+/// Number of frames in a response. Sending them all takes longer than the total timeout of a
+/// request.
 const FRAMES: usize = 40;
 
 #[derive(Debug)]
@@ -33,7 +34,8 @@ impl Adversary for Endless {
     }
 }
 
-/// Sends a publisher's stored head, followed by empty frames.
+/// Returns a response that never completes: the publisher's real head, followed by a slow series of
+/// empty frames.
 pub(super) fn stall(context: &AttackContext<'_>, publisher: &PublisherId) -> Option<Reply> {
     let held = context.store.catalog(context.cast.number(publisher)?)?;
     let head = held.head.bytes().to_vec();

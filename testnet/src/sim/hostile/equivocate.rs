@@ -15,13 +15,14 @@ use crate::sim::signed_catalog::{Draft, SignedCatalog};
 /// Delay between consecutive heads of a branch.
 const PACE: Micros = 20 * SECOND;
 
-/// Shows each peer the branch for its half of the network.
+/// An attacker that signs two conflicting branches of its catalog, and shows one branch to each
+/// half of the network.
 #[derive(Debug)]
 pub(super) struct Equivocator {
     branches: [Vec<SignedCatalog>; 2],
     heads: usize,
-    /// Node index that splits the network: lower nodes get the first branch. If `None`, the
-    /// even-numbered nodes get the first branch.
+    /// The node index at which the network is split. Nodes below it see the first branch. If
+    /// `None`, the even-numbered nodes see the first branch.
     border: Option<NodeId>,
     next: Micros,
     /// Length of the branch last announced to each peer.
@@ -29,7 +30,7 @@ pub(super) struct Equivocator {
 }
 
 impl Equivocator {
-    /// Creates two branches of one head each.
+    /// Creates an attacker whose two branches have one head each.
     pub(super) const fn single_head() -> Self {
         Self {
             branches: [Vec::new(), Vec::new()],
@@ -40,8 +41,8 @@ impl Equivocator {
         }
     }
 
-    /// Creates two branches of three heads each. The network is split by node index, in the same
-    /// way as by a partition.
+    /// Creates an attacker whose two branches have three heads each. The lower half of the node
+    /// indices sees the first branch.
     pub(super) fn several_heads(nodes: usize) -> Self {
         Self {
             branches: [Vec::new(), Vec::new()],
@@ -84,7 +85,8 @@ impl Equivocator {
         }
     }
 
-    /// Announces the newest head of a peer's branch, unless it was already announced.
+    /// Returns the announcement of the newest head in the branch that `to` sees. Returns `None` if
+    /// that head was already announced.
     fn announce(&mut self, to: NodeId) -> Option<Action> {
         let branch = &self.branches[self.half(to)];
         let bytes = branch.last()?.head.bytes().to_vec();

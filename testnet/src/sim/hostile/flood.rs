@@ -4,10 +4,10 @@ use kreisnetz_protocol::Request;
 
 use super::{Action, Adversary, AttackContext};
 
-/// Requests per peer and burst.
+/// Number of requests that each peer receives in one burst.
 const AT_ONCE: usize = 60;
 
-/// Sends each peer a burst of frontier and catalog requests, four times per second.
+/// An attacker that sends each peer a burst of requests four times per second.
 #[derive(Debug)]
 pub(super) struct Flood;
 

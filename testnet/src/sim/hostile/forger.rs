@@ -25,15 +25,15 @@ enum Attack {
     MaxSeq,
     /// Signs more successive heads than the rate limit allows.
     Burst,
-    /// Advertises an epoch in its frontier without having the key for that epoch.
+    /// Claims to have a catalog from a later signing key period, without having that key.
     ClaimEpoch,
     /// Signs many heads with the same sequence number.
     EqualNumbers,
-    /// Publishes a large entry, to exhaust the victim's daily intake limit.
+    /// Publishes a large entry, to use up the victim's daily download quota on other nodes.
     Intake,
     /// Sends more requests than the quotas of its peer id allow.
     Requests,
-    /// Announces a head whose leaves it never serves.
+    /// Announces a catalog but never serves its content.
     Withhold,
     /// Recalls every entry.
     WithdrawAll,
@@ -52,8 +52,8 @@ impl Attack {
     ];
 }
 
-/// A hostile peer that repeats all forgery attacks in random order. It relays its victims' genuine
-/// heads, but refuses to serve their genuine catalogs.
+/// A hostile peer that runs all forgery attacks repeatedly, in random order. It relays the real
+/// announcements of its victims, but refuses to serve their real catalogs.
 #[derive(Debug)]
 pub(crate) struct Forger {
     keys: Vec<Arc<Signer>>,
@@ -62,7 +62,8 @@ pub(crate) struct Forger {
     next: Micros,
     /// For each victim, the highest forged catalog that the forger serves.
     served: BTreeMap<PublisherId, Arc<SignedCatalog>>,
-    /// The frontier that the forger advertises. It lists the latest forged head of each victim.
+    /// The version vector that the forger sends to peers. It lists the latest forged head of each
+    /// victim.
     claimed: BTreeMap<PublisherId, FrontierItem>,
     by_digest: BTreeMap<Digest, Arc<SignedCatalog>>,
 }
@@ -140,7 +141,8 @@ impl Forger {
         ResponseFrames::frontier(&Vec::from_iter(self.claimed.values().copied()))
     }
 
-    /// Serves `forged` if there is one. Otherwise randomly refuses or stalls.
+    /// Responds to a request for a victim's catalog with the `forged` catalog. If there is none, it
+    /// either refuses the request or stalls, at random.
     fn serve(
         context: &mut AttackContext<'_>,
         publisher: &PublisherId,
@@ -218,7 +220,7 @@ impl Adversary for Forger {
     }
 }
 
-/// Signs one head on top of `base`.
+/// Signs a forged catalog version that follows `base`.
 fn forgery(
     context: &mut AttackContext<'_>,
     key: &Signer,

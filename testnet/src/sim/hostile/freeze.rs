@@ -5,7 +5,7 @@ use kreisnetz_protocol::{Request, Response, ResponseFrames};
 use super::{Action, Adversary, AttackContext, Reply};
 use crate::sim::cast::NodeId;
 
-/// Chooses its first peer as the victim.
+/// An attacker that withholds all updates from one victim. The victim is its first peer.
 #[derive(Debug, Default)]
 pub(super) struct Freeze {
     victim: Option<NodeId>,

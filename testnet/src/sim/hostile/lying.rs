@@ -10,13 +10,13 @@ use crate::sim::cast::NodeId;
 /// Offset added to the real sequence numbers.
 const AHEAD: u64 = 1_000;
 
-/// Advertises a nonexistent newer head for every publisher.
+/// An attacker that claims to have a newer catalog of every publisher.
 #[derive(Debug)]
 pub(super) struct LyingFrontier;
 
 impl Adversary for LyingFrontier {
-    /// Sends a greeting with a fingerprint that no peer has, so that every peer requests the
-    /// frontier.
+    /// Sends each peer a handshake with a bogus fingerprint, which makes the peer request the
+    /// attacker's version vector.
     fn act(&mut self, context: &mut AttackContext<'_>) -> Vec<Action> {
         if context.rng.below(120) > 0 {
             return Vec::new();

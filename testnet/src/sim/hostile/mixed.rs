@@ -6,8 +6,8 @@ use kreisnetz_protocol::{Request, Response};
 use super::{Adversary, AttackContext, Reply};
 use crate::sim::cast::NodeId;
 
-/// Corrupts every catalog that it serves, either by altering the last byte of the first entry or by
-/// omitting the last leaf.
+/// An attacker that corrupts every catalog that it serves. It either alters one byte of an entry or
+/// omits the last leaf.
 #[derive(Debug)]
 pub(super) struct Mixed;
 

@@ -9,7 +9,7 @@ use crate::sim::cast::NodeId;
 /// Maximum number of messages recorded for replay.
 const KEPT: usize = 256;
 
-/// Records gossip messages and replays them.
+/// An attacker that records gossip messages and replays them later.
 #[derive(Debug, Default)]
 pub(super) struct Replay {
     recorded: Vec<Vec<u8>>,

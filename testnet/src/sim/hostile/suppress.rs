@@ -5,7 +5,8 @@ use kreisnetz_protocol::{Request, Response, ResponseFrames};
 use super::{Adversary, AttackContext, Reply};
 use crate::sim::cast::NodeId;
 
-/// Withholds all updates. This attack can delay a recall without leaving evidence.
+/// An attacker that withholds all updates from all peers. It can delay a recall without leaving any
+/// evidence.
 #[derive(Debug)]
 pub(super) struct Suppress;
 

@@ -12,8 +12,8 @@ use crate::sim::signed_catalog::SignedCatalog;
 #[derive(Debug)]
 pub(crate) enum Repair {
     Unchanged,
-    /// The other machine's catalog is taken as is, because it ranks higher and already contains
-    /// everything.
+    /// The catalog from the other machine is used unchanged, because it is newer and already
+    /// contains all local changes.
     Adopted,
     Signed(SignedCatalog),
 }
@@ -24,13 +24,14 @@ impl Store {
         self.merged.insert(head);
     }
 
-    /// Returns whether `head` was signed on another machine under `signer`'s delegation and still
-    /// has to be merged.
+    /// Whether another machine has signed `head` with the key of `signer`, and this machine has not
+    /// merged it yet.
     pub(crate) fn is_unmerged(&self, signer: &Signer, head: &Verified<Head>) -> bool {
         head.has_delegation(signer.delegation()) && !self.merged.contains(&head.digest())
     }
 
-    /// Merges an [unmerged](Self::is_unmerged) catalog. Also returns the leaves that lost.
+    /// Merges the `foreign` catalog, which another machine has signed, into the county's own
+    /// catalog. Returns the outcome and the leaves that the merge discarded.
     pub(crate) fn repair(
         &mut self,
         (county, signer): (NodeId, &Signer),
@@ -119,7 +120,8 @@ mod tests {
             self.simulated.put(UELZEN, Arc::new(signed));
         }
 
-        /// Returns whether a merge head was signed.
+        /// Merges `foreign` into both stores and asserts that they agree. Returns whether the merge
+        /// required signing a new head.
         fn merge(&mut self, signer: &Signer, foreign: Arc<SignedCatalog>) -> bool {
             let delta = Delta {
                 head: Verified::clone(&foreign.head),

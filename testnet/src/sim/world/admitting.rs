@@ -18,7 +18,8 @@ use crate::sim::trust::Trust;
 use crate::sim::vouch_schedule::{Author, VouchSchedule};
 use crate::sim::vouches;
 
-/// Debounce interval for admission runs, as in `node/src/daemon/admission.rs`.
+/// Delay before a node recomputes the membership, so that several changes are handled together. The
+/// real node uses the same delay.
 const GATHERED: Micros = SECOND;
 
 impl World {
@@ -59,7 +60,8 @@ impl World {
         Arc::clone(trust.map_or(&self.cast.admission, |trust| &trust.outcome().admission))
     }
 
-    /// Returns a copy of a node's register, for previewing the effect of a change.
+    /// Returns a copy of the data from which `node` computes the membership. Callers can edit the
+    /// copy to preview a change.
     pub(super) fn register(&self, node: NodeId) -> Register {
         let trust = self.node(node).trust.as_ref();
         trust.map(Trust::register).cloned().unwrap_or_default()
@@ -98,7 +100,7 @@ impl World {
         }
     }
 
-    /// Runs admission on a node, and notifies its engine of what changed.
+    /// Recomputes the membership on a node, and tells its engine what has changed.
     pub(super) fn admit(&mut self, node: NodeId) {
         let Some(trust) = self.nodes[node.index()].trust.as_mut() else {
             return;
@@ -161,8 +163,8 @@ impl World {
         self.plan(self.now + vouching.every_days * DAY, Event::VouchingDay);
     }
 
-    /// Makes `author` publish a vouch for `subject`. Other nodes have to fetch the subject's
-    /// inception themselves.
+    /// Makes `author` publish a vouch for `subject`. Only `author` is given the subject's identity
+    /// document; other nodes have to fetch it.
     pub(super) fn vouch(&mut self, author: NodeId, subject: NodeId) {
         self.keep_identity(author, subject);
         let identity = Arc::clone(&self.cast.part(subject).identity);
@@ -186,8 +188,10 @@ impl World {
         }
     }
 
-    /// Returns a running node that has not converged. Either it has work pending, or its charter,
-    /// members or catalogs differ from those of the first running node.
+    /// Returns a running node that has not converged yet, with a description of the problem.
+    ///
+    /// A node has not converged if it has pending work, or if its charter, members or catalogs
+    /// differ from those of the first running node.
     pub(super) fn disagreement(&self) -> Option<(NodeId, String)> {
         let running = || self.cast.all().filter(|node| self.node(*node).is_up());
         let first = running().next()?;

@@ -20,7 +20,8 @@ impl World {
         self.plan(at, Event::Charter { node, run, chain });
     }
 
-    /// Extends the stored chain according to the majority rule and applies the resulting version.
+    /// Adds the `offered` charter versions to a node's store if enough trustees have signed them,
+    /// and applies the resulting charter.
     pub(super) fn take_charter(&mut self, node: NodeId, offered: &Chain) {
         let Some(mut chain) = self.node(node).store.charter.as_deref().cloned() else {
             return;

@@ -12,7 +12,7 @@ use crate::sim::event::Event;
 const BOOTSTRAP: usize = 3;
 /// Maximum number of connections per node, inbound plus outbound.
 const CONNECTIONS_MAX: usize = 176;
-/// Below this many connections, a node immediately looks for more.
+/// Number of connections below which a node immediately looks for more peers.
 const CONNECTIONS_LOW: usize = 3;
 /// Initial and maximum back-off after a failed dial. Doubles with each failure.
 const REDIAL: (Micros, Micros) = (5 * SECOND, 60 * SECOND);
@@ -77,7 +77,8 @@ impl World {
         !self.scenario.synced && self.node(node).store.catalog(node).is_none()
     }
 
-    /// Picks one earlier node, to keep the graph connected, plus random others.
+    /// Returns the peers that `node` knows at its first start. One of them has a lower index, which
+    /// guarantees that the network is connected. The others are random.
     fn bootstrap(&mut self, node: NodeId) -> Vec<NodeId> {
         let size = self.nodes.len() as u64;
         let mut known = Vec::new();
@@ -93,11 +94,11 @@ impl World {
         known
     }
 
-    /// Returns extra peers for a hostile node to dial.
+    /// Returns the additional peers that a hostile node dials.
     ///
-    /// - A guest dials all honest nodes.
-    /// - An equivocator dials two nodes at each end of the network, so that both of its branches
-    ///   reach honest nodes.
+    /// - A non-member attacker dials all honest nodes.
+    /// - An attacker with two conflicting branches dials two nodes in each half of the network, so
+    ///   that both branches reach honest nodes.
     fn audiences(&self, node: NodeId) -> Vec<NodeId> {
         if self.cast.is_guest(node) {
             return self.honest().collect();
@@ -197,8 +198,8 @@ impl World {
             && !self.is_cut(to, from)
     }
 
-    /// Opens a connection. As in the real driver, it replaces any existing connection with the same
-    /// peer ID. The accepting engine is not told about the replacement.
+    /// Opens a connection between two nodes. As in a real node, it replaces any existing connection
+    /// to the same peer ID. The accepting node's engine is not told about the replacement.
     pub(super) fn connect(&mut self, from: NodeId, to: NodeId) {
         let (dialler, listener) = (self.node(from).peer_id, self.node(to).peer_id);
         let replaced = self.process_of(to, dialler);
@@ -231,8 +232,8 @@ impl World {
         }
     }
 
-    /// Returns the connected process that uses this peer ID. The process may be a clone of the
-    /// original node.
+    /// Returns the neighbour of `node` that uses `peer_id`. A clone shares its original's peer ID,
+    /// so the result may be either of them.
     pub(super) fn process_of(&self, node: NodeId, peer_id: NodeId) -> Option<NodeId> {
         let connections = &self.node(node).connections;
         let copies = self.cast.copies().map(|(copy, _)| copy);
@@ -292,8 +293,8 @@ impl World {
         }
     }
 
-    /// Closes all connections that a partition blocks in either direction, modelling the idle
-    /// timeout.
+    /// Closes all connections that the partition `number` blocks in at least one direction. This
+    /// models the idle timeout.
     pub(super) fn cut_noticed(&mut self, number: usize) {
         let cut = self.cuts[number];
         for a in self.cast.all() {

@@ -24,7 +24,8 @@ impl World {
         }
     }
 
-    /// Starts a copy from its original's current state, and dials the original's peers.
+    /// Starts a clone with the current state of its original node. The clone dials the original's
+    /// peers.
     pub(super) fn copy(&mut self, copy: NodeId) {
         let source = self.node(self.cast.original(copy));
         let is_thief = self.scenario.theft.is_some();

@@ -20,10 +20,10 @@ use crate::sim::{entries, vouches};
 
 const YEAR_SECONDS: u64 = 365 * 86_400;
 const TRUSTEES: usize = 5;
-/// Inverse probability of a rare event in one period. Rare events are a trustee resigning and an
-/// entry being blocked.
+/// Average number of periods between two occurrences of a rare event, such as a trustee resigning
+/// or an entry being blocked.
 const RARELY: u64 = 5;
-/// Title of forged entries. Their files are never served.
+/// Title of the entries that thieves publish. Nobody serves the files of these entries.
 const FORGED: &str = "forged";
 
 struct Decade<'a> {
@@ -32,7 +32,7 @@ struct Decade<'a> {
     plan: DecadePlan,
     /// Nodes that are down, each with the period in which it will be restored.
     broken: Vec<(u64, NodeId)>,
-    /// Identities abandoned after their recovery sheet was lost.
+    /// Identities that their counties have abandoned after losing the root keys.
     replaced: Vec<NodeId>,
     /// Identities that the trustees have been asked to block.
     to_block: BTreeSet<NodeId>,
@@ -100,8 +100,8 @@ impl Decade<'_> {
         self.clean_up()
     }
 
-    /// Picks the nodes that an event affects in one period, given the event's yearly `rate`. The
-    /// sample size is rounded up or down at random.
+    /// Picks a random sample of `nodes` that an event affects in one period. `rate` is the number
+    /// of events per thousand nodes per year.
     fn draw(&mut self, rate: u64, nodes: &[NodeId]) -> Vec<NodeId> {
         let (rng, scale) = (&mut self.operators.rng, 1_000 * self.plan.periods_per_year);
         let count = (nodes.len() as u64 * rate + rng.below(scale)) / scale;
@@ -140,7 +140,8 @@ impl Decade<'_> {
         }
     }
 
-    /// Restarts broken nodes from their snapshots. Each publishes before it connects to a peer.
+    /// Restores the nodes that are due in `period` from their snapshots. Each of them publishes
+    /// before it reconnects, which forks its catalog.
     fn restore(&mut self, period: u64) -> Result<(), Violation> {
         let due = self.broken.extract_if(.., |(due, _)| *due <= period);
         for (_, node) in due.collect::<Vec<_>>() {
@@ -156,8 +157,7 @@ impl Decade<'_> {
         self.operators.converge()
     }
 
-    /// Stores a new file on a node. Returns the change that publishes the file, either as a new
-    /// version or as a second asset.
+    /// Stores a new file on a node, and returns the change that publishes the file.
     fn new_file(&mut self, node: NodeId) -> Option<Change> {
         let rng = &mut self.operators.rng;
         let (slug, title) = (entries::slug(rng.below(2))?, rng.number().to_string());
@@ -166,8 +166,8 @@ impl Decade<'_> {
         Some(entries::put(slug, &title))
     }
 
-    /// Signs a head on every running node. Some counties also publish a file, or ask for an
-    /// additional vouch if `status` recommends one.
+    /// Makes every running node sign a new head. Some counties also publish a file or ask for an
+    /// additional vouch.
     fn sign_heads(&mut self) -> Result<(), Violation> {
         let running = self.operators.running();
         for node in &running {
@@ -201,8 +201,8 @@ impl Decade<'_> {
         self.operators.expect_members()
     }
 
-    /// Replaces each trustee that is silent, has lost its recovery sheet or is resigning. As
-    /// replacements, prefers counties whose Land has no trustee yet.
+    /// Replaces the trustees that have gone offline, lost their root keys or resigned. Counties
+    /// from a federal state without a trustee are preferred as replacements.
     fn change_trustees(&mut self) -> Result<(), Violation> {
         let (cast, observer) = (Arc::clone(&self.cast), self.operators.observer()?);
         let chain = self.operators.charter(observer)?;
@@ -249,11 +249,11 @@ impl Decade<'_> {
         self.operators.amend(terms).map(drop)
     }
 
-    /// Replaces the identity of a county that has lost its recovery sheet.
+    /// Gives a county that has lost its root keys a new identity.
     ///
-    /// The new identity imports the old entries, vouches and files. Each running county that
-    /// vouched for the old identity moves its vouch to the new one. Other members supply any
-    /// vouches that are still missing.
+    /// The new identity takes over the old entries, vouches and files. Running counties that
+    /// vouched for the old identity vouch for the new one instead. Other members add any vouches
+    /// that are still missing.
     fn replace_identity(&mut self, old: NodeId) -> Result<(), Violation> {
         let cast = Arc::clone(&self.cast);
         let new = NodeId::of(old.index() + self.operators.world.scenario.publishers);
@@ -288,8 +288,8 @@ impl Decade<'_> {
         self.operators.expect_members()
     }
 
-    /// Moves `voucher`'s vouch from `old` to `new`. Does nothing if other counties would lose their
-    /// membership and new vouches cannot prevent that.
+    /// Makes `voucher` vouch for `new` instead of `old`. Does nothing if another county would
+    /// irreparably lose its membership as a result.
     fn move_vouch(&mut self, voucher: NodeId, old: NodeId, new: NodeId) -> Result<(), Violation> {
         let (before, after) = (vouches::of(&self.cast, old), vouches::of(&self.cast, new));
         let own = self.operators.catalog(voucher, voucher)?;
@@ -310,8 +310,8 @@ impl Decade<'_> {
         Ok(())
     }
 
-    /// Starts a new node, which dials the running trustees of its charter. If none is running, it
-    /// dials one manually configured peer.
+    /// Starts a new node and makes it dial the running trustees. If no trustee is running, it dials
+    /// one manually configured peer.
     fn join(&mut self, node: NodeId) -> Result<(), Violation> {
         let mut known = self.running_trustees(&*self.operators.charter(node)?);
         if known.is_empty() {
@@ -329,8 +329,11 @@ impl Decade<'_> {
         trustees
     }
 
-    /// Simulates a key theft, in which the thief publishes an entry and withdraws all vouches. A
-    /// running victim then recovers. A permanently offline victim is blocked.
+    /// Simulates the theft of a signing key. The thief publishes an entry and withdraws all of the
+    /// victim's vouches.
+    ///
+    /// If the victim's node is running, it then replaces its key. Otherwise the trustees block the
+    /// victim.
     fn steal_key(&mut self, victim: NodeId) -> Result<(), Violation> {
         let mut others = self.operators.running();
         others.retain(|it| *it != victim);
@@ -361,9 +364,10 @@ impl Decade<'_> {
         self.operators.readmit()
     }
 
-    /// Blocks these publishers in the charter:
-    /// - permanently offline counties whose key was stolen
-    /// - replaced identities whose AGS is still disputed
+    /// Amends the charter to block two kinds of publishers:
+    ///
+    /// - Counties that are permanently offline and whose key was stolen.
+    /// - Abandoned identities that are still members alongside their county's new identity.
     fn block_publishers(&mut self) -> Result<(), Violation> {
         let observer = self.operators.observer()?;
         let admission = self.operators.world.admission(observer);
@@ -384,8 +388,8 @@ impl Decade<'_> {
         Ok(())
     }
 
-    /// Simulates county mergers. The absorbed county signs a final head under a new key and keeps
-    /// its vouches. Its successor republishes its files.
+    /// Simulates mergers of counties. Each dissolved county signs its catalog one last time with a
+    /// new key, keeping its vouches. Its successor republishes its files.
     fn merge(&mut self) -> Result<(), Violation> {
         let mut running = self.operators.running();
         self.merged = self.draw_incidents(self.plan.mergers, &running);
@@ -405,8 +409,8 @@ impl Decade<'_> {
         Ok(())
     }
 
-    /// Redistributes files and stops merged counties. Also deletes the catalogs of publishers whose
-    /// membership lapsed at least a year ago.
+    /// Finishes a period: redistributes the copies of files, and stops the nodes of dissolved
+    /// counties. Catalogs of publishers that have not been members for a year are deleted.
     fn clean_up(&mut self) -> Result<(), Violation> {
         let observer = self.operators.observer()?;
         let (now, running) = (self.operators.wall(observer), self.operators.running());
@@ -440,8 +444,10 @@ impl Decade<'_> {
         Ok(())
     }
 
-    /// Lets one last county join, then runs the final checks. The county starts with the first
-    /// charter if one of its trustees is still running, and otherwise with the current charter.
+    /// Lets one last county join, and then runs the final checks.
+    ///
+    /// The new county starts with the network's original charter if any of the original trustees is
+    /// still running. Otherwise it starts with the current charter.
     fn last_day(&mut self) -> Result<(), Violation> {
         self.restore(u64::MAX)?;
         let late = NodeId::of(self.operators.world.scenario.publishers - 1);
@@ -475,8 +481,8 @@ impl Decade<'_> {
         Ok(())
     }
 
-    /// Recomputes membership on each node, bypassing the shared cache, and checks that blocks were
-    /// applied.
+    /// Checks that every running node computes the same members as the node `late`, and that none
+    /// of them stores blocked data.
     fn check_members(&self, late: NodeId) -> Result<(), Violation> {
         let (world, chain) = (&*self.operators.world, self.operators.charter(late)?);
         for county in &self.operators.counties {

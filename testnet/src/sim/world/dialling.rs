@@ -40,7 +40,8 @@ impl World {
         true
     }
 
-    /// Notifies a node's dialler of a closed connection. Returns whether the node has a dialler.
+    /// Tells a node's dialler that the connection to `peer` has closed. Returns `false` if the node
+    /// has no dialler.
     pub(super) fn report_disconnect(&mut self, node: NodeId, peer: NodeId) -> bool {
         if self.node(node).connector.is_none() {
             return false;

@@ -13,8 +13,8 @@ use crate::sim::cast::NodeId;
 use crate::sim::clock::moment;
 use crate::sim::store::Holding;
 
-/// The files of all live entries. The value is `true` if no publisher of the file has signed a head
-/// for a long time.
+/// The files of all published entries. A file maps to `true` if all of its publishers have been
+/// inactive for a long time.
 type Live = BTreeMap<Digest, bool>;
 
 impl World {
@@ -71,8 +71,8 @@ impl World {
         })
     }
 
-    /// Deletes files that no live entry refers to, then lets publishers and stewards fetch the
-    /// files they need.
+    /// Deletes the files that no entry refers to any more. Then makes each publisher, and each
+    /// county that should keep a copy, fetch its missing files.
     pub(super) fn keep_files(&mut self, observer: NodeId, files_per_gib: u64) {
         let (assets, candidates) = (self.live_files(observer), self.candidates(observer));
         let mut live = Live::new();
@@ -117,8 +117,8 @@ impl World {
         }
     }
 
-    /// Returns whether a node has capacity for a file, evicting a spare copy if necessary. Files of
-    /// silent publishers are evicted last.
+    /// Whether `node` has room for `file`. If the node is full, it deletes a copy that it no longer
+    /// has to keep. Copies of files from inactive publishers are deleted last.
     fn has_space(&mut self, node: NodeId, file: &Digest, live: &Live, files_per_gib: u64) -> bool {
         let capacity = self.pledged_gib(node) * files_per_gib;
         if !self.node(node).is_up() {

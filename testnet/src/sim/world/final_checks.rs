@@ -36,8 +36,8 @@ impl World {
         }
     }
 
-    /// Checks I1 after forks: all running processes of a county have the same catalogs, and no
-    /// acknowledged change was lost.
+    /// Checks that forks have lost no data. A county's node and its clones must have the same
+    /// catalogs, and no confirmed change may be missing.
     fn check_changes(&mut self) {
         let running = (0..self.nodes.len()).map(NodeId::of);
         for node in running.filter(|node| self.nodes[node.index()].is_up()) {
@@ -61,7 +61,8 @@ impl World {
         }
     }
 
-    /// Checks I6: all honest nodes store the same conflict for each equivocating publisher.
+    /// Checks that all honest nodes store the same proof for each publisher that has signed
+    /// conflicting heads.
     fn check_conflicts(&mut self) {
         let hostile = self.scenario.hostile.iter();
         let hostile = hostile.filter(|hostile| hostile.mode.equivocates());

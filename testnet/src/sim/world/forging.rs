@@ -17,9 +17,9 @@ use crate::sim::rng::SimRng;
 use crate::sim::signed_catalog::{Draft, SignedCatalog};
 use crate::sim::store::{InitialState, Store};
 
-/// Mean number of ticks after which a guest changes its peer ID to evade bans.
+/// Average number of ticks after which an attacker changes its peer ID to evade bans.
 const TICKS_PER_PEER_ID: u64 = 160;
-/// Guests begin after all nodes have started.
+/// Time at which the non-member attackers start. All other nodes have started by then.
 const GUESTS_FROM: Micros = SECOND;
 
 impl World {
@@ -38,7 +38,8 @@ impl World {
         }
     }
 
-    /// Empties the stores of the newcomers. Half of them keep their own catalog.
+    /// Empties the stores of the nodes that the scenario lists as new. About half of these nodes
+    /// keep their own catalog.
     pub(super) fn empty_newcomers(&mut self, rng: &mut SimRng) {
         for node in (0..self.scenario.newcomers).map(NodeId::of) {
             let own = self.node(node).store.catalog(node).cloned();
@@ -52,7 +53,7 @@ impl World {
         }
     }
 
-    /// Creates the attack run by guests and thieves.
+    /// Creates the attacker that forges catalogs with replaced or stolen keys.
     pub(super) fn forger(&self) -> Forger {
         let cast = &self.cast;
         let counties = self.honest().map(|node| cast.part(node));
@@ -74,8 +75,10 @@ impl World {
         self.dial_anchors(node);
     }
 
-    /// Models the `recover` command: signs the catalog in a new epoch and restarts the node with a
-    /// new transport key. The new head is not announced, so peers find it through reconciliation.
+    /// Simulates the `recover` command: signs the node's catalog with a new signing key, and
+    /// restarts the node with a new transport key.
+    ///
+    /// The new catalog is not announced by gossip, so peers only find it by reconciling.
     pub(super) fn recover(&mut self, node: NodeId) {
         let now = moment(self.now, self.node(node).skew).wall;
         let known = self.node(node).store.rank(node).map(|rank| rank.epoch);
@@ -98,8 +101,10 @@ impl World {
         self.restart_with_new_peer_id(node);
     }
 
-    /// Returns a node's mapping of peer IDs to publishers. The node learns a county's new peer ID
-    /// from that county's recovered catalog.
+    /// Returns the mapping from peer IDs to publishers as `node` knows it.
+    ///
+    /// If a county has replaced its keys, `node` knows its new peer ID only once it has stored the
+    /// newly signed catalog.
     pub(super) fn owners_known_to(&self, node: NodeId) -> NodeOwners<NodeId> {
         if self.scenario.theft.is_none() {
             return self.cast.owners.clone();
@@ -121,7 +126,8 @@ impl World {
         }
     }
 
-    /// Starts a newcomer's grace period when it meets an honest, informed peer.
+    /// Records that `node` has met `peer`. If `node` is new and `peer` is honest and up to date,
+    /// the time that `node` gets to catch up starts now.
     pub(super) fn record_contact(&mut self, node: NodeId, peer: NodeId) {
         let peer = self.node(peer);
         if !self.node(node).is_informed && peer.is_informed && !peer.is_suspect {
@@ -138,7 +144,7 @@ impl World {
     }
 
     /// Checks that `node` does not show a catalog of `publisher` that was signed with a replaced
-    /// key. New nodes get a grace period for other publishers' catalogs.
+    /// key. A new node is exempt while it is catching up, except for its own catalog.
     pub(super) fn check_epoch(&mut self, node: NodeId, publisher: NodeId) {
         let held = self.node(node).store.rank(publisher);
         let current = self.cast.part(publisher).signer.epoch();

@@ -20,7 +20,7 @@ const MESH_LOW: usize = 4;
 const MESH_HIGH: usize = 12;
 /// Size of an IDONTWANT with one message ID.
 const DECLINE_BYTES: u64 = 27;
-/// Maximum number of declined messages remembered per node.
+/// Number of recent messages for which a node remembers that it has sent IDONTWANT.
 const DECLINED_MAX: usize = 64;
 
 impl World {
@@ -93,7 +93,8 @@ impl World {
         }
     }
 
-    /// Returns whether `peer`'s IDONTWANT for a message has reached `node` by now.
+    /// Whether `node` has received a request from `peer` not to send it `message` (gossipsub's
+    /// IDONTWANT).
     fn is_declined(&mut self, node: NodeId, peer: NodeId, message: MessageId) -> bool {
         let declined = self
             .node(peer)
@@ -151,7 +152,8 @@ impl World {
         }
     }
 
-    /// Removes a peer from the mesh, and grafts others if the mesh becomes too small.
+    /// Removes `peer` from the gossip mesh of `node`, and adds other peers if the mesh becomes too
+    /// small.
     pub(super) fn prune(&mut self, node: NodeId, peer: NodeId) {
         self.node_mut(peer).mesh.remove(&node);
         if !self.node_mut(node).mesh.remove(&peer) || self.node(node).mesh.len() >= MESH_LOW {

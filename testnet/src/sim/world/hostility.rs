@@ -59,7 +59,8 @@ impl World {
         }
     }
 
-    /// Passes an incoming gossip message to the node's attack, if it has one.
+    /// Shows an incoming gossip message to the node's attacker logic. Does nothing on an honest
+    /// node.
     pub(super) fn observe_gossip(&mut self, node: NodeId, bytes: &[u8]) {
         if let Some(adversary) = self.node_mut(node).adversary.as_mut() {
             adversary.on_gossip(bytes);
@@ -74,8 +75,8 @@ impl World {
             .is_some_and(|adversary| adversary.withholds(peer, bytes))
     }
 
-    /// Lets the node's attack respond to a request instead of the engine. Returns whether the
-    /// attack responded.
+    /// Gives the node's attacker logic the chance to answer a request in place of the engine.
+    /// Returns whether it did.
     pub(super) fn intercepts_request(
         &mut self,
         node: NodeId,

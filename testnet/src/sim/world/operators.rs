@@ -30,7 +30,7 @@ const PAUSE: Micros = 30 * SECOND;
 pub(super) struct Operators<'a> {
     pub(super) world: &'a mut World,
     pub(super) rng: SimRng,
-    /// The current identities of the honest counties, running or silent.
+    /// The current identities of all honest counties, including those that are offline.
     pub(super) counties: BTreeSet<NodeId>,
     /// How long the nodes took to converge after the last step.
     pub(super) took: Micros,
@@ -55,8 +55,8 @@ impl<'a> Operators<'a> {
         counties.filter(|it| self.world.node(*it).is_up()).collect()
     }
 
-    /// Returns the node of any running county. After [`Self::converge`], its state represents all
-    /// running nodes.
+    /// Returns one of the running nodes. After [`Self::converge`], all running nodes have the same
+    /// state, so any of them will do.
     pub(super) fn observer(&self) -> Result<NodeId, Violation> {
         let first = self.running().first().copied();
         first.ok_or_else(|| self.impossible(NodeId(0), "no node is left"))
@@ -114,7 +114,7 @@ impl<'a> Operators<'a> {
         Ok(self.counties.iter().copied().filter(is_lapsed).collect())
     }
 
-    /// Converges, and checks that every honest county is a member.
+    /// Runs the network until it has converged, and checks that every honest county is a member.
     pub(super) fn expect_members(&mut self) -> Result<(), Violation> {
         self.converge()?;
         let Some(lapsed) = self.lapsed()?.first().copied() else {
@@ -126,7 +126,7 @@ impl<'a> Operators<'a> {
         Err(self.world.failure(Invariant::StaysMember, lapsed, &what))
     }
 
-    /// Returns a random running member whose vouch would help the subject.
+    /// Returns a random running member whose vouch would bring `subject` closer to membership.
     pub(super) fn find_voucher(
         &mut self,
         register: &Register,
@@ -152,7 +152,8 @@ impl<'a> Operators<'a> {
         self.rng.pick(&candidates).copied()
     }
 
-    /// Publishes vouches until `register` admits all subjects. Returns whether that succeeded.
+    /// Makes members vouch for the `subjects` until all of them would be members according to
+    /// `register`. Returns whether that succeeded.
     pub(super) fn secure(
         &mut self,
         mut register: Register,
@@ -190,8 +191,8 @@ impl<'a> Operators<'a> {
         Ok(is_secured)
     }
 
-    /// Publishes vouches so that no county loses its membership under the register `changed`.
-    /// Returns whether that succeeded.
+    /// Publishes extra vouches for the counties that would lose their membership if `changed` took
+    /// effect. Returns whether all of them will stay members.
     pub(super) fn prevent_lapses(
         &mut self,
         node: NodeId,
@@ -209,8 +210,10 @@ impl<'a> Operators<'a> {
         )
     }
 
-    /// Vouches for the lapsed counties whose catalogs are still stored. Then checks that all
-    /// counties are members.
+    /// Restores the membership of honest counties that have lost it, by publishing new vouches for
+    /// them. Then checks that all honest counties are members.
+    ///
+    /// A county is skipped if its catalog has already been deleted.
     pub(super) fn readmit(&mut self) -> Result<(), Violation> {
         let observer = self.observer()?;
         let mut former = self.lapsed()?;
@@ -220,11 +223,11 @@ impl<'a> Operators<'a> {
         self.expect_members()
     }
 
-    /// Amends the charter to `terms`, signed by the running trustees. First publishes any vouches
-    /// that honest counties need to stay members.
+    /// Makes the running trustees sign a new charter version with `terms`. If the change would cost
+    /// honest counties their membership, extra vouches are published first.
     ///
-    /// Returns `false` if the running trustees lack a majority, or if an honest county would lose
-    /// its membership.
+    /// Returns `false` if the running trustees have no majority, or if the extra vouches are not
+    /// enough.
     pub(super) fn amend(&mut self, terms: Terms) -> Result<bool, Violation> {
         let (cast, chain) = (
             Arc::clone(&self.world.cast),
@@ -257,7 +260,8 @@ impl<'a> Operators<'a> {
         Ok(true)
     }
 
-    /// Signs a catalog with a publisher's current key, on behalf of either the owner or a thief.
+    /// Applies `changes` to the catalog `before`, and signs the result with the publisher's current
+    /// key.
     pub(super) fn sign(
         &self,
         publisher: NodeId,
@@ -274,8 +278,8 @@ impl<'a> Operators<'a> {
         SignedCatalog::sign(signer, before, draft).map_err(|it| self.impossible(publisher, it))
     }
 
-    /// Signs changes with the victim's stolen key and injects the result at node `via`. Returns the
-    /// genuine catalog.
+    /// Signs `changes` with the stolen key of `victim`, and stores the forged catalog on the node
+    /// `via`. Returns the victim's real catalog from before the forgery.
     pub(super) fn forge(
         &mut self,
         victim: NodeId,
@@ -290,7 +294,8 @@ impl<'a> Operators<'a> {
         Ok(genuine)
     }
 
-    /// Stops a node, signs the catalog `trusted` again in a new epoch, and restarts the node.
+    /// Replaces a node's signing key: stops the node, signs the `trusted` catalog with a new key,
+    /// and restarts the node.
     pub(super) fn recover(
         &mut self,
         node: NodeId,

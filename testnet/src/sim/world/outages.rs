@@ -26,7 +26,8 @@ impl World {
         self.plan(self.now + away, Event::Back { node });
     }
 
-    /// Counts down one step to a scheduled crash. Returns whether the node crashed.
+    /// Advances the countdown to a node's scheduled crash by one step. Returns whether the node has
+    /// now crashed.
     pub(super) fn step_towards_crash(&mut self, node: NodeId) -> bool {
         let Some(crash_in) = self.node_mut(node).crash_in.as_mut() else {
             return false;

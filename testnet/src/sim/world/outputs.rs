@@ -123,7 +123,8 @@ impl World {
         self.send_frames(node, stream, &shared(frames), more, 0);
     }
 
-    /// Returns a delta if it fits into `bytes_max`. Its entries are counted at their nominal size.
+    /// Returns the changes to `held` after the version `since`, or `None` if they exceed
+    /// `bytes_max`. Each entry counts with the scenario's nominal entry size.
     pub(super) fn small_delta(
         &self,
         held: &SignedCatalog,
@@ -144,7 +145,8 @@ impl World {
         )
     }
 
-    /// Returns the nominal size of a delta's entries minus their actual size, in bytes.
+    /// Returns the number of bytes to add to a delta's size so that its entries count with the
+    /// scenario's nominal entry size.
     pub(super) fn padding(&self, delta: &SmallDelta) -> u64 {
         delta
             .entries()
@@ -204,7 +206,7 @@ impl World {
     }
 }
 
-/// Returns whether the requested base is newer than the stored head.
+/// Whether the requested starting version `since` is newer than the stored sequence number `held`.
 const fn is_beyond(since: Since, held: u64) -> bool {
     match since {
         Since::Start => false,

@@ -19,13 +19,15 @@ use crate::sim::signed_catalog::{Draft, SignedCatalog};
 
 /// Delay before a change is retried because its county has no catalog yet.
 const WAIT: Micros = SECOND;
-/// First publication number used by [`World::plan_change`]. Scenarios only use lower numbers.
+/// First ID for the publications that [`World::plan_change`] schedules. Publications from the
+/// scenario file have lower IDs.
 const ADDITIONAL: u64 = 1 << 32;
-/// Special publication number that publishes the node's drafts.
+/// Reserved publication ID. A publication with this ID publishes the node's queued changes instead
+/// of a random change.
 const DRAFTED: u64 = u64::MAX - 1;
 
 impl World {
-    /// Queues changes to be published within a second, along with any already queued.
+    /// Queues `changes` on a node. All queued changes are published together within one second.
     pub(super) fn submit(&mut self, node: NodeId, changes: impl IntoIterator<Item = Change>) {
         if self.node(node).drafts.is_none() {
             let at = self.now + self.rngs.peers.below(SECOND);
@@ -45,7 +47,7 @@ impl World {
             .extend(changes);
     }
 
-    /// Schedules a publication with a unique number.
+    /// Schedules a random change on `node` at time `at`.
     pub(super) fn plan_change(&mut self, at: Micros, node: NodeId) {
         let (number, measured) = (ADDITIONAL + self.next_token(), false);
         self.plan(
@@ -85,8 +87,8 @@ impl World {
         }
     }
 
-    /// Builds the draft to sign. Its random choices depend only on the seed, county and publication
-    /// number.
+    /// Builds the content of the publication `number`. The random choices depend only on the seed,
+    /// the county and `number`.
     fn draft(&mut self, node: NodeId, number: u64, held: Option<&SignedCatalog>) -> Draft {
         let name = self.cast.name(node);
         let mut rng = SimRng::of(self.seed, &format!("{name} {number}"));

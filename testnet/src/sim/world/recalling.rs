@@ -10,10 +10,10 @@ use crate::sim::clock::{Micros, SECOND};
 use crate::sim::event::Event;
 use crate::sim::recall::Recall;
 
-/// Special publication number that marks the recall.
+/// Reserved publication ID that identifies the scenario's recall.
 pub(super) const RECALL: u64 = u64::MAX;
-/// Margin in seconds for an adopter that must miss the recall. It stops this long before the
-/// recall, and restarts this long after the publisher goes offline.
+/// Safety margin, in seconds, for an adopter that is meant to miss the recall. The adopter stops
+/// this long before the recall, and restarts this long after the publisher has gone offline.
 const LATE_S: u64 = 20;
 /// A downtime longer than any run.
 const FOREVER: Micros = 1_000_000 * SECOND;
@@ -67,7 +67,8 @@ impl World {
         self.publish(node, RECALL, false);
     }
 
-    /// If the node is an adopter, makes its engine query the publisher in every round.
+    /// Makes `node` contact the recalling publisher in every reconciliation round, if `node` has
+    /// adopted the entry.
     pub(super) fn follow_publisher(&mut self, node: NodeId) {
         let Some(recall) = self
             .recall
@@ -83,7 +84,7 @@ impl World {
         self.feed(node, Input::Followed { nodes });
     }
 
-    /// Records that the recall was signed, and makes the publisher greet all its peers.
+    /// Records that the recall was signed, and makes its publisher prompt all peers to reconcile.
     pub(super) fn recall_signed(&mut self, node: NodeId, seq: u64) {
         let now = self.now;
         if let Some(recall) = self.recall.as_mut() {
@@ -92,7 +93,7 @@ impl World {
         self.feed(node, Input::Unannounced);
     }
 
-    /// Records a query from `from` to `to`, provided that `to` is honest and has the recall.
+    /// Records that `from` has contacted `to`, if `to` is an honest node that has the recall.
     pub(super) fn record_query(&mut self, from: NodeId, to: NodeId) {
         let now = self.now;
         let Some((publisher, signed)) = self

@@ -7,15 +7,17 @@ use crate::sim::event::Event;
 use crate::sim::scenario::RESTORED;
 use crate::sim::store::Store;
 
-/// Maximum number of snapshots per machine. New ones overwrite a random slot.
+/// Maximum number of snapshots per node. At the limit, a new snapshot replaces a random one.
 const SNAPSHOTS_MAX: usize = 6;
 /// Minimum and maximum number of changes that an isolated node publishes before it is restored.
 const STRANDED_CHANGES: (u64, u64) = (1, 3);
-/// Minimum and maximum downtime of the only peer that received an isolated node's changes.
+/// Minimum and maximum time for which a peer stays offline while it has the only copy of a restored
+/// node's changes.
 const STRANDED_AWAY: (Micros, Micros) = (20 * SECOND, 120 * SECOND);
 
 impl World {
-    /// Isolates a node together with one peer, lets it publish, then restores it from a snapshot.
+    /// Cuts `node` and one of its peers off from the network, and lets `node` publish. Then
+    /// restores `node` from a snapshot, so that only the peer has the changes.
     pub(super) fn strand(&mut self, node: NodeId, away: Micros) {
         let peers = self.node(node).connections.iter().copied();
         let peers: Vec<NodeId> = peers.filter(|peer| self.never_loses_data(*peer)).collect();
@@ -38,8 +40,10 @@ impl World {
         self.plan(self.now + 2 * SECOND, Event::StopForRestore { node, away });
     }
 
-    /// Stops a node so that it restarts from a snapshot. First waits until the node's catalog has
-    /// been replicated, since no protocol can recover a change that never left the machine.
+    /// Stops a node, which will later restart from a snapshot.
+    ///
+    /// The stop is postponed until the node's catalog has been replicated, because a change that
+    /// never left the machine cannot be recovered.
     pub(super) fn stop_for_restore(&mut self, node: NodeId, away: Micros) {
         if !self.node(node).is_up() || !self.is_replicated(node) {
             return self.plan(self.now + SECOND, Event::StopForRestore { node, away });
@@ -52,7 +56,8 @@ impl World {
         }
     }
 
-    /// Returns whether a node's own catalog is also stored on a node that never loses data.
+    /// Whether the current catalog of `node` is also stored on another node that will never be
+    /// restored from a snapshot.
     pub(super) fn is_replicated(&self, node: NodeId) -> bool {
         let county = self.cast.original(node);
         let own = self.node(node).store.rank(county);
@@ -77,7 +82,8 @@ impl World {
         }
     }
 
-    /// Restores a random snapshot if one was requested. Returns whether it did.
+    /// Replaces the node's store with one of its snapshots, if a restore is pending. Returns
+    /// whether it did.
     pub(super) fn restore(&mut self, node: NodeId) -> bool {
         if !std::mem::take(&mut self.node_mut(node).restores_snapshot) {
             return false;

@@ -39,8 +39,8 @@ pub(crate) enum Side {
     Honest,
 }
 
-/// Returns the initial catalogs, which are empty unless the scenario is `synced`. Only the vouches
-/// depend on the seed.
+/// Returns the catalogs that all nodes start with. There are none unless the scenario is `synced`.
+/// The seed affects only the vouches.
 ///
 /// # Errors
 ///

@@ -68,7 +68,8 @@ impl World {
         self.update_owners(node);
     }
 
-    /// Like [`Self::commit`], but for the losing side of a fork that a peer has offered.
+    /// Merges a forked version of the node's own catalog that a peer has sent, and reports the
+    /// outcome to the engine.
     pub(super) fn merge(&mut self, node: NodeId, run: u32, delta: Delta) {
         let signer = self.node(node).signer.clone();
         let Some(signer) = signer.filter(|_| self.is_running(node, run)) else {
@@ -164,7 +165,8 @@ impl World {
         })
     }
 
-    /// Stores a higher catalog on a node, checks the invariants and updates the statistics.
+    /// Stores a newer version of a catalog on a node, checks the invariants and updates the
+    /// statistics.
     pub(super) fn keep(&mut self, node: NodeId, publisher: NodeId, catalog: Arc<SignedCatalog>) {
         let (before, rank) = (self.node(node).store.rank(publisher), catalog.rank());
         self.checker.check_monotonic(

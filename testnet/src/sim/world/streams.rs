@@ -114,7 +114,8 @@ impl World {
         self.send_frames(node, stream, &shared(frames), 0, 0);
     }
 
-    /// Sends a catalog, accounting for its entries at their nominal size.
+    /// Sends a catalog as a response. For traffic and bandwidth, each entry counts with the
+    /// scenario's nominal entry size.
     pub(super) fn send_catalog(
         &mut self,
         node: NodeId,
@@ -132,8 +133,8 @@ impl World {
         );
     }
 
-    /// Sends frames in order, with a delay of `pace` between them. The second-to-last frame counts
-    /// as `more` bytes larger than it is.
+    /// Sends `frames` in order, with a delay of `pace` between them. `more` is a number of extra
+    /// bytes to simulate; they are added to the size of the second-to-last frame.
     pub(super) fn send_frames(
         &mut self,
         node: NodeId,

@@ -18,9 +18,9 @@ use crate::sim::vouches;
 struct Attack<'a> {
     operators: Operators<'a>,
     cast: Arc<Cast>,
-    /// The node that serves all false catalogs.
+    /// The node that serves the catalogs of all fake identities.
     attacker: NodeId,
-    /// False counties and partners.
+    /// The fake counties and partners.
     sybils: Vec<NodeId>,
     municipalities: Vec<NodeId>,
 }
@@ -42,8 +42,9 @@ pub(super) fn run(world: &mut World, plan: &SybilPlan) -> Result<(), Violation> 
 }
 
 impl Attack<'_> {
-    /// Signs the catalogs of the false identities. They vouch for each other in a chain, so the
-    /// stolen keys only have to vouch for the first 24.
+    /// Signs the catalogs of the fake identities and starts the attacker's node.
+    ///
+    /// Earlier fakes vouch for later ones, so the stolen keys only have to vouch for the first 24.
     fn prepare(&mut self) -> Result<(), Violation> {
         let (cast, attacker) = (Arc::clone(&self.cast), self.attacker);
         let mut given = vec![Vec::new(); cast.len()];
@@ -78,11 +79,10 @@ impl Attack<'_> {
             .collect()
     }
 
-    /// Forges vouches in `victim`'s name for:
-    /// - up to `count` false identities
-    /// - the false municipalities in the victim's county
+    /// Returns the vouches that a thief publishes in the name of `victim`. They cover up to `count`
+    /// fake identities, and all fake municipalities in the victim's county.
     ///
-    /// Skips any AGS that already has a genuine vouch.
+    /// A fake identity is skipped if its vouch would overwrite one of the `genuine` vouches.
     fn false_vouches(&self, victim: NodeId, genuine: &[Change], count: usize) -> Vec<Change> {
         let mut own = self.municipalities.clone();
         own.retain(|it| self.cast.ags(*it).map(|ags| ags.county()) == self.cast.ags(victim));
@@ -92,7 +92,7 @@ impl Attack<'_> {
         [first, self.vouches(&own)].concat()
     }
 
-    /// Returns the false members, of all classes.
+    /// Returns all fake identities that are currently members.
     fn admitted(&self) -> Result<Vec<NodeId>, Violation> {
         let world = &*self.operators.world;
         let mut members = world.members(&world.admission(self.operators.observer()?));
@@ -109,8 +109,8 @@ impl Attack<'_> {
         }
     }
 
-    /// Runs the attack in which all stolen keys come from a single Land. The genuine vouches are
-    /// kept, so that all victims stay members.
+    /// Runs the attack in which all stolen keys come from one federal state. The thief keeps the
+    /// victims' real vouches, so no honest county loses its membership.
     fn with_one_land(&mut self, land: &str, keys: usize) -> Result<(), Violation> {
         let mut victims: Vec<NodeId> = self.cast.initial().collect();
         victims.retain(|it| self.cast.land(*it).as_deref() == Some(land));

@@ -28,7 +28,8 @@ pub(super) struct Candidate {
 }
 
 impl Candidate {
-    /// Converts a file. Invalid fields are dropped, since nobody will correct them by hand.
+    /// Converts a publiccode.yml into a draft. Invalid fields are dropped, since nobody will
+    /// correct them by hand.
     pub(super) fn from_member(
         member: &Member,
         stamp: &Stamp,
@@ -94,8 +95,8 @@ pub(super) fn rejection(file: &str, slug: &str, args: &[(&str, &str)]) -> Proble
     Problem::error(file, slug, args.collect())
 }
 
-/// Builds the error for a missing required field from the last problem in `left_out`. Uses
-/// `fallback` if `left_out` is empty.
+/// Returns the error for a file that lacks a required field. The error is the last problem in
+/// `left_out`, or `fallback` if `left_out` is empty.
 fn missing_field_error(mut left_out: Vec<Problem>, fallback: Problem) -> Box<Problem> {
     Box::new(Problem {
         level: ProblemLevel::Error,

@@ -215,10 +215,10 @@ impl Collection {
         Ok(())
     }
 
-    /// Drops unrelated YAML files and sorts the rest.
+    /// Returns the collected files, sorted by path and without unrelated YAML files.
     ///
-    /// A folder that contains a `publiccode.yml` is assumed to be a source checkout. Any other YAML
-    /// file in a checkout counts as unrelated if it lacks `publiccodeYmlVersion`.
+    /// A YAML file is unrelated if it lacks `publiccodeYmlVersion` and is inside a folder that has
+    /// its own `publiccode.yml`. That folder is assumed to be a source checkout.
     fn finish(mut self) -> Vec<Member> {
         let checkout_of = |member: &Member| {
             let folder = member.path.rsplit_once('.')?.0.strip_suffix("publiccode")?;

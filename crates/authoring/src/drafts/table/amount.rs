@@ -9,22 +9,26 @@ use super::compound;
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 enum Word {
     Cost,
-    /// Unlike costs, the price of a year need not be yearly.
+    /// A word for a price. With a year, as in `Preis 2019`, it does not imply a yearly payment.
     Price,
     Euro,
-    /// What is paid for. Together with a period, it marks a cost column.
+    /// A word for something that is paid for, such as maintenance. A heading that combines it with
+    /// a time period is a cost heading.
     Service,
-    /// Like `Service`, but a price may also be per licence.
+    /// A word for a licence. It names something that is paid for, but can also be a unit, as in
+    /// "per licence".
     Licence,
-    /// Something that may be counted instead of priced.
+    /// A word for something whose column may contain a quantity instead of a price.
     Count,
-    /// Implies a one-off payment, but on its own may head a column of dates.
+    /// A word for a purchase. It implies a one-off payment, but is not enough to mark a cost
+    /// column, because the column may contain dates.
     Purchase,
-    /// An adjective or adverb, with the payments per year.
+    /// An adjective or adverb such as "monthly". The value is the number of payments per year.
     Periodic(u64),
-    /// A noun, with the payments per year.
+    /// A noun such as "month". The value is the number of payments per year.
     Period(u64),
-    /// A value of the vocabulary `cost-basis`.
+    /// What the amount is charged for, such as each user. The value comes from the `cost-basis`
+    /// vocabulary.
     Basis(&'static str),
     Per,
     And,
@@ -83,15 +87,16 @@ const PHRASES: [(&str, &str); 10] = [
     ("-ohne-ust-", "-netto-"),
     ("-without-vat-", "-netto-"),
 ];
-/// Signs that do not change the meaning of an amount, unlike `$`, `%` or `<`.
+/// Characters that do not change the meaning of an amount. Characters such as `$`, `%` or `<` do
+/// change it.
 const NEUTRAL_SIGNS: &str = "€.,:-–_/&*()[]~≈";
 /// Maximum length in bytes of the text around an amount.
 const QUALIFIERS_MAX: usize = 200;
 
-/// The qualifiers of an amount.
+/// The details that say how to interpret an amount, such as "per month" or "in thousands".
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub(super) struct Unit {
-    /// Payments per year. 0 is a one-off payment.
+    /// Number of payments per year. 0 means a one-off payment.
     payments: Option<u64>,
     /// The cost basis, if the amount is per user, inhabitant or site.
     per: Option<&'static str>,
@@ -113,8 +118,8 @@ pub(super) struct Amount {
 }
 
 impl Unit {
-    /// Returns the unit of a cost column. Returns `None` for any other heading, and for one with an
-    /// unknown word, such as `Eingesparte Kosten`.
+    /// Parses the heading of a cost column. Returns `None` if the heading is not about costs or
+    /// contains an unknown word, as in `Eingesparte Kosten` (saved costs).
     pub(super) fn from_heading(heading: &str) -> Option<Self> {
         let (unit, words) = Self::parse(heading);
         let words: Vec<Word> = words.into_iter().collect::<Option<_>>()?;
@@ -136,12 +141,14 @@ impl Unit {
         })
     }
 
-    /// Returns the unit of a column that `--map` declares as costs. Unknown words are ignored.
+    /// Parses the heading of a column that the user declared as a cost column with `--map`. Unknown
+    /// words are ignored.
     pub(super) fn from_mapped_heading(heading: &str) -> Self {
         Self::from_heading(heading).unwrap_or_else(|| Self::parse(heading).0)
     }
 
-    /// Returns the qualifiers in `text`, and the meaning of each word. An unknown word is `None`.
+    /// Returns the unit that `text` describes, and the meaning of each word in `text`. The meaning
+    /// of an unknown word is `None`.
     fn parse(text: &str) -> (Self, Vec<Option<Word>>) {
         let is_neutral =
             |c: char| c.is_alphanumeric() || c.is_whitespace() || NEUTRAL_SIGNS.contains(c);
@@ -186,7 +193,7 @@ impl Unit {
         (unit, words)
     }
 
-    /// Fills in what this unit leaves open.
+    /// Combines two units. Details that `self` does not specify are taken from `other`.
     pub(super) fn or(self, other: Self) -> Self {
         Self {
             payments: self.payments.or(other.payments),
@@ -216,7 +223,8 @@ impl Unit {
         }
     }
 
-    /// Reads a cell of a column with this unit. The error is a problem slug.
+    /// Parses the amount in a cell, using `self` for any details that the cell does not specify. On
+    /// failure, returns the code of the problem.
     pub(super) fn amount(self, text: &str) -> Result<Amount, &'static str> {
         let is_free = ["kostenlos", "kostenfrei", "gratis", "free"].contains(&&*slugify(text));
         let text = if is_free { "0" } else { text };
@@ -260,7 +268,8 @@ impl Unit {
     }
 }
 
-/// Returns the words of `text`, joined by hyphens. Phrases become single words.
+/// Normalises `text` to lowercase words joined by hyphens. Each known phrase is replaced by a
+/// single word.
 fn slug(text: &str) -> String {
     let text = text.replace("T€", " teur ").replace("T €", " teur ");
     let text = text.replace('€', " eur ").replace('/', " per ");

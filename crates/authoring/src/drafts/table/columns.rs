@@ -16,11 +16,13 @@ use super::values;
 const TITLE_ROWS_MAX: usize = 30;
 /// Maximum number of filled cells that are examined in a heading row.
 const COLUMNS_MAX: usize = 200;
-/// Maximum length of a heading. It may become the purpose of a cost, which has this limit.
+/// Maximum length of a heading in characters. A heading can become the label of a cost, so it has
+/// the same limit as those labels.
 const HEADING_CHARS_MAX: usize = 80;
 /// Number of rows that are examined to recognise a column by its content.
 const SAMPLE_ROWS: usize = 100;
-/// Parts of headings whose addresses lead to an installation or a document instead of a product.
+/// Word fragments which show that a column does not contain product pages. The URLs under these
+/// headings lead to installations or documents instead.
 const NOT_PRODUCT_PAGES: &str = "zugang zugriff login anmeld admin server host instan install \
     portal aufruf start ticket support wiki doku docu handbuch ablage vertrag contract download \
     access endpoint api schnittstelle test bemerkung anmerkung notiz kommentar note comment remark";
@@ -28,7 +30,8 @@ const NOT_PRODUCT_PAGES: &str = "zugang zugriff login anmeld admin server host i
 /// An argument of `--map`.
 pub(super) struct Mapping {
     pub(super) argument: String,
-    /// The possible headings, each with its field, or with `None` to ignore the column.
+    /// The possible interpretations of the argument, as pairs of heading and field. A field of
+    /// `None` means that the column is ignored.
     readings: Vec<(String, Option<Field>)>,
 }
 
@@ -76,7 +79,8 @@ pub(super) struct Column {
 }
 
 impl Column {
-    /// Returns the ranked fields that fit the heading in `row` or, failing that, the cells below it.
+    /// Returns the fields that this column may contain, each with a rank. Uses the heading in `row`
+    /// if it is recognised, and otherwise the cells below the heading.
     fn recognise(&self, sheet: &Sheet, row: u32) -> Vec<(usize, Field)> {
         let by_heading = candidates(&self.heading);
         if !by_heading.is_empty() {
@@ -112,7 +116,8 @@ pub(super) struct Headings {
 }
 
 impl Headings {
-    /// Returns the first of the rows that look most like headings.
+    /// Finds the row of `sheet` that looks most like a heading row. If several rows tie, the first
+    /// one wins.
     pub(super) fn find(sheet: &Sheet, mappings: &[Mapping]) -> Self {
         let rows = sheet.rows.iter().take(TITLE_ROWS_MAX + 1);
         rows.map(|(index, row)| Self::from_row(sheet, *index, row, mappings))
@@ -185,7 +190,10 @@ impl Headings {
                 .any(has)
     }
 
-    /// Higher for more recognised columns. Among unusable rows, higher for more cells.
+    /// Rates how much this row looks like a heading row. Higher is better.
+    ///
+    /// Rows that can identify a product rate highest, and are compared by their number of
+    /// recognised columns. Other rows are compared by their number of cells.
     pub(super) fn score(&self) -> (bool, usize) {
         let is_usable = self.is_usable();
         let counts = |column: &&Column| !is_usable || column.field.is_some();

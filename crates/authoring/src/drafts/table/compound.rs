@@ -9,8 +9,8 @@ const PART_MIN: usize = 3;
 /// Inflections and linking elements that may follow a part.
 const ENDINGS: [&str; 7] = ["", "s", "e", "n", "en", "er", "es"];
 
-/// Returns the words of `lexicon` that make up the slug `word`, or `None` if a part is unknown.
-/// Fewer and longer parts are preferred.
+/// Splits the compound `word` into words from `lexicon`. Returns `None` if that is impossible.
+/// Prefers a split with fewer and longer parts.
 pub(super) fn split(word: &str, lexicon: &[&'static str]) -> Option<Vec<&'static str>> {
     if let Some(known) = lexicon.iter().find(|known| **known == word) {
         return Some(vec![*known]);

@@ -11,14 +11,14 @@ use super::row::Row;
 use super::stamp::{Stamp, checksum};
 use crate::drafts::folder;
 
-/// The draft of a product use.
+/// An existing draft that adopts a product.
 pub(super) struct Existing {
     pub(super) slug: String,
     pub(super) text: String,
-    /// `None` if the draft is not valid TOML.
+    /// The parsed draft. `None` if the draft is not valid TOML.
     pub(super) values: Option<toml::Table>,
     pub(super) product: KnownRequest,
-    /// `None` if the draft was written by hand.
+    /// The comment that links the draft to its table row. `None` if the draft was written by hand.
     pub(super) stamp: Option<Stamp>,
 }
 
@@ -32,7 +32,8 @@ impl Existing {
     }
 }
 
-/// Returns the drafts of product uses. Adds the slugs of all drafts to `taken`.
+/// Reads the drafts that adopt a product from the folder `drafts`. Adds the slug of every draft in
+/// the folder to `taken`.
 pub(super) fn read(drafts: &Path, taken: &mut BTreeSet<String>) -> Result<Vec<Existing>, Failure> {
     let mut found = Vec::new();
     for path in folder::list_drafts(drafts)? {
@@ -77,11 +78,11 @@ pub(super) fn row_checksum(row: &Row) -> String {
     checksum(&name_key(&row.product.name))
 }
 
-/// The drafts of the rows of one inventory.
+/// The result of matching the rows of an imported table to existing drafts.
 pub(super) struct Pairing {
-    /// Position of each row's draft.
+    /// For each row, the index of the matching draft, if there is one.
     pub(super) drafts: Vec<Option<usize>>,
-    /// The name under which the inventory is recorded in stamps.
+    /// The name of the table, as recorded in the drafts that are imported from it.
     pub(super) table: String,
 }
 
@@ -98,9 +99,12 @@ impl Identity {
 }
 
 impl Pairing {
-    /// Pairs by name and key first. Among the table's own drafts, either is then enough, so that a
-    /// corrected address or name updates the draft. Last, the name is enough for any draft whose
-    /// source does not contradict the row.
+    /// Matches each row to an existing draft, trying these rules in order:
+    ///
+    /// 1. Both the product's name and its source (URL or vendor) match.
+    /// 2. The draft came from the same table, and either the name or the source matches. A
+    ///    corrected name or URL therefore updates the draft.
+    /// 3. The name matches, and the sources do not contradict each other.
     pub(super) fn new(file: &str, rows: &[Row], existing: &[Existing]) -> Self {
         let identity = |name, product| Identity {
             name,
@@ -149,8 +153,10 @@ impl Pairing {
     }
 }
 
-/// Recognises a renamed file. It shares more than half of its names with an earlier table and vice
-/// versa, and at least one of these products has the same source.
+/// Returns the name under which the table was first imported, or `file` if the table is new.
+///
+/// A renamed file is recognised by its products. More than half of the product names in both tables
+/// must match, and at least one matching product must also have the same URL or vendor.
 fn table_name(
     file: &str,
     rows: &[Identity],

@@ -10,13 +10,14 @@ use super::xlsx::{self, Parts};
 
 /// Maximum size of a workbook's unpacked content.
 const UNPACKED_MAX: u64 = 16 * 1024 * 1024;
-/// Maximum number of fields in a CSV file. The reader also needs memory for the empty ones.
+/// Maximum number of fields in a CSV file. Empty fields count too, because they also take memory.
 const FIELDS_MAX: usize = 500_000;
-/// Maximum number of tags in a part of a workbook. The parser keeps a stack of the open ones.
+/// Maximum number of XML tags in each file inside a workbook. This limits the parser's memory use.
 const TAGS_MAX: usize = 1_000_000;
 const SEPARATORS: [u8; 4] = *b";\t,|";
 
-/// Reads the sheets of a file. A CSV file is split at the separator that gives the best `score`.
+/// Parses a workbook or CSV file into sheets. For a CSV file, tries each separator and uses the one
+/// whose sheet gets the highest `score`.
 pub(super) fn read<S: Ord>(
     bytes: &[u8],
     score: impl Fn(&Sheet) -> S,

@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 /// Maximum number of filled cells in a file. The node parses uploaded tables, so these limits must
 /// fit into its memory.
 const CELLS_MAX: usize = 150_000;
-/// A filled row takes about as much memory as this many cells.
+/// Number of extra cells that each non-empty row counts as, to account for the row's own memory
+/// use.
 const CELLS_PER_ROW: usize = 8;
 /// Maximum size of all cell texts. Repeated cells and shared strings count each time.
 const TEXT_BYTES_MAX: usize = 8 * 1024 * 1024;
@@ -41,7 +42,8 @@ impl Cell {
         }
     }
 
-    /// Rounds a fraction to two digits, because three would be read as a group of thousands.
+    /// Creates a cell from a number and its unit. The number is rounded to two decimal places,
+    /// because three would later be mistaken for a thousands group.
     pub(super) fn from_number(number: f64, unit: &str) -> Self {
         let number = number * if unit.contains('%') { 100.0 } else { 1.0 };
         let number = format!("{number:.2}");
@@ -71,7 +73,8 @@ pub(super) struct Row {
     pub(super) cells: BTreeMap<u32, Cell>,
     /// Number of fields in a CSV record, including empty ones. 0 for other formats.
     pub(super) fields: usize,
-    /// Whether an unclosed quotation mark has pulled further lines into this CSV record.
+    /// Whether this CSV record has an unclosed quotation mark and therefore includes the following
+    /// lines.
     pub(super) has_open_quote: bool,
 }
 
@@ -132,7 +135,8 @@ impl Sheet {
         self.rows.get_mut(&row)?.cells.get_mut(&column)
     }
 
-    /// Copies the value of a merged area into the filled rows that it covers.
+    /// Merges the cells from `first` to `last`. The value of the first cell is copied into each
+    /// non-empty row of that area.
     pub(super) fn merge(
         &mut self,
         first: (u32, u32),

@@ -8,23 +8,27 @@ use kreisnetz_entries::text::slugify;
 use super::amount::Unit;
 use super::compound;
 
-/// Parts of headings that rule out reading the column, even with `--map`.
+/// Word fragments that mark a column as private. A column with one of them in its heading is never
+/// read, even with `--map`.
 const PRIVATE_WORDS: &str = "ansprech kontakt contact verantwortlich responsible owner betreuer \
     bearbeiter person vorname nachname telefon phone durchwahl mail passwor kennwort schluessel \
     version release patch";
 /// Parts of words that mark content as confidential.
 const SECRET_WORDS: &str =
     "vertraulich confidential geheim secret nfd dienstgebrauch sensib sensitive restricted";
-/// Like `SECRET_WORDS`, but also used for other things, as in `intern gehostet`.
+/// Word fragments that may mark content as confidential. They also have harmless uses, as in
+/// `intern gehostet` (hosted internally).
 const INTERNAL_WORDS: &str = "intern privat nichtoeffentlich";
 const NEGATIONS: &str = "nicht not kein keine non";
-/// Words that may accompany the heading of a column that clears rows for publication.
+/// Filler words that are ignored in the heading of a column that says whether a row may be
+/// published.
 const CLEARANCE_FILLERS: &str = "ja nein j n yes no y x vs nur only zur zum fuer den im for do darf \
     werden freigabe freigegeben erlaubt ok kreisnetz eintrag zeile";
 /// Words that do not change the meaning of a heading.
 const FILLERS: &str = "der des die das dem von vom fuer zur zum und oder bzw u of the and or it edv \
     dv fach kurz haupt eingesetzt genutzt verwendet offiziell aktuell oeffentlich public used";
-/// Words that may accompany only the headings of certain fields.
+/// Extra words that a heading may contain, each list with the fields for which the words are
+/// allowed.
 #[rustfmt::skip]
 const MODIFIERS: &[(&str, &[Field])] = &[
     ("art typ type form weg modell model methode method route ueber via",
@@ -34,7 +38,7 @@ const MODIFIERS: &[(&str, &[Field])] = &[
     ("extern external kommunal technisch", &[Field::Provider, Field::Vendor]),
     ("datum date vertrag contract", &[Field::ContractUntil]),
 ];
-/// Words for a product's name that do not name the product itself.
+/// Generic words such as "name" or "title", as opposed to words that mean "product".
 const LABELS: &str = "name bezeichnung benennung titel title";
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -58,7 +62,8 @@ pub(super) enum Field {
     Cost(Unit),
 }
 
-/// Each field with its name and its headings. If a sheet has several of them, the earliest is used.
+/// Each field with its name and the column headings that stand for it. If a sheet has several
+/// headings for one field, the heading listed first here wins.
 #[rustfmt::skip]
 const HEADINGS: &[(Field, &str, &str)] = &[
     (Field::Name, "name", "produktname product-name softwarename software-name name-der-software \
@@ -114,7 +119,8 @@ impl Field {
         listed.map_or("", |(.., words)| words)
     }
 
-    /// Whether the column only decides if a row is imported. Its content never becomes public.
+    /// Whether this field only says if a row may be published. The content of its column never
+    /// becomes public.
     pub(super) const fn is_clearance(self) -> bool {
         matches!(self, Self::Public | Self::Confidential)
     }
@@ -179,7 +185,8 @@ fn parts(slug: &str) -> Option<Vec<&'static str>> {
     Some(all)
 }
 
-/// Returns the fields that fit all parts of a heading. Each ranks just below its best part.
+/// Returns the fields that are consistent with all words of a heading, each with its rank. Lower
+/// ranks are better.
 fn by_parts(parts: &[&str]) -> Vec<(usize, Field)> {
     let modified = |part: &str| MODIFIERS.iter().find(|(words, _)| has(words, part));
     let rank = |field: Field| {
@@ -210,9 +217,11 @@ fn by_parts(parts: &[&str]) -> Vec<(usize, Field)> {
     fields.filter_map(rank).collect()
 }
 
-/// Returns the field of a column that clears rows for publication or withholds them.
+/// Recognises the heading of a column that says whether each row is public or confidential, and
+/// returns the matching field.
 ///
-/// If the column contains yes and no, a word such as `vertraulich` suffices in any heading.
+/// `is_yes_no` says whether the column contains yes/no values. If so, one word such as
+/// `vertraulich` (confidential) is enough, even among unknown words.
 pub(super) fn clearance(heading: &str, is_yes_no: bool) -> Option<Field> {
     let slug = slugify(heading);
     let words = || slug.split('-');
@@ -249,12 +258,12 @@ pub(super) fn is_private(heading: &str) -> bool {
     is_internal || is_restricted || mentions(PRIVATE_WORDS, &slug) || mentions(SECRET_WORDS, &slug)
 }
 
-/// Whether `word` is in a list that is separated by spaces.
+/// Whether the space-separated `list` contains `word`.
 fn has(list: &str, word: &str) -> bool {
     list.split(' ').any(|listed| listed == word)
 }
 
-/// Whether `slug` contains a word of a list that is separated by spaces.
+/// Whether any word of the space-separated `list` occurs in `slug`.
 pub(super) fn mentions(list: &str, slug: &str) -> bool {
     list.split(' ').any(|word| slug.contains(word))
 }

@@ -16,13 +16,13 @@ const FILE_NAME: &str = "imported.list";
 /// Maximum size of the file. Sufficient for 60,000 rows.
 const BYTES_MAX: u64 = 2 * 1024 * 1024;
 
-/// Checksums of a row's name, of its table and of its draft's slug.
+/// The checksums of three names: the row's product, the table and the draft's slug.
 type Record = [String; 3];
 
 #[derive(Debug)]
 pub(super) struct History {
     records: BTreeSet<Record>,
-    /// Checksums of the names of rows whose draft was deleted.
+    /// Checksums of the product names whose drafts were deleted.
     deleted: BTreeSet<String>,
     stored: String,
 }

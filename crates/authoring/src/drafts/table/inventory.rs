@@ -20,7 +20,8 @@ use super::{formats, values};
 pub const BYTES_MAX: u64 = 4 * 1024 * 1024;
 /// Maximum number of products in an inventory.
 const ROWS_MAX: usize = 2_000;
-/// Words in the name of a sheet that does not list the software in use.
+/// Words in a sheet's name which show that the sheet is about something other than the software in
+/// use.
 const OTHER_SHEETS: &str = "alt alte altverfahren archiv abgeloest abgeloeste abgeschaltet ehemalige \
     historie old archive retired hardware server kontakte ansprechpartner contacts intern \
     vertraulich internal confidential beispiel muster example";
@@ -113,7 +114,8 @@ fn failure(file: &str, error: ReadError) -> Failure {
     failure.with("file", file)
 }
 
-/// Returns the positions of the sheets to read: the best one, and those with similar headings.
+/// Returns the indices of the sheets to import. These are the sheet with the best headings and all
+/// sheets with similar headings.
 fn select(
     file: &str,
     sheets: &[(&Sheet, Headings)],

@@ -21,13 +21,14 @@ const KEYWORD_MAX: usize = 40;
 const KEYWORDS_MAX: usize = 12;
 const TOPICS_MAX: usize = 3;
 const COSTS_MAX: usize = 8;
-/// Length at which a name is cut before it is examined. Such a name is invalid either way.
+/// Number of characters to which a name is truncated before it is checked. Longer names are invalid
+/// anyway.
 const NAME_EXAMINED_MAX: usize = 300;
 /// Maximum length of a value that a message quotes.
 const QUOTE_MAX: usize = 60;
 /// Names of rows that add up the rows above them.
 const TOTALS: &str = "summe gesamt gesamtsumme zwischensumme gesamtkosten ergebnis total subtotal";
-/// Classifications of rows that must not be published.
+/// Cell values that mark a row as confidential.
 const WITHHELD: &str = "intern internal vertraulich confidential geheim nicht-oeffentlich vs-nfd";
 
 /// Problem slug of a row that must not be published.
@@ -41,12 +42,13 @@ pub(super) struct Row {
     /// The cell that contains the name.
     pub(super) cell: String,
     pub(super) product: KnownRequest,
-    /// Why the row gets no draft: an error, or a note if it needs none.
+    /// The reason why this row gets no draft, if any. It is an error for an invalid row, and a note
+    /// for a row that is skipped on purpose.
     pub(super) rejection: Option<Problem>,
-    /// Cells that were left out.
+    /// Warnings about cells that were not imported.
     pub(super) warnings: Vec<Problem>,
     pub(super) is_in_operation: bool,
-    /// The draft without its dated fields.
+    /// The fields of the draft, except for the costs and the confirmation date.
     fields: DocumentMut,
     costs: Vec<Cost>,
 }
@@ -59,7 +61,8 @@ struct Cost {
 }
 
 impl Row {
-    /// Returns the draft without `confirmed_on`. Costs without a year of their own get `year`.
+    /// Builds the draft for this row, without the `confirmed_on` field. `year` is the default year
+    /// for costs.
     pub(super) fn draft(&self, year: i16) -> DocumentMut {
         let mut draft = self.fields.clone();
         let mut costs = Array::new();
@@ -89,7 +92,7 @@ impl Row {
         draft
     }
 
-    /// Creates a problem at the cell that contains the name.
+    /// Creates a note about this row, located at the cell with the product's name.
     pub(super) fn note(&self, slug: &str, args: &[(&str, &str)]) -> Problem {
         let args = [args, &[("name", &self.product.name)]].concat();
         problem(ProblemLevel::Note, self.cell.clone(), slug, &args)
@@ -135,15 +138,17 @@ pub(super) struct RowReader<'a> {
     pub(super) headings: &'a Headings,
     pub(super) index: u32,
     pub(super) cells: &'a grid::Row,
-    /// The importing county. It is the vendor of its own developments.
+    /// The county that runs the import. It is entered as the vendor of software that it developed
+    /// itself.
     pub(super) county: Option<&'a County>,
-    /// The columns for publication in which an empty cell means no.
+    /// Indices of the columns in which an empty cell means that the row must not be published.
     pub(super) opt_in: &'a [u32],
     pub(super) row: Row,
 }
 
 impl<'a> RowReader<'a> {
-    /// Returns `None` for a row that describes no product, such as a subheading or a total.
+    /// Reads the row. Returns `None` if the row describes no product, for example because it is a
+    /// subheading or a total.
     pub(super) fn read(mut self, heading_fields: usize, context: &dyn Context) -> Option<Row> {
         let column = self.headings.column(Field::Name)?;
         let read = self.headings.columns.iter().filter(|it| it.field.is_some());
@@ -226,7 +231,8 @@ impl<'a> RowReader<'a> {
         Ok(())
     }
 
-    /// Returns the stage, unless the row must not be published or its product is no longer used.
+    /// Returns the row's adoption stage. Fails if the row must not be published or its product is
+    /// no longer used.
     fn stage(&self) -> Result<&'static str, Box<Problem>> {
         let stated = |field| {
             let column = self.headings.column(field)?;
@@ -297,8 +303,9 @@ impl<'a> RowReader<'a> {
         Ok(())
     }
 
-    /// Reads an address. Under the county's own domain, only an own development has a product page.
-    /// Any other address there leads to an installation.
+    /// Reads the URL in the column for `field`, and rejects URLs of internal installations. A URL
+    /// under the county's own domain is accepted only if the county developed the product
+    /// (`is_own`).
     fn url(&mut self, field: Field, is_own: bool) -> Option<String> {
         let (column, text) = self.text(field)?;
         let text = self.cell(column)?.link.as_deref().unwrap_or(&text);
@@ -345,8 +352,8 @@ impl<'a> RowReader<'a> {
         self.row.costs = recent.collect();
     }
 
-    /// Reads the sentence, topics and keywords. An overlong sentence is kept in full as the
-    /// description.
+    /// Reads the summary, description, topics, keywords and note. A summary that is too long is
+    /// shortened, and its full text goes into the description.
     fn read_texts(&mut self) {
         let (mut topics, mut keywords) = (Vec::new(), Vec::new());
         let short = self.prose(Field::Summary);
@@ -403,7 +410,8 @@ impl<'a> RowReader<'a> {
         }
     }
 
-    /// Drops the optional fields that `publish` would report. Fails if the product is invalid.
+    /// Validates the row as `publish` would, and drops the optional fields that have problems.
+    /// Fails if a required field is invalid.
     fn validate(&mut self, context: &dyn Context) -> Result<(), Box<Problem>> {
         loop {
             let mut draft = self.row.draft(context.today().year());

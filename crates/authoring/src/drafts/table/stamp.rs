@@ -67,8 +67,9 @@ impl Stamp {
         )
     }
 
-    /// Reconstructs the base for a three-way merge of `incoming` into `local`. A field that has
-    /// changed on both sides gets a value that equals neither.
+    /// Reconstructs the previously imported draft from its checksums, as the base for a three-way
+    /// merge of `incoming` into `local`. A field that has changed in both drafts gets a placeholder
+    /// that differs from both values.
     pub(super) fn base(&self, local: &str, incoming: &str) -> Result<String, Failure> {
         let side = |text: &str| {
             let values: toml::Table = text.parse().map_err(Failure::internal)?;

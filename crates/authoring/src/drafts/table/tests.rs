@@ -21,7 +21,7 @@ const TABLE: &str = "Produkt;Hersteller;Webseite;Zweck;Kosten p.a.\n\
     Rufbus;Heide GmbH;heide.example/rufbus;Fahrten auf Abruf buchen und planen;4.800,00 €\n\
     Kitaplatz;Nord AG;;Plätze in Kindertagesstätten vergeben;900\n";
 
-/// An import into a home whose catalog is `published`.
+/// Test fixture that imports tables into a county's home.
 struct Importer {
     county: County,
     clock: Clock,
@@ -138,7 +138,7 @@ fn reads_encodings_and_separators_of_excel() {
 }
 
 #[test]
-fn names_bad_cells_and_takes_other_rows() {
+fn reports_bad_cells_and_imports_valid_rows() {
     let data = Importer::new().run(
         "Inventar\n\nName;Vendor;Website;Status;Kosten;Vertragsende\n\
          Eins;A GmbH;;produktiv;auf Anfrage;bald\n\n\
@@ -175,7 +175,7 @@ fn names_bad_cells_and_takes_other_rows() {
 }
 
 #[test]
-fn keeps_persons_versions_and_internal_addresses_private() {
+fn import_omits_private_data() {
     let mut importer = Importer::new();
     let table = "Software;Hersteller;URL;Beschreibung;Ansprechpartner;Version;Bemerkung;Öffentlich\n\
         Wohngeld 7.31;Nord AG;https://geheim.kreis.local;Fragen an Frau Geheim im Amt 50;Geheim;7.31;geheim;ja\n\
@@ -257,7 +257,7 @@ fn does_not_recreate_a_deleted_draft() {
 }
 
 #[test]
-fn maps_other_headings() {
+fn map_option_assigns_unknown_headings() {
     let mut importer = Importer::new();
     let table = "Was;Von wem;Zweck;Kosten\nRufbus;Heide GmbH;Nur für den Dienstgebrauch;100\n";
     assert_eq!(
@@ -285,7 +285,7 @@ fn maps_other_headings() {
 }
 
 #[test]
-fn own_development_names_the_county_as_vendor() {
+fn county_is_vendor_of_in_house_software() {
     let importer = Importer::new();
     importer.run("Name;Hersteller;Eigenentwicklung\nUrlaub;;ja\nFuhrpark;Eigenentwicklung;\n");
     for name in ["urlaub", "fuhrpark"] {
@@ -345,7 +345,7 @@ fn update_preserves_manual_edits() {
 }
 
 #[test]
-fn reports_vanished_rows_of_the_same_table_only() {
+fn removed_rows_are_reported_per_table() {
     let mut importer = Importer::new();
     importer.run(TABLE);
     let data = importer.run(TABLE.split("Kitaplatz").next().unwrap());
@@ -359,7 +359,7 @@ fn reports_vanished_rows_of_the_same_table_only() {
 }
 
 #[test]
-fn unchanged_table_only_renews_the_yearly_confirmation() {
+fn unchanged_table_only_updates_confirmation_dates() {
     let mut importer = Importer::new();
     importer.run(TABLE);
     let before = importer.text("rufbus");
@@ -375,7 +375,7 @@ fn unchanged_table_only_renews_the_yearly_confirmation() {
 }
 
 #[test]
-fn does_not_revive_a_withdrawn_use() {
+fn import_does_not_restore_a_withdrawn_adoption() {
     let mut importer = Importer::new();
     importer.published.taken = ["nutzung-rufbus".to_owned()].into();
     importer.published.withdrawn = importer.published.taken.clone();
@@ -482,7 +482,7 @@ fn reads_opendocument() {
 }
 
 #[test]
-fn refuses_bombs_and_other_files() {
+fn rejects_zip_bombs_and_unsupported_files() {
     let repeated = r#"<table:table-row table:number-rows-repeated="4000000000">
         <table:table-cell table:number-columns-repeated="4000000000"><text:p>x</text:p></table:table-cell></table:table-row>"#;
     let importer = Importer::new();
@@ -552,7 +552,7 @@ fn reads_amounts_without_guessing() {
 }
 
 #[test]
-fn reads_ends_of_contracts() {
+fn parses_contract_end_dates() {
     let expected = Some(jiff::civil::date(2027, 12, 31));
     for text in [
         "31.12.2027",

@@ -16,7 +16,8 @@ const PLACEHOLDERS: &str = "k-a ka n-a na n-v keine-angabe keine kein keiner unb
 const OURSELVES: &str = "eigenentwicklung eigen eigene eigene-it eigenbetrieb intern selbst inhouse \
     in-house internal own self own-development";
 
-/// Wordings in inventories that the vocabularies do not list, by vocabulary and value.
+/// Synonyms that tables use for vocabulary values. Each item has the vocabulary, the value and its
+/// space-separated synonyms.
 #[rustfmt::skip]
 const WORDINGS: &[(&str, &str, &str)] = &[
     ("stage", "operation", "produktiv produktion produktivbetrieb aktiv im-einsatz einsatz im-betrieb \
@@ -32,7 +33,7 @@ const WORDINGS: &[(&str, &str, &str)] = &[
     ("operating-model", "saas", "hersteller"),
 ];
 
-/// Whether `text` is in a list of slugs that are separated by spaces.
+/// Whether the slug of `text` is in the space-separated `list`.
 pub(super) fn is_one_of(text: &str, list: &str) -> bool {
     let slug = slugify(text);
     list.split(' ').any(|listed| listed == slug)
@@ -60,7 +61,7 @@ pub(super) fn term(text: &str, vocabulary: &Vocabulary) -> Option<&'static str> 
     (vocabulary.by_label(text).map(|term| term.value)).or_else(|| Some(by_wording()?.1))
 }
 
-/// Returns the topic with this label, or with this noun in its German label.
+/// Returns the topic whose label is `text`. One word of the German label is also enough to match.
 pub(super) fn topic(text: &str) -> Option<&'static str> {
     let by_noun = || {
         let mut terms = TOPIC.terms.iter();
@@ -102,8 +103,8 @@ pub(super) fn plain(markdown: &str) -> String {
     clean_line(&text).text
 }
 
-/// Reads the first address in `text`, and adds a missing scheme. A host whose name contains the
-/// slug `own_domain` counts as internal.
+/// Returns the first URL in `text`, adding `https://` if it has no scheme. Fails if the URL is
+/// invalid or internal. A URL counts as internal if its host contains `own_domain`.
 pub(super) fn url(text: &str, own_domain: Option<&str>) -> Result<String, &'static str> {
     let text = text.rsplit_once("](").map_or(text, |(_, target)| target);
     let text = text.split_whitespace().next().unwrap_or_default();

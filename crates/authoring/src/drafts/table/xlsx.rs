@@ -11,7 +11,8 @@ use quick_xml::events::{BytesStart, Event};
 
 use super::grid::{Budget, Cell, ReadError, SHEETS_MAX, Sheet};
 
-/// The members of an archive, by path in lower case. Each is removed when it is parsed.
+/// The files in a workbook's zip archive, keyed by lowercase path. Each file is removed when it is
+/// parsed.
 pub(super) type Parts = BTreeMap<String, Vec<u8>>;
 type Reader<'a> = quick_xml::Reader<&'a [u8]>;
 
@@ -209,7 +210,8 @@ impl Workbook {
 }
 
 impl Format {
-    /// Parses the section for positive numbers of a code such as `#,##0 "T€";-#,##0 "T€"`.
+    /// Parses an Excel number format such as `#,##0 "T€";-#,##0 "T€"`. Only the first section is
+    /// used, which applies to positive numbers.
     fn parse(code: &str) -> Self {
         let code = code.replace("General", "0");
         let (mut unit, mut chars) = (String::new(), code.chars().peekable());
@@ -236,7 +238,7 @@ impl Format {
     }
 }
 
-/// Calls `on_element` for each start tag of a part. A missing part has none.
+/// Calls `on_element` for each start tag in `xml`. Does nothing if `xml` is `None`.
 fn visit(
     xml: Option<Vec<u8>>,
     mut on_element: impl FnMut(&mut Reader<'_>, &BytesStart<'_>) -> Result<(), ReadError>,
@@ -298,7 +300,8 @@ fn relationships(
     Ok(found)
 }
 
-/// Returns the path of the first part of a kind that is related to the part at `path`.
+/// Returns the target path of the first relationship of type `kind`. `path` is the file that the
+/// relationships belong to.
 fn find(related: &BTreeMap<String, Relationship>, path: &str, kind: &str) -> Option<String> {
     let found = related.values().find(|it| it.kind.ends_with(kind))?;
     Some(resolve(path, &found.target))

@@ -18,14 +18,15 @@ struct Statements {
     starting_points: BTreeSet<PublisherId>,
     blocked: BTreeSet<PublisherId>,
     inceptions: BTreeMap<PublisherId, Profile>,
-    /// In slug order.
+    /// The vouches of each author, sorted by slug.
     vouches: BTreeMap<PublisherId, Vec<Vouch>>,
 }
 
 impl Statements {
-    /// Returns the smallest set that satisfies the membership rule. Starting points are members,
-    /// and so is every publisher with enough vouches from members. Blocked publishers are never
-    /// members.
+    /// Returns the smallest set that satisfies the membership rule.
+    ///
+    /// The founders are members, and so is every publisher with enough vouches from members.
+    /// Blocked publishers are never members.
     fn members(&self) -> BTreeSet<PublisherId> {
         let mut members = BTreeSet::new();
         loop {
@@ -61,8 +62,8 @@ impl Statements {
         }
     }
 
-    /// Keeps one vouch per AGS or partner. Keeps up to 300 vouches for the author's own
-    /// municipalities, and up to 24 other vouches.
+    /// Returns the vouches of `author` that are within the limits: 300 for its own municipalities
+    /// and 24 for other publishers. Duplicates are dropped first.
     fn within_limits(&self, author: &PublisherId, county: &str) -> Vec<Vouch> {
         let mut distinct: Vec<Vouch> = Vec::new();
         for vouch in self.vouches.get(author).into_iter().flatten() {

@@ -26,7 +26,7 @@ use crate::style;
 /// Timeout for queries to the node. It is short so that completion never blocks the shell for long.
 const TIMEOUT: &str = "2s";
 
-/// Candidates that are read from the home.
+/// The kinds of completion candidates that must be looked up in the node's data.
 #[derive(Clone, Copy)]
 enum Stored {
     References,
@@ -105,8 +105,8 @@ fn candidates(process: &mut Process<'_>, words: &[String], typed: &str) -> Vec<S
     argument.map_or_else(Vec::new, |argument| values(process, name, argument, typed))
 }
 
-/// Returns the subcommand names to offer, in English and in the user's language. If `typed` matches
-/// only aliases, returns those instead.
+/// Returns the subcommand names to offer as completions, in English and in the user's language. If
+/// `typed` matches aliases but no name, returns the matching aliases instead.
 fn subcommands(command: &Command, language: Language, typed: &str) -> Vec<String> {
     let mut names: Vec<String> = command
         .get_subcommands()

@@ -7,7 +7,8 @@ use kreisnetz_entries::kind::Kind;
 use crate::connect::open;
 use crate::session::Session;
 
-/// Looks up the request and describes the draft. Its slug defaults to that of the request.
+/// Looks up another county's support request, and returns the parameters for a new draft that joins
+/// it. `slug` defaults to the slug of that support request.
 pub(super) async fn request(
     session: &mut Session<'_>,
     reference: &str,

@@ -43,8 +43,9 @@ pub(super) async fn run(
     session.print(&response, |_, screen| render_report(&response.data, screen))
 }
 
-/// Asks for confirmation if an import would delist many entries, which usually means that the
-/// download was incomplete. The threshold is more than 10% of the mirror, and at least two entries.
+/// Asks for confirmation if the import would mark many mirrored entries as delisted, which usually
+/// means that the download was incomplete. "Many" means at least two entries and more than 10% of
+/// them.
 fn confirm_delisting(session: &mut Session<'_>, path: &Path, source: &str) -> Result<(), Failure> {
     let request = MirrorImport {
         path,

@@ -19,7 +19,8 @@ use crate::session::Session;
 
 /// Maximum number of items in a list of the report. `--json` has all of them.
 const LISTED_MAX: usize = 30;
-/// Maximum number of messages for the same problem in a column. Further cells are only named.
+/// Maximum number of times that the same problem is described for one column. For any further
+/// cells, only the cell name is listed.
 const REPEATED_MAX: usize = 3;
 
 pub(super) async fn run(
@@ -161,7 +162,7 @@ fn render(data: &TableImportData, screen: &Screen) -> String {
     text
 }
 
-/// Renders which columns were read, and as what.
+/// Renders which columns of `sheet` were imported into which fields, and which were ignored.
 fn render_sheet(sheet: &TableSheet, shows_name: bool, screen: &Screen) -> String {
     let name = args!["name" => &sheet.name];
     if sheet.columns.is_empty() {

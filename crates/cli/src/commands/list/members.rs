@@ -34,10 +34,10 @@ impl Document for Members {
 struct Member {
     #[serde(flatten)]
     publisher: Publisher,
-    /// Number of entries that the publisher offers. `None` if the search's per-publisher counts
-    /// were cut off before this publisher.
+    /// Number of entries that the publisher offers. `None` if the number is unknown, because a
+    /// search returns counts for only a limited number of publishers.
     entries: Option<u64>,
-    /// Distance from the reference county. Only set by `list neighbours`.
+    /// Distance from the county whose neighbours are listed. Only `list neighbours` sets this.
     distance_km: Option<u64>,
 }
 

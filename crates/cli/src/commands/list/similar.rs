@@ -19,8 +19,10 @@ const ROWS: u64 = 50;
 /// Maximum number of words in the name of a county.
 const NAME_WORDS_MAX: usize = 8;
 
-/// Lists what similar counties use. `words` may begin with the county to compare with, which is
-/// the own county by default. The remaining words are a topic, a kind or a search text.
+/// Lists the software that similar counties use.
+///
+/// `words` may begin with the name of the county to compare with, which defaults to this node's
+/// county. The remaining words are a topic, an entry kind or a search text.
 pub(super) async fn run(
     session: &mut Session<'_>,
     mut query: Query,
@@ -58,8 +60,8 @@ pub(super) async fn run(
     Ok(0)
 }
 
-/// Splits off the longest run of leading words that names a county or a member. A prefix counts
-/// only as a whole word, so that "Bau" does not mean Bautzen.
+/// Splits `text` into a leading county name and the remaining words. Returns `self` as the county
+/// if `text` does not begin with one. Only whole words match, so "Bau" does not select Bautzen.
 async fn split_county(backend: &Backend, text: &str) -> (String, String) {
     let words: Vec<&str> = text.split_whitespace().collect();
     for length in (1..=words.len().min(NAME_WORDS_MAX)).rev() {
@@ -79,7 +81,8 @@ async fn split_county(backend: &Backend, text: &str) -> (String, String) {
     ("self".to_owned(), words.join(" "))
 }
 
-/// Explains an empty list. `None` if there are hits, or if the heading already explains it.
+/// Returns a message that says that nothing was found. Returns `None` if there are hits, or if
+/// there are no similar counties.
 fn no_hits(data: &SearchData, language: Language) -> Option<String> {
     let has_peers = data.like.as_ref().is_some_and(|it| !it.peers.is_empty());
     let words = search::shell_safe(&data.query);

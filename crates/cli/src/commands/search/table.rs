@@ -69,8 +69,8 @@ pub(crate) async fn run(session: &mut Session<'_>, args: Query) -> Result<u8, Fa
     output_file::write_table(session, file, source, &table)
 }
 
-/// Splits `request` into one search per publisher if there are too many hits to page through in one
-/// search.
+/// Splits `request` into one search per publisher if it has more hits than a single search can page
+/// through.
 fn split_by_publisher(
     request: &SearchRequest,
     results: &SearchData,

@@ -62,8 +62,8 @@ impl Report {
         }
     }
 
-    /// Returns the node's state and a detail. The detail is the most serious problem, or the peer
-    /// count if there is no problem.
+    /// Returns two texts: the node's state and its most serious problem. If there is no problem,
+    /// the second text gives the number of peers.
     fn summary(&self, language: Language) -> (String, String) {
         let response = match &self.result {
             Ok(response) => response,

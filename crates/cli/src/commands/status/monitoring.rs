@@ -128,7 +128,8 @@ pub(crate) fn line(
     }
 }
 
-/// Reports a publisher without a running node as stopped, since only servers are monitored.
+/// Adds a failed check to `data` if the publisher's node is not running. A monitored machine is
+/// expected to run its node permanently.
 pub(super) fn require_node(data: &mut StatusData, language: Language) {
     if data.uptime_s.is_none() && data.reader.is_none() && !data.is_stopped() {
         let mut checks = Checks::new(language);
@@ -180,8 +181,8 @@ fn summarize_checks(data: &StatusData, language: Language) -> String {
     }
 }
 
-/// Formats a failed check. For the alarm about heads signed on another machine, adds the hint and
-/// the changes in the first such head.
+/// Formats a failed check as one line. For the alarm that another machine has signed with our key,
+/// the line also includes a hint and the first changes from that machine.
 fn describe_check(check: &Check, data: &StatusData, language: Language) -> String {
     let mut parts = vec![format!("{}: {}", check.id, check.message)];
     if check.id == CheckId::ForeignHead.as_str() {

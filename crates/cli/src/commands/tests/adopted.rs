@@ -84,7 +84,7 @@ fn marks_withdrawn_and_recalled_entries() {
 }
 
 #[test]
-fn blocks_and_silence_are_marked() {
+fn blocked_entries_and_inactive_publishers_are_marked() {
     let silent = AdoptionItem {
         silent_since: Some(super::moment("2026-01-01T12:00:00Z")),
         ..adoption("uelzen/bus", "operation")

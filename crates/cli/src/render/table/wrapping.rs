@@ -28,9 +28,9 @@ impl Table<'_> {
         }
     }
 
-    /// Computes column widths such that no word is split, giving spare width to the narrowest
-    /// columns first. `heading` returns a heading's minimum width. Returns `None` if the columns do
-    /// not fit.
+    /// Returns column widths that fit the terminal without splitting any word, or `None` if that is
+    /// impossible. Spare width goes to the narrowest columns first. `heading` returns the minimum
+    /// width of a heading.
     fn column_widths(&self, heading: impl Fn(&str) -> usize) -> Option<Vec<usize>> {
         let full: Vec<usize> = self.widest(UnicodeWidthStr::width, UnicodeWidthStr::width);
         let word = |text: &str| {
@@ -118,7 +118,7 @@ impl Table<'_> {
     }
 }
 
-/// Returns the width of a reference when split after its slash.
+/// Returns the width that a heading such as `county/slug` needs if it is wrapped after the slash.
 fn widest_part(heading: &str) -> usize {
     heading
         .split_inclusive('/')

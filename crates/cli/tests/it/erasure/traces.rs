@@ -54,10 +54,10 @@ fn walk(folder: &Path, word: &str, found: &mut Vec<PathBuf>) {
     }
 }
 
-/// Searches all terms and stored fields, including those of deleted documents.
+/// Whether the search index in `folder` contains `word` in any term or stored field, including
+/// those of deleted documents. Also returns `true` if a file of an old segment is left over.
 ///
-/// The index is compressed, so scanning its raw bytes is not enough. A leftover file of an old
-/// segment counts as a match.
+/// The index is compressed, so scanning its raw bytes would not be enough.
 fn index_contains(folder: &Path, word: &str) -> tantivy::Result<bool> {
     let index = tantivy::Index::open_in_dir(folder)?;
     let (schema, segments) = (index.schema(), index.searchable_segments()?);

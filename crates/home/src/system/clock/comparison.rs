@@ -19,11 +19,11 @@ pub struct ClockComparison {
 }
 
 impl ClockComparison {
-    /// Compares the local time `own` with other members' clocks.
+    /// Creates a comparison from the local time `own` and its `difference` from other members'
+    /// clocks.
     ///
-    /// If `difference` is `None`, the local time counts as wrong only if it is before
-    /// `EARLIEST_PLAUSIBLE`. This catches machines that boot in 1970 because they have no clock
-    /// battery.
+    /// If the difference is unknown, the local time is assumed to be correct unless it is before
+    /// `EARLIEST_PLAUSIBLE`.
     #[must_use]
     pub fn new(own: Timestamp, difference: Option<ClockDifference>) -> Self {
         let others = match difference {

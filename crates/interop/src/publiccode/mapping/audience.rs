@@ -11,7 +11,7 @@ use super::{dedup, report_missing};
 
 const TOPICS_MAX: usize = 3;
 
-/// Path segments that precede the AGS in DCAT-AP.de geocoding IRIs.
+/// The path segments that come before the municipality code in a DCAT-AP.de location IRI.
 const GEOCODING_SEGMENTS: [&str; 2] = [
     "politicalgeocoding/districtkey/",
     "politicalgeocoding/municipalitykey/",
@@ -22,7 +22,7 @@ const GEOCODING_SEGMENTS: [&str; 2] = [
 pub enum OrganisationMatch {
     /// The organisation is the publisher.
     Match,
-    /// The file has no organisation URI, or the publisher's AGS is unknown.
+    /// The file has no organisation URI, or the publisher's municipality code is unknown.
     Unknown,
     /// The organisation is not the publisher.
     Mismatch,
@@ -107,7 +107,7 @@ pub(crate) fn organisation(
     OrganisationMatch::Mismatch
 }
 
-/// Extracts the AGS from a DCAT-AP.de geocoding IRI or from `urn:…:<ags>`.
+/// Extracts the municipality code (AGS) from a DCAT-AP.de location IRI, or from the end of a URN.
 fn ags_from_uri(uri: &str) -> Option<&str> {
     let uri = uri.trim().trim_end_matches('/');
     let lower = uri.to_ascii_lowercase();

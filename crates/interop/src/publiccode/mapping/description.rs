@@ -67,7 +67,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>
     }
 }
 
-/// Whether a section has a real description. An editor may have left an empty template instead.
+/// Whether `section` contains a description that is neither empty nor a placeholder.
 fn has_description(section: &Entry<'_>) -> bool {
     ["shortDescription", "longDescription"]
         .iter()
@@ -75,8 +75,8 @@ fn has_description(section: &Entry<'_>) -> bool {
         .any(|text| !text.trim().is_empty() && !is_placeholder(text))
 }
 
-/// Picks one section per language. A tag without a region (`de`) wins over a regional one
-/// (`de-CH`). Among equals, the first section wins.
+/// Selects one description section for each language. A tag without a region (`de`) is preferred to
+/// a regional one (`de-CH`). Otherwise the first section is selected.
 fn select_sections<'n>(
     reader: &mut Reader<'_>,
     sections: &[Entry<'n>],
@@ -134,7 +134,8 @@ fn select_sections<'n>(
         .collect()
 }
 
-/// Reads one language and returns its features.
+/// Imports the description section of one language into `draft`, and returns the features that the
+/// section lists.
 fn read_language(
     reader: &mut Reader<'_>,
     draft: &mut Draft,
@@ -203,8 +204,8 @@ fn insert_translation(translations: &mut Translations, language: Language, text:
     }
 }
 
-/// Pairs up translations of features by index. If the lists differ in length, keeps only one
-/// language, preferring German.
+/// Combines the feature lists of all languages into one list of translations, matching the items by
+/// index. If the lists differ in length, only one language is kept, preferably German.
 fn pair_features(
     reader: &mut Reader<'_>,
     entry: &Entry<'_>,

@@ -17,18 +17,19 @@ const BASED_ON_MAX: usize = 4;
 /// Relationship between the described software and the repository the file came from.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Lineage {
-    /// The source repository is unknown, or the file has no `url`.
+    /// The relationship is unknown, because the file has no `url` or its repository of origin is
+    /// unknown.
     Unknown,
-    /// `url` matches the source repository.
+    /// The file's `url` is the repository that the file came from.
     Original,
-    /// `url` points to another repository. This is a technical fork, treated as an alias of the
-    /// original.
+    /// The file came from a repository other than its `url`. That repository is a fork, and is
+    /// treated as another address of the same software.
     Fork,
     /// `isBasedOn` is set, so the software is a separate asset.
     Variant,
 }
 
-/// Uses `name` as the German title. A `localisedName` may override it later.
+/// Imports the software's `name` as the German title of the draft, and returns the name.
 pub(crate) fn name(
     reader: &mut Reader<'_>,
     draft: &mut Draft,
@@ -44,7 +45,7 @@ pub(crate) fn name(
     name
 }
 
-/// Imports `url` and `isBasedOn`, and compares them with the source repository.
+/// Imports `url` and `isBasedOn`. Returns whether the software is an original, a fork or a variant.
 pub(crate) fn read_urls(
     reader: &mut Reader<'_>,
     draft: &mut Draft,
@@ -92,7 +93,8 @@ fn classify(draft: &Draft, origin: &Origin) -> Lineage {
     }
 }
 
-/// Accepts a string or a list. Some catalogs write `false` for an empty list.
+/// Imports `isBasedOn`, which may be a string or a list. The value `false` is read as an empty
+/// list, because some catalogs write it that way.
 fn read_based_on(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) {
     if entry
         .node

@@ -49,7 +49,7 @@ fn licence(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) {
     };
 }
 
-/// Returns the owner, unless it may be an individual.
+/// Returns the owner's name, or `None` if it may be the name of a person.
 fn owner(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {
     let raw = reader.raw(entry)?;
     if persons::strip_persons(raw).as_deref() != Some(raw) {

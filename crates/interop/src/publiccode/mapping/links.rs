@@ -5,7 +5,7 @@ use super::super::reader::{Entry, Reader};
 
 const LINKS_MAX: usize = 12;
 
-/// Adds a link unless it is a duplicate, e.g. from the section for another language.
+/// Adds the URL in `entry` to the draft's links, unless the draft already has that link.
 pub(crate) fn link(
     reader: &mut Reader<'_>,
     draft: &mut Draft,

@@ -10,7 +10,7 @@ const ORGANISATION: LengthLimits = LengthLimits::max(100);
 const KEYS: &[&str] = &["type", "contractors", "contacts"];
 const CONTRACTOR_KEYS: &[&str] = &["name", "email", "website", "until"];
 
-/// Returns `None` if the section has no `type`.
+/// Reads the `maintenance` section. Returns `None` if the section has no `type`.
 pub(crate) fn read(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<Maintenance> {
     let (mut kind, mut contracts, mut has_contractors) = (None, Vec::new(), false);
     for key in reader.section(entry) {

@@ -17,7 +17,7 @@ fn forms(site: &Site, address: &str) -> Vec<String> {
 }
 
 #[test]
-fn entry_offers_the_forms_that_apply() {
+fn entry_page_links_to_applicable_forms() {
     let mut world = World::with_kuubu();
     world.publish(COESFELD, vec![asset("hilfe", "Hilfe im Ort", "1")]);
     let own = "/entries/coesfeld/hilfe";
@@ -69,7 +69,7 @@ fn submit(page: &Element, reference: &str) -> String {
 }
 
 #[test]
-fn selection_survives_a_new_search() {
+fn comparison_selection_survives_a_new_search() {
     let mut world = World::with_kuubu();
     world.publish(COESFELD, vec![asset("bus", "Rufbus", "1")]);
     let site = Site::new(&world, 0);

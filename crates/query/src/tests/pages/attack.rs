@@ -20,13 +20,15 @@ const FORBIDDEN: &str =
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Attack {
-    /// Markup, formulas, and the smallest valid numbers and dates.
+    /// Inserts markup, spreadsheet formulas, and the smallest valid numbers and dates.
     Markup,
-    /// Unbreakable words, stacked accents, Hebrew, and the largest valid numbers and dates.
+    /// Inserts very long words, stacked accents, Hebrew text, and the largest valid numbers and
+    /// dates.
     Overlong,
-    /// Characters without a glyph, which pass validation but are stripped from pages.
+    /// Inserts invisible characters that pass validation but are removed from pages.
     Blank,
-    /// Invalid entries with control characters and 64-bit numbers, but valid vocabulary terms.
+    /// Inserts control characters and 64-bit numbers, which make the entry invalid. Vocabulary
+    /// terms stay valid.
     Forbidden,
     /// Like `Forbidden`, plus invalid terms and language tags, and an invisible title.
     Garbage,
@@ -35,7 +37,8 @@ pub(super) enum Attack {
 pub(super) struct Attacker<'a> {
     pub(super) attack: Attack,
     pub(super) writer: Writer,
-    /// Candidate targets for reference fields, by kind. The first match is used.
+    /// The entries that reference fields may point to, each with its kind. The first entry of a
+    /// suitable kind is used.
     pub(super) targets: &'a [(&'a str, EntryRef)],
 }
 
@@ -101,8 +104,7 @@ impl Attacker<'_> {
         table
     }
 
-    /// Returns a hostile value that passes `accepts`. In a table, the fields are replaced one at a
-    /// time.
+    /// Returns a hostile replacement for the value `old`, or `None` if `accepts` rejects it.
     fn hostile_value(
         &self,
         old: Option<&Tree>,

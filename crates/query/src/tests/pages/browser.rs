@@ -14,7 +14,7 @@ use super::site::Site;
 use crate::tests::demo;
 use crate::tests::world::SUDERBURG;
 
-/// Serves the page for an unknown host name.
+/// The path at which the test server shows the error page for an unknown host name.
 const REFUSED: &str = "/refused";
 
 #[test]

@@ -17,7 +17,7 @@ pub(super) const ID: &str = "0123456789abcdef";
 pub(super) struct FakeDesk {
     user: User,
     kind: &'static str,
-    /// The values of every published entry.
+    /// The form values that the fake desk returns for any published entry.
     values: Values,
     pub(super) posted: Mutex<Option<Edit>>,
 }

@@ -5,7 +5,7 @@ use super::site::Site;
 use crate::tests::demo;
 
 #[test]
-fn markdown_is_structured_and_inert() {
+fn markdown_is_rendered_without_active_content() {
     let world = demo::world();
     let site = Site::new(&world, demo::DAYS);
     let source = format!(
@@ -31,7 +31,7 @@ fn markdown_is_structured_and_inert() {
 }
 
 #[test]
-fn long_and_expanding_files_are_cut() {
+fn oversized_documents_are_truncated() {
     let world = demo::world();
     let site = Site::new(&world, demo::DAYS);
     let wide = format!(

@@ -73,7 +73,7 @@ fn values_of(kind: Kind, draft: Value) -> Values {
     to_values(kind, &serde_json::from_value(draft).unwrap())
 }
 
-/// Returns the fields that a browser sends if nothing is touched.
+/// Returns the fields that a browser would post if the user changed nothing in the form.
 fn untouched(page: &Element) -> Vec<(String, String)> {
     let controls = page.all(".editing form")[0].all("*").into_iter();
     let fields = controls.filter_map(|control| {
@@ -96,8 +96,8 @@ fn untouched(page: &Element) -> Vec<(String, String)> {
     fields.collect()
 }
 
-/// Sends the form at `address` with some fields replaced. Returns the edit that reached the desk,
-/// and the page that reports the failure to store it.
+/// Posts the form at `address`, with the fields in `typed` replaced. Returns the edit that the fake
+/// backend received, and the error page that follows because the backend never stores anything.
 fn post(site: &Site, address: &str, typed: &[(&str, &str)]) -> (Edit, Element) {
     let page = site.page(address, "de");
     let mut form = Submission {
@@ -138,7 +138,7 @@ fn untouched_form_changes_nothing() {
 }
 
 #[test]
-fn difference_names_every_field() {
+fn preview_lists_every_changed_field() {
     let world = World::with_kuubu();
     let mut site = Site::new(&world, 0);
     for (kind, language) in writable_kinds().zip(LANGUAGES.into_iter().cycle()) {
@@ -190,7 +190,7 @@ fn reads_german_notation() {
 }
 
 #[test]
-fn earlier_start_replaces_contradicting_dates() {
+fn new_start_date_removes_contradicting_dates() {
     let world = World::with_kuubu();
     let mut site = Site::new(&world, 0);
     let dates = json!({ "interest": "2020-01-01", "agreed": "2026-01-01" });
@@ -208,7 +208,7 @@ fn earlier_start_replaces_contradicting_dates() {
 }
 
 #[test]
-fn linked_forms_hold_the_page_invariants() {
+fn every_form_is_linked_and_well_formed() {
     let world = World::with_kuubu();
     let site = Site::new(&world, 0).with_forms();
     for language in LANGUAGES {

@@ -63,9 +63,10 @@ pub(super) fn assert_no_codes_in_page(address: &str, page: &Element) {
     }
 }
 
-/// The crawl in `routes` covers all pages of the demo. This adds a recall and the terminal.
+/// Checks the terminal output and the pages about a recall, which the crawl in `routes` does not
+/// cover.
 #[test]
-fn shows_no_codes() {
+fn german_output_contains_no_internal_codes() {
     let mut world = demo::world();
     for (ags, slug, stage) in [
         (UELZEN, "kuubu", "interest"),
@@ -159,7 +160,7 @@ fn shows_no_codes() {
 }
 
 #[test]
-fn every_check_has_a_sentence() {
+fn every_health_check_has_german_text() {
     for id in CheckId::ALL {
         let key = format!("web-health-{}", id.as_str());
         assert_ne!(Language::German.say(&key), key);

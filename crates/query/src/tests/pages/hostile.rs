@@ -17,10 +17,10 @@ use crate::tests::world::{LUECHOW, SUDERBURG, UELZEN, World};
 pub(super) const LOERRACH: &str = "08336";
 const KUUBU: &str = "/entries/uelzen/kuubu";
 
-/// Publishes one hostile `evil-KIND` entry per kind as the county `ags`. Returns the URLs that show
-/// these entries.
+/// Publishes one hostile entry of each kind as the county `ags`, with the slug `evil-KIND`. Returns
+/// the URLs that show these entries.
 ///
-/// The asset is first published in a harmless version, which our county adopts.
+/// The hostile asset replaces a harmless version that our county has adopted.
 pub(super) fn publish(world: &mut World, ags: &str, attack: Attack) -> Vec<String> {
     let name = county::find(ags).unwrap().slug();
     let kuubu = world.entry_ref(UELZEN, "kuubu");

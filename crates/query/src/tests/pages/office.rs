@@ -80,7 +80,7 @@ fn paper_has_styles_header_row_language_and_page_numbers() {
 }
 
 #[test]
-fn foreign_text_stays_text() {
+fn markup_and_formulas_are_exported_as_text() {
     let texts = [
         "</w:t></w:r><w:tblGrid></w:tblGrid><w:tr><w:trPr>&amp;]]>",
         "<r><t>rich</t></r>",

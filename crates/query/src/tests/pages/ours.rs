@@ -11,8 +11,13 @@ use crate::tests::entries::{adoption, asset, evaluation, feedback, kuubu, reply}
 use crate::tests::recalls::recall;
 use crate::tests::world::{BEVENSEN, COESFELD, DUELMEN, LUECHOW, UELZEN, World};
 
-/// Uelzen's node. Coesfeld and its town operate both offers, Lüchow-Dannenberg has ended one, and
-/// Uelzen's own town uses and praises it. Uelzen operates Coesfeld's `bus`.
+/// Creates the node of Uelzen, which offers the entries `kuubu` and `rad`:
+///
+/// - Coesfeld operates `kuubu`, and one of its towns operates `rad`.
+/// - Lüchow-Dannenberg has stopped using `kuubu`.
+/// - One of Uelzen's own towns uses and praises `kuubu`.
+///
+/// Uelzen itself operates Coesfeld's entry `bus`.
 fn world() -> World {
     let mut world = World::new(UELZEN, &[UELZEN, COESFELD, LUECHOW, BEVENSEN, DUELMEN]);
     world.publish(UELZEN, vec![kuubu("2.1.0"), asset("rad", "Rufrad", "1")]);
@@ -38,7 +43,7 @@ fn rows(site: &Site, list: &str) -> Vec<String> {
 }
 
 #[test]
-fn report_counts_each_other_county_once_while_it_confirms() {
+fn report_counts_each_adopting_county_once() {
     let world = world();
     for (days, confirmed, unconfirmed) in [(5, 1, 0), (400, 0, 1)] {
         let site = Site::new(&world, days);
@@ -64,7 +69,7 @@ fn report_counts_each_other_county_once_while_it_confirms() {
 }
 
 #[test]
-fn recall_waits_first_and_a_reply_settles_a_judgement() {
+fn task_list_shows_recalls_before_unanswered_evaluations() {
     let mut world = world();
     let bus = world.entry_ref(COESFELD, "bus");
     world.publish(COESFELD, vec![recall("r", &bus, "7.7.7")]);
@@ -96,7 +101,7 @@ fn old_entries_link_to_their_forms_only_if_editing_is_on() {
 }
 
 #[test]
-fn stays_small_and_complete_with_500_entries() {
+fn pages_stay_small_with_500_own_entries() {
     let mut world = World::new(UELZEN, &[UELZEN, COESFELD]);
     let slugs = Vec::from_iter((0..500).map(|number| format!("loesung-{number}")));
     let title = "Eine Lösung mit einem recht langen Namen für den ländlichen Raum";

@@ -11,7 +11,7 @@ use crate::PublicViews;
 use crate::tests::demo;
 
 #[test]
-fn hostile_text_stays_text_and_no_county_is_ours() {
+fn public_page_escapes_text_and_stays_neutral() {
     let mut world = demo::world();
     hostile::publish(&mut world, LOERRACH, Attack::Markup);
     let view = PublicViews::default().of(world.view(0)).unwrap();

@@ -26,8 +26,8 @@ fn crawls_all_routes_in_english() {
     crawl_all_routes("en", "de");
 }
 
-/// Crawls all routes with `lang=language` in the URL. The browser language is set to `other`, which
-/// exposes links that drop the `lang` parameter.
+/// Crawls all routes with `language` in the URL and `other` as the browser's language. This reveals
+/// links that drop the `lang` parameter.
 fn crawl_all_routes(language: &str, other: &str) {
     let world = demo::world();
     let starts = [

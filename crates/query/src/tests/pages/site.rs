@@ -18,7 +18,7 @@ use kreisnetz_home::config::Config;
 
 pub(super) const LANGUAGES: [&str; 2] = ["de", "en"];
 
-/// The content of every file that is read through a URL. It has each kind of Markdown block.
+/// The text that the test site returns for every file. It contains each kind of Markdown block.
 const DOCUMENT: &str = "# Start\n\n#### Schritte\n\n1. [Hilfe](https://a.example/b)\n   - `kurz`\n\n\
     > Zitat\n\n| Name | Wert | Ort | Zweck |\n|-|-|-|-|\n| Speicher | 2 GB | Haus | Betrieb |\n\n\
     ```\nkuubu --eine-sehr-lange-option --und-noch-eine-option --die-nicht-in-die-zeile-passt\n```";
@@ -30,7 +30,7 @@ pub(super) struct Site {
 }
 
 impl Site {
-    /// Creates the site as of `days` after the first head.
+    /// Creates the site as it looks `days` after the start of the test.
     pub(super) fn new(world: &World, days: u64) -> Self {
         Self {
             catalogs: world.view(days),
@@ -39,7 +39,7 @@ impl Site {
         }
     }
 
-    /// Renders pages for a signed-in user.
+    /// Enables the editing forms, as for a signed-in user.
     pub(super) fn with_forms(self) -> Self {
         Self {
             desk: Some(FakeDesk::default()),

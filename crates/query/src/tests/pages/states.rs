@@ -167,7 +167,7 @@ fn conflict_is_shown_only_on_the_publisher_page() {
 }
 
 #[test]
-fn status_page_lists_foreign_heads() {
+fn status_page_lists_heads_signed_elsewhere() {
     let mut world = adopted();
     world.receive_foreign_head(vec![asset("falle", "Falle", "1")], START);
     let site = Site::new(&world, 1);

@@ -2,13 +2,13 @@
 
 use kreisnetz_entries::text::slugify;
 
-/// Forges with paths of the form `owner/repository`.
+/// Code hosting sites whose paths have the form `owner/repository`.
 const FLAT_FORGES: &str = "github.com bitbucket.org codeberg.org gitea.com git.sr.ht";
-/// Forges with nested groups.
+/// Code hosting sites whose repositories can be in nested groups.
 const NESTED_FORGES: &str = "gitlab.com gitlab.opencode.de code.europa.eu framagit.org";
-/// Subdomains of self-hosted forges.
+/// Subdomains that indicate a self-hosted code hosting site.
 const FORGE_SUBDOMAINS: &str = "git gitlab gitea forgejo forge code";
-/// Path segments that begin a view within a repository.
+/// Path segments that end the name of a repository and start a page within it, such as `issues`.
 const FORGE_VIEWS: &str = "- tree blob src raw releases tags issues wiki wikis commits pulls \
     merge_requests discussions repositories workspace";
 /// Domains whose subdomains belong to different makers.
@@ -19,9 +19,9 @@ const SHARED_DOMAINS: &str = "github.io gitlab.io sourceforge.net sourceforge.io
 const DIRECTORIES: &str = "wikipedia.org play.google.com apps.apple.com apps.microsoft.com \
     addons.mozilla.org f-droid.org heise.de chip.de opencode.de pypi.org npmjs.com hub.docker.com \
     kommune21.de bit.ly t.co tinyurl.com";
-/// Labels below which domains are registered, as in `org.uk`.
+/// Second-level labels that are part of a public suffix, such as `org` in `org.uk`.
 const SECOND_LEVELS: &str = "co com org ac gov gv or";
-/// Path segments that name a part of any site.
+/// Generic path segments, such as `download`, that do not identify a product.
 const SECTIONS: &str = "index home start de en fr de-de en-us en-gb produkte produkt products \
     product loesungen solutions software download downloads docs features funktionen preise \
     pricing kontakt contact about ueber-uns uebersicht overview new support portfolio leistungen \
@@ -33,7 +33,8 @@ pub(super) fn is_in(list: &str, word: &str) -> bool {
     list.contains(word) && list.split_ascii_whitespace().any(|item| item == word)
 }
 
-/// A parsed URL. All names are slugs.
+/// A URL, reduced to the parts that identify a maker or a product. All names in it are converted to
+/// slugs.
 #[derive(Debug, Eq, PartialEq)]
 pub(super) struct Address {
     /// The registered domain. On a shared host, it includes the account.
@@ -46,18 +47,21 @@ pub(super) enum Place {
     Repository {
         owner: String,
         name: String,
-        /// The last segment of a link into the repository.
+        /// The last path segment, if the URL points to a folder inside the repository.
         folder: Option<String>,
     },
-    /// A maker's or a product's site, without its top-level domain.
+    /// The website of a maker or a product. `label` is its domain name without the top-level
+    /// domain.
     Site { label: String, page: Option<String> },
     /// A page in a software directory. Does not identify the maker.
     Listing(String),
 }
 
 impl Address {
-    /// Returns `None` for text that is no URL, and for the front page of a forge or directory.
-    /// `is_repository` declares that any path is that of a repository.
+    /// Parses a URL. If `is_repository` is `true`, its path is read as the path of a repository.
+    ///
+    /// Returns `None` if `url` is not a URL, or if it is the front page of a code hosting site or
+    /// software directory.
     pub(super) fn parse(url: &str, is_repository: bool) -> Option<Self> {
         let url = url.trim().to_lowercase();
         let url = url.split_once("://").map_or(&*url, |(_, rest)| rest);
@@ -145,7 +149,8 @@ impl Address {
     }
 }
 
-/// Builds a repository whose name has up to `depth` of the `segments`.
+/// Builds the location of a repository. At most `depth` of the `segments` form the repository's
+/// name.
 fn repository(owner: &str, segments: &[&str], depth: usize) -> Place {
     let inner = segments.iter().skip(1);
     let length = 1 + inner.take_while(|it| !is_in(FORGE_VIEWS, it)).count();

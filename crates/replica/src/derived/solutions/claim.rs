@@ -20,13 +20,15 @@ fn hash(parts: &[&str]) -> u64 {
     u64::from_be_bytes(std::array::from_fn(|at| digest.as_bytes()[at]))
 }
 
-/// Hashes a maker and a product. Umlauts match with and without their `e`.
+/// Hashes the names of a maker and a product. The spellings `ae`, `oe` and `ue` hash like `a`, `o`
+/// and `u`.
 fn key(maker: &str, product: &str) -> u64 {
     let fold = |text: &str| (text.replace("ae", "a").replace("oe", "o")).replace("ue", "u");
     hash(&[&fold(maker), &fold(product)])
 }
 
-/// Returns the key of a product of `maker`. A product that has its maker's name is its own maker.
+/// Returns the hash for the product `name` of `maker`. If the product is named after its maker,
+/// only the name is hashed.
 fn key_at(maker: &Maker, name: &[String]) -> u64 {
     let joined = name.concat();
     if maker.is_called(&joined) {
@@ -35,14 +37,14 @@ fn key_at(maker: &Maker, name: &[String]) -> u64 {
     key(&maker.id, &maker.strip_from(name).concat())
 }
 
-/// Returns a key that is equal for different spellings of the same name and address. `None` if
-/// neither the address nor the vendor identifies a maker.
+/// Returns a hash that identifies a product, regardless of how its name and URL are spelled.
+/// Returns `None` if neither the URL nor the vendor identifies a maker.
 #[must_use]
 pub fn product_key(name: &str, url: Option<&str>, vendor: Option<&str>) -> Option<u64> {
     Keys::of_product(name, url, vendor).stated.first().copied()
 }
 
-/// Returns all keys under which the product in a recall may be listed.
+/// Returns all hashes that may identify a recalled product with this title and these URLs.
 pub(in crate::derived) fn recall_keys(title: &str, urls: &[&str]) -> Vec<u64> {
     let name = before_subtitle(title).unwrap_or(title);
     // A user's address is not known to be a repository, so both readings count.
@@ -52,35 +54,37 @@ pub(in crate::derived) fn recall_keys(title: &str, urls: &[&str]) -> Vec<u64> {
         .collect()
 }
 
-/// Something that an entry states besides the name of its product.
+/// A detail of an entry, other than the product's name, that helps to identify the product.
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(super) enum Clue {
     /// The hash of a vendor, a domain or the owner of a repository.
     Maker(u64),
-    /// The hash and the last segment of an address that is no front page.
+    /// A web page other than a front page, given as the hash of its URL and its last path segment.
     Page(u64, Phrase),
     /// Another name, such as an acronym.
     Alias(Phrase),
 }
 
-/// The grouping keys of an entry. Each is the hash of a maker and a product.
+/// The hashes and clues by which entries about the same product are grouped. A key is the hash of a
+/// maker and a product name.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub(super) struct Keys {
-    /// The keys for each address and for the vendor, the most reliable first.
+    /// The keys derived from the entry's URLs and vendor, the most reliable first.
     pub(super) stated: Vec<u64>,
-    /// The keys of the name without words such as "Pro". Only proposals and recalls use them.
+    /// Keys derived from a shortened name, without words such as "Pro". They are used only for
+    /// suggestions and recalls.
     pub(super) guessed: Vec<u64>,
     pub(super) has_address: bool,
-    /// Whether the first key is that of a repository.
+    /// Whether the first key was derived from a repository URL.
     pub(super) is_repository: bool,
-    /// The name without maker and version.
+    /// The product's name without its maker and version.
     pub(super) phrase: Phrase,
-    /// Hash of that name.
+    /// Hash of the product's name without its maker and version.
     pub(super) name: u64,
-    /// Hash of the first address, unless that is a front page.
+    /// Hash of the first URL. `None` if that URL is a front page.
     pub(super) page: Option<u64>,
     pub(super) clues: Vec<Clue>,
-    /// Whether the text was nothing but the name.
+    /// Whether the product's name was given without additions such as a version or a remark.
     is_plain: bool,
 }
 
@@ -90,7 +94,8 @@ impl Keys {
         Self::new(name, address.as_slice(), vendor)
     }
 
-    /// Returns the keys that identify the product. A repository does so alone, whatever the name.
+    /// Returns the keys that identify the product. If the product has a repository, only the key of
+    /// the repository is returned.
     pub(super) fn identities(&self) -> impl Iterator<Item = u64> {
         let count = if self.is_repository { 1 } else { KEYS_MAX };
         let keys = self.stated.iter().take(count);
@@ -178,7 +183,8 @@ impl Keys {
         keys
     }
 
-    /// Adds the keys of a product of `makers`. `own` is its `name` without the vendor.
+    /// Adds the keys that combine each of `makers` with the product's name. `name` is the full
+    /// name, and `own` is the name without the vendor.
     fn add_makers(&mut self, makers: &[Maker], name: &[String], own: &[String]) {
         for maker in makers {
             let is_called = maker.is_called(&name.concat());
@@ -216,42 +222,47 @@ fn split(slug: &str) -> Vec<String> {
     slug.split('-').map(str::to_owned).collect()
 }
 
-/// An asset, mirror or product use, reduced to hashes.
+/// What an asset, a mirror or a product adoption says about its product, mostly in the form of
+/// hashes.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(in crate::derived) struct Claim {
     pub(super) role: SolutionRole,
     pub(super) keys: Keys,
-    /// Whether the use has ended, or the mirror's source no longer lists it.
+    /// Whether the adoption has ended, or the mirrored entry was removed from its source.
     pub(super) is_over: bool,
-    /// The version of an asset, which a recall may name.
+    /// The version, if the entry is an asset. It is compared with recalls.
     pub(super) version: Option<Box<str>>,
-    /// Bit set of positions in the topic vocabulary.
+    /// The entry's topics, as a bit set of their positions in the topic vocabulary.
     pub(super) topics: u64,
     /// Identifies the entry in the search index.
     pub(super) anchor: u64,
     pub(super) wording: Wording,
 }
 
-/// Hashes of what a hit would display, so that counties can outvote a single one.
+/// Hashes of the texts that a search hit would show for an entry. They are used to pick the wording
+/// that most counties use.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(super) struct Wording {
-    /// Domain of the first address.
+    /// Hash of the domain of the first URL.
     pub(super) origin: u64,
     pub(super) maker: u64,
-    /// The exact name of a use, or the title and summary of an asset.
+    /// Hash of the exact product name or, for an asset, of its title and summary.
     pub(super) text: u64,
-    /// The exact address and vendor.
+    /// Hash of the exact URL and vendor.
     pub(super) details: u64,
-    /// Whether name or vendor contain more than a name, such as a version or a remark.
+    /// Whether the name or the vendor has additions such as a version or a remark.
     pub(super) has_extras: bool,
-    /// Length of name and vendor. The shorter wording wins a tie, so nobody can add words.
+    /// Combined length of the name and the vendor. On a tie the shorter wording wins, so that
+    /// nobody can slip in extra words.
     pub(super) length: usize,
-    /// Breaks ties. A publisher cannot influence it without changing the name.
+    /// An arbitrary number that breaks ties. A publisher can change it only by changing the
+    /// product's name.
     pub(super) lot: u64,
 }
 
 impl Claim {
-    /// Returns `None` unless the entry is a product use, or software with an address.
+    /// Extracts what `entry` says about its product. Returns `None` unless the entry is a product
+    /// adoption or software with a URL.
     pub(in crate::derived) fn from_entry(publisher: PublisherId, entry: &Entry) -> Option<Self> {
         let linked = |rel: &'static str| {
             let links = entry.links().filter(move |link| link.rel() == Some(rel));

@@ -17,15 +17,19 @@ use super::claim::Keys;
 use super::groups::{Entry, Fit, Group};
 use super::support::{Counties, QUORUM, Sets, Witness};
 
-/// Maximum number of groups that are found under one index term. Those with most counties are kept.
+/// Maximum number of groups that a group is compared with for each term they share. The groups with
+/// the most counties are preferred.
 const CANDIDATES_MAX: usize = 6;
-/// Maximum number of groups that only one county lists and that are compared with others.
+/// Maximum number of groups per county that are compared with others although only that county
+/// lists them.
 const LONE_GROUPS_MAX: usize = 1_000;
 
-/// An entry's keys and its publisher's county. Partners have no county and no vote.
+/// The keys of an entry, and the county of its publisher. The county is `None` for a partner
+/// organisation.
 pub(super) type Input<'a> = (&'a Keys, Option<Ags>);
 
-/// Returns the clusters with more than one entry, as ascending indices into `inputs`.
+/// Finds the clusters of entries that describe the same product. Each cluster is a sorted list of
+/// at least two indices into `inputs`.
 pub(super) fn find(inputs: &[Input<'_>]) -> Vec<Vec<usize>> {
     let mut numbers: BTreeMap<Ags, usize> =
         inputs.iter().filter_map(|it| Some((it.1?, 0))).collect();
@@ -50,7 +54,8 @@ pub(super) fn find(inputs: &[Input<'_>]) -> Vec<Vec<usize>> {
     clusters
 }
 
-/// Returns the entries of each group. An entry without a key is in none.
+/// Groups the entries that share a key, and returns the indices of each group's entries. Entries
+/// without a key are left out.
 fn group_by_key(entries: &[Entry<'_>]) -> Vec<Vec<usize>> {
     let mut mentions = Vec::new();
     for (at, entry) in entries.iter().enumerate() {
@@ -99,7 +104,7 @@ fn group_by_key(entries: &[Entry<'_>]) -> Vec<Vec<usize>> {
     groups
 }
 
-/// Returns the pairs of groups that are worth comparing.
+/// Returns the index pairs of the groups that are similar enough to be compared in detail.
 fn candidates(groups: &[Group<'_>]) -> Vec<(usize, usize)> {
     let (mut index, mut lone) = (Vec::new(), BTreeMap::new());
     for (at, group) in groups.iter().enumerate() {
@@ -125,7 +130,8 @@ fn candidates(groups: &[Group<'_>]) -> Vec<(usize, usize)> {
     pairs
 }
 
-/// Attaches groups to others. `groups` is sorted by the number of counties, descending.
+/// Merges the groups that describe the same product, and returns the resulting sets. `groups` must
+/// be sorted by descending number of counties.
 fn attach(groups: &[Group<'_>]) -> Sets {
     let mut fits = Vec::new();
     for (at, other) in candidates(groups) {

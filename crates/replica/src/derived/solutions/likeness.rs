@@ -5,17 +5,18 @@ use super::names::{CONJUNCTIONS, is_generic};
 
 /// Maximum number of words of a name that are compared.
 const WORDS_MAX: usize = 8;
-/// Endings that are compared as words, so that "Jagd" is part of "Jagdverwaltung".
+/// Word endings that are split off and compared as separate words, so that "Jagd" is found in
+/// "Jagdverwaltung".
 const ENDINGS: &str = "verwaltung management manager server portal online";
 
-/// A name or the last segment of an address, prepared for comparison.
+/// A product name or the last segment of a URL, split into words for comparison.
 #[derive(Clone, Debug, Default, Eq, Ord, PartialEq, PartialOrd)]
 pub(super) struct Phrase {
     /// The words, concatenated. ASCII only.
     text: Box<str>,
-    /// The end of each word in `text`, followed by zeros.
+    /// The offset in `text` at which each word ends. Unused slots are zero.
     ends: [u8; WORDS_MAX],
-    /// Bit set of the words that state an edition or a purpose.
+    /// A bit set that marks the generic words, which name an edition or a purpose.
     generic: u8,
 }
 
@@ -48,19 +49,20 @@ impl Phrase {
         })
     }
 
-    /// Returns the bit set of all words.
+    /// Returns a bit set with one bit set for each word of the phrase.
     pub(super) fn all(&self) -> u8 {
         (self.ends.iter()).fold(0, |all, end| if *end > 0 { all << 1 | 1 } else { all })
     }
 
-    /// Whether the first words spell `other`, or the first word is abbreviated by it.
+    /// Whether this phrase starts with the words of `other`. A three-letter `other` may also be an
+    /// abbreviation of the first word.
     fn begins_with(&self, other: &Self) -> bool {
         let is_abbreviation = other.text.len() == 3 && other.generic == 0 && self.ends[0] > 5;
         let is_end = |end: &u8| *end > 0 && usize::from(*end) == other.text.len();
         self.text.starts_with(&*other.text) && (is_abbreviation || self.ends.iter().any(is_end))
     }
 
-    /// Returns the bit set of the words that `other` has too.
+    /// Returns a bit set that marks the words of this phrase that also occur in `other`.
     pub(super) fn shared_with(&self, other: &Self) -> u8 {
         let prefix = usize::from(self.begins_with(other)) * other.text.len();
         let (mut shared, mut start) = (0, 0);
@@ -72,14 +74,15 @@ impl Phrase {
         shared
     }
 
-    /// Returns the bit set of the words that this adds to `other`, if it contains all of `other`.
+    /// Returns a bit set that marks the words of this phrase that are not in `other`. Returns
+    /// `None` unless this phrase contains all of `other`.
     pub(super) fn added_to(&self, other: &Self) -> Option<u8> {
         let is_contained = (1..=self.text.len()).contains(&other.text.len())
             && (self.begins_with(other) || other.shared_with(self) == other.all());
         is_contained.then(|| self.all() & !self.shared_with(other))
     }
 
-    /// Whether this is `other` after the name of a family, as in "Amtsfix Nova" and "Nova".
+    /// Whether this phrase ends with `other`, as "Amtsfix Nova" ends with "Nova".
     pub(super) fn is_qualified(&self, other: &Self) -> bool {
         self.text.ends_with(&*other.text)
     }
@@ -100,7 +103,8 @@ fn split_ending(word: &str) -> [&str; 2] {
     word.split_at(stem.len()).into()
 }
 
-/// Ignores the letter that links the parts of a German compound.
+/// Whether two words are equal, apart from a trailing "n" or "s" that links the parts of a German
+/// compound.
 fn is_same_word(a: &str, b: &str) -> bool {
     let extends = |long: &str, short: &str| {
         short.len() > 3 && matches!(long.strip_prefix(short), Some("n" | "s"))

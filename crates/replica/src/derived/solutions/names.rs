@@ -4,16 +4,16 @@ use kreisnetz_entries::text::slugify;
 
 use super::address::is_in;
 
-/// Legal forms. A company's name ends before the first one.
+/// Legal forms of companies, such as "GmbH". A company's name is cut off at the first legal form.
 const LEGAL_FORMS: &str = "gmbh ggmbh mbh ag kg kgaa se eg ev aoer kdoer ug ohg gbr inc ltd llc \
     corp corporation limited plc pty bv sa sas srl sarl oy ab";
-/// Words that do not tell one maker from another.
+/// Generic words that are ignored in the name of a maker.
 const MAKER_NOISE: &str = "the die der und and fuer for of co software soft hardware systems \
     systeme system solutions technologies technology informatik it edv gruppe group holding \
     deutschland germany international vertriebs foundation stiftung project projekt team \
     community developers entwickler labs org online app stadt landeshauptstadt hansestadt \
     zweckverband verein firma";
-/// Noise that domains append without a hyphen.
+/// Generic words that are often appended to a maker's name in its domain, without a hyphen.
 const MAKER_SUFFIXES: [&str; 7] = [
     "software",
     "systems",
@@ -23,27 +23,28 @@ const MAKER_SUFFIXES: [&str; 7] = [
     "gmbh",
     "group",
 ];
-/// First words of institutions that are known by their initials.
+/// Words that start the name of an institution that is usually known by its initials.
 const INSTITUTIONS: &str = "anstalt gesellschaft institut zentrum bundesamt landesamt";
-/// Values of a vendor column that name nobody, without their separators.
+/// Placeholders that people enter instead of a vendor, such as "unknown". They are written without
+/// spaces or punctuation.
 const NO_VENDOR: &str = "eigenentwicklung eigen intern inhouse unbekannt unknown diverse div \
     verschiedene keine keiner keineangabe ka na nn eigeneit eigeneentwicklung eigenbau selbst \
     hausintern itabteilung kreis landkreis kreisverwaltung landratsamt stadt";
-/// Values of a vendor column for a product that is its own maker.
+/// Terms that people enter as the vendor of a product that a community makes.
 const COMMUNITY: &str = "opensource oss community opensourcecommunity opensourceprojekt \
     opensourceproject freiesoftware";
 pub(super) const CONJUNCTIONS: &str = "and und fuer for";
 /// Words that join a product's name to its maker's.
 const CONNECTORS: &str = "von by der fa firma";
-/// Words after a name that are always an edition of the same product.
+/// Words that always denote an edition when they follow a product's name.
 const EDITIONS: &str = "edition version release community ce ee lts ltr ltsc esr standard basic \
     premium professional onpremise onpremises onprem saas";
-/// Words that may name an edition or a platform, but also another product.
+/// Words that can denote an edition or a platform, but can also denote a different product.
 const POSSIBLE_EDITIONS: &str = "pro enterprise business cloud suite hub free oss kommunal \
     kommunen classic neu alt plus advanced corporate ultimate essentials express lite light \
     raw core datacenter data center desktop online open next \
     workplace meetings com org bit kreis";
-/// Beginnings of words for the tasks of an office.
+/// Word prefixes that name a field of administrative work, such as "jugend".
 const TASKS: &str = "jugend sozial gesundheit umwelt bau doppik finanz haushalt kasse personal \
     lohn gehalt bussgeld owi kfz fuehrerschein auslaender waffe jagd kita schul wahl termin zeit \
     akte archiv rat sitzung vergabe formular recht geo abfall gewerbe wohngeld veterinaer \
@@ -54,12 +55,12 @@ const TASKS: &str = "jugend sozial gesundheit umwelt bau doppik finanz haushalt 
     rettung leitstelle katastrophen bibliothek medien dokument rechnung steuer gebuehr beihilfe \
     reise bewerb stellen inventar vertrag prozess projekt umfrage karten video telefon signatur \
     zutritt facility fuhrpark kommun workflow statistik";
-/// Words that describe a product as a whole.
+/// Words that name a category of software, such as "dms".
 const CATEGORIES: &str = "ris dms ecm cms crm gis lms erp eakte dokumentenmanagement \
     sitzungsmanagement sitzungsdienst projektmanagement helpdesk passwortmanager videokonferenz \
     browser webbrowser media player messenger monitoring datenbank fernwartung groupware \
     formularserver virenschutz";
-/// Endings of compounds that describe a product as a whole.
+/// Endings of compound words that name a category of software.
 const CATEGORY_ENDINGS: [&str; 8] = [
     "system",
     "software",
@@ -70,7 +71,7 @@ const CATEGORY_ENDINGS: [&str; 8] = [
     "anwendung",
     "tool",
 ];
-/// Endings of names that state a purpose, and that several makers may therefore use.
+/// Endings of descriptive product names, which several makers may use independently.
 const PURPOSE_ENDINGS: &str = "portal app melder kalender planer manager management ung wesen \
     vergabe service dienst server client karte rechner finder assistent";
 /// Minimum length of a maker's name that is recognised within a word, as in `citkoPortal`.
@@ -89,7 +90,7 @@ pub(super) fn initials(words: &[String]) -> String {
     words.filter_map(|word| word.get(..1)).collect()
 }
 
-/// Returns the text outside and inside of brackets.
+/// Splits `text` into the part outside of brackets and the part inside them.
 fn split_remarks(text: &str) -> (String, String) {
     let (mut outside, mut inside, mut depth) = (String::new(), String::new(), 0_usize);
     for c in text.chars() {
@@ -107,7 +108,8 @@ fn split_remarks(text: &str) -> (String, String) {
     }
 }
 
-/// A vendor, the owner of a repository, or the label of a domain.
+/// The normalised name of a product's maker. It comes from a vendor, a repository owner or a
+/// domain.
 #[derive(Debug)]
 pub(super) struct Maker {
     /// The significant words, concatenated.
@@ -120,7 +122,7 @@ pub(super) struct Maker {
 }
 
 impl Maker {
-    /// Returns `None` for a placeholder such as "unbekannt".
+    /// Parses the name of a vendor. Returns `None` for a placeholder such as "unbekannt".
     pub(super) fn from_vendor(text: &str) -> Option<Self> {
         let (name, remark) = split_remarks(text);
         let (all, remark) = (words(&name).concat(), words(&remark).concat());
@@ -192,8 +194,8 @@ impl Maker {
         name == self.id || name == self.full
     }
 
-    /// Returns the words by which the maker may be known, such as `prosoz` for "PROSOZ Herten". A
-    /// county has none, because a city may have the same name.
+    /// Returns the short names by which the maker may be known, such as `prosoz` for "PROSOZ
+    /// Herten". The name of a county is not shortened, because a city may have the same name.
     pub(super) fn short_names(&self) -> impl Iterator<Item = &str> {
         let has_some = self.significant.len() > 1 && !self.id.starts_with("kreis");
         let ends = [self.significant.first(), self.significant.last()];
@@ -232,7 +234,7 @@ impl Maker {
     }
 }
 
-/// Whether a vendor column says that a community makes the product.
+/// Whether `vendor` stands for an open-source community rather than a company.
 pub(super) fn is_community(vendor: &str) -> bool {
     is_in(COMMUNITY, &words(&split_remarks(vendor).0).concat())
 }
@@ -242,16 +244,17 @@ pub(super) fn is_community(vendor: &str) -> bool {
 pub(super) struct Name {
     /// The words without remarks, version and edition.
     pub(super) words: Vec<String>,
-    /// The words before the first generic one.
+    /// The leading words of the name, up to the first generic word.
     pub(super) brand: Vec<String>,
-    /// Other names that the text gives or implies.
+    /// Alternative names of the product, such as an acronym.
     pub(super) aliases: Vec<Vec<String>>,
-    /// Whether the text was nothing but the name.
+    /// Whether the name was given without additions such as a version or a remark.
     pub(super) is_plain: bool,
 }
 
 impl Name {
-    /// Parses `text`. A version or remark is part of the name if `page` ends with it too.
+    /// Parses a product name, dropping any version or remark. They are kept if `page`, the last
+    /// segment of the product's URL, also ends with them.
     pub(super) fn parse(text: &str, page: Option<&str>) -> Self {
         let (outside, remark) = split_remarks(text);
         let bare = without_version(&outside);
@@ -282,7 +285,7 @@ impl Name {
         }
     }
 
-    /// Whether `label`, taken from an address, may be another name of this product.
+    /// Whether `label`, which is part of a URL, could be another name for this product.
     pub(super) fn may_mean(&self, label: &str) -> bool {
         let (name, label) = (self.words.concat(), label.replace('-', ""));
         let is_prefixed = |long: &str, short: &str| {
@@ -314,7 +317,8 @@ fn without_version(text: &str) -> Vec<String> {
     parts.concat()
 }
 
-/// Recognises `7`, `v2.1`, `3.x` and `2024`. Round numbers are names, as in "Sage 100".
+/// Whether `words` form a version number, such as `7`, `v2.1`, `3.x` or `2024`. Round numbers are
+/// not versions, because they are often part of a name, as in "Sage 100".
 fn is_version(words: &[String]) -> bool {
     let Some((first, rest)) = words.split_first() else {
         return false;
@@ -348,8 +352,8 @@ pub(super) fn is_generic(word: &str) -> bool {
         || tasks.any(|task| word == task || (task.len() > 3 && word.starts_with(task)))
 }
 
-/// Returns the text before a subtitle. A subtitle has at least three words, because fewer are
-/// usually the name of a module.
+/// Returns the part of `text` before its subtitle, if it has one. A subtitle needs at least three
+/// words, since shorter additions usually name a module.
 pub(super) fn before_subtitle(text: &str) -> Option<&str> {
     let separators = [" - ", " – ", " — ", ": ", ", "];
     let splits = separators.iter().filter_map(|it| text.split_once(it));
@@ -357,7 +361,7 @@ pub(super) fn before_subtitle(text: &str) -> Option<&str> {
     (subtitle.split_whitespace().count() > 2).then_some(head)
 }
 
-/// Whether a name states a purpose, so that it says nothing about the maker.
+/// Whether `name` merely describes the product's purpose, and so does not identify a maker.
 pub(super) fn is_descriptive(name: &[String]) -> bool {
     name.last().is_none_or(|last| is_purpose(last))
 }

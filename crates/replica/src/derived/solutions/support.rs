@@ -1,9 +1,9 @@
 //! Counts the counties behind a statement or a set of entries.
 
-/// Number of counties whose agreement counts as a fact.
+/// Number of counties that must agree on a statement for it to be trusted.
 pub(super) const QUORUM: u32 = 2;
 
-/// A bit set with room for every German county.
+/// A set of counties, with one bit for each German county.
 #[derive(Clone, Copy, Default, Eq, Ord, PartialEq, PartialOrd)]
 pub(super) struct Counties([u64; 8]);
 
@@ -25,10 +25,11 @@ impl Counties {
     }
 }
 
-/// The source of a statement.
+/// The source of a statement about a product: either a single publisher or several counties.
 #[derive(Clone, Copy, Eq, Ord, PartialEq, PartialOrd)]
 pub(super) enum Witness {
-    /// One county. `None` for a partner, or if it is unknown which.
+    /// A single publisher, with the index of its county. The index is `None` for a partner
+    /// organisation or if the county is unknown.
     Single(Option<usize>),
     Quorum,
 }
@@ -44,7 +45,7 @@ impl Witness {
     }
 }
 
-/// Disjoint sets, with the counties of each.
+/// A union-find structure that also tracks which counties are in each set.
 pub(super) struct Sets {
     parents: Vec<usize>,
     pub(super) counties: Vec<Counties>,
@@ -64,7 +65,8 @@ impl Sets {
         at
     }
 
-    /// Whether the word of `witness` is enough to join the sets with the roots `a` and `b`.
+    /// Whether a statement by `witness` is enough to merge the sets with the roots `a` and `b`. A
+    /// single county cannot merge two sets that each have at least two other counties.
     pub(super) fn may_join(&self, a: usize, b: usize, witness: Witness) -> bool {
         let Witness::Single(county) = witness else {
             return true;

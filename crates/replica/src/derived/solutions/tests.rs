@@ -10,7 +10,7 @@ use kreisnetz_identity::Digest;
 use super::claim::Keys;
 use super::{clusters, product_key};
 
-/// A use: the number of its county, and its name, address and vendor.
+/// A product adoption for tests: the county's number, and the product's name, URL and vendor.
 type Row = (usize, String, String, String);
 
 fn row(county: usize, name: &str, url: &str, vendor: &str) -> Row {
@@ -35,8 +35,8 @@ fn cluster(rows: &[Row]) -> Vec<usize> {
     numbers
 }
 
-/// Writes 20 tables in which each product occurs with a probability of `percent`. Returns each row
-/// with the number of its product.
+/// Generates 20 inventories in which each product occurs with a probability of `percent`. Returns
+/// all rows, each with the number of its product.
 fn tables(seed: u64, percent: usize) -> Vec<(usize, Row)> {
     let mut state = Digest::of(&seed.to_be_bytes());
     let mut below = move |bound: usize| {
@@ -79,7 +79,7 @@ fn tables(seed: u64, percent: usize) -> Vec<(usize, Row)> {
 }
 
 #[test]
-fn joins_equal_products_and_no_others() {
+fn groups_equal_products_and_no_others() {
     // With 30 %, a product has six users on average. With 85 %, a table has 50 rows.
     for percent in [30, 85] {
         let (mut equal, mut joined, mut missed) = (0, 0, BTreeSet::new());
@@ -120,7 +120,7 @@ fn order_of_rows_does_not_matter() {
 }
 
 #[test]
-fn one_county_neither_bridges_nor_splits() {
+fn one_county_cannot_merge_or_split_products() {
     let honest = [
         row(0, "Atlas", "https://geowerft.de/atlas", "Geowerft GmbH"),
         row(1, "Atlas 2", "", "Geowerft"),
@@ -174,7 +174,7 @@ fn third_county_does_not_separate_equal_names() {
 }
 
 #[test]
-fn claim_does_not_move_a_repository_to_another_maker() {
+fn false_vendor_does_not_regroup_a_repository() {
     let rows = [
         row(0, "Rufbusportal", "https://github.com/heide/rufbus", ""),
         row(1, "Nova", "", "Elbdata"),
@@ -185,7 +185,7 @@ fn claim_does_not_move_a_repository_to_another_maker() {
 }
 
 #[test]
-fn vague_name_joins_only_if_one_product_fits() {
+fn vague_name_is_grouped_only_if_unambiguous() {
     let named = |names: &[&str]| {
         let rows = names.iter().enumerate();
         cluster(&Vec::from_iter(
@@ -198,7 +198,7 @@ fn vague_name_joins_only_if_one_product_fits() {
 }
 
 #[test]
-fn two_counties_that_list_both_names_keep_them_apart() {
+fn products_listed_separately_by_two_counties_stay_apart() {
     let mut rows = vec![
         row(0, "Nova", "", "Elbdata"),
         row(1, "Nova Archiv", "", "Elbdata"),

@@ -19,7 +19,7 @@ use kreisnetz_home::Home;
 use kreisnetz_home::system::clock::Clock;
 
 const MARKER: &str = "Erika Mustermann";
-/// A county that is a member only while the local policy allows it.
+/// Index of a test county that is a member only while the local policy allows it.
 const GUEST: usize = 3;
 
 fn id(county: usize) -> PublisherId {
@@ -30,7 +30,7 @@ fn marked() -> Change {
     put("kuubu", MARKER)
 }
 
-/// Uelzen's home, in a network founded with Coesfeld.
+/// The home directory of the county of Uelzen, in a network that it founded with Coesfeld.
 struct Fixture {
     home: Home,
     charter: Arc<Chain>,
@@ -149,7 +149,7 @@ async fn purges_blocked_entry_at_startup() {
 }
 
 #[tokio::test]
-async fn quarantine_expires_and_failure_to_purge_is_reported() {
+async fn erasure_completes_and_failed_purge_is_reported() {
     let (county, mut coesfeld) = (Fixture::new(), County::new(COESFELD));
     let node = county.start(Policy::default(), NOW);
     let erase = withdraw("kuubu", "personal-data");
@@ -175,7 +175,7 @@ async fn quarantine_expires_and_failure_to_purge_is_reported() {
 }
 
 #[tokio::test]
-async fn former_member_is_deleted_once_a_year_has_provably_passed() {
+async fn former_member_is_deleted_after_a_year() {
     let (county, mut coesfeld) = (Fixture::new(), County::new(COESFELD));
     let node = county.start(Policy::default().allowing([id(GUEST)]), NOW);
     let catalog = sign(&mut County::new(GUEST), vec![marked()], NOW);
@@ -205,8 +205,8 @@ async fn former_member_is_deleted_once_a_year_has_provably_passed() {
     assert!(!county.marker_is_in_a_store());
 }
 
-/// Creates and stores an earlier identity of Coesfeld with a marked entry. Also returns a policy
-/// that admits this identity.
+/// Creates a former identity of Coesfeld and stores its catalog, which has one recognisable entry.
+/// Returns the identity and a policy that admits it.
 async fn earlier_identity(node: &Running) -> (County, Policy) {
     let ags = County::new(COESFELD).identity().ags().unwrap();
     let mut old = County::with_keys(network(), ags.as_str(), "Kreis", key(99), key(98));
@@ -237,7 +237,7 @@ fn live_slugs(node: &Running, machine: &County) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn replaced_identity_inherits_erasure_until_readmitted() {
+async fn erasure_applies_to_former_identity_until_readmission() {
     let (county, mut coesfeld) = (Fixture::new(), County::new(COESFELD));
     let node = county.start(Policy::default(), NOW);
     let (mut old, allowed) = earlier_identity(&node).await;
@@ -265,7 +265,7 @@ async fn replaced_identity_inherits_erasure_until_readmitted() {
 }
 
 #[tokio::test]
-async fn replaced_identity_inherits_block() {
+async fn entry_block_applies_to_former_identity() {
     let mut county = Fixture::new();
     let node = county.start(Policy::default(), NOW);
     let (old, _) = earlier_identity(&node).await;

@@ -7,7 +7,7 @@ use crate::links::{Link, encode_segments};
 use crate::pages::search::SOLUTIONS;
 use crate::ui::Ui;
 
-/// Returns the actions that read: paper, files and comparison.
+/// Returns the buttons that change nothing: council paper, files and comparison.
 pub(super) fn reading(ui: &Ui<'_>, data: &ShowData, has_files: bool) -> Vec<Link> {
     let entry = &data.entry;
     let this = ("ref", entry.reference.as_str());
@@ -23,7 +23,7 @@ pub(super) fn reading(ui: &Ui<'_>, data: &ShowData, has_files: bool) -> Vec<Link
     [paper, files, compare].into_iter().flatten().collect()
 }
 
-/// Returns the actions that lead to a form, the most likely one first.
+/// Returns the buttons that open an editing form, the most likely one first.
 pub(super) fn writing(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
     if !ui.has_county() {
         Vec::new()

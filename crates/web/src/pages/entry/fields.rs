@@ -16,12 +16,12 @@ use crate::ui::Ui;
 const LOOKUPS_MAX: usize = 64;
 
 pub(super) struct Fields {
-    /// Pairs of language tag and text.
+    /// The entry's features, as `(language tag, text)` pairs.
     pub(super) features: Vec<(String, String)>,
     pub(super) requirements: Option<(String, Vec<Block>)>,
-    /// Shown below the description.
+    /// The fields that are shown below the description.
     pub(super) main: Vec<Detail>,
-    /// Shown beside the description.
+    /// The fields that are shown beside the description.
     pub(super) aside: Vec<Detail>,
 }
 
@@ -93,8 +93,8 @@ fn measure(ui: &Ui<'_>, data: &ShowData) -> Option<(String, String)> {
     Some((format!("{strategy}#{id}"), line(&found.title)))
 }
 
-/// Renders `facts`, turning entry references into links. Each lookup of a reference takes one item
-/// from `lookups`. Once it is empty, references stay plain text.
+/// Renders `facts` and turns entry references into links. `lookups` is the budget for resolving
+/// references, and each lookup consumes one item. Once it is used up, references stay plain text.
 fn details(
     ui: &Ui<'_>,
     facts: &[Fact],

@@ -15,7 +15,7 @@ use crate::ui::Ui;
 /// Number of years in an adoption timeline, including the current one.
 const TIMELINE_YEARS: i16 = 6;
 
-/// Returns the figures for which there is data, and a sentence that names the others.
+/// Returns the key figures that are known for an entry, and a sentence that lists the unknown ones.
 pub(super) fn figures(ui: &Ui<'_>, data: &ShowData) -> (Vec<Figure>, Option<String>) {
     if data.entry.kind != "asset" && data.entry.adopters == AdoptionCounts::default() {
         return (Vec::new(), None);

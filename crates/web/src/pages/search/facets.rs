@@ -11,7 +11,7 @@ use crate::ui::Ui;
 /// Number of values shown while a facet is collapsed.
 const VALUES_SHOWN: usize = 6;
 
-/// Parameter that accepts a minimum number of adopters or a kind of evidence.
+/// Name of the URL parameter that filters by a minimum number of adopters or by a kind of evidence.
 const PROVEN_PARAMETER: &str = "proven";
 
 /// Value of the parameter `kind` that selects all [`solution_kinds`].
@@ -33,7 +33,8 @@ pub(super) struct Group {
     pub(super) rest: Vec<Link>,
 }
 
-/// Returns the kinds that can be adopted, and adoptions, which include products.
+/// Returns the entry kinds that count as solutions. These are the adoptable kinds, plus `adoption`
+/// for third-party products.
 pub(super) fn solution_kinds() -> Vec<String> {
     let names = schema::names(|schema| schema.adoptable || schema.name == "adoption");
     names.into_iter().map(str::to_owned).collect()
@@ -75,7 +76,8 @@ pub(super) fn active_filters(ui: &Ui<'_>) -> Vec<Link> {
         .collect()
 }
 
-/// Returns the facets that have no active filter, omitting values shared by all hits.
+/// Returns the filter links to offer, grouped by facet. Skips facets that are already filtered, and
+/// values that all hits have.
 pub(super) fn groups(ui: &Ui<'_>, data: &SearchData) -> Vec<Group> {
     let values = |facet| data.facets.get(facet).into_iter().flatten();
     let unfiltered = FACETS

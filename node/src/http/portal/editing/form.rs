@@ -23,8 +23,8 @@ use crate::service::Node;
 /// Maximum total size of the text fields, including their names.
 const TEXT_BYTES_MAX: usize = 512 * 1024;
 const FIELDS_MAX: usize = 4_000;
-/// Maximum size of a body. It exceeds the limit on uploads, so that the text fields after a refused
-/// file are still read.
+/// Maximum size of a request body. It is larger than the limit on uploads, so that the text fields
+/// after an oversized file can still be read.
 const BODY_BYTES_MAX: u64 = 1024 * 1024 * 1024;
 /// Maximum number of bytes that the parser may buffer while it looks for a boundary or headers.
 const BUFFER_BYTES_MAX: usize = 256 * 1024;
@@ -33,9 +33,10 @@ const STALL_TIMEOUT: Duration = Duration::from_secs(30);
 const DURATION_MAX: Duration = Duration::from_hours(1);
 
 type Form = (Submission, Vec<ReceivedFile>);
-/// Returns the next part of a body, or `None` at its end.
+/// A callback that returns the next chunk of the request body, or `None` at its end.
 type Body<'a> = dyn FnMut() -> Result<Option<Bytes>, Rejection> + 'a;
-/// Creates the file for an upload, given its name and the earlier files of the request.
+/// A callback that creates the file for an upload. It gets the upload's name and the files already
+/// received in the same request.
 type Receive<'a> = dyn Fn(&str, &[ReceivedFile]) -> Result<ReceivedFile, Failure> + 'a;
 
 pub(super) async fn read(node: &Node, request: Request) -> Result<Form, Rejection> {
@@ -95,8 +96,10 @@ fn parse(media_type: &str, body: &mut Body<'_>, receive: &Receive<'_>) -> Result
     Err(Rejection::Size)
 }
 
-/// Re-encodes the pictures that are too large for an entry, and all JPEG files, since a camera
-/// records the place and the owner in them. A JPEG file that cannot be converted is refused.
+/// Re-encodes uploaded PNG files that are too large, and all uploaded JPEG files.
+///
+/// JPEG files from a camera can reveal the location and the owner. A JPEG file that cannot be
+/// re-encoded is therefore rejected.
 fn reencode_pictures((submission, files): &mut Form, receive: &Receive<'_>, runtime: &Handle) {
     let stored = (submission.uploads.iter_mut()).filter(|upload| upload.refusal.is_none());
     for (upload, file) in stored.zip(std::mem::take(files)) {
@@ -146,7 +149,8 @@ fn url_encoded(body: &mut Body<'_>) -> Result<Submission, Rejection> {
     })
 }
 
-/// Writes a file to disk. A refused file is skipped.
+/// Writes an uploaded file to disk. If the file is rejected, records the reason and discards the
+/// rest of its data.
 fn upload(
     feeder: &mut Feeder<'_, '_>,
     field: &mut Field<'_>,
@@ -173,8 +177,8 @@ fn upload(
     Ok(())
 }
 
-/// Passes the body to the multipart parser only when the parser needs more. Given a stream, the
-/// parser would buffer everything that is available.
+/// Feeds the request body to the multipart parser one chunk at a time. If the parser read the body
+/// itself, it would buffer all available data.
 struct Feeder<'a, 'b> {
     body: &'a mut Body<'b>,
     sender: UnboundedSender<io::Result<Bytes>>,
@@ -243,7 +247,7 @@ mod tests {
     }
 
     #[test]
-    fn refused_upload_keeps_text_and_other_files() {
+    fn oversized_upload_does_not_discard_other_fields() {
         let head = [
             part("name=\"title\"", "Rufbus"),
             part("name=\"none\"; filename=\"\"", ""),

@@ -100,7 +100,7 @@ mod tests {
     }
 
     #[test]
-    fn roles_follow_user_and_groups() {
+    fn user_name_and_groups_determine_the_role() {
         use Rejection::{Login, Role};
         let mut web = Config::default().web;
         assert_eq!(is_approver(&web, "Remote-User: anna"), Err(Role));

@@ -32,7 +32,7 @@ use crate::service::{Handler, Node};
 const LINK_LIFETIME: Duration = Duration::from_hours(1);
 const SESSION_LIFETIME: Duration = Duration::from_hours(12);
 const COOKIE: &str = "kreisnetz";
-/// The owner's name in proposals and in the log.
+/// The user name that proposals and the log show for the node's operator.
 const OWNER: &str = "kreisnetz web --edit";
 
 /// The secrets of one session.
@@ -83,7 +83,8 @@ impl Secrets {
         }
     }
 
-    /// Completes when the link has expired unused, or when the session is over.
+    /// Completes when the session expires. This happens early if the login link was not used in
+    /// time.
     async fn expired(&self) {
         sleep(LINK_LIFETIME).await;
         if self.is_link_used.swap(true, Ordering::SeqCst) {
@@ -181,7 +182,7 @@ mod tests {
     }
 
     #[test]
-    fn link_works_once_and_session_needs_path_and_cookie() {
+    fn session_requires_one_time_link_path_and_cookie() {
         use Admission::{Link, Refused, Session};
         let (secrets, local) = (Secrets::new().unwrap(), "127.0.0.1:4711");
         let page = format!("{}/edit/", secrets.base_path);

@@ -6,13 +6,13 @@ use ciborium::Value;
 use super::{Publisher, Summary, delegation, head, key, sign};
 use crate::attack::foreign::{Id, cbor};
 
-/// The protected header `{1: -49}`, ML-DSA-65.
+/// The protected COSE header `{1: -49}`, which names the algorithm ML-DSA-65.
 const ML_DSA: [u8; 4] = [0xa1, 0x01, 0x38, 0x30];
 const ML_DSA_SIGNATURE: [u8; 3_309] = [9; 3_309];
 
 impl Publisher {
-    /// Creates a partner whose inception and delegation have an unknown field and an ML-DSA
-    /// signature.
+    /// Creates a publisher as a future version might. Its identity document and key delegation each
+    /// have an unknown field and an extra ML-DSA signature.
     pub(crate) fn extended(network: Id, name: &str) -> Self {
         let [root, signer] = ["root", "signer"].map(|role| key(&format!("{name}: {role}")));
         let payload = cbor::map([
@@ -41,7 +41,7 @@ impl Publisher {
         self.sign_head(&cbor::with(payload, "pq", cbor::bytes(ML_DSA_SIGNATURE)))
     }
 
-    /// Signs a version 2 head of almost 64 KiB.
+    /// Signs a head in the future format version 2. The head is almost 64 KiB long.
     pub(crate) fn head_of_version_2(&self) -> Vec<u8> {
         let filling = cbor::bytes(vec![2; 65_000]);
         self.sign_head(&cbor::map([("v", 2.into()), ("catalog", filling)]))

@@ -81,7 +81,7 @@ fn skips_confidential_rows() {
 }
 
 #[test]
-fn cost_heading_must_be_understood() {
+fn only_unambiguous_cost_headings_are_accepted() {
     let read = |heading| {
         let amount = Unit::from_heading(heading)?.amount("12").ok()?;
         Some((amount.cents / 100, amount.basis))
