@@ -11,7 +11,7 @@ use serde_json::{Value, from_value};
 const SOURCE: &str = "data/counties.topojson";
 /// Maximum width and height of a map, in pixels.
 const FRAME: Point = [500.0, 680.0];
-/// cos(51°): the length of a degree of longitude relative to a degree of latitude at 51° north.
+/// Width of a degree of longitude relative to a degree of latitude, at 51° north.
 const ASPECT: f64 = 0.629;
 
 type Point = [f64; 2];
@@ -50,8 +50,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     )?)
 }
 
-/// Generates the Rust source for the map of one federal state. `land` is the state's code, or empty
-/// for all of Germany.
+/// Generates the Rust source for a federal state's map. An empty `land` selects all of Germany.
 fn map(land: &str, counties: &BTreeMap<String, Vec<Ring>>, arcs: &[Vec<Point>]) -> String {
     let counties: Vec<_> = counties
         .iter()
@@ -119,8 +118,7 @@ fn bounds<'a>(points: impl Iterator<Item = &'a Point> + Clone) -> (Point, Point)
     )
 }
 
-/// Simplifies a line with the Douglas-Peucker algorithm (1973). The endpoints are kept, so that
-/// neighbouring shapes still meet.
+/// Simplifies a line with the Douglas-Peucker algorithm (1973), keeping its endpoints.
 fn simplify(points: &[Point], tolerance: f64) -> Vec<Point> {
     let [first, .., last] = *points else {
         return points.to_vec();

@@ -48,20 +48,18 @@ pub(crate) struct Assets {
     storage: StorageHandle,
     clock: Clock,
     stewardship: Arc<Mutex<stewardship::Stewardship>>,
-    /// Notified when a node that should keep a replica has failed its checks and another node takes
-    /// its place.
+    /// Notified when a failing replica holder is replaced.
     substituted: Arc<Notify>,
     spare: spare::SpareCopies,
     withheld: withheld::WithheldSender,
     sightings: sightings::Sightings,
-    /// Notified when downloaded files do not match their checksum, so that they get deleted.
+    /// Notified when downloaded files fail their checksum.
     rejected: Arc<Notify>,
-    /// Notified when the files of a blocked catalog entry are found on disk, so that they get
-    /// deleted.
+    /// Notified when the files of a blocked entry are found on disk.
     blocked: Arc<Notify>,
     /// The state that [`Self::tidy`] keeps between its runs.
     rounds: Arc<Mutex<housekeeping::State>>,
-    /// Whether the node serves web pages. If it does not, it needs no pictures.
+    /// Whether the node serves web pages.
     serves_pages: tokio::sync::watch::Sender<bool>,
     /// Start time of the node.
     started: Instant,
@@ -107,8 +105,7 @@ impl Assets {
     }
 }
 
-/// Downloads the files that this node should keep, and verifies the copies on other nodes. Runs
-/// until `stop` is cancelled.
+/// Downloads this node's replicas and checks those of other nodes, until `stop` is cancelled.
 pub(crate) async fn run(assets: Assets, is_steward: bool, stop: CancellationToken) {
     tokio::select! {
         () = copies::run(assets.clone()) => {}
@@ -117,8 +114,7 @@ pub(crate) async fn run(assets: Assets, is_steward: bool, stop: CancellationToke
     }
 }
 
-/// Serves the files that are already stored, without downloading any or verifying other nodes'
-/// copies. A temporary node uses this instead of [`run`].
+/// Serves the stored files without downloading or checking any replicas.
 pub(crate) async fn serve_only(assets: Assets, is_steward: bool) {
     // Files are withheld until the first round.
     assets.tidy(is_steward).await;

@@ -87,8 +87,7 @@ const TOKEN_BYTES_MAX: u64 = 4 * 1024;
 /// One is enough, because storage, search and hashing have their own threads. A second worker
 /// increased CPU time by a third when starting 400 nodes.
 pub const WORKER_THREADS: usize = 1;
-/// Capacity of the storage job queue. It fits two full batches of downloaded catalogs, each catalog
-/// with its publisher's identity.
+/// Capacity of the storage job queue. It fits two full download batches.
 pub const STORE_JOBS_MAX: usize = 4 * kreisnetz_protocol::limits::BATCH_CATALOGS_MAX;
 /// How long shutdown waits for leftover blocking tasks.
 const RUNTIME_SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(5);
@@ -515,8 +514,8 @@ async fn serve(
     shut_down(&supervisor, storage_thread).await
 }
 
-/// Returns the address settings, and a channel that reports changes to this node's addresses.
-/// Returns `None` if the operator has disabled publishing the addresses automatically.
+/// Returns the address settings and a channel for address changes, or `None` if publishing
+/// addresses is disabled.
 fn advertised_addresses(
     config: &Config,
     home: &Home,
@@ -531,10 +530,7 @@ fn advertised_addresses(
     Ok(Some((reach, known)))
 }
 
-/// Sets the addresses in `node` to those that our catalog already lists.
-///
-/// A temporary node has no listen addresses. Without this step, it would publish an empty list and
-/// thereby remove the addresses of the county's regular node.
+/// Copies our published addresses into `node`, so that a temporary node does not erase them.
 fn keep_published_addresses(node: &mut LocalNode, store_view: &StoreView) {
     let (reader, own) = (&store_view.reader, store_view.membership().own);
     let published = || {

@@ -51,8 +51,7 @@ impl Target {
         Some(Self { address, peer })
     }
 
-    /// Parses a user-supplied target: a charter file, a multiaddress, an IP address and port
-    /// (probed over TCP and UDP), or the host name of a web server.
+    /// Parses a target to probe: a charter file, a multiaddress, an `IP:port` pair or a host name.
     ///
     /// # Errors
     ///
@@ -93,8 +92,7 @@ impl Target {
             })
     }
 
-    /// Returns the addresses from the bootstrap setting and from the charter, if there is one. This
-    /// node's own addresses are excluded.
+    /// Returns the other nodes' addresses from the bootstrap setting and the charter.
     ///
     /// # Errors
     ///
@@ -168,8 +166,7 @@ pub async fn diagnose(
     Ok(verdicts::checks(&findings, is_uninitialised, now, language))
 }
 
-/// Builds the check of whether this node is reachable from outside, based on what other nodes
-/// reported after dialling it.
+/// Reports whether this node is reachable from outside.
 #[must_use]
 pub fn reachability_check(data: &ReachData, loaded: &LoadedConfig, language: Language) -> Check {
     let expects_inbound = !loaded.config.network.external.is_empty();

@@ -32,13 +32,13 @@ use tokio_util::sync::CancellationToken;
 /// Timeout for receiving the request headers. It starts when the client connects, and again after
 /// each response.
 const HEADER_TIMEOUT: Duration = Duration::from_secs(10);
-/// Maximum size of the request line and headers. It leaves room for a Kerberos ticket, which can
-/// take 48 KB.
+/// Maximum size of the request headers. Fits a 48 KB Kerberos ticket.
 const HEADER_BYTES_MAX: usize = 64 * 1024;
 /// Write timeout for clients that stop reading a response.
 const WRITE_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Request extension with the address of the other end of the connection. `None` on a Unix socket.
+/// The IP address of the other end of the connection, as a request extension. This may be a proxy.
+/// `None` on a Unix socket.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Peer(Option<IpAddr>);
 
@@ -59,9 +59,8 @@ pub(crate) trait PeerListener: Listener<Addr: Into<Peer>> {}
 
 impl<L: Listener<Addr: Into<Peer>>> PeerListener for L {}
 
-/// Serves until `stop` is cancelled, then completes in-flight responses.
-///
-/// Once `connections` connections are open, new ones wait for a free slot.
+/// Serves up to `connections` connections at once, until `stop` is cancelled. Responses in flight
+/// are then completed. Excess connections wait for a free slot.
 pub(crate) async fn serve(
     mut listener: impl PeerListener,
     router: Router,

@@ -43,12 +43,11 @@ use schedule::{Hits, Schedule};
 
 /// Maximum interval between two checks for events to report.
 const POLL_INTERVAL: Duration = Duration::from_secs(60);
-/// Ratio of the pause after a check for new events to the duration of that check. It limits the
-/// mail task's share of the CPU.
+/// Ratio of pause to work time. Limits the mail task's CPU use.
 const PAUSE_FACTOR: u32 = 10;
 const PAUSE_MIN: Duration = Duration::from_millis(500);
 const PAUSE_MAX: Duration = Duration::from_secs(5);
-/// How long after startup the mail digest waits for the node to sync with a peer.
+/// How long the daily or weekly summary mail waits for the first sync after startup.
 const SYNC_TIMEOUT: Duration = Duration::from_secs(120);
 /// Time limit of one delivery.
 const DELIVERY_TIMEOUT: Duration = Duration::from_secs(180);
@@ -58,7 +57,7 @@ const TEST_TIMEOUT: Duration = Duration::from_secs(45);
 const SHUTDOWN_GRACE: Duration = Duration::from_secs(3);
 /// Maximum size of the file with the mail state. A full outbox is much smaller.
 const STATE_BYTES_MAX: u64 = 64 * 1024 * 1024;
-/// Number of results that are examined for each saved search, starting with the newest.
+/// Maximum number of hits examined per saved search.
 const HITS_MAX: u64 = 200;
 
 /// Queues and delivers mail until `stop` is cancelled. Idles while `mail.relay` is empty.
@@ -112,8 +111,8 @@ pub(crate) async fn run(
     }
 }
 
-/// Sends a test message to every configured mailbox, bypassing the outbox. Returns `None` if mail
-/// is disabled.
+/// Sends a test message to every configured mailbox. Returns `None` if mail is disabled. It
+/// bypasses the outbox.
 pub async fn send_test(loaded: &LoadedConfig, now: Timestamp, language: Language) -> Option<Check> {
     let config = &loaded.config;
     if config.mail.relay.is_empty() {
@@ -186,15 +185,14 @@ struct Mailer {
     /// The state as it was last written to disk.
     saved: Vec<u8>,
     save_error: Option<MailError>,
-    /// The back-off after the relay has failed. No mail is sent until it ends.
+    /// The back-off after a relay failure.
     outage: Option<Backoff>,
-    /// The back-off of each delivery that the relay has refused, by message id and mailbox.
+    /// The back-off of each refused delivery, by message id and mailbox.
     refusals: BTreeMap<(String, String), Backoff>,
 }
 
 impl Mailer {
-    /// Loads the mail state from disk. If the file is unreadable, starts with an empty state and
-    /// queues a message that reports the loss.
+    /// Loads the mail state from disk. An unreadable file is reported by mail and treated as empty.
     fn open(home: &Home, config: &Config, now: Timestamp) -> Self {
         let path = home.mail();
         let schedule = load(&path).unwrap_or_else(|error| {
@@ -266,8 +264,7 @@ impl Mailer {
         result
     }
 
-    /// Writes the mail state to disk if it has changed. If that fails, the task continues with the
-    /// state in memory, so that it can still report a full disk.
+    /// Writes the mail state to disk if it has changed. Errors are not fatal.
     async fn save(&mut self) {
         let (path, schedule) = (self.path.clone(), &self.schedule);
         let result = match serde_json::to_vec(schedule) {
@@ -283,8 +280,8 @@ impl Mailer {
         self.save_error = result.err().map(|it| MailError::new("storage", it));
     }
 
-    /// Sends the messages that are due, oldest first. Starts no further delivery once
-    /// [`POLL_INTERVAL`] has passed.
+    /// Sends the due messages, oldest first. Starts no further delivery once [`POLL_INTERVAL`] has
+    /// passed.
     async fn deliver(&mut self, relay: &Relay, config: &Config, stop: &CancellationToken) {
         let (pending, began) = (self.schedule.outbox.pending(config), Instant::now());
         self.refusals.retain(|key, _| pending.contains(key));

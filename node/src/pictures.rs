@@ -22,11 +22,9 @@ const INPUT_PIXELS_MAX: u64 = 13_000_000;
 const MEMORY_BYTES_MAX: u64 = 40 << 20;
 /// Maximum memory for the metadata chunks of a PNG file after decompression.
 const PNG_CHUNK_BYTES_MAX: u64 = 4 << 20;
-/// Number of buffer bytes per pixel that the decoder needs for a JPEG file with several scans, such
-/// as a progressive one.
+/// Decoder memory per pixel for a progressive JPEG file, in bytes.
 const JPEG_BUFFER_BYTES: u64 = 16;
-/// Side length in pixels of the largest block (MCU) in a JPEG file. The decoder pads its buffers to
-/// whole blocks.
+/// Side length of the largest JPEG block (MCU), in pixels.
 const JPEG_UNIT: u32 = 32;
 const JPEG_QUALITY: u8 = 85;
 
@@ -63,8 +61,8 @@ pub(crate) fn media_type(name: &str) -> &'static str {
     }
 }
 
-/// Decodes, shrinks and encodes a picture. Returns `None` if it is neither PNG nor JPEG, is invalid
-/// or exceeds a limit, or if the decoder panics.
+/// Decodes, shrinks and re-encodes a PNG or JPEG picture. Returns `None` if it is invalid or too
+/// large. A decoder panic also yields `None`.
 pub(crate) async fn convert(source: impl Read + Send + 'static, role: Role) -> Option<Encoded> {
     let permit = DECODER.acquire().await.ok()?;
     // The thread continues if this future is dropped, so it owns the permit.
@@ -122,8 +120,7 @@ fn encode(image: &DynamicImage, extension: &'static str) -> Option<Encoded> {
     })
 }
 
-/// Scales `image` down by `factor` and replaces transparency with white. The white background keeps
-/// dark logos visible on a dark page.
+/// Scales `image` down by `factor` and replaces transparency with white.
 fn shrink(image: DynamicImage, factor: u32) -> DynamicImage {
     if factor == 1 && image.as_rgb8().is_some() {
         return image;
@@ -163,8 +160,8 @@ fn decode_jpeg(bytes: Vec<u8>) -> Option<(DynamicImage, Orientation)> {
     Some((decode(decoder, buffer_bytes)?, orientation))
 }
 
-/// Decodes a picture if it is within the limits. The decoder needs `buffer_bytes` per pixel in
-/// addition to its output.
+/// Decodes a picture if it is within the limits. `buffer_bytes` is the extra memory needed per
+/// pixel.
 fn decode(decoder: impl ImageDecoder, buffer_bytes: u64) -> Option<DynamicImage> {
     let (width, height) = decoder.dimensions();
     if width.min(height) == 0 || width.max(height) > INPUT_SIDE_MAX {
@@ -181,8 +178,7 @@ const SOI: [u8; 2] = [0xff, 0xd8];
 const EOI: [u8; 2] = [0xff, 0xd9];
 const SOS: u8 = 0xda;
 
-/// Returns the JPEG file without its metadata and trailing data, together with its Exif
-/// orientation.
+/// Strips the metadata from a JPEG file. Also returns its Exif orientation.
 ///
 /// Metadata can contain a thumbnail, whose markers would mislead [`has_single_scan`].
 fn strip_metadata(jpeg: &[u8]) -> Option<(Vec<u8>, Orientation)> {
@@ -213,11 +209,9 @@ fn strip_metadata(jpeg: &[u8]) -> Option<(Vec<u8>, Orientation)> {
     }
 }
 
-/// Whether the JPEG file stores the whole picture in a single sequential scan. Only such a file can
-/// be decoded without a large buffer.
+/// Whether the JPEG file has a single sequential scan, which needs little memory to decode.
 ///
-/// The check treats every pair of bytes as a possible marker, so that a malformed file cannot hide
-/// a second scan.
+/// Every byte pair counts as a possible marker, so a malformed file cannot hide a scan.
 fn has_single_scan(jpeg: &[u8]) -> bool {
     let only = |is_marker: fn(u8) -> bool| {
         let pairs = jpeg.windows(2).enumerate();

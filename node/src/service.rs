@@ -55,25 +55,23 @@ pub(crate) const BODY_BYTES_MAX: usize = 1024 * 1024;
 const READERS_MAX: usize = 8;
 /// Maximum number of concurrent bundle exports.
 const EXPORTS_MAX: usize = 2;
-/// Maximum number of concurrent bundle imports. It is one, because concurrent imports would see
-/// each other's partial state.
+/// Maximum number of concurrent bundle imports. Must be 1, because imports are not isolated.
 const IMPORTS_MAX: usize = 1;
 
-/// Age at which our catalog is signed again without changes, to show that the county is still
-/// active.
+/// Age at which our catalog is re-signed to show that the county is active.
 pub(crate) const RENEW_AFTER: Duration = Duration::from_hours(7 * 24);
 /// Maximum number of concurrent user-requested fetches.
 const FETCHES_MAX: usize = 4;
 /// Timeout for fetching the identity of an unknown publisher by id.
 const LOOKUP_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// Handles an endpoint from the `Operation` section of the table in `crates/api/src/request.rs`.
+/// Handles an API request that is not a read-only query.
 pub(crate) trait Handler: Endpoint {
     /// Maximum size of the JSON body.
     const BODY_BYTES_MAX: usize = BODY_BYTES_MAX;
 
-    /// Handles the request. The future is cancelled if the client disconnects, so steps that must
-    /// all complete belong in a spawned task.
+    /// Handles the request. The future is cancelled if the client disconnects. Steps that must all
+    /// complete belong in a spawned task.
     fn handle(self, node: &Node) -> impl Future<Output = Result<Self::Response, Failure>> + Send;
 }
 
@@ -86,10 +84,7 @@ pub(crate) struct Settings {
 /// The current settings. Only a reload changes them.
 pub(crate) type SharedSettings = Arc<watch::Sender<Arc<Settings>>>;
 
-/// A handle to the running node. Clones refer to the same node.
-///
-/// The second field is only set for an editing session of the operator. It is the secret path below
-/// which that session's pages are served.
+/// A shared handle to the running node. The second field is the secret path of an editing session.
 #[derive(Clone)]
 pub(crate) struct Node(Arc<NodeState>, Option<Arc<str>>);
 
@@ -120,10 +115,9 @@ pub(crate) struct NodeState {
     storage: StorageHandle,
     supervisor: Supervisor,
     lookups: Lookups,
-    /// The current problem with sending mail, if any. The `status` command reports it.
+    /// The current problem with sending mail, if any.
     pub(crate) mail_problem: watch::Sender<Option<kreisnetz_query::MailProblem>>,
-    /// Notified when a user saves a search, so that the mail task records the search's current
-    /// results.
+    /// Notified when a user saves a search.
     pub(crate) search_saved: tokio::sync::Notify,
     sync: sync::SyncState,
     handover: tokio::sync::Mutex<Option<handover::Handover>>,
@@ -143,8 +137,7 @@ impl Node {
         ApiResponse::new(data, moment_of(self.now()), Source::Node)
     }
 
-    /// Runs `read` on a blocking thread, with a consistent snapshot of the catalogs and access to
-    /// the node's state.
+    /// Runs `read` on a blocking thread with a query context.
     async fn with_context<T: Send + 'static>(
         &self,
         read: impl FnOnce(&Context<'_>) -> Result<T, Failure> + Send + 'static,
@@ -223,8 +216,7 @@ impl Node {
         self.lookups.clone()
     }
 
-    /// Verifies and stores a publisher's identity document that the operator has supplied.
-    /// `inception` is the document in hexadecimal.
+    /// Verifies and stores a publisher's hex-encoded identity document.
     async fn add_identity(&self, inception: &str) -> Result<(), Failure> {
         let network = self.store_view.membership().charter.network();
         let bytes = hex::decode(inception).unwrap_or_default();
@@ -240,8 +232,7 @@ impl Node {
         known.map_err(Failure::internal)
     }
 
-    /// If `county` is an unknown publisher id, requests its identity from peers and waits briefly
-    /// for it.
+    /// Asks the peers for the identity of an unknown publisher id, and waits briefly.
     async fn look_up(&self, county: &str) {
         let Ok(id) = county.parse::<PublisherId>() else {
             return;
@@ -265,22 +256,22 @@ impl Node {
         self.store_view.derived().head(&own).cloned()
     }
 
-    /// Signs our catalog again without changes, and returns the new sequence number. `based_on` is
-    /// the version that the caller expects to be current.
+    /// Re-signs our unchanged catalog and returns the new sequence number. `based_on` is the
+    /// version that the caller expects to be current.
     pub(crate) async fn renew(&self, based_on: Rank) -> Result<u64, Failure> {
         Ok(self.authoring.renew(based_on).await?.head.seq)
     }
 
-    /// Whether another machine has signed our catalog and the operator has not yet acknowledged
-    /// that. Also returns `true` if the store cannot be read.
+    /// Whether there is an unacknowledged alarm about misuse of our key. Also `true` on a read
+    /// error.
     pub(crate) async fn has_alarm(&self) -> bool {
         let reader = self.store_view.reader.clone();
         let heads = tokio::task::spawn_blocking(move || reader.foreign_heads()).await;
         !matches!(heads, Ok(Ok(heads)) if heads.count == 0)
     }
 
-    /// Publishes this node's peer id and addresses if they have changed. If so, returns the
-    /// sequence number of the new catalog version.
+    /// Publishes this node's peer id and addresses if they have changed. Returns the new sequence
+    /// number.
     pub(crate) async fn update_node_entry(&self) -> Result<Option<u64>, Failure> {
         self.authoring.update_node_entry().await
     }

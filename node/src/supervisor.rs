@@ -16,13 +16,11 @@ use tokio::time::{sleep, timeout};
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
-/// Initial restart delay. Doubles with each failure, and resets once the task has run for
-/// [`STEADY_AFTER`].
+/// Initial restart delay. Doubles with each consecutive failure.
 const RESTART_MIN: Duration = Duration::from_millis(250);
 /// Maximum restart delay.
 const RESTART_MAX: Duration = Duration::from_secs(5 * 60);
-/// How long a restarted task must run before it counts as healthy again. The delay lets monitoring
-/// notice the failure.
+/// How long a restarted task must run before it counts as healthy.
 const STEADY_AFTER: Duration = Duration::from_secs(if cfg!(test) { 2 } else { 60 });
 /// Grace period for in-flight work during shutdown.
 const SHUTDOWN_GRACE: Duration = Duration::from_secs(10);
@@ -51,8 +49,7 @@ impl Supervisor {
         }
     }
 
-    /// Runs a task until shutdown, restarting it with a fresh clone of `context` if it exits or
-    /// panics.
+    /// Runs a task until shutdown, restarting it if it exits or panics.
     pub(crate) fn spawn_restartable<C, F>(
         &self,
         part: Component,
@@ -125,8 +122,7 @@ impl Supervisor {
         });
     }
 
-    /// Like [`Self::spawn_critical`], but for a task that never ends on its own. The task is
-    /// dropped when the node stops.
+    /// Runs an endless task until the node stops. If the task exits, the node shuts down.
     pub(crate) fn spawn_critical_until_stop(
         &self,
         name: &'static str,
@@ -177,8 +173,8 @@ impl Supervisor {
         self.lock().fatal.take()
     }
 
-    /// Locks the state, ignoring mutex poisoning. Every update is a single step, so a panic cannot
-    /// leave the state inconsistent.
+    /// Locks the state, ignoring poisoning. Every update is a single step, so a panic cannot leave
+    /// the state inconsistent.
     fn lock(&self) -> MutexGuard<'_, State> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }

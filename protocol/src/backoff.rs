@@ -29,8 +29,8 @@ struct Wait {
 }
 
 impl<P: Ord + Clone> Backoff<P> {
-    /// Creates an empty table for up to `peers_max` peers. When the table is full, a new peer
-    /// replaces the one whose back-off ends first.
+    /// Creates an empty table for up to `peers_max` peers. In a full table, a new peer replaces the
+    /// one whose back-off ends first.
     #[must_use]
     pub const fn new(peers_max: usize) -> Self {
         Self {
@@ -39,8 +39,7 @@ impl<P: Ord + Clone> Backoff<P> {
         }
     }
 
-    /// Restores the back-off state that was saved before a restart. Each delay is capped at the
-    /// longest possible back-off.
+    /// Restores the back-off state that was saved before a restart.
     pub(crate) fn restore(&mut self, saved: Vec<BackoffState<P>>, now: u64) {
         for saved in saved {
             let wait = self.wait(&saved.peer);
@@ -59,10 +58,7 @@ impl<P: Ord + Clone> Backoff<P> {
         self.waits.iter().map(saved).collect()
     }
 
-    /// Records a failed attempt and delays the next attempt with `peer`.
-    ///
-    /// The delay starts at five seconds and doubles with each failure, up to `max`. `jitter` then
-    /// randomises the delay.
+    /// Records a failed attempt and doubles the peer's back-off, up to `max`.
     pub fn failed(&mut self, peer: &P, now: u64, max: u64, jitter: impl FnOnce(u64) -> u64) {
         let wait = self.wait(peer);
         wait.until = now + jitter(exponential(BACKOFF_MS_MIN, wait.failures, max));

@@ -7,8 +7,7 @@ use crate::limits::BUCKETS;
 
 const BYTES: usize = BUCKETS / 8;
 
-/// A bit set over the 256 buckets into which the version vector is split. Bucket 0 is the most
-/// significant bit of the first byte.
+/// A set of version vector buckets, one bit each, most significant bit first.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(try_from = "ByteBuf", into = "ByteBuf")]
 pub struct Buckets([u8; BYTES]);

@@ -13,14 +13,11 @@ use crate::limits::{CATCH_UP_MS_MAX, CATCH_UP_MS_MIN, GATHER_MS};
 pub(crate) struct CatchUp {
     /// Time of the next reconciliation, or `None` if the node is not catching up.
     due: Option<u64>,
-    /// Milliseconds between two reconciliations. The pause doubles whenever a reconciliation finds
-    /// no new catalog.
+    /// Milliseconds between two reconciliations.
     pause: u64,
-    /// Time at which the current burst of new catalogs counts as over. Each new catalog moves this
-    /// time further out.
+    /// Time at which the current burst of new catalogs ends.
     burst_end: Option<u64>,
-    /// The publisher of the last catalog in the current burst, if its announcement has been held
-    /// back.
+    /// The publisher whose catalog will be announced when the burst ends.
     withheld: Option<PublisherId>,
 }
 
@@ -29,17 +26,12 @@ impl CatchUp {
         self.due.is_some()
     }
 
-    /// Whether a burst of new catalogs is in progress. During a burst, the node delays its requests
-    /// so that it can batch them.
+    /// Whether a burst of new catalogs is in progress.
     pub(crate) const fn is_gathering(&self) -> bool {
         self.burst_end.is_some()
     }
 
-    /// Records that the node has stored its first catalog from `publisher`, and starts or extends
-    /// catch-up mode.
-    ///
-    /// Returns `true` if the catalog should be announced now. During a burst of new catalogs,
-    /// announcements are held back.
+    /// Records that a publisher's first catalog was stored. Returns whether to announce it now.
     pub(crate) fn stored(&mut self, publisher: PublisherId, now: u64) -> bool {
         self.pause = CATCH_UP_MS_MIN;
         self.due = Some(self.due.unwrap_or(u64::MAX).min(now + self.pause));
@@ -52,8 +44,7 @@ impl CatchUp {
         self.due = None;
     }
 
-    /// Returns the publisher of the last catalog whose announcement was held back. Returns `None`
-    /// until the burst of new catalogs has ended.
+    /// Takes the publisher whose announcement was delayed, once the delay is over.
     pub(crate) fn take_withheld(&mut self, now: u64) -> Option<PublisherId> {
         self.burst_end
             .take_if(|end| *end <= now || self.due.is_none())?;
@@ -61,9 +52,6 @@ impl CatchUp {
     }
 
     /// Returns whether a reconciliation should start now, and schedules the next one.
-    ///
-    /// `is_busy` means that the node is still fetching catalogs. In that case, the result is always
-    /// `false`.
     pub(crate) fn take_due(&mut self, now: u64, is_busy: bool) -> bool {
         if self.due.is_none_or(|due| due > now) {
             return false;

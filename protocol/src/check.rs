@@ -7,10 +7,7 @@ use std::sync::Arc;
 use kreisnetz_catalog::{Head, HeadVerifyError, verify_head};
 use kreisnetz_identity::{Identity, Signed, Verified};
 
-/// A strategy for verifying the signatures of a catalog head.
-///
-/// Implementations may cache results. They cannot accept an invalid head, because only a real
-/// signature check can create a [`Verified`] value.
+/// A strategy for verifying the signatures of a catalog head. Implementations may cache results.
 pub trait HeadCheck: fmt::Debug + Send + Sync {
     /// Verifies the head and its delegation, as [`verify_head`] does.
     ///

@@ -9,8 +9,7 @@ use crate::{Moment, NodeOwners};
 /// Offset of the local clock from the clocks of other members.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct ClockDifference {
-    /// Number of seconds by which the local clock is ahead of the median of the members' clocks.
-    /// Negative if the local clock is behind.
+    /// Seconds by which the local clock is ahead of the members' median. Negative if it is behind.
     pub seconds: i64,
     /// Number of distinct members with a clock sample.
     pub members: usize,
@@ -20,8 +19,8 @@ pub struct ClockDifference {
 #[derive(Debug)]
 pub(crate) struct Clocks<P> {
     due: BTreeSet<P>,
-    /// Offset of each peer's wall clock from our monotonic clock, in seconds. `None` until the peer
-    /// has responded.
+    /// Offset of each peer's clock from our monotonic clock, in seconds. `None` until the peer has
+    /// responded.
     origins: BTreeMap<P, Option<i64>>,
 }
 
@@ -43,8 +42,7 @@ impl<P: Clone + Ord> Clocks<P> {
         self.origins.contains_key(peer)
     }
 
-    /// Removes and returns the queued peers for which `has_slot` returns `true`. The other peers
-    /// stay queued.
+    /// Dequeues the peers that can take a clock request now.
     pub(crate) fn take_due(&mut self, has_slot: impl Fn(&P) -> bool) -> Vec<P> {
         self.due.extract_if(.., |peer| has_slot(peer)).collect()
     }
@@ -53,8 +51,7 @@ impl<P: Clone + Ord> Clocks<P> {
         self.origins.entry(peer).or_default();
     }
 
-    /// Records the time that a peer has reported. The peer is assumed to have read its clock
-    /// halfway between `sent_at` and `now`.
+    /// Records the time that a peer has reported, corrected for network latency.
     pub(crate) fn add_sample(&mut self, peer: P, theirs: Timestamp, sent_at: u64, now: u64) {
         let read_at = sent_at + now.saturating_sub(sent_at) / 2;
         let origin = seconds(theirs.as_seconds()).saturating_sub(seconds(read_at / 1_000));

@@ -11,15 +11,14 @@ use crate::{HeadCheck, UncachedHeadCheck};
 #[derive(Clone, Debug)]
 pub struct Config {
     pub network: NetworkId,
-    /// The signed statement that authorises this node's signing key. `None` if the node does not
-    /// publish.
+    /// The certificate of this node's signing key. `None` if the node does not publish.
     pub own: Option<Signed<Delegation>>,
     /// Seed for jitter and peer selection.
     pub seed: u64,
     /// Interval between reconciliation rounds.
     pub reconcile_every_ms: u64,
-    /// Number of entry bytes that the node downloads per publisher and day. The quota starts afresh
-    /// when the publisher changes its signing key.
+    /// Daily download quota per publisher, in bytes. It resets when the publisher changes its
+    /// signing key.
     pub intake_bytes_per_day: u64,
     /// Verifier for head signatures.
     pub check: Arc<dyn HeadCheck>,
@@ -39,8 +38,7 @@ impl Config {
         }
     }
 
-    /// Whether `publisher` is this node's own publisher and `epoch` is one of its past signing key
-    /// periods.
+    /// Whether `publisher` and `epoch` identify one of this node's former signing keys.
     pub(crate) fn is_former_epoch(&self, publisher: &PublisherId, epoch: u64) -> bool {
         let own = self.own.as_ref().map(Signed::claims);
         own.is_some_and(|own| own.publisher == *publisher && epoch < own.epoch)

@@ -52,12 +52,11 @@ use crate::{
     Notice, Offence, Output, Reason,
 };
 
-/// The phase of the engine's startup, which ends with [`Output::CaughtUp`].
+/// The phase of the engine's startup.
 #[derive(Clone, Copy, Debug)]
 enum Startup {
     Comparing,
-    /// The node is fetching a newer version of its own catalog. The value is the time at which it
-    /// stops waiting.
+    /// Fetching a newer version of the node's own catalog, until this deadline.
     Pulling(u64),
     Done,
 }
@@ -75,11 +74,9 @@ pub struct Engine<P> {
     other_members: usize,
     clocks: Clocks<P>,
     knowledge: Knowledge,
-    /// Catalog heads that were announced by gossip, but whose content is not stored yet. Only the
-    /// newest head of each publisher is kept.
+    /// Each publisher's newest catalog head that was announced but is not stored yet.
     announced: BTreeMap<PublisherId, Verified<Head>>,
-    /// Announcements that were ignored because their publisher was not a member yet. The value is
-    /// the last peer that sent one, and the announced catalog version.
+    /// The last announcement of each non-member, as its sender and catalog version.
     announced_too_early: BTreeMap<PublisherId, (P, Rank)>,
     head_verdicts: VerdictCache,
     relays: Relays<P>,
@@ -88,8 +85,7 @@ pub struct Engine<P> {
     backoff: Backoff<P>,
     reconciles: Reconciles<P>,
     fetches: Fetches<P>,
-    /// Timers for catalogs that are being fetched. If a catalog has not arrived when its timer
-    /// expires, it is requested from members instead.
+    /// Timers for switching slow catalog downloads to another peer.
     fallbacks: BTreeMap<PublisherId, fallback::Fallback>,
     next_fallback_comparison: u64,
     inquiries: InquiryQueue<P>,
@@ -97,7 +93,7 @@ pub struct Engine<P> {
     newcomers: Newcomers,
     unreadable: later_versions::Unreadable,
     intake: Intake,
-    /// When this node next announces its own head. Only used while the node is not a member.
+    /// Time at which this node next announces itself, if it is not a member.
     next_self_announcement: u64,
     /// Number of times that this node has announced itself since the last new connection.
     self_announcements: u32,
@@ -114,8 +110,7 @@ pub struct Engine<P> {
 }
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Creates an engine from the identities, catalog heads and back-off state that the node has
-    /// stored.
+    /// Creates an engine from the node's stored state.
     #[must_use]
     pub fn new(
         config: Config,
@@ -224,8 +219,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.outbox.pop_front()
     }
 
-    /// Returns the time at which the caller must next send [`Input::DeadlineReached`], on the
-    /// monotonic clock of [`Moment`].
+    /// Returns the monotonic time at which to send [`Input::DeadlineReached`].
     #[must_use]
     pub fn deadline(&self) -> u64 {
         let startup = match self.startup {
@@ -264,15 +258,13 @@ impl<P: Clone + Ord> Engine<P> {
         self.backoff.backoff_states(self.now.millis)
     }
 
-    /// Returns the proof, if any, that a member has signed two catalog heads with the same sequence
-    /// number.
+    /// Returns the proof that `publisher` has signed two conflicting catalogs, if there is one.
     #[must_use]
     pub fn conflict(&self, publisher: &PublisherId) -> Option<&Conflict> {
         self.knowledge.frontier.conflict(publisher)
     }
 
-    /// Returns how far the local wall clock differs from the clocks of other members. Returns
-    /// `None` if no member has reported its time yet.
+    /// Returns the offset of the local clock from the members' clocks, if known.
     #[must_use]
     pub fn clock_difference(&self) -> Option<ClockDifference> {
         self.clocks
@@ -285,7 +277,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.fetches.len()
     }
 
-    /// Whether the node is in catch-up mode, fetching many members' catalogs for the first time.
+    /// Whether the node is fetching many catalogs for the first time.
     #[must_use]
     pub const fn is_catching_up(&self) -> bool {
         self.catch_up.is_active()
@@ -315,8 +307,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Schedules a handshake with every connected peer. A peer that lacks some of our catalogs will
-    /// then request them.
+    /// Schedules a handshake with every connected peer.
     fn greet_all(&mut self) {
         let peers: Vec<P> = self.sessions.peers().cloned().collect();
         for peer in peers {
@@ -324,8 +315,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Sets the publishers whose entries are in use on this node, and reconciles with their nodes
-    /// immediately.
+    /// Sets the publishers that this node follows, and reconciles with their nodes.
     fn follow(&mut self, nodes: BTreeMap<PublisherId, BTreeSet<P>>) {
         self.followed.set(nodes);
         self.fetches
@@ -413,8 +403,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.other_members = self.admission.members().filter(counts).count();
     }
 
-    /// Records that the catalog with this head is stored. Returns whether the head replaced the
-    /// known one.
+    /// Records the head of a stored catalog. Returns whether the head is new.
     fn hold(&mut self, head: Verified<Head>) -> bool {
         let is_member = self.is_member(&head.publisher);
         self.knowledge.hold(Arc::new(head), is_member)
@@ -426,16 +415,14 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Whether `peer` is the node of another member.
     ///
-    /// A member does not count while we are fetching its first catalog under a new signing key. The
-    /// old key may have been stolen, and the thief may have listed `peer` as the member's node.
+    /// Members in the middle of a key change do not count, because their old key may be stolen.
     fn is_members_node(&self, peer: &P) -> bool {
         self.owners
             .of(peer)
             .any(|owner| self.is_other_member(owner) && !self.is_recovering(owner))
     }
 
-    /// Schedules fetching a publisher's catalog from `peer`, if the version `target` is newer than
-    /// the stored one.
+    /// Schedules fetching the catalog version `target` from `peer`, unless it is already stored.
     fn want(
         &mut self,
         publisher: PublisherId,
@@ -466,8 +453,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Returns the newest announced head of a catalog that is being fetched. Returns `None` if the
-    /// catalog is not being fetched or was not announced by gossip.
+    /// Returns the announced head of a catalog that is being fetched.
     fn awaited(&self, publisher: &PublisherId) -> Option<&Verified<Head>> {
         let target = self.fetches.target(publisher)?;
         self.announced
@@ -475,15 +461,13 @@ impl<P: Clone + Ord> Engine<P> {
             .filter(|head| head.rank() <= target)
     }
 
-    /// Whether we are fetching a catalog of `publisher` from a later signing key period than
-    /// `epoch`.
+    /// Whether we are fetching a catalog of `publisher` from a later epoch than `epoch`.
     fn awaits_later_epoch(&self, publisher: &PublisherId, epoch: u64) -> bool {
         self.awaited(publisher)
             .is_some_and(|head| head.epoch > epoch)
     }
 
-    /// Whether `publisher` has changed its signing key and we are still fetching its first catalog
-    /// under the new key.
+    /// Whether we are still fetching the first catalog that `publisher` signed with its new key.
     fn is_recovering(&self, publisher: &PublisherId) -> bool {
         let held = self.held(publisher);
         held.is_some_and(|held| self.awaits_later_epoch(publisher, held.epoch))

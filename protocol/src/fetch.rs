@@ -21,8 +21,7 @@ use crate::window::Window;
 #[derive(Debug)]
 pub(crate) struct Fetches<P> {
     wants: BTreeMap<PublisherId, Want<P>>,
-    /// Current limit on the number of catalogs in one batch request. The limit is halved after a
-    /// timeout, in case the link is slow.
+    /// Current maximum number of catalogs per batch request.
     batch_size: usize,
     sources: Sources<P>,
     /// Wanted catalogs with no known source.
@@ -40,17 +39,14 @@ struct Want<P> {
     tries: u32,
     /// Whether the publisher's identity document must be fetched before the catalog.
     identity_first: bool,
-    /// Whether to request the full catalog instead of only the changes. This becomes `true` after
-    /// an update has failed verification.
+    /// Whether to request the full catalog instead of only the changes.
     full: bool,
     /// Whether the catalog is excluded from batches.
     alone: bool,
     by_gossip: bool,
-    /// Peers that might have the catalog, although they have not announced it. Each of them is
-    /// asked only once.
+    /// Peers that might have the catalog but have not announced it. Each is asked only once.
     guesses: BTreeSet<P>,
-    /// Peers that have failed to deliver the catalog. They are asked again only after all other
-    /// sources.
+    /// Peers that have failed to deliver the catalog.
     failed: BTreeSet<P>,
     phase: Phase<P>,
 }
@@ -59,8 +55,7 @@ struct Want<P> {
 enum Phase<P> {
     Waiting,
     Batched(Sent<P>),
-    /// The catalog or its publisher's identity document has been requested on its own, not in a
-    /// batch.
+    /// An individual request is in flight.
     Requested(Sent<P>, Reservation),
     Storing {
         peer: P,
@@ -68,8 +63,7 @@ enum Phase<P> {
         bytes: u64,
         /// Total size of the received entries.
         entry_bytes: u64,
-        /// Whether the update arrived by gossip or in a batch, rather than through a request of its
-        /// own.
+        /// Whether the update was small enough to arrive by gossip or in a batch.
         is_small: bool,
     },
 }
@@ -102,8 +96,8 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Records that the catalog version `target` should be fetched from `source`, no earlier than
-    /// `not_before`. Returns `false` if too many catalogs are already wanted.
+    /// Queues the catalog version `target` for fetching from `source`. Returns `false` if the queue
+    /// is full.
     pub(crate) fn want(
         &mut self,
         publisher: PublisherId,
@@ -153,10 +147,9 @@ impl<P: Ord + Clone> Fetches<P> {
         true
     }
 
-    /// Interrupts the fetch of a catalog so that it continues from `members`. Returns the request
-    /// that the caller must cancel, if any.
+    /// Moves the fetch of a catalog to `members`. Returns the request to cancel, if any.
     ///
-    /// Pass `is_guess` as `true` if these peers have not announced the catalog and may not have it.
+    /// `is_guess` means that these peers may not have the catalog.
     pub(crate) fn reassign(
         &mut self,
         publisher: PublisherId,
@@ -192,12 +185,12 @@ impl<P: Ord + Clone> Fetches<P> {
         self.window.sent(sent.id, sent.at);
     }
 
-    /// Records that a response frame has arrived. A timely first frame grows the congestion window.
+    /// Tells the congestion window that a response frame has arrived.
     pub(crate) fn frame_received(&mut self, sent: &Sent<P>) {
         self.window.responded(sent.id, sent.late_at());
     }
 
-    /// Shrinks the congestion window once for each request whose response is overdue.
+    /// Shrinks the congestion window for each overdue response.
     pub(crate) fn expire_window(&mut self, now: u64) {
         self.window.expire(now);
     }
@@ -277,10 +270,10 @@ impl<P: Ord + Clone> Fetches<P> {
         None
     }
 
-    /// Whether to skip `peer` because it has already failed to deliver this catalog while another
-    /// source is still untried. A skipped catalog is queued again.
+    /// Requeues a catalog if `peer` has failed before and other sources are untried. Returns
+    /// whether it did so.
     ///
-    /// This prevents hostile peers from taking every attempt.
+    /// This stops hostile peers from using up every attempt.
     fn skip_failed_source(&mut self, publisher: &PublisherId, peer: &P, now: u64) -> bool {
         let want = self.wants.get_mut(publisher);
         let Some(want) = want.filter(|want| want.failed.contains(peer)) else {
@@ -313,7 +306,7 @@ impl<P: Ord + Clone> Fetches<P> {
         })
     }
 
-    /// Makes the connected `peers` the sources of every catalog that has no source left.
+    /// Assigns `peers` as sources to every catalog that has none.
     fn adopt_orphans<'a>(&mut self, now: u64, peers: impl Iterator<Item = &'a P> + Clone)
     where
         P: 'a,
@@ -343,16 +336,14 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Ends the request for a publisher's identity document, and queues the request for its
-    /// catalog.
+    /// Queues a publisher's catalog now that its identity has arrived.
     pub(crate) fn identity_received(&mut self, publisher: &PublisherId) {
         if self.end(publisher).is_some() {
             self.sources.resume(publisher);
         }
     }
 
-    /// Sets the number of bytes that are reserved for the running download of a publisher's
-    /// catalog.
+    /// Reserves `bytes` for the running download of a publisher's catalog.
     pub(crate) fn reserve(&mut self, publisher: &PublisherId, bytes: u64) {
         if let Some(want) = self.wants.get_mut(publisher)
             && let Phase::Requested(sent, reserved) = &mut want.phase
@@ -386,8 +377,7 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Records that an update from gossip or from a batch is now being stored. Returns `false` if
-    /// the catalog is not wanted, or if it is already being downloaded or stored.
+    /// Records that a small update is being stored. Returns `false` if the update is not needed.
     pub(crate) fn arrived(&mut self, peer: &P, delta: &Delta) -> bool {
         let (publisher, bytes) = (&delta.head.publisher, delta.entry_bytes());
         let is_open =
@@ -408,10 +398,8 @@ impl<P: Ord + Clone> Fetches<P> {
         true
     }
 
-    /// Records that a catalog was stored. Returns a pair:
-    ///
-    /// - Whether to announce the catalog. This is `false` if gossip has already announced it.
-    /// - A request that is no longer needed and should be cancelled, if any.
+    /// Records that a catalog was stored. Returns whether to announce it, and any request to
+    /// cancel.
     pub(crate) fn stored(
         &mut self,
         publisher: &PublisherId,
@@ -432,8 +420,8 @@ impl<P: Ord + Clone> Fetches<P> {
         (announce, redundant)
     }
 
-    /// Stops wanting a catalog that the node has obtained in another way, such as an import. Does
-    /// nothing if the catalog has already been requested.
+    /// Removes a catalog from the queue because the node already has it. Does nothing if the
+    /// catalog has already been requested.
     pub(crate) fn held(&mut self, publisher: &PublisherId, rank: Rank) {
         let is_fulfilled =
             |want: &Want<P>| want.target <= rank && matches!(want.phase, Phase::Waiting);
@@ -442,8 +430,7 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Returns the size in bytes of the received entries that are currently being stored for
-    /// `publisher`.
+    /// Returns the number of bytes that are being stored for `publisher`.
     pub(crate) fn storing_bytes(&self, publisher: &PublisherId) -> u64 {
         match self.wants.get(publisher).map(|want| &want.phase) {
             Some(Phase::Storing { entry_bytes, .. }) => *entry_bytes,
@@ -459,8 +446,8 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Records that the store has rejected a catalog, and schedules a retry. Returns the peer that
-    /// sent it, and whether that peer sent the full catalog.
+    /// Schedules a retry for a rejected catalog. Returns the sender and whether it sent the full
+    /// catalog.
     pub(crate) fn not_stored(&mut self, publisher: &PublisherId, now: u64) -> Option<(P, bool)> {
         let want = self.wants.get_mut(publisher)?;
         let Phase::Storing {
@@ -481,8 +468,7 @@ impl<P: Ord + Clone> Fetches<P> {
         Some((peer, was_full))
     }
 
-    /// Ends a request that did not deliver the catalog, and schedules a retry. Other sources are
-    /// tried first.
+    /// Ends a failed catalog request and schedules a retry.
     pub(crate) fn failed(&mut self, publisher: &PublisherId, now: u64) {
         if let Some(sent) = self.end(publisher) {
             self.retry(publisher, &sent.peer, now);
@@ -505,8 +491,7 @@ impl<P: Ord + Clone> Fetches<P> {
         self.sources.defer(publisher, until, Some(peer));
     }
 
-    /// Removes a disconnected peer from the sources of all catalogs. The caller must first end all
-    /// requests to that peer.
+    /// Removes a disconnected peer. Its requests must already have ended.
     pub(crate) fn forget(&mut self, peer: &P) {
         let orphans = self.sources.drop_peer(peer);
         self.orphans.extend(orphans.into_iter().filter(|publisher| {
@@ -526,8 +511,7 @@ impl<P: Ord + Clone> Fetches<P> {
         self.wants.len()
     }
 
-    /// Ends the running request for a catalog and returns it, without scheduling a retry. Batch
-    /// requests are not affected.
+    /// Ends and returns the individual request for a catalog, without scheduling a retry.
     fn end(&mut self, publisher: &PublisherId) -> Option<Sent<P>> {
         let want = self.wants.get_mut(publisher)?;
         let Phase::Requested(sent, reserved) = &want.phase else {
@@ -583,8 +567,7 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Returns the peer that is currently being asked for the publisher's catalog or identity
-    /// document.
+    /// Returns the peer from which the publisher's catalog is being fetched.
     pub(crate) fn active_source(&self, publisher: &PublisherId) -> Option<&P> {
         match &self.wants.get(publisher)?.phase {
             Phase::Requested(sent, _) | Phase::Batched(sent) => Some(&sent.peer),
@@ -593,8 +576,7 @@ impl<P: Ord + Clone> Fetches<P> {
     }
 }
 
-/// If `phase` is `Storing`, resets it to `Waiting` and subtracts its bytes from `total`. Returns
-/// whether it did so.
+/// Ends the `Storing` phase and subtracts its bytes from `total`. Returns `false` in other phases.
 fn release_stored<P>(phase: &mut Phase<P>, total: &mut u64) -> bool {
     let Phase::Storing { bytes, .. } = phase else {
         return false;

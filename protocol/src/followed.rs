@@ -7,12 +7,11 @@ use kreisnetz_identity::PublisherId;
 
 use crate::limits::FOLLOWED_PER_ROUND_MAX;
 
-/// The publishers whose entries are in use on this node. The node reconciles with them directly, in
-/// addition to random peers.
+/// The publishers whose entries this node uses. The node contacts them directly.
 #[derive(Debug)]
 pub(crate) struct Followed<P> {
     nodes: BTreeMap<PublisherId, BTreeSet<P>>,
-    /// The last publisher that was contacted. The next round continues after it.
+    /// The last publisher that was contacted.
     last: Option<PublisherId>,
 }
 
@@ -32,7 +31,7 @@ impl<P: Clone + Ord> Followed<P> {
         self.nodes.keys()
     }
 
-    /// Whether `peer` belongs to a publisher whose entries are in use on this node.
+    /// Whether `peer` belongs to a followed publisher.
     pub(crate) fn has_node(&self, peer: &P) -> bool {
         self.nodes.values().any(|nodes| nodes.contains(peer))
     }

@@ -22,7 +22,7 @@ pub struct Frontier {
     fingerprint: OnceLock<Fingerprint>,
 }
 
-/// The part of the version vector for all publishers whose IDs start with the same byte.
+/// The publishers whose IDs start with the same byte.
 #[derive(Clone, Debug, Default)]
 struct Bucket {
     /// One row per publisher, sorted by ID.
@@ -34,8 +34,7 @@ struct Bucket {
 struct Row {
     item: FrontierItem,
     head: Arc<Verified<Head>>,
-    /// Proof, if any, that the publisher has signed two conflicting heads in its current signing
-    /// key period.
+    /// Proof that the publisher has signed two conflicting catalogs, if any.
     conflict: Option<Arc<Conflict>>,
 }
 
@@ -78,10 +77,7 @@ impl Frontier {
         true
     }
 
-    /// Records a conflict for its publisher, and returns whether it did so.
-    ///
-    /// The conflict is ignored if it is not from the publisher's current signing key period, or if
-    /// the recorded conflict takes precedence.
+    /// Records a conflict unless it is outdated. Returns whether it was recorded.
     pub(crate) fn keep_conflict(&mut self, conflict: &Conflict) -> bool {
         let Some(row) = self.row(&conflict.publisher()).filter(|row| {
             row.head.epoch == conflict.position().epoch
@@ -124,7 +120,7 @@ impl Frontier {
         self.rank(publisher).map(Rank::position)
     }
 
-    /// Returns the rank of a publisher's head.
+    /// Returns the version of a publisher's newest catalog.
     #[must_use]
     pub fn rank(&self, publisher: &PublisherId) -> Option<Rank> {
         self.item(publisher).map(|item| item.rank)
@@ -142,7 +138,7 @@ impl Frontier {
             .flat_map(|bucket| bucket.rows.iter().map(|row| &row.head))
     }
 
-    /// Returns the summary of a publisher's head that peers exchange during reconciliation.
+    /// Returns the version vector item of a publisher.
     #[must_use]
     pub fn item(&self, publisher: &PublisherId) -> Option<&FrontierItem> {
         self.row(publisher).map(|row| &row.item)
@@ -171,7 +167,7 @@ impl Frontier {
             .collect()
     }
 
-    /// Returns a hash of the whole frontier, computed from the hashes of its buckets.
+    /// Returns a hash of the whole version vector.
     pub(crate) fn fingerprint(&self) -> Fingerprint {
         *self
             .fingerprint
@@ -213,8 +209,7 @@ impl Frontier {
         &self.buckets[usize::from(bucket_of(publisher))]
     }
 
-    /// Returns mutable access to a publisher's bucket, and clears the cached hashes. A shared
-    /// bucket is copied first.
+    /// Returns a publisher's bucket for modification, and clears the cached hashes.
     fn bucket_mut(&mut self, publisher: &PublisherId) -> &mut Bucket {
         self.fingerprint = OnceLock::new();
         let bucket = Arc::make_mut(&mut self.buckets[usize::from(bucket_of(publisher))]);

@@ -16,17 +16,14 @@ pub(crate) struct HeadValidator<'a> {
 #[derive(Debug)]
 pub(crate) struct Rejection {
     pub(crate) reason: Reason,
-    /// The publisher and catalog version that the head claims, without verification. `None` if the
-    /// head could not be parsed.
+    /// The unverified publisher and version of the head, if it could be parsed.
     pub(crate) claims: Option<(PublisherId, Rank)>,
-    /// The rejected head, if its only fault is that it is older than the stored head. The caller
-    /// can check it for signs of a fork.
+    /// The head itself, if it is valid but outdated.
     pub(crate) lower: Option<Box<Verified<Head>>>,
 }
 
 impl HeadValidator<'_> {
-    /// Parses and verifies a catalog head. Fails unless the head is newer than the stored one. The
-    /// head's timestamp is not checked.
+    /// Parses and verifies a catalog head. Fails unless the head is newer than the stored one.
     pub(crate) fn validate(&self, bytes: &[u8]) -> Result<Verified<Head>, Rejection> {
         let head = parse_head(bytes).map_err(|error| Rejection {
             reason: parse_reason(&error),
@@ -53,8 +50,8 @@ impl HeadValidator<'_> {
 
     /// Whether the node accepts catalog updates from `publisher`.
     ///
-    /// It accepts them from members. It also accepts them from a former member that is not blocked
-    /// and whose catalog is still stored.
+    /// It accepts them from members. It also accepts them from unblocked former members whose
+    /// catalog is still stored.
     pub(crate) fn accepts(&self, publisher: &PublisherId) -> bool {
         match self.admission.membership(publisher) {
             Membership::Pending => self.knowledge.head(publisher).is_some(),

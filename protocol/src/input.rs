@@ -12,7 +12,7 @@ use crate::{NodeOwners, SmallDelta};
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct RequestId(pub(crate) u64);
 
-/// Identifies an inbound stream that awaits a response. The caller of the engine chooses the value.
+/// A caller-chosen ID of an inbound stream that awaits a response.
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct StreamToken(pub u64);
 
@@ -25,9 +25,8 @@ pub enum Input<P> {
         /// Whether this node dialled the peer. The dialling side starts the handshake.
         outbound: bool,
     },
-    /// The IP address block of a connected peer is now known.
-    ///
-    /// The engine uses it to stop a single address block from filling the store with identities.
+    /// The IP address block of a connected peer is now known. The engine uses it to stop one block
+    /// from filling the store with identities.
     Located {
         peer: P,
         /// Identifier of the address block, or 0 if there is none.
@@ -39,7 +38,7 @@ pub enum Input<P> {
     Gossip {
         /// The peer that forwarded the message.
         peer: P,
-        /// An identifier for the message. The engine returns it together with its verdict.
+        /// An ID for the message, which the engine returns with its verdict.
         token: u64,
         bytes: Vec<u8>,
     },
@@ -74,16 +73,14 @@ pub enum Input<P> {
         /// The peer that sent the head.
         peer: P,
         head: Box<Verified<Head>>,
-        /// The conflict between the examined head and a stored head, if there is one.
+        /// The conflict that the store found, if any.
         conflict: Option<Box<Conflict>>,
-        /// Whether another machine signed the head with this node's key, and its catalog has not
-        /// been merged yet.
+        /// Whether the head is an unmerged fork of this node's own catalog.
         is_unmerged: bool,
     },
     /// The store has completed an [`Output::Merge`](crate::Output::Merge).
     Merged { outcome: StoreOutcome },
-    /// The list of stored catalogs that lost a fork has changed. The engine offers each of them to
-    /// its publisher for merging.
+    /// The set of stored catalogs that lost a fork has changed.
     Losers {
         /// The signed heads of all stored catalogs that lost a fork.
         heads: Vec<Signed<Head>>,
@@ -107,35 +104,25 @@ pub enum Input<P> {
         /// The complete new mapping.
         owners: NodeOwners<P>,
     },
-    /// Sets the publishers whose identity documents this node needs, for example because a member
-    /// vouches for them.
-    ///
-    /// The engine fetches the missing documents, and does not evict the ones that it has.
+    /// Sets the publishers whose identities the engine should fetch and keep.
     IdentitiesWanted {
-        /// The new list, which replaces the previous one. At most
-        /// [`STRANGERS_WANTED_MAX`](crate::limits::STRANGERS_WANTED_MAX) identities are requested
-        /// per reconciliation round.
+        /// The complete new list.
         publishers: Vec<PublisherId>,
     },
-    /// Asks the peers for signed evidence (witnesses) that they have seen the catalog of
-    /// `publisher`.
+    /// Asks the peers for evidence that they have seen the catalog of `publisher`.
     WitnessesWanted { publisher: PublisherId },
-    /// Sets the publishers whose entries are in use on this node. The engine contacts them in every
-    /// reconciliation round and fetches their updates first.
+    /// Sets the publishers to follow. Their updates are fetched first.
     Followed {
-        /// The nodes of each of these publishers. This replaces the previous map.
+        /// The nodes of each followed publisher.
         nodes: BTreeMap<PublisherId, BTreeSet<P>>,
     },
     /// Triggers an immediate reconciliation with a peer.
     ReconcileNow { peer: P },
-    /// New data was stored, but could not be announced by gossip. The engine prompts all connected
-    /// peers to reconcile with us.
+    /// New data was stored without a gossip announcement. All peers are prompted to reconcile.
     Unannounced,
     /// Starts, retries or ends an explicit sync with the connected peers.
-    /// [`Engine::sync_status`](crate::Engine::sync_status) reports the progress.
     Sync(SyncCommand),
-    /// Pauses or resumes the fetching of catalogs, for example while the store is full. Pending
-    /// fetches stay queued.
+    /// Pauses or resumes the fetching of catalogs. Pending fetches stay queued.
     Intake {
         /// Whether pulling is enabled.
         is_open: bool,
@@ -166,18 +153,16 @@ pub enum Failure {
 pub enum StoreOutcome {
     /// The catalog was verified and is durable.
     Stored(Verified<Head>),
-    /// The catalog was a fork of this node's own catalog. The store has merged the two, and the
-    /// value is the newly signed head.
+    /// A fork of this node's own catalog was merged, resulting in this head.
     Repaired(Verified<Head>),
     /// The stored catalog takes precedence and was kept.
     Superseded,
-    /// The resulting catalog does not match the signed Merkle root. Requesting the full catalog may
-    /// help.
+    /// The resulting catalog does not match the signed Merkle root.
     RootMismatch,
     /// The catalog does not match its head. The sender is to blame.
     BadCatalog,
-    /// The content of an entry is missing. The sender is not penalised, because it may have deleted
-    /// an entry that its charter blocks.
+    /// The content of an entry is missing. The sender is not to blame. It may have deleted an entry
+    /// that its charter blocks.
     Incomplete,
     /// Storing failed because of a local error, which is reported separately.
     Failed,
@@ -186,9 +171,9 @@ pub enum StoreOutcome {
 /// A command that controls an explicit sync with the connected peers.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum SyncCommand {
-    /// Reconciles with the connected peers and starts recording which catalogs they offer.
+    /// Starts a sync with the connected peers.
     Start,
-    /// Requests the missing data again now, instead of waiting for the next reconciliation round.
+    /// Requests the missing data again immediately.
     Retry,
     End,
 }

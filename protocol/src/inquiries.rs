@@ -9,8 +9,7 @@ use crate::limits::INQUIRIES_WAITING_MAX;
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) enum InquiryKind {
     Conflict,
-    /// An offer to send a catalog that lost a fork to its publisher. The value is the digest of the
-    /// catalog's head.
+    /// An offer to send a publisher the forked catalog with this head digest.
     Offer(Digest),
     Witness,
 }
@@ -21,7 +20,7 @@ pub(crate) struct Inquiry {
     pub(crate) kind: InquiryKind,
 }
 
-/// A queue of small requests that wait until their peer can take another request.
+/// A queue of small requests that are waiting to be sent.
 #[derive(Debug)]
 pub(crate) struct InquiryQueue<P>(BTreeSet<(P, Inquiry)>);
 
@@ -39,8 +38,7 @@ impl<P: Ord + Clone> InquiryQueue<P> {
         has_capacity
     }
 
-    /// Removes and returns the next inquiry whose peer can take another request. Inquiries for
-    /// disconnected peers are discarded.
+    /// Dequeues the next inquiry that can be sent.
     pub(crate) fn pop(
         &mut self,
         is_connected: impl Fn(&P) -> bool,

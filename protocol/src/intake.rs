@@ -21,11 +21,11 @@ pub(crate) struct Intake {
 
 #[derive(Debug)]
 struct Quota {
-    /// The publisher's latest signing key period that a verified head has shown.
+    /// Generation number of the publisher's newest known signing key.
     epoch: u64,
     heads: Bucket,
     day: Day,
-    /// Today's download volume for catalogs from the publisher's earlier signing key periods.
+    /// Today's download volume for catalogs signed with the publisher's former keys.
     older_day: Day,
     renewals: Bucket,
 }
@@ -44,8 +44,7 @@ impl Intake {
         }
     }
 
-    /// Counts a verified announcement against its publisher's rate limit. The result says whether
-    /// it may be relayed now.
+    /// Counts a verified announcement against its publisher's rate limit.
     pub(crate) fn take_head(&mut self, head: &Head, now: u64) -> Taken {
         self.quota(head.publisher, head.epoch, now).heads.take(now)
     }
@@ -77,15 +76,13 @@ impl Intake {
         was_open && day.bytes >= limit
     }
 
-    /// Returns the earliest time at which the publisher's quota allows downloading the catalog of
-    /// the verified `head`.
+    /// Returns when the publisher's quota next allows a download.
     pub(crate) fn available_at(&mut self, head: &Head, now: u64) -> u64 {
         self.quota(head.publisher, head.epoch, now);
         self.available_at_unverified(&head.publisher, head.epoch, now)
     }
 
-    /// Returns the earliest time at which the publisher's quota allows downloading a catalog.
-    /// `epoch` may be unverified, so this does not change any quota.
+    /// Returns when the publisher's quota next allows a download. Does not trust `epoch`.
     pub(crate) fn available_at_unverified(
         &self,
         publisher: &PublisherId,

@@ -25,10 +25,10 @@ impl Knowledge {
         Self::new(network, [], [], [])
     }
 
-    /// Creates the state from the contents of a store.
+    /// Creates the state from the contents of a store. Initially, every publisher counts as a
+    /// member.
     ///
-    /// Identities from other networks are skipped, and so are heads whose publisher has no
-    /// identity. Every publisher counts as a member until the engine applies the real membership.
+    /// Identities from other networks are skipped. So are heads whose publisher has no identity.
     #[must_use]
     pub fn new(
         network: NetworkId,
@@ -66,8 +66,8 @@ impl Knowledge {
         }
     }
 
-    /// Records `head` as the newest catalog head of its publisher. Returns `false` if the
-    /// publisher's identity is unknown or the recorded head is at least as new.
+    /// Records a publisher's newest head. Returns `false` if the head is not new or the publisher
+    /// is unknown.
     pub(crate) fn hold(&mut self, head: Arc<Verified<Head>>, is_member: bool) -> bool {
         let frontier = if is_member {
             &mut self.frontier
@@ -77,8 +77,7 @@ impl Knowledge {
         self.identities.contains_key(&head.publisher) && frontier.advance(head)
     }
 
-    /// Separates the heads of members from those of non-members again. Call this after the
-    /// membership has changed.
+    /// Regroups the heads into members and non-members after a membership change.
     pub(crate) fn sort(&mut self, is_member: impl Fn(&PublisherId) -> bool) {
         self.frontier
             .move_to(&mut self.strangers, |publisher| !is_member(publisher));

@@ -9,26 +9,19 @@ use kreisnetz_entries::ENTRY_BYTES_MAX;
 use kreisnetz_identity::INCEPTION_BYTES_MAX;
 use kreisnetz_identity::cose::STATEMENT_BYTES_MAX;
 
-/// Maximum size of a received gossip message.
-///
-/// Only a signed catalog head may be this large. A message that includes a change is limited to
-/// [`GOSSIP_MESSAGE_BYTES_MAX`].
+/// Maximum size of any received gossip message.
 pub const GOSSIP_RECEIVED_BYTES_MAX: usize = STATEMENT_BYTES_MAX;
-/// Maximum size of a gossip message that includes a catalog change.
-///
-/// Larger changes are requested separately, which is cheaper because gossip delivers some messages
-/// twice.
+/// Maximum size of a gossip message that includes a catalog change. Larger changes are cheaper to
+/// request separately, because gossip delivers some messages twice.
 pub const GOSSIP_MESSAGE_BYTES_MAX: usize = 3 * 1024 + 512;
 /// Maximum decompressed size of a gossiped change.
 pub const CHANGE_BYTES_MAX: usize = 4 * 1024 + 512;
-/// Message size above which a node asks its peers not to send duplicates, using gossipsub's
-/// IDONTWANT. A typical announcement without a change stays below this size.
+/// Message size above which a node asks its peers not to send duplicates (IDONTWANT). A typical
+/// announcement without a change stays below this size.
 pub const DECLINED_ABOVE_BYTES: usize = 864;
 /// Percentage of nodes that relay a stored change without delay.
 pub const RELAY_AT_ONCE_PERCENT: u64 = 42;
-/// Number of peers up to which a node always relays changes without delay.
-///
-/// With so few peers, the node causes few duplicates and may be their only source.
+/// A node with at most this many peers relays changes without delay.
 pub const RELAY_AT_ONCE_PEERS: usize = 3;
 /// Maximum random delay before relaying a change.
 pub const RELAY_DELAY_MS_MAX: u64 = 250;
@@ -40,60 +33,50 @@ pub const REQUEST_BYTES_MAX: usize = HEAD_BYTES_MAX + 1024;
 pub const BATCH_CATALOGS_MAX: usize = 64;
 /// Maximum size of one catalog in a batch, counting head, leaves and entries.
 pub const BATCH_CATALOG_BYTES_MAX: usize = 32 * 1024;
-/// Maximum number of leaves that a catalog may have to be served in a batch.
+/// Maximum number of leaves per catalog in a batch.
 pub const BATCH_CATALOG_LEAVES_MAX: u64 = 1_000;
 /// Number of missing member catalogs above which a node enters catch-up mode.
 pub const CATCH_UP_AFTER: usize = 32;
-/// Interval between reconciliations during catch-up, while new catalogs keep arriving.
+/// Minimum interval between reconciliations while catching up.
 pub const CATCH_UP_MS_MIN: u64 = 1_000;
-/// Maximum interval between reconciliations in catch-up mode. The interval doubles while nothing
-/// new arrives, and the mode ends when it exceeds this value.
+/// Maximum interval between reconciliations while catching up.
 pub const CATCH_UP_MS_MAX: u64 = 64_000;
-/// Time for which a node that is catching up collects announcements of new catalogs, so that it can
-/// request them in one batch.
-///
-/// If no new catalog arrives for this long, the burst of catalogs counts as over.
+/// Time for collecting announcements into one batch request while catching up.
 pub const GATHER_MS: u64 = 10_000;
 /// Maximum number of publishers in a version vector.
 pub const PUBLISHERS_MAX: usize = kreisnetz_catalog::admission::MEMBERS_MAX;
 /// Number of buckets into which the version vector is split. The first byte of a publisher's ID
 /// selects its bucket.
 pub const BUCKETS: usize = 256;
-/// Maximum number of publishers for which the version vector is sent as a whole. For a larger
-/// vector, peers first compare a hash of each bucket.
+/// Maximum length of a version vector that is sent in full.
 pub const PLAIN_LIST_MAX: usize = 500;
-/// Maximum number of catalog heads from one peer that are checked for forks per minute.
+/// Maximum number of fork checks per peer and minute.
 pub const EXAMINATIONS_PER_MINUTE: u32 = 60;
-/// Maximum number of addresses that we dial when a peer asks us to test its reachability.
+/// Maximum number of addresses to dial in one reachability test.
 pub const DIAL_BACK_ADDRESSES_MAX: usize = 8;
-/// Maximum size of a received witness (evidence that a peer has seen a catalog). It exceeds
-/// [`kreisnetz_catalog::WITNESS_BYTES_MAX`] to leave room for later protocol versions.
+/// Maximum size of a received witness, including room for future formats.
 pub const WITNESS_RECEIVED_BYTES_MAX: usize = STATEMENT_BYTES_MAX + 2 * 1024;
-/// Maximum number of small requests in flight per peer. A small request has a one-frame response,
-/// such as a clock query or the identity of a non-member.
+/// Maximum number of small requests, such as clock queries, in flight per peer.
 pub const SMALL_REQUESTS_PER_PEER: usize = 2;
-/// Maximum number of small requests that may wait to be sent. Further requests are dropped, and a
-/// later reconciliation repeats them.
+/// Maximum number of small requests waiting to be sent. Further requests are dropped until a later
+/// reconciliation.
 pub const INQUIRIES_WAITING_MAX: usize = 4_096;
-/// Maximum number of peers that we ask for evidence that they have seen a publisher's catalog.
+/// Maximum number of peers to ask whether they have seen a catalog.
 pub const WITNESS_PEERS_MAX: usize = 64;
-/// Maximum number of non-members whose identity documents we request in one reconciliation round.
+/// Maximum number of non-member identities to request per round.
 pub const STRANGERS_WANTED_MAX: usize = 1_024;
-/// Maximum number of concurrent requests for the identity documents of non-members.
+/// Maximum number of concurrent requests for non-member identities.
 pub const STRANGERS_AT_ONCE: usize = 8;
-/// Maximum number of peers that we ask for the same non-member's identity document in one
-/// reconciliation round.
+/// Maximum number of peers to ask for one non-member identity per round.
 pub const STRANGER_PEERS_MAX: usize = 8;
-/// Maximum number of non-members that have announced themselves and are waiting for us to request
-/// their identity.
+/// Maximum number of queued identity requests for non-members that announced themselves.
 pub const SELF_ANNOUNCED_MAX: usize = 16;
 /// Maximum number of unknown non-members that one peer may announce per minute.
 pub const SELF_ANNOUNCEMENTS_PER_MINUTE: u32 = 4;
 /// Maximum number of stored identities that nobody has vouched for. At the limit, each new identity
 /// evicts an older one.
 pub const STRANGERS_KNOWN_MAX: usize = 256;
-/// Initial interval at which a non-member announces itself, so that peers fetch its identity. The
-/// interval doubles each time, and resets when a peer connects.
+/// Initial interval at which a non-member announces itself. Doubles each time.
 pub const SELF_ANNOUNCE_MS_MIN: u64 = 30_000;
 /// Maximum interval at which a non-member announces itself.
 pub const SELF_ANNOUNCE_MS_MAX: u64 = 60 * 60 * 1_000;
@@ -101,55 +84,44 @@ pub const SELF_ANNOUNCE_MS_MAX: u64 = 60 * 60 * 1_000;
 pub const INQUIRIES_PER_TEN_SECONDS: u32 = 100;
 /// Maximum number of version vector items in one frame.
 pub const FRONTIER_ITEMS_PER_FRAME: usize = 1_500;
-/// Maximum encoded size of one item of a version vector. An item has three 34-byte digests, two
-/// 9-byte integers and two array headers.
+/// Maximum encoded size of one version vector item: three digests, two integers and two headers.
 pub const FRONTIER_ITEM_BYTES_MAX: usize = 34 * 3 + 9 * 2 + 2;
 /// Maximum number of leaves in a frame.
 pub const LEAVES_PER_FRAME: usize = 1_000;
 /// Maximum size of one leaf.
 pub const LEAF_BYTES_MAX: usize = kreisnetz_catalog::LEAF_BYTES_MAX;
-/// Number of entry bytes at which a response frame counts as full and is sent.
+/// Number of entry bytes that fill a response frame.
 pub const ENTRY_BYTES_PER_FRAME: usize = 192 * 1024;
 /// Maximum number of delta requests in flight per peer.
 pub const DELTAS_PER_PEER: usize = 4;
-/// Maximum number of requests of all kinds that are in flight to one peer.
-///
-/// Each request uses its own stream. The transport must allow this many streams, because a request
-/// is lost if its stream is refused.
+/// Maximum number of requests in flight per peer. The transport must allow this many streams.
 pub const REQUESTS_PER_PEER: usize = DELTAS_PER_PEER + SMALL_REQUESTS_PER_PEER + 2;
-/// Maximum number of entry bytes in flight from one peer. Further requests to that peer wait.
-///
-/// As a result, large catalogs are fetched one at a time, which avoids timeouts on slow links.
+/// Maximum number of entry bytes in flight from one peer. Large catalogs are thus fetched one at a
+/// time, which avoids timeouts on slow links.
 pub const PULL_BYTES_PER_PEER: u64 = 8 * 1024 * 1024;
-/// Initial size of the congestion window. The window limits how many catalog requests may be
-/// waiting for their response to begin.
+/// Initial size of the congestion window, in requests.
 pub const WINDOW_START: u32 = 16;
 /// Minimum size of the congestion window, in requests.
 pub const WINDOW_MIN: u32 = 2;
 /// Maximum size of the congestion window, in requests.
 pub const WINDOW_MAX: u32 = 512;
-/// Time within which a response should begin. A later start is treated as a sign of overload.
+/// Time after which a missing response is treated as a sign of congestion.
 pub const LATE_MS: u64 = 2_000;
-/// Number of entry bytes that a node downloads per publisher and day. Further updates wait until
-/// the quota resets.
-///
-/// The quota starts afresh when the publisher changes its signing key.
+/// Daily download quota per publisher, in bytes. It resets when the publisher changes its signing
+/// key.
 pub const INTAKE_BYTES_PER_DAY: u64 = 2 * CATALOG_BYTES_MAX;
 pub const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 /// Maximum number of catalogs that can be queued for fetching.
 pub const WANTS_MAX: usize = PUBLISHERS_MAX;
 /// Maximum number of peers that are remembered as sources of one catalog.
 pub const SOURCES_MAX: usize = 8;
-/// Time that a non-member peer gets to deliver a catalog that it has announced. After that, we
-/// request the catalog from members.
+/// Time that a non-member gets to deliver a catalog before we ask members instead.
 pub const GUEST_PULL_MS: u64 = 500;
-/// Initial retry interval for fetching a publisher's first catalog after a change of its signing
-/// key. The interval doubles each time.
+/// Initial retry interval for fetching a catalog after a key change. Doubles each time.
 pub const RECOVERY_FALLBACK_MS: u64 = 4_000;
-/// Maximum number of retries for fetching a publisher's first catalog after a change of its signing
-/// key. The retries span two minutes.
+/// Maximum number of retries for fetching a catalog after a key change.
 pub const RECOVERY_FALLBACKS: u32 = 5;
-/// Number of members that we ask in turn when a catalog's original source is too slow.
+/// Number of members to ask when a catalog's source is too slow.
 pub const FALLBACK_PEERS: usize = 3;
 /// Maximum number of entry bytes in flight from all peers together. Further requests wait.
 pub const PULL_BYTES_IN_FLIGHT: u64 = 32 * 1024 * 1024;
@@ -157,10 +129,8 @@ pub const PULL_BYTES_IN_FLIGHT: u64 = 32 * 1024 * 1024;
 pub const VERDICTS_MAX: usize = 8_192;
 /// Maximum number of peer sessions, including those of disconnected peers.
 pub const PEERS_MAX: usize = 1_024;
-/// Number of announcements that a publisher may make in quick succession. After that, one
+/// Maximum number of announcements that a publisher may make in a burst. After that, one
 /// announcement per minute is accepted.
-///
-/// The limit starts afresh when the publisher changes its signing key.
 pub const HEADS_BURST: u32 = 10;
 /// Time after which a rate-limited publisher may make one more announcement.
 pub const HEADS_REFILL_MS: u64 = 60_000;
@@ -169,46 +139,40 @@ pub const HELLOS_PER_MINUTE: u32 = 10;
 /// Maximum number of requests for our version vector that one peer may send in ten seconds.
 pub const LISTS_PER_TEN_SECONDS: u32 = 10;
 /// Maximum number of identity requests that one peer may send in ten seconds. The limit is high
-/// because a new node requests every publisher's identity.
+/// because a new node requests every identity.
 pub const IDENTITIES_PER_TEN_SECONDS: u32 = 500;
 /// Maximum number of catalog requests that one peer may send in ten seconds. The limit is high
 /// because a new node requests every catalog.
 pub const DELTAS_PER_TEN_SECONDS: u32 = 500;
 /// Threshold for penalising a peer that ignores its rate limit, as a multiple of its quota.
 ///
-/// A peer over its quota first gets `Busy` responses. It is penalised once the number of
-/// consecutive refusals exceeds this threshold.
+/// Only consecutive refused requests count towards the threshold.
 pub const QUOTA_OFFENCE_FACTOR: u32 = 10;
 /// Total timeout of a request.
 pub const REQUEST_MS_MAX: u64 = 120_000;
 /// Idle timeout of a request: the maximum time without a frame.
 pub const IDLE_MS_MAX: u64 = 15_000;
-/// Maximum time that a starting node waits for a newer version of its own catalog. Without a limit,
-/// any peer could stall the node by claiming to have such a version.
+/// Maximum time to wait at startup for a newer version of the node's own catalog. Without a limit,
+/// any peer could stall the node by claiming to have one.
 pub const CAUGHT_UP_MS_MAX: u64 = 60_000;
-/// Maximum number of times per day that changing its signing key gives a publisher fresh quotas.
-/// Without this limit, a publisher could bypass its quotas by changing keys repeatedly.
+/// Maximum number of times per day that a key change resets a publisher's quotas. Without a limit,
+/// a publisher could bypass its quotas by changing keys.
 pub const QUOTA_RENEWALS_PER_DAY: u32 = 4;
-/// Initial interval at which a catalog that lost a fork is offered to its publisher. The interval
-/// doubles each time, up to one day.
+/// Initial interval between offers of a forked catalog to its publisher. Doubles each time.
 pub const OFFER_MS_MIN: u64 = 5_000;
-/// Number of times that a publisher must acknowledge the offer of a forked catalog before we stop
-/// dialling it for that offer.
+/// Number of acknowledged offers after which we stop dialling a forked catalog's publisher.
 pub const OFFER_DIALS_MAX: u32 = 2;
-/// Maximum number of forked versions of our own catalog that one peer can have queued for download.
+/// Maximum number of queued downloads of our own forked catalogs, per peer.
 pub const LOSERS_QUEUED_PER_PEER: usize = 4;
 /// Default interval between reconciliation rounds.
 pub const RECONCILE_EVERY_MS: u64 = 5 * 60 * 1_000;
-/// Maximum number of concurrent reconciliations. Running more would mostly find the same
-/// differences again.
+/// Maximum number of concurrent reconciliations.
 pub const COMPARISONS_MAX: usize = 8;
 /// Number of random peers per reconciliation round.
 pub const RECONCILE_PEERS: usize = 3;
-/// Maximum number of publishers that are contacted directly in one reconciliation round because we
-/// use their entries. The others are contacted in later rounds.
+/// Maximum number of followed publishers to contact per reconciliation round.
 pub const FOLLOWED_PER_ROUND_MAX: usize = 32;
-/// Minimum interval at which we request the version vector of a peer that sends too many
-/// handshakes.
+/// Minimum interval between reconciliations with a peer that sends too many handshakes.
 pub const REVERSE_SYNC_MS_MIN: u64 = 5_000;
 /// Maximum number of inbound requests that may wait for a catalog that we are still fetching.
 pub const PARKED_MAX: usize = 512;
@@ -218,7 +182,7 @@ pub const PARKED_MS_MAX: u64 = 1_500;
 pub const RETRY_MS_MIN: u64 = 200;
 /// Maximum back-off after a failed pull.
 pub const RETRY_MS_MAX: u64 = 20_000;
-/// Maximum number of attempts to fetch a catalog. After that, the node gives up until the next
+/// Maximum number of attempts to fetch a catalog. After that, the node waits for the next
 /// reconciliation.
 pub const TRIES_MAX: u32 = 12;
 /// Initial back-off after a failed reconciliation. Doubles each time.
@@ -229,28 +193,23 @@ pub const BACKOFF_MS_MAX: u64 = 600_000;
 pub const BROKEN_MS: u64 = 2_000;
 /// Upper bound on the delay that a peer can request with BUSY.
 pub const BUSY_MS_MAX: u64 = 300_000;
-/// Maximum size of a request on a file stream. Current requests need only 512 bytes, and the rest
-/// is reserved for later versions.
+/// Maximum size of a request on a file stream. Current requests need 512 bytes. The rest is
+/// reserved for later versions.
 pub const TRANSFER_REQUEST_BYTES_MAX: usize = 4 * 1024;
-/// Maximum number of 16 KiB groups (file pieces) in one request. A response thus carries up to 1
-/// MiB of file data.
+/// Maximum number of 16 KiB file pieces in one request.
 pub const GROUPS_PER_REQUEST: u64 = 64;
-/// Maximum number of requests for file data that a download has in flight to one peer.
+/// Maximum number of file requests in flight per peer and download.
 pub const REQUESTS_PER_HOLDER: usize = 8;
-/// Number of outstanding 16 KiB groups at which a download stops sending further requests to a
-/// peer. This limits how much of the download one slow peer can hold up.
+/// Number of pending 16 KiB file pieces at which a peer gets no further requests.
 pub const GROUPS_PER_HOLDER: u64 = 4 * GROUPS_PER_REQUEST;
-/// Maximum number of peers that one download uses. Peers that were dropped or have none of the
-/// files do not count.
+/// Maximum number of active peers per download.
 pub const HOLDERS_MAX: usize = 16;
 /// Maximum size of a `Have` response.
 pub const HAVE_BYTES_MAX: usize = 64 * 1024;
-/// Time without progress after which a download moves its requests to another peer that has the
-/// data.
+/// Time without progress after which a download switches to another peer.
 pub const TRANSFER_STALLED_MS: u64 = 5_000;
-/// Time after which an idle peer may take over file requests that are pending at another peer.
-///
-/// The time doubles with each takeover, so that requests do not move back and forth forever.
+/// Initial time after which an idle peer may take over a slow peer's file requests. It doubles with
+/// each takeover.
 pub const TRANSFER_STEAL_MS: u64 = 2_000;
 /// Initial back-off after a peer has failed during a file download. It doubles with each failure.
 pub const TRANSFER_BACKOFF_MS: u64 = 1_000;
@@ -321,14 +280,13 @@ const _: () = assert!(
 pub const CHARTER_DIGESTS_MAX: usize = 128;
 /// Maximum number of charter versions in a response.
 pub const CHARTERS_PER_FRAME: usize = 64;
-/// Time for which no member is asked for charter versions after one member has sent unusable ones.
+/// Pause between charter requests to members after an unusable response.
 pub const CHARTER_MEMBER_PAUSE_MS: u64 = 2_000;
-/// Time for which no non-member is asked for charter versions after one non-member has sent
-/// unusable ones. The pause is long because verifying a response is expensive.
+/// Pause between charter requests to non-members after an unusable response. The pause is long
+/// because verifying a response is expensive.
 pub const CHARTER_GUEST_PAUSE_MS: u64 = 20_000;
 
 /// Maximum number of peers that take part in a sync.
 pub const SYNC_PEERS_MAX: usize = 16;
-/// Number of failed attempts to fetch a catalog after which a sync gives up on the peer that
-/// offered it.
+/// Number of failed fetches of a catalog after which a sync gives up on its source.
 pub const SYNC_TRIES_MAX: u32 = 3;

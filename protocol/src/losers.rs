@@ -9,8 +9,7 @@ use kreisnetz_identity::{Digest, PublisherId, Signed, Verified};
 use crate::backoff::exponential;
 use crate::limits::{DAY_MS, LOSERS_QUEUED_PER_PEER, OFFER_DIALS_MAX, OFFER_MS_MIN};
 
-/// The schedule for offering catalogs that lost a fork to their publishers. Each offer is repeated
-/// until the catalog is deleted from the store.
+/// The schedule for offering forked catalogs to their publishers.
 #[derive(Debug, Default)]
 pub(crate) struct Offers(BTreeMap<(PublisherId, Digest), Offer>);
 
@@ -57,7 +56,7 @@ impl Offers {
             .is_some_and(|offer| offer.acknowledgements < OFFER_DIALS_MAX)
     }
 
-    /// Makes all offers to `publisher` due immediately. Called when one of its nodes connects.
+    /// Makes all offers to `publisher` due immediately.
     pub(crate) fn restart(&mut self, publisher: PublisherId, now: u64) {
         let range = (publisher, Digest::default())..=(publisher, Digest::from_bytes([u8::MAX; 32]));
         for (_, offer) in self.0.range_mut(range) {
@@ -84,14 +83,13 @@ impl Offers {
     }
 }
 
-/// A queue of forked versions of our own catalog that peers have offered. The versions are fetched
-/// and merged one at a time.
+/// A queue of forks of our own catalog, to be fetched and merged one at a time.
 ///
 /// A failed fetch is not retried, because the peer will repeat its offer.
 #[derive(Debug)]
 pub(crate) struct LoserPulls<P> {
     queue: VecDeque<(P, Verified<Head>)>,
-    /// The catalog that is being merged: the peer that sent it, its head, and its size in bytes.
+    /// The sender, head and size of the catalog that is being merged.
     pub(crate) merging: Option<(P, Verified<Head>, u64)>,
 }
 
@@ -123,7 +121,7 @@ impl<P: Clone + Eq> LoserPulls<P> {
         is_idle.then(|| self.queue.pop_front()).flatten()
     }
 
-    /// Removes all queued offers of the catalog with this head, which has now been merged.
+    /// Removes a merged catalog from the queue.
     pub(crate) fn merged(&mut self, head: Digest) {
         self.queue.retain(|(_, queued)| queued.digest() != head);
     }

@@ -35,7 +35,7 @@ use crate::small_delta::SmallDelta;
 /// Which peers may make a request. All other peers get [`Response::Absent`].
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Access {
-    /// Any peer, whether or not it belongs to a member.
+    /// Any peer.
     Anyone,
     NodesOf(PublisherId),
 }
@@ -45,7 +45,7 @@ messages! {
     #[derive(Clone, Debug, Eq, PartialEq)]
     pub enum Request, bytes <= REQUEST_BYTES_MAX, policy: (RateClass, Access) {
         /// A handshake that starts a reconciliation. The peer responds with its own `Hello`. If the
-        /// two version vectors differ, the peer then sends its vector or the hashes of its buckets.
+        /// version vectors differ, it then sends its vector or the hashes of its buckets.
         0 => Hello(hello: Hello),
             policy = (RateClass::Hello, Access::Anyone);
         /// Requests the peer's whole version vector.
@@ -67,36 +67,36 @@ messages! {
         /// Requests the given buckets of the peer's version vector.
         10 => Lists(buckets: Buckets),
             policy = (RateClass::Frontier, Access::Anyone);
-        /// Offers to send the receiver a version of its own catalog that lost a fork. The value is
-        /// the signed head of that version.
+        /// Offers the receiver a fork of its own catalog, identified by the signed head.
         11 => Offer(head: Vec<u8>), if head.len() <= HEAD_BYTES_MAX,
             policy = (RateClass::Inquiry, Access::Anyone);
         /// Requests the proof that a publisher has signed two conflicting catalog heads.
         12 => Conflict { publisher: PublisherId },
             policy = (RateClass::Inquiry, Access::Anyone);
-        /// Requests a witness: signed evidence that the responder has seen this publisher's head.
+        /// Requests signed evidence that the peer has seen this publisher's catalog.
         13 => Witness { publisher: PublisherId },
             policy = (RateClass::Inquiry, Access::Anyone);
         /// Requests the peer's wall-clock time.
         14 => Clock,
             policy = (RateClass::Inquiry, Access::Anyone);
-        /// Requests a catalog version that lost a fork. Only the nodes of its publisher may request
-        /// it, because it can contain entries that have since been withdrawn.
+        /// Requests the losing side of a forked catalog.
+        ///
+        /// Only its publisher may request it, because it can contain withdrawn entries.
         15 => Loser {
             publisher: PublisherId,
             /// Digest of the signed head of the requested version.
             head: Digest,
         },
             policy = (RateClass::Inquiry, Access::NodesOf(*publisher));
-        /// Asks the peer to test our reachability by dialling the addresses that we have published.
+        /// Asks the peer to dial us back to test our reachability.
         16 => DialBack,
             policy = (RateClass::Inquiry, Access::Anyone);
         /// Requests deltas for several catalogs.
         17 => Batch(wanted: Vec<(PublisherId, Option<Rank>)>),
             if (1..=BATCH_CATALOGS_MAX).contains(&wanted.len()),
             policy = (RateClass::Delta, Access::Anyone);
-        /// Requests the charter versions that the requester is missing. The value lists the digests
-        /// of the versions that it has. An empty list requests all versions.
+        /// Requests the charter versions that are missing from this list of digests. An empty list
+        /// requests all versions.
         20 => Charter(known: Vec<Digest>), if known.len() <= CHARTER_DIGESTS_MAX,
             policy = (RateClass::Frontier, Access::Anyone);
         /// Submits the identity document of a publisher that wants to become a member.
@@ -117,8 +117,7 @@ messages! {
         2 => Head {
             /// The signed head.
             head: Vec<u8>,
-            /// Sequence number that the delta starts from, or 0 for a full catalog. Only leaves
-            /// that changed later are sent.
+            /// Sequence number that the delta starts from, or 0 for a full catalog.
             since: u64,
         };
         /// A publisher's signed identity document.
@@ -143,8 +142,8 @@ messages! {
         14 => Clock(time: Timestamp), bytes <= REQUEST_BYTES_MAX;
         /// The outcome of dialling each of the requester's addresses.
         16 => DialBack(results: Vec<DialBackResult>), if results.len() <= DIAL_BACK_ADDRESSES_MAX;
-        /// The whole response to a batch request. It has one part per publisher, in the order of
-        /// the request. The last parts are omitted if they do not fit in the frame.
+        /// The response to a batch request, with one part per publisher in request order. May be
+        /// truncated.
         17 => Batch(parts: Vec<BatchPart>), if parts.len() <= BATCH_CATALOGS_MAX;
         /// Signed versions of the charter.
         20 => Charters(versions: Vec<Vec<u8>>), if versions.len() <= CHARTERS_PER_FRAME;
@@ -219,15 +218,13 @@ impl Hello {
     }
 }
 
-/// The identity and catalog update of one publisher in a batch response. If either is missing, it
-/// must be requested separately.
+/// One publisher's part of a batch response. Encoded as `[[inception], [delta]]`.
 ///
-/// Encoded as `[[inception], [delta]]`.
+/// A missing identity or update must be requested separately.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(from = "PartRow", into = "PartRow")]
 pub struct BatchPart {
-    /// The publisher's identity document. It is sent only if the requester has no catalog of this
-    /// publisher yet.
+    /// The publisher's identity document, if the requester needs it.
     pub inception: Option<Vec<u8>>,
     /// The delta, if it is small enough.
     pub delta: Option<SmallDelta>,
@@ -258,8 +255,7 @@ impl From<BatchPart> for PartRow {
 pub enum Announcement<'a> {
     /// A signed head, not yet parsed.
     Head(&'a [u8]),
-    /// A signed head together with the changes since the previous head. It is compressed with
-    /// DEFLATE (RFC 1951) on the wire.
+    /// A signed head with the latest changes, compressed with DEFLATE (RFC 1951).
     Change(SmallDelta),
 }
 
@@ -274,8 +270,7 @@ impl<'a> Announcement<'a> {
         }
     }
 
-    /// Whether a gossip message contains only a signed head and no change. Only the first byte is
-    /// inspected.
+    /// Whether a gossip message contains only a signed head, judging by its first byte.
     #[must_use]
     pub fn is_head(bytes: &[u8]) -> bool {
         bytes
@@ -283,10 +278,8 @@ impl<'a> Announcement<'a> {
             .is_none_or(|first| first >> 5 != MAJOR_TYPE_ARRAY)
     }
 
-    /// Decodes a gossip message.
-    ///
-    /// A message with a change may have up to [`GOSSIP_MESSAGE_BYTES_MAX`] bytes, and may
-    /// decompress to at most [`CHANGE_BYTES_MAX`] bytes.
+    /// Decodes a gossip message. A message with a change may have up to
+    /// [`GOSSIP_MESSAGE_BYTES_MAX`] bytes. It may decompress to at most [`CHANGE_BYTES_MAX`] bytes.
     ///
     /// # Errors
     ///

@@ -6,12 +6,11 @@ use kreisnetz_identity::PublisherId;
 
 use crate::limits::STRANGERS_KNOWN_MAX;
 
-/// Non-members whose identities are stored only because they announced themselves.
+/// The stored identities of non-members that nobody has asked for.
 #[derive(Debug, Default)]
 pub(crate) struct Newcomers {
     known: BTreeMap<PublisherId, Arrival>,
-    /// Publishers that are exempt from eviction, because they have received a vouch or were
-    /// requested locally.
+    /// Publishers that are exempt from eviction.
     pinned: BTreeSet<PublisherId>,
     arrivals: u64,
 }
@@ -24,9 +23,9 @@ struct Arrival {
 }
 
 impl Newcomers {
-    /// Adds a newcomer. If the table is full, an older newcomer is evicted and returned.
+    /// Adds a newcomer. Returns the newcomer that was evicted to make room, if any.
     ///
-    /// The oldest newcomer from the IP address block with the most newcomers is evicted.
+    /// Eviction targets the IP address block with the most newcomers.
     pub(crate) fn arrived(&mut self, publisher: PublisherId, block: u64) -> Option<PublisherId> {
         if self.pinned.contains(&publisher) {
             return None;
@@ -58,8 +57,7 @@ impl Newcomers {
         Some(first)
     }
 
-    /// Replaces the set of publishers that are exempt from eviction. Returns those that lost the
-    /// exemption.
+    /// Sets the publishers that are exempt from eviction. Returns those that are no longer exempt.
     pub(crate) fn set_pinned(&mut self, publishers: BTreeSet<PublisherId>) -> Vec<PublisherId> {
         self.known
             .retain(|publisher, _| !publishers.contains(publisher));

@@ -16,18 +16,17 @@ pub enum StoreRead {
     /// A delta, streamed as [`DeltaFrames`](crate::DeltaFrames).
     Delta {
         publisher: PublisherId,
-        /// The catalog version that the delta starts from. If the stored catalog is older than
-        /// this, respond with `Absent`.
+        /// The catalog version that the delta starts from. If the stored catalog is older, respond
+        /// with `Absent`.
         since: Since,
     },
-    /// A catalog version that lost a fork, to be sent in full with
-    /// [`DeltaFrames`](crate::DeltaFrames).
+    /// The losing side of a forked catalog, streamed as [`DeltaFrames`](crate::DeltaFrames).
     Loser {
         publisher: PublisherId,
         /// Digest of the signed head of that catalog version.
         head: Digest,
     },
-    /// Our newest evidence that we have seen this publisher's catalog, to be encoded with
+    /// Our evidence that we have seen this publisher's catalog. Encode it with
     /// [`ResponseFrames::witness`](crate::ResponseFrames::witness).
     Witness { publisher: PublisherId },
 }
@@ -44,8 +43,7 @@ pub struct BatchRead {
 /// An action for the caller. Actions must be performed in order.
 #[derive(Debug)]
 pub enum Output<P> {
-    /// Tell the gossip layer whether to relay a message. If the message contains a catalog change,
-    /// this output comes only after the store has processed the change.
+    /// Tell the gossip layer whether to relay a message.
     Verdict {
         /// The token that came with the message.
         token: u64,
@@ -87,17 +85,17 @@ pub enum Output<P> {
     StoreIdentity { identity: Arc<Identity> },
     /// Delete the identity of a non-member to make room for another.
     ForgetIdentity { publisher: PublisherId },
-    /// Add the versions in `chain` to the stored charter, including any competing version from a
-    /// fork. Then report [`Input::CharterChanged`](crate::Input::CharterChanged).
+    /// Store new charter versions, then report
+    /// [`Input::CharterChanged`](crate::Input::CharterChanged). Any competing version in `chain`
+    /// must be stored too.
     StoreCharter {
         /// The engine's chain, extended by versions from a peer.
         chain: Arc<Chain>,
     },
-    /// Store the proof that a publisher has signed two conflicting heads. It replaces any earlier
-    /// proof for that publisher.
+    /// Store the proof that a publisher has signed two conflicting catalogs. It replaces any
+    /// earlier proof for that publisher.
     StoreConflict { conflict: Box<Conflict> },
-    /// Check a catalog head against the stored history for signs of a fork, then report
-    /// [`Input::Examined`](crate::Input::Examined).
+    /// Check a catalog head for a fork, then report [`Input::Examined`](crate::Input::Examined).
     ///
     /// If another machine signed the head with this node's key, also record the head.
     Examine {
@@ -105,8 +103,7 @@ pub enum Output<P> {
         peer: P,
         head: Box<Verified<Head>>,
     },
-    /// A peer has sent evidence that it has seen a publisher's catalog. The caller must verify the
-    /// evidence.
+    /// Unverified evidence that a peer has seen a publisher's catalog.
     Witnessed {
         peer: P,
         /// The publisher whose catalog the peer has seen.
@@ -115,17 +112,15 @@ pub enum Output<P> {
         /// [`WITNESS_RECEIVED_BYTES_MAX`](crate::limits::WITNESS_RECEIVED_BYTES_MAX) bytes long.
         bytes: Vec<u8>,
     },
-    /// Every peer that was asked whether it has seen a publisher's catalog has responded or
-    /// disconnected.
+    /// All requests for witnesses of a publisher's catalog have finished.
     WitnessesGathered {
         /// The publisher whose catalog the peers were asked about.
         publisher: PublisherId,
     },
-    /// Verify a pulled delta, store it, and report `Stored`. If the delta is for this node's own
-    /// catalog, merge it with the stored catalog.
+    /// Verify and store a fetched delta, then report `Stored`. A fork of our own catalog is merged.
     Store { delta: Box<Delta> },
-    /// Verify a version of our own catalog that lost a fork, and merge it with the stored catalog.
-    /// Then report [`Input::Merged`](crate::Input::Merged).
+    /// Verify and merge a fork of our own catalog, then report
+    /// [`Input::Merged`](crate::Input::Merged).
     Merge {
         /// The full catalog.
         delta: Box<Delta>,
@@ -133,10 +128,10 @@ pub enum Output<P> {
     /// The node has reconciled with a peer and is not waiting for a newer version of its own
     /// catalog.
     ///
-    /// The caller should not sign anything automatically before this event, because that could fork
-    /// the catalog. The event is emitted once, and only on nodes with a signing key.
+    /// Signing before this event could fork the catalog. The event is emitted once, and only on
+    /// nodes with a signing key.
     CaughtUp,
-    /// Lower the score of a peer. The publisher whose data the peer sent is not affected.
+    /// Lower the score of a peer.
     Offence { peer: P, offence: Offence },
     /// An event for metrics and logs.
     Notice(Notice<P>),
@@ -170,11 +165,9 @@ pub enum Reason {
     Old,
     /// The head is already stored.
     Known,
-    /// The publisher's identity document is not known yet, or its first catalog is still being
-    /// stored.
+    /// The publisher is not known to this node yet.
     NeedIdentity,
-    /// The signature on the catalog head is invalid, or the publisher has not authorised the
-    /// signing key.
+    /// The catalog head is not validly signed by its publisher.
     BadSignature,
     /// The catalog does not match its head.
     BadCatalog,
@@ -255,8 +248,7 @@ pub enum Notice<P> {
         publisher: Option<PublisherId>,
         reason: Reason,
     },
-    /// A reconciliation with a peer has finished. Any catalogs that we lack are now queued for
-    /// fetching.
+    /// A reconciliation with a peer has finished.
     Reconciled {
         peer: P,
         /// Number of publishers for which the peer has a newer head.
@@ -272,8 +264,7 @@ pub enum Notice<P> {
         /// Epoch and sequence number of both heads.
         position: Position,
     },
-    /// A publisher has used up its daily download quota. Its further updates are fetched after the
-    /// quota resets.
+    /// A publisher has used up its daily download quota.
     QuotaExhausted { publisher: PublisherId },
     /// A newer head arrived by gossip and is being relayed. Its catalog is not stored yet.
     HeadReceived {

@@ -7,8 +7,7 @@ use kreisnetz_identity::PublisherId;
 
 /// Maps each peer to the publishers that list it as their node. Cheap to clone.
 ///
-/// A publisher lists its nodes in the charter or in a `node` entry. Anyone can list any peer, so a
-/// peer may have several owners.
+/// Anyone can list any peer, so a peer may have several owners.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct NodeOwners<P>(Arc<BTreeMap<P, BTreeSet<PublisherId>>>);
 
@@ -48,8 +47,7 @@ impl<P: Clone + Ord> NodeOwners<P> {
         named.map(|(peer, _)| peer)
     }
 
-    /// Assigns each of `peers` to at most one publisher that lists it, with at most one peer per
-    /// publisher. Only publishers for which `counts` returns `true` are considered.
+    /// Pairs `peers` one-to-one with their publishers. `counts` selects the eligible publishers.
     pub(crate) fn voters<'a>(
         &self,
         peers: impl IntoIterator<Item = &'a P>,

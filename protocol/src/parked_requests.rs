@@ -13,7 +13,7 @@ use kreisnetz_identity::PublisherId;
 use crate::StreamToken;
 use crate::limits::{PARKED_MAX, PARKED_MS_MAX};
 
-/// Inbound requests that wait for a catalog that this node is still fetching, grouped by publisher.
+/// Inbound requests that are waiting for a catalog to be fetched.
 #[derive(Debug, Default)]
 pub(crate) struct ParkedRequests {
     parked: BTreeMap<PublisherId, Vec<Parked>>,

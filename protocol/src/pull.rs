@@ -27,7 +27,7 @@ pub enum Progress {
 }
 
 impl Pull {
-    /// Starts receiving the delta that leads from the version `since` to the verified `head`.
+    /// Starts receiving the delta for `head`.
     #[must_use]
     pub const fn begin(head: Verified<Head>, since: Since) -> Self {
         Self {
@@ -40,9 +40,6 @@ impl Pull {
     }
 
     /// Returns the number of bytes to reserve for this download.
-    ///
-    /// For a full catalog, this is the size that its head declares. For an incremental update, it
-    /// is the number of bytes received so far.
     pub(crate) fn bytes_held(&self) -> u64 {
         if self.since == Since::Start {
             self.head.bytes
@@ -86,8 +83,7 @@ impl Pull {
         }
     }
 
-    /// Whether `entries` can be added. The total size must not exceed the size declared in the
-    /// head, and there must not be more entries than leaves.
+    /// Whether `entries` fit within the declared size of the catalog.
     fn has_capacity(&self, entries: &[Vec<u8>]) -> bool {
         let more: u64 = entries.iter().map(|entry| entry.len() as u64).sum();
         self.bytes + more <= self.head.bytes

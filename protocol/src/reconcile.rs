@@ -24,8 +24,7 @@ pub(crate) enum ReconcileStep {
     Lists(Buckets),
     /// Request the peer's whole version vector.
     FullList,
-    /// Skip the handshake and request the peer's version vector. If the vector is large, request
-    /// only the hashes of its buckets.
+    /// Request the peer's version vector or its hashes, without a handshake.
     List,
     /// Start with a handshake.
     Greet,
@@ -45,11 +44,11 @@ pub(crate) struct Reconciliation {
 /// The differences between a peer's version vector and ours.
 #[derive(Debug, Default)]
 pub(crate) struct Difference {
-    /// The catalogs of which the peer has a newer version than we do.
+    /// The peer's catalog versions that are newer than ours.
     pub(crate) remote_newer: Vec<(PublisherId, Rank)>,
     /// Number of publishers for which the peer has an older head or none.
     pub(crate) local_newer: usize,
-    /// Publishers for which the peer has a proof of conflicting heads that we do not have.
+    /// Publishers for which the peer knows of a conflict that we do not.
     pub(crate) conflicts: Vec<PublisherId>,
 }
 
@@ -61,8 +60,7 @@ impl<P: Ord + Clone> Reconciles<P> {
         }
     }
 
-    /// Schedules `step` with a peer. If a step is already scheduled for that peer, the one that is
-    /// further along in the reconciliation is kept.
+    /// Schedules a reconciliation step with a peer. Each peer has at most one scheduled step.
     pub(crate) fn plan(&mut self, peer: &P, step: ReconcileStep) {
         let planned = self.due.entry(peer.clone()).or_insert(step);
         *planned = (*planned).min(step);
@@ -72,10 +70,9 @@ impl<P: Ord + Clone> Reconciles<P> {
         self.due.remove(peer);
     }
 
-    /// Removes and returns the reconciliations that can start now, at most one per peer.
+    /// Dequeues the reconciliations that can start now.
     ///
-    /// No more than [`COMPARISONS_MAX`] may run at once, including the `active` ones. Peers for
-    /// which `has_priority` returns `true` may exceed this limit.
+    /// At most [`COMPARISONS_MAX`] run at once, but priority peers may exceed this limit.
     pub(crate) fn take_due<'a>(
         &mut self,
         active: impl Iterator<Item = &'a P>,
@@ -129,8 +126,7 @@ impl Reconciliation {
         }
     }
 
-    /// Appends a part of the peer's version vector. Fails if the items are unsorted, are outside
-    /// the requested buckets, or are too numerous.
+    /// Appends a part of the peer's version vector. Fails if the items are invalid.
     pub(crate) fn add_items(&mut self, items: Vec<FrontierItem>) -> Result<(), Reason> {
         let is_requested = |item: &FrontierItem| {
             (self.buckets).is_none_or(|buckets| buckets.contains(bucket_of(&item.publisher)))
@@ -144,8 +140,7 @@ impl Reconciliation {
         is_valid.then_some(()).ok_or(Reason::Malformed)
     }
 
-    /// Compares the peer's bucket hashes with ours and records which buckets differ. Fails if the
-    /// response should not contain hashes at this point.
+    /// Records which of the peer's bucket hashes differ from ours.
     pub(crate) fn set_fingerprints(
         &mut self,
         ours: &[Fingerprint],
@@ -164,8 +159,7 @@ impl Reconciliation {
 }
 
 impl ReconcileStep {
-    /// Returns the step that requests the `differing` buckets. If more than half of all buckets
-    /// differ, the step requests the whole version vector instead.
+    /// Returns the cheapest step that fetches the `differing` buckets.
     pub(crate) fn after(differing: Buckets) -> Self {
         if differing.count() as usize * 2 > BUCKETS {
             Self::FullList

@@ -24,7 +24,7 @@ pub(crate) struct Relay<P> {
     pub(crate) is_stored: bool,
     /// Milliseconds between storing and relaying.
     pub(crate) delay: u64,
-    /// Time at which the engine reports whether to relay the message.
+    /// Time at which to relay the change.
     pub(crate) due: u64,
 }
 
@@ -41,8 +41,7 @@ impl<P> Relays<P> {
         self.0.remove(publisher)
     }
 
-    /// Returns the catalog head with this digest, if it belongs to a change that is waiting to be
-    /// relayed.
+    /// Looks up the head of a waiting change by its digest.
     pub(crate) fn head(&self, digest: Digest) -> Option<&Verified<Head>> {
         self.0
             .values()
@@ -50,7 +49,7 @@ impl<P> Relays<P> {
             .find(|head| head.digest() == digest)
     }
 
-    /// Returns the publisher's waiting change, unless the store has already verified it.
+    /// Returns the publisher's change if it is still being stored.
     pub(crate) fn storing(&mut self, publisher: &PublisherId) -> Option<&mut Relay<P>> {
         self.0.get_mut(publisher).filter(|relay| !relay.is_stored)
     }

@@ -24,8 +24,7 @@ pub(crate) struct Sent<P> {
 }
 
 impl<P> Sent<P> {
-    /// Returns the time by which the response should have begun. A later start is treated as a sign
-    /// of congestion.
+    /// Returns the time at which the response becomes overdue.
     pub(crate) const fn late_at(&self) -> u64 {
         self.at + LATE_MS
     }
@@ -34,8 +33,7 @@ impl<P> Sent<P> {
         self.at + IDLE_MS_MAX
     }
 
-    /// Returns the deadline for the next frame of a catalog response. `progress` is the last time
-    /// at which the transfer made progress.
+    /// Returns the deadline for the next frame, given the time of the last `progress`.
     pub(crate) fn next_frame_deadline(&self, progress: u64) -> u64 {
         (progress + IDLE_MS_MAX).min(self.at + REQUEST_MS_MAX)
     }
@@ -45,18 +43,17 @@ impl<P> Sent<P> {
 #[derive(Debug)]
 pub(crate) enum Purpose {
     Reconcile(Reconciliation),
-    /// A request for a publisher's identity document, which is needed before its catalog can be
-    /// fetched.
+    /// A request for a publisher's identity document.
     Identity(PublisherId),
     Delta(DeltaPull),
     Batch(Vec<PublisherId>),
-    /// A request for a version of our own catalog that lost a fork.
+    /// A request for a fork of our own catalog.
     Loser {
         head: Box<Verified<Head>>,
         /// The part of the catalog received so far. `None` until the first frame arrives.
         pull: Option<Box<Pull>>,
     },
-    /// A request for newer charter versions. The value is the index of the queue that sent it.
+    /// A request for newer charter versions, from the queue with this index.
     Charter(usize),
     Inquiry(Inquiry),
     /// A request for the identity document of a non-member.
@@ -70,8 +67,8 @@ pub(crate) struct DeltaPull {
     pub(crate) publisher: PublisherId,
     /// The part of the catalog received so far. `None` until the signed head arrives.
     pub(crate) pull: Option<Box<Pull>>,
-    /// The time at which the transfer would fall below the minimum rate if no more bytes arrived.
-    /// `None` until the first frame.
+    /// Time at which the transfer becomes too slow unless more bytes arrive. `None` until the first
+    /// frame.
     pub(crate) credit_until: Option<u64>,
 }
 
@@ -202,8 +199,7 @@ impl<P: Clone + Eq> Requests<P> {
         small.filter(|pending| pending.sent.peer == *peer).count() < SMALL_REQUESTS_PER_PEER
     }
 
-    /// Returns the small requests about a publisher (inquiries) that are in flight, each with its
-    /// peer.
+    /// Returns the inquiries in flight, each with its peer.
     pub(crate) fn inquiries(&self) -> impl Iterator<Item = (&P, Inquiry)> {
         self.in_pool(Pool::Small)
             .filter_map(|pending| match pending.purpose {
@@ -212,7 +208,7 @@ impl<P: Clone + Eq> Requests<P> {
             })
     }
 
-    /// Returns the non-members whose identity documents are being requested.
+    /// Returns the non-members whose identities are being requested.
     pub(crate) fn unknown_identities(&self) -> BTreeSet<PublisherId> {
         self.in_pool(Pool::Small)
             .filter_map(|pending| match pending.purpose {

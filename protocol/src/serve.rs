@@ -50,8 +50,7 @@ impl ResponseFrames {
         vec![Response::Inception(inception.to_vec()).encode()]
     }
 
-    /// Encodes the evidence that we have seen a catalog as a response. `None` is encoded as
-    /// `Absent`.
+    /// Encodes a witness as a response, or `Absent` for `None`.
     #[must_use]
     pub fn witness(witness: Option<Vec<u8>>) -> Vec<Vec<u8>> {
         witness.map_or_else(Self::absent, |witness| {

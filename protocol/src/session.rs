@@ -35,12 +35,11 @@ pub(crate) enum Allowance {
     Granted,
     /// Respond with BUSY and this delay in milliseconds.
     Busy(u64),
-    /// Like `Busy`, but the peer is so far over its quota that it is also penalised.
+    /// Respond with BUSY and this delay, and penalise the peer.
     Abuse(u64),
 }
 
-/// The connection state and rate limits of each peer. The state is kept after a disconnect, so a
-/// peer cannot reset its limits by reconnecting.
+/// The connection state and rate limits of each peer. Rate limits survive a reconnect.
 #[derive(Debug)]
 pub(crate) struct Sessions<P> {
     peers: BTreeMap<P, Session>,
@@ -58,7 +57,7 @@ struct Session {
     examinations: Bucket,
     /// Rate limit on how many unknown non-members this peer may announce.
     self_announcements: Bucket,
-    /// Rate limit on requesting this peer's version vector when it sends too many handshakes.
+    /// Rate limit on reconciling with this peer when it sends too many handshakes.
     reverse_syncs: Bucket,
     last_seen: u64,
 }
@@ -141,7 +140,7 @@ impl<P: Ord + Clone> Sessions<P> {
         }
     }
 
-    /// Whether the rate limit allows checking another catalog head from `peer` for a fork.
+    /// Whether the rate limit allows another fork check for `peer`.
     pub(crate) fn allow_examination(&mut self, peer: &P, now: u64) -> bool {
         self.session(peer, now).examinations.take(now) == Taken::Yes
     }
@@ -151,8 +150,7 @@ impl<P: Ord + Clone> Sessions<P> {
         self.session(peer, now).self_announcements.take(now) == Taken::Yes
     }
 
-    /// Whether we may request the version vector of a peer whose handshake we refused because of
-    /// its rate limit.
+    /// Whether we may reconcile with a peer whose handshake we refused because of its rate limit.
     pub(crate) fn allow_reverse_sync(&mut self, peer: &P, now: u64) -> bool {
         self.session(peer, now).reverse_syncs.take(now) == Taken::Yes
     }

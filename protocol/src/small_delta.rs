@@ -7,11 +7,10 @@ use serde_bytes::ByteBuf;
 
 use crate::limits::GOSSIP_MESSAGE_BYTES_MAX;
 
-/// An unverified catalog update that fits in one message. Encoded as `[head, since, [leaf, …],
-/// [entry, …]]`.
+/// An unverified catalog update that fits in one message.
 ///
-/// It includes the content of every added or changed entry, so any node with the previous version
-/// can verify it. An update that includes a blocked entry is never sent in this form.
+/// Encoded as `[head, since, [leaf, …], [entry, …]]`. It includes the content of every added or
+/// changed entry. An update with a blocked entry is never sent in this form.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(try_from = "Row", into = "Row")]
 pub struct SmallDelta {
@@ -24,11 +23,9 @@ pub struct SmallDelta {
 type Row = (ByteBuf, u64, Vec<Leaf>, Vec<ByteBuf>);
 
 impl SmallDelta {
-    /// Builds a delta from `leaves`. `entry` is called to load the content of each entry that is
-    /// not withdrawn.
+    /// Builds a delta from `leaves`, loading their content with `entry`.
     ///
-    /// Returns `None` if an entry is missing or the total size exceeds `bytes_max`. The size is
-    /// checked before any entry is loaded.
+    /// Returns `None` if an entry is missing or the delta exceeds `bytes_max`.
     pub fn collect(
         head: &Verified<Head>,
         since: Since,
@@ -52,8 +49,8 @@ impl SmallDelta {
         })
     }
 
-    /// Builds a delta from the changes in `update`. `since` is the sequence number before the
-    /// update. Returns `None` if the delta is too large for gossip.
+    /// Builds a delta from `update`. Returns `None` if it is too large for gossip. `since` is the
+    /// sequence number before the update.
     #[must_use]
     pub fn for_gossip(update: &VerifiedUpdate, since: u64) -> Option<Self> {
         Self::collect(

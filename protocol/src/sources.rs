@@ -11,20 +11,18 @@ use crate::limits::{DELTAS_PER_PEER, PULL_BYTES_PER_PEER, RETRY_MS_MAX, SOURCES_
 #[derive(Debug)]
 pub(crate) struct Sources<P> {
     peers: BTreeMap<P, Peer>,
-    /// For each catalog, the peers that it can be fetched from, and the earliest time at which each
-    /// peer may be asked.
+    /// The sources of each catalog, with the earliest time at which each may be asked.
     publishers: BTreeMap<PublisherId, BTreeMap<P, u64>>,
 }
 
 /// The download capacity, in bytes, that is reserved for a request.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Reservation {
-    /// No bytes are reserved. This applies to batch requests and identity requests.
+    /// No bytes are reserved.
     Nothing,
-    /// The size is not known yet, because the request is for a full catalog and the response has
-    /// not begun.
+    /// The size of the response is not known yet.
     Unknown,
-    /// The expected size of the entries in bytes, including the part that has already arrived.
+    /// The expected size of the response in bytes.
     Bytes(u64),
 }
 
@@ -35,15 +33,14 @@ struct Peer {
     in_flight: usize,
     /// Number of in-flight requests whose catalog size is still unknown.
     unknown: u64,
-    /// Total expected size in bytes of the requests in flight whose size is known.
+    /// Total bytes reserved for the requests in flight.
     reserved: u64,
     /// Size of the most recent catalog, used as an estimate for the next.
     estimate: u64,
 }
 
 impl Peer {
-    /// Creates the state of a new peer. The initial size estimate is large, so that the first
-    /// catalog is fetched on its own.
+    /// Creates the state of a new peer, with a pessimistic size estimate.
     const fn new() -> Self {
         Self {
             queue: BTreeSet::new(),
@@ -74,8 +71,7 @@ impl<P: Ord + Clone> Sources<P> {
         }
     }
 
-    /// Adds `peer` as a source for a catalog, to be asked no earlier than `not_before`. If the peer
-    /// is already a source, the earlier time applies.
+    /// Adds `peer` as a source for a catalog, to be asked no earlier than `not_before`.
     pub(crate) fn add(&mut self, publisher: PublisherId, peer: &P, not_before: u64) {
         let known = self.publishers.entry(publisher).or_default();
         match known.get(peer) {
@@ -119,16 +115,14 @@ impl<P: Ord + Clone> Sources<P> {
             .map(|(peer, _)| peer)
     }
 
-    /// Removes `peer` as a source for a catalog. The caller must call `suspend` for the publisher
-    /// first.
+    /// Removes `peer` as a source for a catalog. Call `suspend` first.
     pub(crate) fn remove(&mut self, publisher: &PublisherId, peer: &P) {
         if let Some(known) = self.publishers.get_mut(publisher) {
             known.remove(peer);
         }
     }
 
-    /// Prevents a catalog from being requested from `peer` before `not_before`. If `peer` is
-    /// `None`, this applies to all sources.
+    /// Delays requests for a catalog until `not_before`, for one `peer` or for all.
     pub(crate) fn defer(&mut self, publisher: &PublisherId, not_before: u64, peer: Option<&P>) {
         let known = self.publishers.get(publisher).into_iter().flatten();
         let later: Vec<P> = known
@@ -140,8 +134,7 @@ impl<P: Ord + Clone> Sources<P> {
         }
     }
 
-    /// Takes the next due catalog from a peer's queue, if the peer has a free slot and is within
-    /// its byte limit.
+    /// Takes the next due catalog from a peer's queue, unless the peer is busy.
     pub(crate) fn take(&mut self, peer: &P, now: u64) -> Option<PublisherId> {
         let queued = self
             .peers
@@ -161,8 +154,7 @@ impl<P: Ord + Clone> Sources<P> {
             .flat_map(|peer| peer.queue.iter().copied())
     }
 
-    /// Takes one of the `urgent` catalogs from a peer's queue, ahead of all others. The peer must
-    /// have a free request slot, but its byte limit is ignored.
+    /// Takes one of the `urgent` catalogs from a peer's queue, ignoring the byte limit.
     pub(crate) fn take_urgent(
         &mut self,
         urgent: &BTreeSet<PublisherId>,
@@ -203,8 +195,7 @@ impl<P: Ord + Clone> Sources<P> {
         }
     }
 
-    /// Changes the expected size of a response from `peer`. `before` is the old size and `now` is
-    /// the new size, both in bytes.
+    /// Changes the expected size of a response from `before` to `now` bytes.
     pub(crate) fn resize(&mut self, peer: &P, before: u64, now: u64) {
         if let Some(peer) = self.peers.get_mut(peer) {
             peer.reserved = (peer.reserved + now).saturating_sub(before);
@@ -223,8 +214,7 @@ impl<P: Ord + Clone> Sources<P> {
         }
     }
 
-    /// Takes a publisher's catalog out of all queues while it is being fetched. Its sources are
-    /// remembered.
+    /// Takes a publisher's catalog out of all queues, but remembers its sources.
     pub(crate) fn suspend(&mut self, publisher: &PublisherId) {
         for (peer, since) in self.publishers.get(publisher).into_iter().flatten() {
             if let Some(peer) = self.peers.get_mut(peer) {
@@ -269,8 +259,7 @@ impl<P: Ord + Clone> Sources<P> {
             .is_none_or(BTreeMap::is_empty)
     }
 
-    /// Returns the next time at which a queued catalog may be requested. Peers that are at their
-    /// limit are ignored.
+    /// Returns the next time at which a queued catalog may be requested.
     pub(crate) fn deadline(&self, now: u64) -> u64 {
         let free = self.peers.values().filter(|peer| peer.has_capacity());
         free.filter_map(|peer| peer.queue.first())

@@ -12,16 +12,13 @@ use crate::limits::{
 /// The non-members whose identity documents this node wants to fetch.
 #[derive(Debug)]
 pub(crate) struct UnknownIdentities<P> {
-    /// Publishers that have received a vouch. Each maps to the peers that we have already asked in
-    /// this round.
+    /// Publishers that have received a vouch, each with the peers already asked in this round.
     vouched: BTreeMap<PublisherId, BTreeSet<P>>,
-    /// Publishers that have to wait for a later round. A round handles at most
-    /// [`STRANGERS_WANTED_MAX`] publishers.
+    /// Publishers that have to wait for a later round.
     backlog: VecDeque<PublisherId>,
     /// Publishers that have announced themselves, each with the peer to ask for its identity.
     self_announced: BTreeMap<PublisherId, P>,
-    /// Number of the current round. It rotates the order of the peers, so that every peer is
-    /// eventually asked.
+    /// Number of the current round.
     round: usize,
 }
 
@@ -35,8 +32,7 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
         }
     }
 
-    /// Sets the publishers whose identity documents are wanted. A peer that was already asked in
-    /// this round is not asked again.
+    /// Sets the publishers whose identities are wanted.
     pub(crate) fn want(&mut self, publishers: impl IntoIterator<Item = PublisherId>) {
         let mut wanted: BTreeSet<PublisherId> = publishers.into_iter().collect();
         self.vouched.retain(|publisher, _| wanted.remove(publisher));
@@ -80,8 +76,7 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
         self.refill();
     }
 
-    /// Returns the next identity to request and the peer to ask. `in_flight` lists the identities
-    /// that have already been requested.
+    /// Returns the next identity to request and the peer to ask.
     pub(crate) fn next(
         &mut self,
         peers: &[P],

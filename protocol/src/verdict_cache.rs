@@ -9,8 +9,8 @@ use crate::{Reason, Verdict};
 
 /// A FIFO cache of validation results for gossip messages, keyed by message digest.
 ///
-/// An ignored message is cached only if it is outdated. A message that was ignored for another
-/// reason may become acceptable later.
+/// An ignored message is cached only if it is outdated. Other ignored messages may become
+/// acceptable later.
 #[derive(Debug, Default)]
 pub(crate) struct VerdictCache {
     verdicts: BTreeMap<Digest, Verdict>,

@@ -12,19 +12,17 @@ use std::collections::BTreeSet;
 use crate::RequestId;
 use crate::limits::{LATE_MS, WINDOW_MAX, WINDOW_MIN, WINDOW_START};
 
-/// Number of fixed-point units per request in the window size. The resolution lets even a large
-/// window grow by a fraction of a request.
+/// Fixed-point scale of the window size: units per request.
 const PARTS: u32 = 1_024;
 
-/// A congestion window that limits how many requests may be waiting for their response to begin.
-/// All peers share one window.
+/// A congestion window that limits the number of unanswered requests across all peers.
 #[derive(Debug)]
 pub(crate) struct Window {
     /// Window size in fixed-point units.
     size: u32,
     /// Whether the window is in slow start, i.e. no response has been late yet.
     is_starting: bool,
-    /// The requests whose response has not begun, ordered by the time at which it becomes overdue.
+    /// The unanswered requests, ordered by deadline.
     waiting: BTreeSet<(u64, RequestId)>,
 }
 
@@ -49,8 +47,7 @@ impl Window {
         late
     }
 
-    /// Records that the response to a request has begun. The window grows unless the response was
-    /// overdue. `late` is the time that `sent` returned.
+    /// Records that a response has begun. `late` is the deadline that `sent` returned.
     pub(crate) fn responded(&mut self, request: RequestId, late: u64) {
         if self.waiting.remove(&(late, request)) {
             let more = if self.is_starting {
@@ -67,8 +64,7 @@ impl Window {
         self.waiting.remove(&(late, request));
     }
 
-    /// Removes the requests whose response is overdue, and shrinks the window once for each of
-    /// them.
+    /// Removes the overdue requests and shrinks the window.
     pub(crate) fn expire(&mut self, now: u64) {
         while let Some(first) = self
             .waiting
@@ -92,8 +88,7 @@ impl Window {
 mod tests {
     use super::*;
 
-    /// Fills the window with requests, answers the first `responded` of them, and lets the rest
-    /// expire. Returns the number of requests sent.
+    /// Fills the window and answers `responded` of the requests. Returns the number sent.
     fn round(window: &mut Window, next: &mut u64, now: u64, responded: usize) -> usize {
         let mut sent = Vec::new();
         while window.has_capacity() {

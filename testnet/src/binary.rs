@@ -50,10 +50,8 @@ pub(crate) fn find_or_build(terminal: Terminal) -> Result<PathBuf, BuildError> {
     }
 }
 
-/// Builds a development binary for running `init` if `binary` is a release build. Otherwise returns
-/// `None`.
-///
-/// The testnet derives its keys from a seed, which release builds refuse to do.
+/// Builds a development binary for seeded key generation, which release builds refuse. Returns
+/// `None` if `binary` is already a development build.
 ///
 /// # Errors
 ///
@@ -64,7 +62,8 @@ pub(crate) fn keygen_binary(binary: &Path, home: &Path) -> Result<Option<PathBuf
         .transpose()
 }
 
-/// Returns whether `binary` is a release build, which rejects all `KREISNETZ_TEST_` variables.
+/// Returns whether `binary` is a release build. Release builds reject all `KREISNETZ_TEST_`
+/// variables.
 pub(crate) fn is_release(binary: &Path, home: &Path) -> bool {
     let probe = Node::new(binary, home).json_seeded(
         0,
@@ -109,10 +108,7 @@ pub(crate) fn is_unoptimised() -> bool {
     cfg!(debug_assertions) && is_set("CARGO") && !is_set(OPTIMISED_VARIABLE)
 }
 
-/// Builds an optimized version of this program and replaces the current process with it. Returns
-/// only on failure.
-///
-/// Only the simulator needs the optimized build.
+/// Replaces this process with an optimized build of the same program. Returns only on failure.
 pub(crate) fn run_optimised() -> BuildError {
     let mut cargo = cargo();
     cargo.args([
@@ -204,8 +200,7 @@ fn executable_path(message: &Value) -> Option<PathBuf> {
     }
 }
 
-/// Estimates the number of artifacts cargo will report: one per library and build script, plus the
-/// binary.
+/// Estimates the number of artifacts that cargo will build.
 fn count_units() -> Option<u64> {
     let mut cargo = cargo();
     cargo
@@ -233,8 +228,8 @@ fn count_units() -> Option<u64> {
     Some(units.sum::<u64>() + 1)
 }
 
-/// Returns the `kreisnetz` package and all its transitive dependencies. Dev-dependencies and
-/// dependencies for other platforms are excluded.
+/// Returns the `kreisnetz` package and its transitive dependencies on this platform.
+/// Dev-dependencies are excluded.
 fn dependency_closure(resolve: &Value) -> Option<BTreeSet<&str>> {
     let nodes: BTreeMap<&str, &Value> = resolve["nodes"]
         .as_array()?
@@ -258,14 +253,12 @@ fn dependency_closure(resolve: &Value) -> Option<BTreeSet<&str>> {
     Some(seen)
 }
 
-/// Whether `id` is the package id of the `kreisnetz` package.
 fn is_root(id: &str) -> bool {
     id.rsplit_once('#')
         .is_some_and(|(_, name)| name.starts_with(&format!("{PACKAGE}@")))
 }
 
-/// Guesses whether a `cfg` condition applies to this machine. The guess is rough, because it only
-/// affects the progress bar.
+/// Guesses whether a `cfg` condition applies to this machine.
 fn applies_to_host(condition: &Value) -> bool {
     let foreign = [
         "windows", "macos", "apple", "wasm", "android", "hermit", "wasi", "redox", "ios",
@@ -274,11 +267,7 @@ fn applies_to_host(condition: &Value) -> bool {
     condition.contains("not(") || !foreign.iter().any(|system| condition.contains(system))
 }
 
-/// Returns a cargo command without the package variables inherited from `cargo run` or `cargo
-/// test`.
-///
-/// Some build scripts, such as ring's, rerun when these variables change, which causes needless
-/// rebuilds.
+/// Returns a cargo command without inherited package variables, which would trigger rebuilds.
 fn cargo() -> Command {
     let mut cargo = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     for (name, _) in std::env::vars_os() {

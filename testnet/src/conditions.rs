@@ -10,13 +10,11 @@ use crate::home::toml_array;
 use crate::state::{Member, Testnet};
 
 const CUT_OFF_IP: Ipv4Addr = Ipv4Addr::new(127, 0, 0, 2);
-/// Number of bootstrap peers that each node gets during a partition. They are chosen from the
-/// node's own side.
+/// Number of bootstrap peers per node during a partition.
 const BOOTSTRAP_PEERS: usize = 3;
 const DIALABLE: &str = "KREISNETZ_NETWORK__PRIVATE_RANGES";
 
-/// Returns the environment variables that apply the current clock offset and partition to a
-/// county's node and its CLI commands.
+/// Returns the environment variables that set a node's clock offset and partition.
 pub(crate) fn variables(testnet: &Testnet, member: &Member) -> Vec<(&'static str, String)> {
     let mut variables = Vec::new();
     if testnet.days_ahead > 0 {

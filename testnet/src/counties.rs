@@ -6,8 +6,7 @@ use std::collections::BTreeMap;
 /// file.
 const LIST: &str = include_str!("../../crates/entries/data/counties.csv");
 
-/// Municipality codes of the demo counties. Seven are model regions of the Smarte.Land.Regionen
-/// funding programme, and one is not.
+/// Municipality codes of the demo counties.
 const DEMO: [&str; 8] = [
     "03360", "03354", "05558", "07231", "08336", "09374", "12069", "13075",
 ];
@@ -23,8 +22,7 @@ pub(crate) struct County {
     pub(crate) slug: String,
 }
 
-/// Returns `count` counties. The demo counties come first, then the others in order of their
-/// municipality code.
+/// Returns the first `count` counties, starting with the demo counties.
 pub(crate) fn first(count: usize) -> Vec<County> {
     let mut all = official();
     all.sort_by_key(|county| {
@@ -38,13 +36,13 @@ pub(crate) fn first(count: usize) -> Vec<County> {
     all
 }
 
-/// Finds a county by slug, AGS or unambiguous name.
+/// Finds a county by slug, municipality code or unambiguous name.
 pub(crate) fn find(name: &str) -> Option<County> {
     let slug = slugify(name);
     (official().into_iter()).find(|county| county.ags == name || county.slug == slug)
 }
 
-/// Returns all counties, ordered by AGS.
+/// Returns all counties, ordered by municipality code.
 pub(crate) fn official() -> Vec<County> {
     let rows = rows();
     let mut name_counts = BTreeMap::<String, usize>::new();
@@ -68,8 +66,7 @@ pub(crate) fn official() -> Vec<County> {
         .collect()
 }
 
-/// Converts a name to a slug: lowercases it, transliterates umlauts and replaces runs of
-/// non-alphanumeric characters with a hyphen.
+/// Converts a name to a lowercase ASCII slug.
 pub(crate) fn slugify(name: &str) -> String {
     let mut slug = String::with_capacity(name.len());
     for c in name.chars().flat_map(char::to_lowercase) {

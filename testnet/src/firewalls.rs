@@ -33,13 +33,12 @@ const CATALOG_SYNC_MAX: Duration = Duration::from_secs(30);
 const HEAD_LATENCY_MAX: Duration = Duration::from_secs(5);
 /// Number of heads published to measure latency.
 const HEAD_SAMPLES: usize = 5;
-/// Time for the traffic to die down after the file transfers, before idle requests are counted.
+/// Time to wait for traffic to die down before measuring.
 const SETTLE_TIME: Duration = Duration::from_secs(30);
-/// Length of the period during which the requests of an idle session are counted. It equals the
-/// timeout of one long poll.
+/// Period over which the requests of an idle session are counted. It equals the timeout of one long
+/// poll.
 const IDLE_TIME: Duration = Duration::from_secs(25);
-/// Maximum number of requests per minute that an idle session may make. Keep-alives account for
-/// about 10.
+/// Maximum number of requests per minute in an idle session. Keep-alives account for about 10.
 const REQUESTS_PER_MINUTE_MAX: u64 = 60;
 
 /// Arguments of the `firewalls` command.

@@ -14,16 +14,15 @@ pub(crate) fn network_id(seed: u64) -> NetworkId {
     NetworkId::derive(NAME, &u128::from(seed).to_be_bytes())
 }
 
-/// Returns a placeholder charter without trustees. The `init` command needs a charter, but the real
-/// one can only be written after `init` has created the founders' identities.
+/// Returns a placeholder charter for use before the founders' identities exist.
 pub(crate) fn unfounded(seed: u64) -> Chain {
     Chain::unfounded(network_id(seed), NAME)
 }
 
-/// Returns the first charter of the testnet.
+/// Returns the first charter of the testnet, with `founders` and `others` as members.
 ///
-/// The first [`TRUSTEES_MAX`] founders become trustees. The remaining founders and `others` are
-/// listed as former trustees, so they are members too.
+/// The first [`TRUSTEES_MAX`] founders become trustees. All other members are listed as former
+/// trustees.
 ///
 /// # Errors
 ///

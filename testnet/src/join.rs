@@ -12,8 +12,7 @@ use crate::{home, up};
 /// states.
 pub(crate) const VOUCHES: usize = 3;
 
-/// Runs `connect` and `init` for a county, starts its node and publishes its profile. The county is
-/// not a member until others vouch for it. Returns its index.
+/// Adds a county to the network as a non-member and starts its node. Returns its index.
 ///
 /// # Errors
 ///
@@ -97,8 +96,8 @@ pub(crate) fn start(network: &mut Network, index: usize) -> Result<(), Failure> 
     network.start(&[index])
 }
 
-/// Selects running counties whose vouches would admit `newcomer`. The list is too short if not
-/// enough counties are running.
+/// Selects running counties whose vouches together admit `newcomer`. The list is too short if too
+/// few counties are running.
 pub(crate) fn vouchers<'a>(network: &'a Network, newcomer: &Member) -> Vec<&'a Member> {
     let mut others: Vec<&Member> = reachable(network)
         .filter(|member| member.slug != newcomer.slug)

@@ -17,10 +17,7 @@ use crate::terminal::Terminal;
 const DEPTH_MAX: usize = 2;
 const FOLLOW_INTERVAL: Duration = Duration::from_millis(200);
 
-/// Writes the logs of `members` to `output` in chronological order. Each line is prefixed with its
-/// county's slug.
-///
-/// If `follow` is set, this continues until Ctrl-C or until `output` is closed.
+/// Writes the logs of `members` to `output` in chronological order. `follow` works like `tail -f`.
 ///
 /// # Errors
 ///

@@ -20,8 +20,8 @@ enum Outcome {
     Succeeded(usize, usize),
     /// Count and limit.
     AtMost(u64, u64),
-    /// Number of actions that the attacker performed. It must not be zero, because that would mean
-    /// that the attack did not take place.
+    /// Number of actions that the attacker performed. Zero fails the check, because it means that
+    /// no attack took place.
     NonZero(u64),
 }
 

@@ -19,15 +19,14 @@ use crate::{binary, conditions, parallel, ports};
 
 /// Timeout for one publication.
 pub(crate) const PUBLISH_TIMEOUT: Duration = Duration::from_secs(120);
-/// Time per node by which the timeouts for publishing and convergence are extended.
+/// Extra timeout per node in the network.
 const TIMEOUT_PER_NODE: Duration = Duration::from_secs(2);
 /// Extra time that lets a command report its own timeout before the launcher kills it.
 pub(crate) const TIMEOUT_MARGIN: Duration = Duration::from_secs(10);
 /// Timeout for a graceful shutdown. The node's own limit is 30 s.
 const STOP_TIMEOUT: Duration = Duration::from_secs(40);
 
-/// Text that is written to a node's log at each start. The node's extra environment variables
-/// follow it.
+/// Text that marks each start in a node's log.
 const START_MARKER: &str = "testnet: start";
 
 /// A running testnet and its directory.
@@ -111,8 +110,7 @@ impl Network {
         self.for_each(indices, wait_until_ready).map(|_| ())
     }
 
-    /// Stops all nodes, applies `change` to the testnet's state, and restarts the nodes that were
-    /// running.
+    /// Applies `change` to the testnet and restarts the running nodes.
     fn restart_with(&mut self, change: impl FnOnce(&mut Testnet)) -> Result<(), Failure> {
         let running = self.running();
         self.stop(&running)?;
@@ -371,8 +369,7 @@ fn log_tail(log: &Path) -> String {
     lines[lines.len().saturating_sub(5)..].join("\n  ")
 }
 
-/// Checks that the node with this `status` has `total` entries. The node's own entries may be
-/// reported separately from the replicated ones.
+/// Checks that a node's `status` reports `total` entries.
 fn check_entry_count(status: &Value, total: u64) -> Result<(), String> {
     let replica = status["replica"]["entries"].as_u64().unwrap_or_default();
     let own = status["catalog"]["entries"].as_u64().unwrap_or_default();

@@ -15,13 +15,11 @@ use serde_json::Value;
 use crate::interrupt;
 use crate::wait::{Deadline, STALL_MAX, retry};
 
-/// Shortest interval for polling a running command. The interval then grows, because hundreds of
-/// commands may run at once.
+/// Initial interval for polling a running command.
 const POLL_MIN: Duration = Duration::from_millis(3);
 const POLL_MAX: Duration = Duration::from_millis(500);
 const BACKOFF_DIVISOR: u32 = 20;
-/// Error codes that are worth retrying. They occur while a slow node is still waiting for its
-/// peers.
+/// Error codes that are worth retrying.
 const TRANSIENT_CODES: [&str; 3] = ["node_starting", "no_holder", "files_incomplete"];
 /// Inherited environment variables that would change a node's behaviour.
 const REMOVED_VARIABLES: [&str; 11] = [
@@ -161,8 +159,7 @@ impl Node {
         })
     }
 
-    /// Repeats a query until `accept` returns `Ok`. The timeout restarts whenever the error message
-    /// changes to a new one.
+    /// Repeats a query until `accept` returns `Ok`. Each new error message restarts the timeout.
     ///
     /// # Errors
     ///
@@ -307,8 +304,7 @@ impl Node {
     }
 }
 
-/// Returns the extra arguments that disable the CLI's own timeout. The result is empty if
-/// `arguments` already set a timeout.
+/// Returns the arguments that disable the CLI's timeout, unless `arguments` sets one.
 pub(crate) fn no_timeout(arguments: &[&str]) -> &'static [&'static str] {
     if arguments.contains(&"--timeout") {
         &[]

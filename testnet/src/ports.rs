@@ -8,7 +8,7 @@ use std::net::{Ipv4Addr, TcpListener, UdpSocket};
 use std::sync::atomic::{AtomicU16, Ordering};
 
 /// First port of the range that the testnet uses. The tests in `crates/cli` use the ports above
-/// that range.
+/// this range.
 const FIRST: u16 = 12_000;
 const COUNT: u16 = 8_000;
 /// Maximum number of ports to try per reservation.
@@ -42,8 +42,7 @@ impl ReservedPort {
         last
     }
 
-    /// Tries to reserve the next port in the range. Each process starts at a different port, so
-    /// concurrent launchers rarely collide.
+    /// Tries to reserve the next port in the range.
     fn try_next() -> io::Result<Self> {
         let start = std::process::id().wrapping_mul(401) % u32::from(COUNT);
         let offset = (start + u32::from(TRIED.fetch_add(1, Ordering::Relaxed))) % u32::from(COUNT);

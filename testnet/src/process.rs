@@ -186,8 +186,7 @@ fn stat(pid: i32) -> Option<Stat> {
     parse_stat(&fs::read_to_string(format!("/proc/{pid}/stat")).ok()?)
 }
 
-/// Parses a line of `/proc/<pid>/stat`. The program name in that line may contain spaces and
-/// parentheses.
+/// Parses a line of `/proc/<pid>/stat`. The program name in it may contain spaces and parentheses.
 fn parse_stat(line: &str) -> Option<Stat> {
     let (_, rest) = line.rsplit_once(')')?;
     let mut fields = rest.split_ascii_whitespace();

@@ -113,7 +113,7 @@ impl Testnet {
             .unwrap_or(&self.binary)
     }
 
-    /// Finds a node by slug, AGS or name.
+    /// Finds a node by slug, municipality code or name.
     pub(crate) fn find(&self, name: &str) -> Option<usize> {
         let slug = counties::slugify(name);
         self.nodes
@@ -184,8 +184,7 @@ impl Folder {
         self.0.join(format!("{slug}.sheet.txt"))
     }
 
-    /// Returns the path of the placeholder charter. The file exists only while the home directories
-    /// are being created.
+    /// Returns the path of the temporary placeholder charter.
     pub(crate) fn charter(&self) -> PathBuf {
         self.0.join("charter.cbor")
     }

@@ -26,7 +26,7 @@ struct NodeStatus {
     pid: Option<i32>,
     page: Option<String>,
     cut_off: bool,
-    /// The state that the node reports. If it cannot report one, this is `ended` or `no answer`.
+    /// The state that the node reports, or else `ended` or `no answer`.
     state: String,
     admitted: Option<bool>,
     peers: Option<u64>,

@@ -179,7 +179,7 @@ fn plain(line: &str) -> String {
     first.into_iter().chain(rest).collect()
 }
 
-/// Whether `line` starts the hints about further commands that follow a command's result.
+/// Whether `line` starts the hints at the end of a command's output.
 fn starts_hints(line: &str) -> bool {
     let line = plain(line);
     line.is_empty() || (line.starts_with(char::is_alphabetic) && line.contains(": kreisnetz "))

@@ -20,8 +20,7 @@ use crate::progress::Progress;
 use crate::state::{Folder, Member, StateError, Testnet};
 use crate::terminal::Terminal;
 
-/// Maximum number of nodes for which the charter lists every node's address. In a larger network,
-/// each node gets three bootstrap peers instead.
+/// Maximum number of nodes that are connected as a full mesh.
 const FULL_MESH_NODES_MAX: usize = 16;
 /// Maximum number of nodes that serve a web interface.
 const PAGES_MAX: usize = 16;
@@ -102,8 +101,8 @@ fn bring_up(network: &mut Network, terminal: Terminal, counties: &[County]) -> R
     Ok(())
 }
 
-/// Creates the home directories of `counties` and a charter for their network. The publishers in
-/// `others` also become members. No node is started.
+/// Creates the home directories and the charter of a network, without starting it. `others` are
+/// additional members.
 ///
 /// # Errors
 ///
@@ -197,9 +196,6 @@ pub(crate) fn create_homes(
 }
 
 /// Returns the addresses of up to three bootstrap peers for `node`.
-///
-/// One is the next node in the list, which guarantees that the network is connected. The other two
-/// are pseudorandom.
 fn bootstrap(node: usize, addresses: &[Vec<String>], seed: u64) -> Vec<String> {
     let count = addresses.len();
     let pick = |salt: u64| {

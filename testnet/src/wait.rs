@@ -8,13 +8,12 @@ use std::time::{Duration, Instant};
 
 use crate::interrupt;
 
-/// Maximum time to wait without progress. It is longer than the five-minute reconciliation
-/// interval, so that a node can recover from a missed announcement.
+/// Maximum time to wait without progress. It exceeds the five-minute reconciliation interval, so
+/// that a node can recover from a missed announcement.
 pub(crate) const STALL_MAX: Duration = Duration::from_secs(6 * 60);
-/// Overall timeout, as a multiple of the time allowed without progress. It applies even if progress
-/// continues.
+/// Overall timeout, as a multiple of the time allowed without progress.
 const STALLS_MAX: u32 = 10;
-/// Shortest polling interval. The interval grows over time, because each poll spawns a process.
+/// Initial polling interval.
 const POLL_MIN: Duration = Duration::from_millis(50);
 const POLL_MAX: Duration = Duration::from_secs(5);
 const BACKOFF_DIVISOR: u32 = 20;
@@ -38,8 +37,8 @@ impl Deadline {
         }
     }
 
-    /// Records an observed state. A state that has not been seen before extends the deadline,
-    /// except for the very first one.
+    /// Records an observed state. A state that was never seen before extends the deadline. The very
+    /// first state does not.
     pub(crate) fn observe(&mut self, state: String, now: Instant) {
         if self.seen.insert(state) && self.seen.len() > 1 {
             self.last_progress = now;
@@ -85,8 +84,7 @@ pub(crate) fn retry<T, E: Display>(
 mod tests {
     use super::*;
 
-    /// Simulates a wait that allows 10 seconds without progress, and observes `state` once per
-    /// second. Returns the second at which the wait times out.
+    /// Returns the second at which a wait for `state` times out.
     fn fails_after(state: impl Fn(u64) -> u64) -> Option<u64> {
         let start = Instant::now();
         let mut deadline = Deadline::new(Duration::from_secs(10), start);

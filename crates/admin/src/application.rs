@@ -19,18 +19,17 @@ use kreisnetz_query::{StoppedNode, Voucher};
 const MAIL_FILE: &str = "buergschaft.txt";
 /// Prefix that marks an argument of `vouch` as an encoded identity.
 const PREFIX: &str = "kreisnetz-antrag:";
-/// Number of bytes of the encoded identity on each line of the e-mail. Mail programs wrap lines at
-/// about 72 characters.
+/// Number of identity bytes per line of the e-mail. Mail programs wrap long lines.
 const LINE_BYTES: usize = 32;
-/// Timeout for contacting all members' nodes. A member that is not reached in time still gets the
-/// e-mail.
+/// Timeout for sending the identity to all members' nodes.
 const SUBMIT_TIMEOUT: Duration = Duration::from_secs(8);
 /// Maximum number of nodes tried for one member.
 const NODES_MAX: usize = 2;
 
-/// Asks existing members to vouch for the local publisher. Writes the request e-mail to a file and
-/// sends the publisher's identity to the members' nodes. Returns `None` if the publisher is already
-/// a member.
+/// Asks existing members to vouch for this county.
+///
+/// Writes the request e-mail to a file, and sends our identity to the members' nodes. Returns
+/// `None` if the county is already a member.
 ///
 /// # Errors
 ///
@@ -55,10 +54,10 @@ pub fn prepare(
     }))
 }
 
-/// Decodes the identity of an applicant from an argument of the `vouch` command. Returns `None` if
-/// the argument is not an encoded identity.
+/// Parses an applicant's identity from an argument of the `vouch` command. Ignores line breaks and
+/// e-mail quote markers.
 ///
-/// Users copy the argument from an e-mail, so line breaks and quote markers are ignored.
+/// Returns `None` if the argument is not an encoded identity.
 ///
 /// # Errors
 ///

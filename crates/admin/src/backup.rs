@@ -41,11 +41,11 @@ pub enum BackupRequest {
         target: PathBuf,
         now: Moment,
     },
-    /// Verifies a backup and restores it into a temporary directory as a test.
+    /// Verifies a backup with a trial restore into a temporary directory.
     Verify { file: PathBuf },
     Restore {
         file: PathBuf,
-        /// Whether to move existing contents of the home aside instead of failing.
+        /// Whether to move the home's existing files aside instead of failing.
         replace: bool,
         /// Whether to accept a backup without a valid signature.
         unsigned: bool,
@@ -96,13 +96,13 @@ pub fn run(loaded: &LoadedConfig, request: BackupRequest) -> Result<BackupData, 
     }
 }
 
-/// Name of the archive file that contains the backup's metadata.
+/// Name of the metadata file in the archive.
 const METADATA: &str = "backup.json";
-/// Name of the archive file that contains the county's own catalog as a bundle.
+/// Name of the catalog file in the archive.
 const CATALOG: &str = "catalog.bundle";
-/// Archive file that lists the SHA-256 and path of every file before it.
+/// Name of the checksum file in the archive.
 const SUMS: &str = "SHA256SUMS";
-/// Archive file with the signature over `SHA256SUMS`. `SHA256SUMS` does not list this file.
+/// Name of the file that contains the signature of `SHA256SUMS`.
 const SIGNATURE: &str = "SHA256SUMS.sig";
 /// Schema of [`Metadata`].
 const SCHEMA: &str = "kreisnetz.backup-file/1";
@@ -113,8 +113,7 @@ const MEMBERS_MAX: usize = 100_000;
 /// Maximum size of `SHA256SUMS`.
 const SUMS_BYTES_MAX: u64 = 16 * 1024 * 1024;
 
-/// Backup metadata. It omits the publisher id and the network, which are read from the signed
-/// catalog.
+/// Metadata of a backup.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 struct Metadata {
     schema: String,

@@ -20,8 +20,9 @@ pub fn describe(chain: &Chain) -> CharterData {
     NameResolver::new(&Derived::default(), &membership, &[]).describe(chain)
 }
 
-/// Checks that `chain` is safe to sign, which means that a trustee can review every change that the
-/// signature would approve. `description` must describe `chain`.
+/// Checks that a trustee can review every change in `chain` before signing it.
+///
+/// `description` must describe `chain`.
 ///
 /// # Errors
 ///
@@ -48,8 +49,8 @@ pub fn require_signable(chain: &Chain, description: &CharterData) -> Result<(), 
     Ok(())
 }
 
-/// Signs the charter for each trustee that has a recovery sheet in `sheets`. If a trustee needs
-/// more keys, `prompt` is called to ask for them.
+/// Signs the charter with the keys on the trustees' recovery `sheets`. Calls `prompt` for any
+/// missing keys.
 ///
 /// # Errors
 ///

@@ -16,7 +16,7 @@ use kreisnetz_net::invitation::{self, FetchError, Invitation, refused_ranges};
 use kreisnetz_net::peer_address::Contact;
 use kreisnetz_replica::address_book::AddressBook;
 
-/// URL path of the invitation, relative to a county's public page.
+/// URL path at which a county's website serves the invitation.
 const PAGE_PATH: &str = "/invitation";
 const PAGE_BYTES_MAX: u64 = 4096;
 
@@ -35,19 +35,18 @@ pub struct Network {
     pub charter: Chain,
     /// The nodes that sent the charter.
     pub contacts: Vec<Contact>,
-    /// The private IP addresses in `contacts` that the settings do not yet allow the node to dial.
+    /// The contacts' private IP addresses that are not yet allowed in the settings.
     pub private_ranges: Vec<String>,
 }
 
-/// Whether `text` looks like an invitation, even a damaged one.
+/// Whether `text` looks like an invitation. It may still be invalid.
 #[must_use]
 pub fn is_invitation(text: &str) -> bool {
     let text: String = text.split_whitespace().collect();
     text.to_ascii_lowercase().contains(invitation::PREFIX) || Invitation::parse(&text).is_some()
 }
 
-/// Returns an invitation that lists the addresses of the charter's trustees, or `None` if they have
-/// no addresses.
+/// Builds an invitation from the node addresses in `charter`. Returns `None` if there are none.
 #[must_use]
 pub fn invitation_of(charter: &Chain) -> Option<String> {
     let nodes = AddressBook::charter_contacts(charter).into_iter();
@@ -55,12 +54,13 @@ pub fn invitation_of(charter: &Chain) -> Option<String> {
 }
 
 impl Network {
-    /// Fetches the charter that an invitation names.
+    /// Fetches the network's charter from the nodes listed in an invitation.
     ///
     /// # Errors
     ///
-    /// `usage` for a damaged invitation, `timeout` if no node is reached, `hash_mismatch` if none
-    /// has the charter.
+    /// - `usage` if the invitation is damaged
+    /// - `timeout` if no node responds
+    /// - `hash_mismatch` if no node has the charter
     pub async fn from_invitation(
         loaded: &LoadedConfig,
         text: &str,
@@ -99,8 +99,7 @@ impl Network {
         })
     }
 
-    /// Downloads an invitation from the public page at `url`, then fetches the charter that the
-    /// invitation names.
+    /// Downloads an invitation from `url`, then fetches the network's charter.
     ///
     /// # Errors
     ///
@@ -138,8 +137,9 @@ impl Network {
         })
     }
 
-    /// Checks that an existing home belongs to this network. Comparing network IDs is not enough,
-    /// because separately founded networks can have the same ID.
+    /// Checks that an existing home belongs to this network.
+    ///
+    /// Compares the charters, because different networks can have the same ID.
     ///
     /// # Errors
     ///
@@ -156,8 +156,7 @@ impl Network {
             .with("name", &self.charter.name))
     }
 
-    /// Returns a copy of `loaded` that also allows the contacts' private IP addresses. Writes
-    /// nothing.
+    /// Returns a copy of the settings that allows dialling the contacts' private IP addresses.
     #[must_use]
     pub fn settings(&self, loaded: &LoadedConfig) -> LoadedConfig {
         let mut loaded = loaded.clone();
@@ -166,8 +165,8 @@ impl Network {
         loaded
     }
 
-    /// Saves the contact addresses in the home's settings, and allows the node to dial the private
-    /// ones. Each contact replaces any saved contact with the same address.
+    /// Saves the contacts' addresses in the settings, and allows the node to dial them. Each
+    /// contact replaces any saved contact with the same address.
     ///
     /// # Errors
     ///
@@ -196,8 +195,8 @@ impl Network {
     }
 }
 
-/// Guard for a newly created reader home. The home is removed on drop and on Ctrl-C. Call
-/// [`keep`](Self::keep) to prevent that.
+/// Guard that removes a new read-only home on drop or Ctrl-C. Call [`keep`](Self::keep) to keep the
+/// home.
 #[must_use]
 pub struct NewHome {
     home: Option<Home>,
@@ -206,8 +205,7 @@ pub struct NewHome {
 }
 
 impl NewHome {
-    /// Creates a read-only home for `charter`. The returned guard never removes files that already
-    /// existed, such as the settings.
+    /// Creates a read-only home for `charter`. The guard removes only newly created files.
     ///
     /// # Errors
     ///

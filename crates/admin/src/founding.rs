@@ -19,25 +19,24 @@ use kreisnetz_net::invitation::is_local;
 use kreisnetz_net::peer_address::Contact;
 
 const FILE_BYTES_MAX: u64 = 64 * 1024;
-/// Port to use if neither the host argument nor `network.listen` specifies one.
+/// Default port of a node.
 pub const DEFAULT_PORT: u16 = 4480;
 const HTTPS_PORT: u16 = 443;
-/// Default for `network.https_listen`, the address to which the web server forwards requests.
+/// Default value of the setting `network.https_listen`.
 const HTTPS_LISTEN: &str = "127.0.0.1:4481";
 
-/// The addresses at which a founder's node can be reached. By default there are none, and the node
-/// only makes outbound connections.
+/// The addresses of a founding county's node. A node without addresses only connects outbound.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Founder {
     /// Multiaddresses without the peer id.
     pub addresses: Vec<String>,
-    /// New value for `network.listen`. Empty if the node already listens on the required ports.
+    /// New value for the setting `network.listen`. Empty if no change is needed.
     pub(crate) listen: Vec<String>,
     pub(crate) https_listen: Option<&'static str>,
 }
 
 impl Founder {
-    /// Resolves `hosts` and determines the settings that they need.
+    /// Creates a founder by resolving `hosts` to addresses.
     ///
     /// # Errors
     ///
@@ -65,8 +64,7 @@ impl Founder {
         Ok(founder)
     }
 
-    /// Returns the text of the file that this founder sends to the other founders. It contains the
-    /// identity and the addresses.
+    /// Returns the text of the file to send to the other founders.
     pub(crate) fn file(&self, identity: &Identity, peer: &str) -> String {
         let (name, inception) = (identity.name(), hex::encode(identity.bytes()));
         let mut text = format!("# kreisnetz charter found: {name}\nidentity {inception}\n");
@@ -77,12 +75,14 @@ impl Founder {
     }
 }
 
-/// Converts `HOST`, `HOST:PORT` or `https://HOST/kreisnetz` to multiaddresses. The first two forms
-/// are resolved to IP addresses, because nodes accept DNS names only for HTTPS.
+/// Converts `HOST`, `HOST:PORT` or `https://HOST/kreisnetz` to multiaddresses.
+///
+/// Host names are resolved to IP addresses, except in HTTPS URLs. Nodes accept DNS names only for
+/// HTTPS.
 ///
 /// # Errors
 ///
-/// `usage` if no node would dial the result, `not_found` if the name does not resolve.
+/// `usage` if the address is unusable, `not_found` if the name does not resolve.
 pub fn resolve(host: &str, default_port: u16) -> Result<Vec<String>, Failure> {
     let failure = |code, detail| {
         let failure = Failure::new(code).with("value", host);
@@ -132,7 +132,7 @@ pub fn resolve(host: &str, default_port: u16) -> Result<Vec<String>, Failure> {
     Ok(addresses)
 }
 
-/// Returns the IPs in `addresses` that are neither public nor in `ranges`.
+/// Returns the private IPs in `addresses` that are outside the allowed `ranges`.
 pub fn private_ips<'a>(
     addresses: impl IntoIterator<Item = &'a String>,
     ranges: &[String],
@@ -146,7 +146,7 @@ pub fn private_ips<'a>(
     addresses.into_iter().filter_map(private).collect()
 }
 
-/// Returns the path of the file that the local founder sends to the other founders.
+/// Returns the path of the file to send to the other founders.
 pub(crate) fn file_path(home: &Home, identity: &Identity) -> PathBuf {
     let claim = Claim {
         class: identity.class(),
@@ -159,8 +159,7 @@ pub(crate) fn file_path(home: &Home, identity: &Identity) -> PathBuf {
     ))
 }
 
-/// Builds the proposal for the first charter. It combines the local founder file with the other
-/// founders' `files`, whose order does not matter.
+/// Builds the proposal for a network's first charter from the other founders' `files`.
 ///
 /// # Errors
 ///
@@ -217,8 +216,8 @@ fn sockets(addresses: &[String]) -> impl Iterator<Item = SocketAddr> {
     (addresses.iter()).filter_map(|text| socket_of(&text.parse().ok()?).ok())
 }
 
-/// Returns the local address to bind for `public`. Uses the wildcard IP, because a machine behind
-/// NAT cannot bind its public IP. A loopback IP is kept.
+/// Returns the address to listen on: the wildcard IP with the port of `public`. A loopback address
+/// is returned unchanged. A machine behind NAT cannot bind its public IP.
 fn listen_socket(public: SocketAddr) -> SocketAddr {
     let ip = match public.ip() {
         ip if ip.is_loopback() => ip,

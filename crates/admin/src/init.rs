@@ -44,11 +44,11 @@ use plan::Plan;
 pub struct InitOutcome {
     /// The command's output. Contains no secrets.
     pub data: InitData,
-    /// Whether the identity already existed, so nothing was changed.
+    /// Whether `init` did nothing because the identity already existed.
     pub unchanged: bool,
 }
 
-/// Presents recovery sheets to the user when no output file is given.
+/// Shows recovery sheets to the user.
 pub trait SheetPresenter {
     /// Displays a sheet and blocks until the user has copied it.
     ///
@@ -88,8 +88,7 @@ pub fn init(
     init_with(request, clock, Entropy::from_env, presenter)
 }
 
-/// Like [`init`], but with a custom entropy source. `source` is called with the county's official
-/// key (AGS).
+/// Like [`init`], but gets its randomness from `source`, which receives the county's official code.
 ///
 /// # Errors
 ///
@@ -190,8 +189,7 @@ fn create(
     })
 }
 
-/// Saves `identity` in the store as the node's own identity. Creates the store unless the home
-/// already has one from read-only use.
+/// Saves `identity` as the node's own identity, creating the store if necessary.
 fn store_identity(home: &Home, identity: &Identity) -> Result<(), Failure> {
     if !home.is_reader() {
         return store::create(home, identity).map(drop);
@@ -255,8 +253,7 @@ fn write_plain_files(
     write_new(&home.identity(), PLAIN_MODE, identity.bytes())
 }
 
-/// Returns the path and role of each file that `init` writes to the home. The store is not
-/// included.
+/// Returns the path and role of each file that `init` writes, except the store.
 fn files(plan: &Plan, home: &Home) -> Vec<(PathBuf, &'static str)> {
     let mut files = Vec::from_iter((!home.is_reader()).then(|| (home.config(), "config")));
     files.extend([
@@ -271,8 +268,7 @@ fn files(plan: &Plan, home: &Home) -> Vec<(PathBuf, &'static str)> {
     files
 }
 
-/// Returns the output path of each sheet. Multiple sheets get a numeric suffix before the
-/// extension.
+/// Returns the output path of each recovery sheet.
 fn sheet_files(request: &InitRequest) -> Vec<PathBuf> {
     let numbered = |path: &Path, number: usize| {
         let mut name = path.file_stem().unwrap_or_default().to_owned();
@@ -287,8 +283,7 @@ fn sheet_files(request: &InitRequest) -> Vec<PathBuf> {
     }
 }
 
-/// Rejects a sheet path inside the home, where it could be lost or stolen along with the signing
-/// key.
+/// Fails if `sheet` is inside the home. It could be stolen there along with the signing key.
 fn require_outside(home: &Home, sheet: &Path) -> Result<(), Failure> {
     if canonicalise_prefix(sheet)?.starts_with(canonicalise_prefix(home.root())?) {
         return Err(Failure::new(ErrorCode::Usage)
@@ -309,8 +304,7 @@ fn canonicalise_prefix(path: &Path) -> Result<PathBuf, Failure> {
     Ok(resolved.unwrap_or(path))
 }
 
-/// Runs `init` on a home that is already initialised. Fails if the home's identity differs from the
-/// requested one.
+/// Checks that an initialised home already has the requested identity.
 fn check_existing(plan: &Plan, home: &Home, request: &InitRequest) -> Result<InitOutcome, Failure> {
     let identity = store::own_identity(home)?;
     let differs = |field: &str| {

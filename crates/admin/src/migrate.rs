@@ -13,7 +13,7 @@ use kreisnetz_home::store_copy::StoreCopy;
 use kreisnetz_home::{Home, HomeLock, io_failure, sync_parent};
 use kreisnetz_replica::index;
 
-/// Migrates the store to the current layout, as node startup would.
+/// Migrates the store to the current format.
 ///
 /// # Errors
 ///
@@ -38,7 +38,7 @@ pub fn apply(home: &Home, dry_run: bool) -> Result<MigrateData, Failure> {
     })
 }
 
-/// Replaces the store, even a damaged one, with its pre-migration copy.
+/// Restores the copy of the store that was made before the last migration.
 ///
 /// Does nothing if there is no copy. Safe to retry after an interruption.
 ///

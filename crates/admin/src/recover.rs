@@ -44,18 +44,17 @@ pub struct RecoverRequest {
     pub sheets: Vec<Sheet>,
     /// Backup or bundle to restore the catalog from.
     pub from: Option<PathBuf>,
-    /// Charter file to use instead of the charter in the home or on the recovery sheet.
+    /// Path of a charter file that overrides the stored charter.
     pub network: Option<PathBuf>,
     /// Slugs of the entries to leave out of the recovered catalog. A trailing `*` matches any
     /// suffix.
     pub drop: Vec<String>,
-    /// Slugs of the entries to take from the newest known catalog, even if the recovery starts from
-    /// an older one. A trailing `*` matches any suffix.
+    /// Slugs of the entries to keep in their newest version. A trailing `*` matches any suffix.
     pub keep: Vec<String>,
     /// Whether to recover without contacting any peers.
     pub offline: bool,
-    /// Whether the county stops publishing after this recovery. If so, the new signing key is never
-    /// saved and the old one is deleted.
+    /// Whether the county stops publishing after this recovery. If so, the old signing key is
+    /// deleted and the new one is never saved.
     pub retire: bool,
     /// Whether to only return the preview, without writing anything.
     pub dry_run: bool,
@@ -80,11 +79,9 @@ pub trait Operator {
     fn confirm(&mut self, preview: &ApiResponse<RecoverData>) -> Result<(), Failure>;
 }
 
-/// A catalog with the bytes of its entries.
 #[derive(Debug)]
 struct Catalog {
-    /// The catalog's signed head. It may not match `leaves`, because `leaves` can omit changes that
-    /// another machine signed.
+    /// The signed head of the catalog. It may cover changes that `leaves` omits.
     head: Verified<Head>,
     leaves: Vec<Leaf>,
     entries: BTreeMap<Digest, Vec<u8>>,
@@ -100,17 +97,17 @@ impl From<VerifiedUpdate> for Catalog {
     }
 }
 
-/// Recovers the identity from the recovery sheets into the home. The node must be stopped.
+/// Recovers the county's identity from its recovery sheets. The node must be stopped.
 ///
 /// # Errors
 ///
-/// Nothing is modified after any of these errors:
+/// These errors leave the home unchanged:
 ///
 /// - `home_in_use`
 /// - `signature_invalid` if a sheet belongs to another identity
 /// - `key_missing` if there are too few sheets
 /// - `timeout` or `not_found` if the newest catalog cannot be determined
-/// - `import_invalid` if that catalog lacks entries
+/// - `import_invalid` if the newest catalog lacks entries
 /// - any error from the [`Operator`]
 pub fn run(
     loaded: &LoadedConfig,
@@ -273,8 +270,7 @@ fn known_identity(
         .cloned())
 }
 
-/// Finds the identity that a manually entered key belongs to. Searches the bundle if one is given,
-/// and otherwise the network.
+/// Searches a bundle or the network for the identity that a recovery key belongs to.
 fn find_identity(
     sheet: &Sheet,
     file: Option<&SourceFile>,
@@ -293,8 +289,8 @@ fn find_identity(
     })
 }
 
-/// Returns enough root keys to sign for `identity`. Takes the keys from `sheets` and calls `prompt`
-/// for any that are still missing. Fails if a key belongs to another identity.
+/// Collects the root keys of `identity` from `sheets`, and calls `prompt` for any missing ones.
+/// Fails if a key belongs to another identity.
 pub(crate) fn root_keys<'a>(
     identity: &Identity,
     sheets: impl IntoIterator<Item = &'a Sheet>,

@@ -21,7 +21,7 @@ pub const SHEET_BYTES_MAX: u64 = 3 * CHAIN_BYTES_MAX as u64;
 const GROUP_NUMBERS: &str = "1     2     3     4     5     6     7     8";
 const IDENTITY: &str = "KREISNETZ IDENTITY";
 const CHARTER: &str = "KREISNETZ CHARTER";
-/// Number of bytes of the identity or charter that are encoded on each line of the sheet.
+/// Number of encoded bytes per line of the sheet.
 const LINE_BYTES: usize = 36;
 const ENTITIES: [(&str, &str); 3] = [("&", "&amp;"), ("<", "&lt;"), (">", "&gt;")];
 const STYLE: &str = "@page{size:A4;margin:1.2cm}body{font:9.5pt/1.25 sans-serif;max-width:18.6cm;margin:auto}\
@@ -29,7 +29,7 @@ const STYLE: &str = "@page{size:A4;margin:1.2cm}body{font:9.5pt/1.25 sans-serif;
     pre.key{font-size:15pt;font-weight:bold;border:2px solid;padding:.3cm;margin:.3cm 0}\
     @media print{pre.charter{display:none}}";
 
-/// A new recovery sheet, which `init` writes to a file or displays.
+/// A newly created recovery sheet.
 #[derive(Clone, Copy, Debug)]
 pub struct NewSheet<'a> {
     pub key: &'a RecoveryKey,
@@ -42,8 +42,7 @@ pub struct NewSheet<'a> {
 }
 
 impl NewSheet<'_> {
-    /// Renders the part of the recovery sheet that the user must copy by hand. The text fits on a
-    /// 24-line terminal.
+    /// Renders the part of the recovery sheet that the user must copy by hand.
     #[must_use]
     pub fn for_screen(&self) -> Zeroizing<String> {
         let parts = [self.translate("sheet-title"), self.facts()];
@@ -133,7 +132,7 @@ impl NewSheet<'_> {
     }
 }
 
-/// A parsed sheet, or a key that was typed in.
+/// A parsed recovery sheet, or a manually entered recovery key.
 #[derive(Debug)]
 pub struct Sheet {
     pub key: RecoveryKey,
@@ -152,11 +151,11 @@ impl From<RecoveryKey> for Sheet {
 }
 
 impl Sheet {
-    /// Parses a text or HTML sheet, or a bare key. `file` is only used in error messages.
+    /// Parses a recovery sheet (text or HTML) or a bare key. `file` is only used in error messages.
     ///
     /// # Errors
     ///
-    /// `import_invalid`. For a mistyped key, it includes the group number.
+    /// `import_invalid`.
     pub fn parse(file: &str, text: &str) -> Result<Self, Failure> {
         let invalid = |detail: &str| {
             let failure = Failure::new(ErrorCode::ImportInvalid).with("file", file);

@@ -20,8 +20,7 @@ pub trait Endpoint: Serialize + DeserializeOwned + Send + Sync + 'static {
     /// The marker type from [`kind`] that selects how the node handles this endpoint.
     type Kind;
 
-    /// Returns a command that the user can run to see whether this request took effect, in case the
-    /// response is lost.
+    /// Returns a command that shows whether the request took effect.
     ///
     /// Returns `None` if the request is safe to repeat.
     fn check_command(&self) -> Option<Vec<String>> {
@@ -85,37 +84,36 @@ pub trait Endpoint: Serialize + DeserializeOwned + Send + Sync + 'static {
 
 /// Marker types that specify how the node handles an endpoint.
 pub mod kind {
-    /// Marks an endpoint that `kreisnetz_query::Query` handles. These endpoints work even while the
-    /// node is stopped.
+    /// Marks a query endpoint, which works even while the node is stopped.
     #[derive(Debug)]
     pub enum Query {}
 
-    /// Marks an endpoint that a `Handler` in `node/src/service` handles.
+    /// Marks an endpoint that the running node handles.
     #[derive(Debug)]
     pub enum Operation {}
 
-    /// Marks an endpoint whose request or response is a stream. The server and the client have a
-    /// dedicated function for each of these endpoints.
+    /// Marks an endpoint whose request or response is a stream.
     #[derive(Debug)]
     pub enum Stream {}
 }
 
-/// A visitor that [`visit_endpoints`](crate::visit_endpoints) calls once for each endpoint.
+/// A visitor for [`visit_endpoints`](crate::visit_endpoints).
 pub trait Visit<E: Endpoint> {
     fn visit(&mut self);
 }
 
-/// The HTTP method of a route. The method determines which sockets serve the route.
+/// The HTTP method of a route.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Method {
-    /// Served on every socket.
+    /// A GET route, served on every socket.
     Get,
-    /// Served only on `control.sock`.
+    /// A POST route, served only on `control.sock`.
     Post,
 }
 
-/// The type of a request's body. For any type other than JSON, the request's fields are sent as
-/// query parameters.
+/// The type of a request's body.
+///
+/// Requests without a JSON body send their fields as query parameters.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Body {
     None,
@@ -135,13 +133,13 @@ pub struct Route {
     /// - `{county}/{slug}`: the field `ref`.
     pub path: &'static str,
     pub body: Body,
-    /// Whether `Idempotency-Key` and `Accept: application/jsonl` are supported.
+    /// Whether the route supports `Idempotency-Key` and `Accept: application/jsonl`.
     pub idempotent: bool,
     /// Whether the route supports the `If-Match` header. The header overrides the request's
     /// `expect` field.
     pub conditional: bool,
-    /// Whether the client can keep the request open for a long time. Long requests may use at most
-    /// half of a socket's request slots.
+    /// Whether a request may stay open for a long time. Long requests may use at most half of a
+    /// socket's request slots.
     pub long: bool,
 }
 
@@ -192,7 +190,7 @@ impl Route {
     }
 }
 
-/// An already serialised JSON response that is not wrapped in an `ApiResponse`.
+/// A raw JSON response, without an `ApiResponse` wrapper.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Json(pub Vec<u8>);
 
@@ -210,7 +208,7 @@ pub struct Rdf {
     pub bytes: Vec<u8>,
     /// Media type of the requested format.
     pub media_type: String,
-    /// Number of files that were left out because their publisher has no public export URL.
+    /// Number of files omitted for lack of a public URL.
     pub left_out: usize,
 }
 

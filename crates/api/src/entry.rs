@@ -6,8 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Day, Moment, UntrustedText};
 
-/// Separator between a publisher's slug and the id suffix that is appended if two members claim the
-/// same municipality code (AGS).
+/// Separator in the slug of a publisher whose municipality code is disputed.
 pub const DISPUTED_INFIX: &str = "-umstritten-";
 
 /// A county, municipality or partner organisation that publishes a catalog.
@@ -15,36 +14,32 @@ pub const DISPUTED_INFIX: &str = "-umstritten-";
 pub struct Publisher {
     /// The `PublisherId`, 64 hex digits.
     pub id: String,
-    /// Official municipality code (AGS). It has 5 digits for a county and 8 for a municipality, and
-    /// is `null` for a partner.
+    /// Official municipality code (AGS); `null` for a partner organisation. It has 5 digits for a
+    /// county and 8 for a municipality.
     pub ags: Option<String>,
     /// Short name used in references and commands.
     pub slug: String,
-    /// Display name. For a county, this is the official name. Other names start with `Gemeinde` or
-    /// `Partner`, and a municipality's name includes its county.
+    /// Display name of the publisher.
     pub name: UntrustedText,
     /// Two-digit code of the federal state; `null` for a partner that has no state.
     pub land: Option<String>,
     pub kind: PublisherKind,
     pub admission: Admission,
-    /// Whether another member claims the same municipality code (AGS). If so, part of the
-    /// publisher's id is appended to `name` and `slug`.
+    /// Whether another member claims the same municipality code. If so, part of the publisher's id
+    /// is appended to `name` and `slug`.
     #[serde(default)]
     pub disputed: bool,
 }
 
 impl Publisher {
-    /// Returns a key that groups publishers by county, so that each county is counted once.
-    ///
-    /// The key is the county's five-digit code. For a partner organisation, it is the publisher id.
+    /// Returns the publisher's five-digit county code, or its id if it has no county.
     #[must_use]
     pub fn voice(&self) -> &str {
         let county = self.ags.as_ref().and_then(|ags| ags.get(..5));
         county.unwrap_or(&self.id)
     }
 
-    /// Returns the slug without the id suffix that is appended when two members claim the same
-    /// municipality code. Facets and file names use this form.
+    /// Returns the slug without the suffix that marks a disputed publisher.
     #[must_use]
     pub fn stable_slug(&self) -> &str {
         match self.slug.rsplit_once(DISPUTED_INFIX) {
@@ -76,8 +71,7 @@ pub enum Admission {
     /// The node's own publisher.
     #[serde(rename = "self")]
     Own,
-    /// The publisher is a member because the network's charter lists it as a current or former
-    /// trustee.
+    /// The publisher is a current or former trustee of the network.
     Founding,
     /// The publisher is a member because other members vouch for it.
     Admitted,
@@ -97,7 +91,7 @@ pub enum Freshness {
     Current,
     /// The entry has not changed for more than a year.
     Unchanged,
-    /// The entry's publisher has not signed its catalog for 30 days.
+    /// The publisher has not signed its catalog for 30 days.
     Silent,
     /// The entry's deadline or end date has passed.
     Expired,
@@ -105,16 +99,14 @@ pub enum Freshness {
     Withdrawn,
 }
 
-/// Number of counties that use an entry, according to their signed adoptions.
+/// Number of counties that use an entry, by state of adoption.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct AdoptionCounts {
-    /// Number of counties that operate the solution and have confirmed this in the last 12 months.
+    /// Number of counties that confirmed using the solution in the last 12 months.
     pub confirmed: u64,
-    /// Number of counties that operate the solution but have not confirmed this in the last 12
-    /// months.
+    /// Number of counties whose use of the solution was not confirmed in the last 12 months.
     pub unconfirmed: u64,
-    /// Number of counties that are still adopting the solution, at any stage from first interest to
-    /// rollout.
+    /// Number of counties that are still planning or rolling out the solution.
     pub on_the_way: u64,
     /// Number of counties that no longer use the solution.
     pub ended: u64,
@@ -141,10 +133,9 @@ pub struct FileCounts {
 /// The result of the last check of how many members store an asset's files.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct Copies {
-    /// Number of members that proved that they store the files. This node's own publisher is
-    /// included.
+    /// Number of members with a verified copy of the files, including this node's publisher.
     pub confirmed: u64,
-    /// Time of the audit.
+    /// Time of the check.
     pub checked: Moment,
 }
 
@@ -173,21 +164,20 @@ pub struct Entry {
     /// Kind-specific state or stage, if the kind has one.
     pub state: Option<String>,
     pub freshness: Freshness,
-    /// Time at which the publisher last signed its catalog; `null` unless that was more than 30
-    /// days ago.
+    /// Time of the publisher's last signature; `null` if it is at most 30 days old.
     #[serde(default)]
     pub silent_since: Option<Moment>,
-    /// Whether the publisher recalled the version shown, meaning that it should no longer be used.
+    /// Whether the publisher has recalled this version.
     #[serde(default)]
     pub recalled: bool,
-    /// The public directory that the entry was copied from; `null` if the entry is not a copy. A
-    /// copied entry is not signed by the software's maker.
+    /// The public directory that the entry was copied from, if any. A copied entry is not signed by
+    /// the software's maker.
     #[serde(default)]
     pub mirror: Option<Mirror>,
-    /// The product that this entry stands for, if the product has no entry of its own.
+    /// Details of the third-party product, if this item summarises the adoptions of one.
     ///
-    /// In that case, `title` is the name of the product, `adopters` counts all counties that use
-    /// it, and `publisher` is one of these counties.
+    /// For a product, `title` is its name and `adopters` counts all counties that use it.
+    /// `publisher` is one of these counties.
     #[serde(default)]
     pub product: Option<Product>,
     /// Time of the last signed change.
@@ -210,14 +200,13 @@ impl Entry {
         self.product.is_some() || schema::by_name(&self.kind).is_some_and(|schema| schema.solution)
     }
 
-    /// Whether a county can adopt this entry or the product that the entry describes.
+    /// Whether a county can adopt this entry.
     #[must_use]
     pub fn is_adoptable(&self) -> bool {
         self.product.is_some() || schema::by_name(&self.kind).is_some_and(|schema| schema.adoptable)
     }
 
-    /// Whether the entry is on offer to this county. It must be adoptable, still be available and
-    /// belong to another publisher.
+    /// Whether this county can currently adopt the entry from another publisher.
     #[must_use]
     pub fn is_offered(&self) -> bool {
         self.is_adoptable()
@@ -228,14 +217,13 @@ impl Entry {
     }
 }
 
-/// The maker and URL of a product, as stated by one county that uses it.
+/// The maker and URL of a third-party product.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Product {
     pub vendor: Option<UntrustedText>,
-    /// URL of the product; `null` if the county states no URL or if `addresses` is not empty.
+    /// URL of the product; `null` if it is unknown or if `addresses` is not empty.
     pub url: Option<UntrustedText>,
-    /// The product URLs that the different counties state. The list is empty unless the counties
-    /// disagree about the product's domain.
+    /// The conflicting URLs that counties give for the product. Empty if the counties agree.
     #[serde(default)]
     pub addresses: Vec<StatedAddress>,
     /// Keywords with which the county describes the product.
@@ -247,7 +235,7 @@ pub struct Product {
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct StatedAddress {
     pub url: UntrustedText,
-    /// Names of the counties that state a product URL with the same domain as `url`.
+    /// Names of the counties that state a URL with this domain.
     pub stated_by: Vec<UntrustedText>,
 }
 
@@ -258,14 +246,13 @@ pub struct Mirror {
     pub source: UntrustedText,
     /// Address of the maker's repository.
     pub repository: UntrustedText,
-    /// The day on which the entry was last compared with the public directory that it was copied
-    /// from.
+    /// Day of the last comparison with the public directory.
     pub as_of: Option<Day>,
     /// Whether the public directory no longer lists the software. Delisted entries do not appear in
     /// search results.
     pub delisted: bool,
-    /// Reference to an entry in which a member publishes the same software as its own. The mirrored
-    /// entry stays visible, because nothing proves that the member is the maker.
+    /// Reference to a member's own entry for the same software. Nothing proves that the member is
+    /// the maker, so the mirrored entry stays visible.
     pub superseded_by: Option<String>,
 }
 

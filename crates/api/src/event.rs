@@ -17,8 +17,7 @@ pub enum Unit {
     Publishers,
 }
 
-/// One line of a stream. The last line is always `summary` or `error`, so truncation can be
-/// detected.
+/// One line of an event stream. A complete stream ends with `summary` or `error`.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 #[serde(tag = "type", rename_all = "snake_case")]
 pub enum Event {
@@ -51,7 +50,7 @@ pub enum Event {
     Item {
         /// Time at which the event was emitted.
         at: Moment,
-        /// The change. Its type is in `event` and its signing time in `signed_at`.
+        /// The reported change.
         #[serde(flatten)]
         item: Box<EventItem>,
     },

@@ -22,8 +22,7 @@ pub const FAMILIES: [Family; 5] = [
     Family::NotOpen,
 ];
 
-/// Name of the facet behind `--min-adopters`. For each value `n`, the facet counts the entries that
-/// have at least `n` confirmed adopters.
+/// Name of the facet for the minimum number of adopters.
 pub const MIN_ADOPTERS: &str = "min_adopters";
 
 /// A search facet, which can be filtered with `--where`.
@@ -48,10 +47,10 @@ enum Values {
 
 use Values::{Codes, Families, Kinds, Laender, Open, Terms};
 
-/// The `kind` facet value for entries whose kind is unknown to this version of the program.
+/// Value of the `kind` facet for unknown entry kinds.
 pub const OTHER_KINDS: &str = "other";
 
-/// The `kind` facet value for third-party products that counties report using.
+/// Value of the `kind` facet for third-party products.
 pub const PRODUCTS: &str = "product";
 
 /// Whether `word` is the German or English word for [`PRODUCTS`].
@@ -62,8 +61,7 @@ pub fn names_products(word: &str) -> bool {
     )
 }
 
-/// All search facets. The facets that apply to every entry kind come first, followed by the
-/// kind-specific ones.
+/// All search facets, with the common ones first.
 pub static FACETS: LazyLock<Vec<Facet>> = LazyLock::new(|| {
     let common = [
         ("kind", Kinds),
@@ -92,8 +90,7 @@ pub static FACETS: LazyLock<Vec<Facet>> = LazyLock::new(|| {
     facets
 });
 
-/// Adds a facet to `facets`. If a facet with this name already exists, merges the new vocabulary
-/// into it.
+/// Adds a facet to `facets`, merging facets of the same name.
 fn add(facets: &mut Vec<Facet>, name: &'static str, values: FacetValues) {
     if let Some(known) = facets.iter_mut().find(|facet| facet.name == name) {
         if let (Terms(vocabularies), FacetValues::Terms(terms)) = (&mut known.values, values)
@@ -175,8 +172,7 @@ impl Facet {
         wanted == code || labels.any(|label| slugify(&label) == wanted)
     }
 
-    /// Rejoins consecutive `words` that together form one label, such as *sehr ländlich, gute
-    /// Lage*. This repairs labels that were split at their comma.
+    /// Rejoins labels that were split at a comma, such as *sehr ländlich, gute Lage*.
     pub fn rejoin(&self, words: &[String]) -> Vec<String> {
         let mut joined: Vec<String> = Vec::new();
         for word in words {
@@ -191,8 +187,9 @@ impl Facet {
         joined
     }
 
-    /// Returns an error that lists the allowed values if `word` is invalid. Always returns `None`
-    /// for a facet whose values do not come from exactly one vocabulary.
+    /// Returns an error if `word` is not an allowed value.
+    ///
+    /// Only facets with a single vocabulary are checked.
     pub fn invalid_value_error(&self, flag: &str, word: &str) -> Option<Failure> {
         match &self.values {
             Kinds => choice::kind(flag, word).err(),
@@ -222,8 +219,8 @@ impl Facet {
         }
     }
 
-    /// Returns the German label of `value` if `language` is `de`, and the English label otherwise.
-    /// Returns `None` if the value has no label.
+    /// Returns the label of `value`, if it has one. The label is German if `language` is `de`, and
+    /// English otherwise.
     pub fn label(&self, language: &str, value: &str) -> Option<&'static str> {
         match &self.values {
             Kinds if value == PRODUCTS && language == "de" => Some("Produkt"),
@@ -243,8 +240,7 @@ impl Facet {
     }
 }
 
-/// Returns the term whose label contains `word`, or `None` unless exactly one term matches. For
-/// example, *Verkehr* matches *Mobilität und Verkehr*.
+/// Returns the only term whose label contains `word`.
 fn find_by_word(vocabularies: &[&Vocabulary], word: &str) -> Option<&'static Term> {
     let word = slugify(word);
     let contains_word = |label: &str| slugify(label).split('-').any(|part| part == word);

@@ -23,7 +23,7 @@ const DETAIL: &str = "detail";
 const HINT: &str = "hint";
 /// Context key for corrected command lines, one per line.
 const COMMANDS: &str = "commands";
-/// Context key for the message text that came with an error code that this version does not know.
+/// Context key for the message of an unknown error code.
 const MESSAGE: &str = "message";
 
 /// A user-facing error.
@@ -63,8 +63,7 @@ impl Failure {
 
     /// Selects the message variant `error-<slug>-<detail>`.
     ///
-    /// If this method is not called, the failure uses `error-<slug>-<key>` for the first context
-    /// key for which that message exists. If there is no such key, it uses `error-<slug>`.
+    /// By default, the context keys select the variant.
     #[must_use]
     pub fn detail(self, detail: &str) -> Self {
         self.with(DETAIL, detail)

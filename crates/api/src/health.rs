@@ -51,13 +51,11 @@ checks! {
     FilesLost "files_lost" Error;
     /// The signing key is missing, for example after a restore.
     KeyMissing "key_missing" Error;
-    /// The county has moved its node to another machine, so this machine no longer signs.
+    /// The county has moved its node to another machine.
     Moved "moved" Error;
-    /// Another machine signed a catalog with this county's key, and the operator has not
-    /// acknowledged the alarm.
+    /// Another machine signed a catalog with this county's key.
     ForeignHead "foreign_head" Warning;
-    /// The local catalog was last signed more than 30 days ago, so peers show this publisher as
-    /// inactive.
+    /// The local catalog was last signed more than 30 days ago.
     Silent "silent" Warning;
     /// The machine's clock is more than a minute off.
     ClockOff "clock_off" Warning;
@@ -85,24 +83,21 @@ checks! {
     RestartNeeded "restart_needed" Warning;
     /// The local publisher is not a member of the network.
     NotAdmitted "not_admitted" Warning;
-    /// Two members claim the same municipality code (AGS). This is reported only if the code
-    /// belongs to the local publisher or to a publisher that it vouches for.
+    /// Two members claim the municipality code of this county or of a publisher it vouches for.
     Disputed "disputed" Warning;
-    /// Some statements or entries from members are ignored because they require a newer version of
-    /// the program.
+    /// Some data from members requires a newer version of the program.
     UpgradeNeeded "upgrade_needed" Warning;
     /// Trustees have signed two competing versions of the charter.
     CharterRival "charter_rival" Warning;
-    /// The charter blocks a local entry that has not been withdrawn yet.
+    /// The charter blocks one of this county's published entries.
     EntryBlocked "entry_blocked" Warning;
     /// This county uses a recalled entry.
     Recalled "recalled" Warning;
-    /// This county uses files that may be forged. Their publisher replaced its signing key and has
-    /// not republished the files since.
+    /// This county uses files that were published under a replaced key and may be forged.
     FilesUnconfirmed "files_unconfirmed" Warning;
     /// Fewer than three members are confirmed to store the files of a local or adopted asset.
     FewCopies "few_copies" Warning;
-    /// There is an unread notice that an adopted entry is losing support.
+    /// An unread notice says that support for an adopted entry is ending.
     SupportEnding "support_ending" Warning;
     /// Some local entries have gone a year without a change or confirmation.
     EntriesOld "entries_old" Warning;
@@ -134,7 +129,7 @@ impl CheckId {
 /// A node component that can fail independently.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Component {
-    /// The thread that stores and signs catalogs. It counts as failed while it does not respond.
+    /// The thread that stores and signs catalogs.
     Storage,
     /// The search index.
     Index,
@@ -148,7 +143,7 @@ pub enum Component {
     OwnAddresses,
     /// Stores asset files.
     Files,
-    /// Periodically signs the local catalog again, to show that the publisher is active.
+    /// Re-signs the local catalog periodically.
     Renewal,
     /// Persists known peers across restarts.
     PeerMemory,
@@ -235,7 +230,7 @@ impl Checks {
         self.failed.insert(id, check);
     }
 
-    /// Returns the failed checks, plus the passed checks if `is_running` is true.
+    /// Returns the failed checks. For a running node, the passed checks are included.
     #[must_use]
     pub fn finish(mut self, is_running: bool) -> Vec<Check> {
         let ok_message = self.language.say("check-fine");

@@ -56,15 +56,13 @@ impl Language {
         }
     }
 
-    /// Formats the message with the given `key`. Returns the key itself if there is no such
-    /// message.
+    /// Formats the message `key`, falling back to the key itself.
     #[must_use]
     pub fn text(self, key: &str, args: &Args) -> String {
         bundles::format(self, key, args).map_or_else(|| key.to_owned(), |formatted| formatted.text)
     }
 
-    /// Formats the message with the given `key`. Returns `None` if there is no such message or if
-    /// an argument is missing.
+    /// Formats the message `key`. Returns `None` if the message or an argument is missing.
     #[must_use]
     pub fn try_text(self, key: &str, args: &Args) -> Option<String> {
         bundles::format(self, key, args)
@@ -72,7 +70,7 @@ impl Language {
             .map(|formatted| formatted.text)
     }
 
-    /// Returns the message with the given `key`, for messages without arguments.
+    /// Formats a message that has no arguments.
     #[must_use]
     pub fn say(self, key: &str) -> String {
         self.text(key, &Args::default())

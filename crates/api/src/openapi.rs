@@ -28,7 +28,7 @@ and enumerated values within a version.";
 
 const OCTET_STREAM: &str = "application/octet-stream";
 
-/// Returns the OpenAPI document for the endpoints that use one of the given HTTP `methods`.
+/// Returns the OpenAPI document for the endpoints with the given HTTP `methods`.
 #[must_use]
 pub fn json(methods: &[Method]) -> Json {
     Json(document(methods).to_string().into_bytes())
@@ -83,8 +83,7 @@ fn document(methods: &[Method]) -> Value {
 struct Builder<'a> {
     methods: &'a [Method],
     paths: BTreeMap<String, Map<String, Value>>,
-    /// Generator for the request schemas. Requests need their own generator, because a field with a
-    /// default is optional in a request but always present in a response.
+    /// Generator for the request schemas, in which fields with defaults are optional.
     requests: SchemaGenerator,
     responses: SchemaGenerator,
 }
@@ -151,8 +150,7 @@ impl Builder<'_> {
     }
 }
 
-/// Returns an OpenAPI parameter for each placeholder in `path`, and removes the corresponding
-/// fields from the `request` schema.
+/// Removes the path fields from the `request` schema and returns them as OpenAPI parameters.
 fn take_path_parameters(path: &str, request: &mut Value) -> Vec<Value> {
     let placeholders = path.split('/').filter(|segment| segment.starts_with('{'));
     let describe = |placeholder: &str| {

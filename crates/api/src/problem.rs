@@ -28,8 +28,7 @@ pub struct Problem {
     pub level: ProblemLevel,
     /// Display path, relative to the home directory if the file is inside it.
     pub file: String,
-    /// Line number, starting at 1; `null` if the problem is that something is missing from the
-    /// file.
+    /// Line number, starting at 1, if the problem has a position.
     pub line: Option<u32>,
     /// Column in characters, starting at 1.
     pub column: Option<u32>,
@@ -40,18 +39,18 @@ pub struct Problem {
     /// Message arguments.
     #[serde(default)]
     pub args: BTreeMap<String, String>,
-    /// The English message. It is shown in any language if `slug` has no translation.
+    /// The English message.
     pub message: String,
 }
 
 impl Problem {
-    /// Creates an error without a position, looking up the English message by `slug`.
+    /// Creates an error without a position.
     #[must_use]
     pub fn error(file: impl Into<String>, slug: &str, args: BTreeMap<String, String>) -> Self {
         Self::new(ProblemLevel::Error, file, slug, args)
     }
 
-    /// Creates a problem without a position, looking up the English message by `slug`.
+    /// Creates a problem without a position.
     #[must_use]
     pub fn new(
         level: ProblemLevel,
@@ -73,7 +72,7 @@ impl Problem {
         problem
     }
 
-    /// Creates an error for an invalid entry, using `reference` as the file name.
+    /// Creates an error for the invalid entry `reference`.
     #[must_use]
     pub fn from_violation(reference: impl Into<String>, violation: &Issue) -> Self {
         let args = violation
@@ -92,7 +91,7 @@ impl Problem {
         self
     }
 
-    /// Sets the name of the affected field. Messages can use the name as the argument `key`.
+    /// Sets the name of the affected field.
     #[must_use]
     pub fn with_key(mut self, key: impl Into<String>) -> Self {
         self.key = Some(key.into());
@@ -100,8 +99,7 @@ impl Problem {
         self
     }
 
-    /// Returns the localised message without the position, falling back to `message` if the slug is
-    /// unknown.
+    /// Returns the localised message, without the position.
     #[must_use]
     pub fn text(&self, language: Language) -> String {
         let mut args = Args::default();

@@ -39,12 +39,12 @@ endpoints! {
         ShowRequest => ApiResponse<ShowData>, Route::get("/v1/entries/{county}/{slug}");
         /// Lists the counties that use an entry.
         AdoptersRequest => ApiResponse<AdoptersData>, Route::get("/v1/entries/{county}/{slug}/adopters");
-        /// Returns an asset's publiccode.yml. This is the imported file if it still matches the
+        /// Returns an asset's publiccode.yml. The imported file is returned if it still matches the
         /// entry. Otherwise the file is generated from the entry.
         PubliccodeRequest => Yaml, Route::get("/v1/entries/{county}/{slug}/publiccode");
         /// Compares entries field by field.
         CompareRequest => ApiResponse<CompareData>, Route::get("/v1/compare");
-        /// Returns the data for a council paper, which proposes solutions to the county council.
+        /// Returns the data for a proposal to the county council.
         PaperRequest => ApiResponse<PaperData>, Route::get("/v1/paper");
         /// Lists this county's adoptions.
         AdoptionsRequest => ApiResponse<AdoptionsData>, Route::get("/v1/adoptions");
@@ -66,16 +66,16 @@ endpoints! {
         InvitationRequest => ApiResponse<crate::InvitationData>, Route::get("/v1/invitation");
         /// Describes the current charter.
         CharterRequest => ApiResponse<CharterData>, Route::get("/v1/charter");
-        /// Describes a publisher and the signed versions (heads) of its catalog.
+        /// Describes a publisher and the versions of its catalog.
         PublisherRequest => ApiResponse<PublisherData>, Route::get("/v1/publishers/{county}");
         /// Returns the signed head of a publisher's catalog.
         HeadRequest => Cbor, Route::get("/v1/publishers/{county}/head");
         /// Returns the Merkle leaves of a publisher's catalog.
         LeavesRequest => Cbor, Route::get("/v1/publishers/{county}/leaves");
-        /// Returns a publisher's signed identity document (inception).
+        /// Returns a publisher's signed identity document.
         InceptionRequest => Cbor, Route::get("/v1/publishers/{county}/inception");
-        /// Returns two different catalog heads that a publisher signed with the same sequence
-        /// number. Fails with `not_found` if there are none.
+        /// Returns the evidence that a publisher signed two conflicting catalog versions. Fails
+        /// with `not_found` if there is no conflict.
         ConflictRequest => Cbor, Route::get("/v1/publishers/{county}/conflict");
         /// Returns the encoded entry that has the given digest.
         EntryBytesRequest => Cbor, Route::get("/v1/bytes/{digest}");
@@ -96,21 +96,20 @@ endpoints! {
         /// Signs and publishes drafts.
         PublishRequest => ApiResponse<PublishData>, Route::post("/v1/publish").idempotent().conditional(),
             check: |request| unless_dry_run(request.dry_run, &["draft", "list"]);
-        /// Withdraws one entry, or all entries that were copied from one software directory.
+        /// Withdraws one entry, or all entries copied from one software directory.
         WithdrawRequest => ApiResponse<PublishData>, Route::post("/v1/withdraw").idempotent().conditional(),
             check: WithdrawRequest::check;
         /// Recalls versions of a local entry, or lifts an earlier recall.
         RecallRequest => ApiResponse<PublishData>, Route::post("/v1/recall").idempotent(),
             check: RecallRequest::check;
-        /// Fetches an entry's files, and then publishes or updates this county's adoption of the
-        /// entry.
+        /// Adopts an entry and fetches its files. The adoption is published in this county's
+        /// catalog.
         AdoptRequest => ApiResponse<AdoptData>, Route::post("/v1/adopt").idempotent(),
             check: |request| unless_dry_run(request.dry_run, &["adoptions"]);
         /// Vouches for a publisher.
         VouchRequest => ApiResponse<VouchData>, Route::post("/v1/vouch").idempotent().conditional(),
             check: |request| unless_dry_run(request.dry_run, &["vouch"]);
-        /// Clears the alarm that is raised when another machine signs a catalog with this county's
-        /// key.
+        /// Clears the alarm about another machine using this county's key.
         AcknowledgeRequest => ApiResponse<AcknowledgeData>, Route::post("/v1/acknowledge"),
             check: |request| unless_dry_run(request.dry_run, &["status"]);
         /// Sets the local policy for a publisher.
@@ -129,16 +128,16 @@ endpoints! {
         DialRequest => ApiResponse<PeersData>, Route::post("/v1/peers/dial");
         /// Asks other nodes whether they can reach this one. Takes up to 25 seconds.
         ReachRequest => ApiResponse<ReachData>, Route::post("/v1/reach").body(Body::None);
-        /// Offers the local catalog and its files to other members, and reports which members have
-        /// them so far.
+        /// Offers the local catalog and its files to other members. The response lists the members
+        /// that have them so far.
         HandoverRequest => ApiResponse<HandoverData>, Route::post("/v1/handover").body(Body::None);
-        /// Compares catalogs with peers, then fetches and indexes the missing data. Fails if no
-        /// peer responds, or after 30 seconds without progress.
+        /// Fetches new catalog data from peers. Fails if no peer responds, or after 30 seconds
+        /// without progress.
         SyncRequest => ApiResponse<SyncData>, Route::post("/v1/sync").body(Body::None).long();
         /// Reports the progress of the current sync, or the result of the last one.
         SyncProgressRequest => ApiResponse<SyncData>, Route::get("/v1/sync");
-        /// Returns a one-time link to the web editor on the loopback interface, and ends any
-        /// earlier editing session.
+        /// Returns a one-time link to the web editor on the loopback interface. Any previous
+        /// editing session ends.
         EditRequest => ApiResponse<crate::WebData>, Route::post("/v1/edit").body(Body::None);
         /// Shuts the node down gracefully.
         StopRequest => (), Route::post("/v1/stop").body(Body::None);
@@ -174,24 +173,24 @@ pub struct SearchRequest {
     /// Search words; empty matches everything.
     #[schemars(length(max = 512))]
     pub q: String,
-    /// Matches any of these kinds. Defaults to all except `node` and `vouch`.
+    /// Entry kinds to search for. Defaults to all except `node` and `vouch`.
     #[schemars(transform = like("asset"))]
     pub kind: Vec<String>,
-    /// Matches any of these topics.
+    /// Topics to search for. An entry must match at least one.
     #[schemars(transform = one_of(vocabulary::TOPIC.values()))]
     pub topic: Vec<String>,
-    /// Matches any of these federal states, given as two-digit codes.
+    /// Federal states to search in, as two-digit codes.
     #[schemars(transform = like("03"))]
     pub land: Vec<String>,
-    /// Matches any of these licences or licence families.
+    /// Licences or licence families to search for. An entry must match at least one.
     #[schemars(transform = like("EUPL-1.2"))]
     pub licence: Vec<String>,
-    /// Matches any of these publishers.
+    /// Publishers whose catalogs are searched.
     pub publisher: Vec<String>,
     /// Only entries adopted by the given county.
     pub adopted_by: Option<String>,
-    /// Restricts the search to solutions that similar counties use, and lists the most widely used
-    /// first. The value is the county to compare with, or `self` for this node's county.
+    /// Only solutions used by counties similar to the given county. `self` means the node's own
+    /// county. The most widely used solutions come first.
     #[schemars(transform = like("uelzen"))]
     pub like: Option<String>,
     /// Minimum number of confirmed adopters.
@@ -288,8 +287,7 @@ pub struct ReadRequest {
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct EventsRequest {
-    /// Number of the last change that the caller has seen. Only later changes are returned. If
-    /// absent, only future changes are returned.
+    /// Only changes after this change number. By default, only future changes are returned.
     pub after: Option<u64>,
     /// Long-poll timeout in seconds, up to 60.
     pub wait: u64,
@@ -350,7 +348,7 @@ pub struct AdoptersRequest {
     pub reference: String,
     /// Whether ended adoptions are included.
     pub all: bool,
-    /// Language for the adopters' reports and contact details, `de` (the default) or `en`.
+    /// Language for the adopters' texts, `de` (the default) or `en`.
     pub lang: Option<String>,
 }
 
@@ -360,8 +358,7 @@ pub struct PubliccodeRequest {
     /// The entry, `[county/]slug`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// Whether to always generate the publiccode.yml from the entry, instead of returning the
-    /// imported file.
+    /// Whether to generate the file even if an imported publiccode.yml exists.
     pub native: bool,
 }
 
@@ -421,7 +418,8 @@ pub struct ManifestRequest {
     /// The entry, `[county/]slug`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// SHA-256 of the entry, to select an earlier revision that this county adopted.
+    /// SHA-256 of an earlier version of the entry to read instead. This county must have adopted
+    /// that version.
     pub entry: Option<String>,
 }
 
@@ -431,7 +429,8 @@ pub struct FileRequest {
     /// The entry, `[county/]slug`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// SHA-256 of the entry, to select an earlier revision that this county adopted.
+    /// SHA-256 of an earlier version of the entry to read instead. This county must have adopted
+    /// that version.
     pub entry: Option<String>,
     /// Path of the file within the asset.
     pub path: String,
@@ -442,8 +441,10 @@ pub struct FileRequest {
 pub struct ExportRequest {
     /// Publishers to export. If empty, all searchable catalogs are exported.
     pub publisher: Vec<String>,
-    /// If set, exports the catalog as it was just before the first erasure of entries on or after
-    /// this day. The `recover` command can read the export. Requires exactly one `publisher`.
+    /// Exports the catalog as it was just before the first erasure of entries on or after this day.
+    /// The `recover` command can read the export.
+    ///
+    /// Requires exactly one `publisher`.
     pub before_erasure: Option<String>,
 }
 
@@ -466,8 +467,9 @@ pub struct CatalogueRequest {
     pub programme: Option<String>,
     /// Only the entry with this slug.
     pub slug: Option<String>,
-    /// Pagination cursor. The returned page starts after this slug, and an empty string selects the
-    /// first page. Pagination applies to the export of a single publisher.
+    /// Pagination cursor: the last slug of the previous page, or empty for the first page.
+    ///
+    /// Requires a single publisher.
     pub after: Option<String>,
 }
 
@@ -487,7 +489,7 @@ pub enum ExpectedHead {
     /// A sequence number, regardless of the signing key. Sequence numbers restart when the key is
     /// replaced.
     Seq(u64),
-    /// A sequence number within one signing key period (epoch).
+    /// An epoch and a sequence number.
     Position { epoch: u64, seq: u64 },
 }
 
@@ -517,24 +519,22 @@ impl std::fmt::Display for ExpectedHead {
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct PublishRequest {
-    /// The contents of all draft files. The client reads the files, so the node does not need
-    /// access to them.
+    /// The contents of all draft files.
     pub drafts: Vec<DraftText>,
     /// Slugs to publish. If empty, all changed drafts are published.
     pub slugs: Vec<String>,
-    /// A predecessor county, or a former identity of this county, whose entries are to be
-    /// republished. If this is set, `drafts` is ignored and `slugs` selects the entries to
-    /// republish.
+    /// A former county or former identity whose entries are republished instead of the drafts.
+    /// `slugs` selects the entries.
     pub from: Option<String>,
     /// The expected version of the local catalog. The request fails if the actual version differs.
     pub expect: Option<ExpectedHead>,
-    /// Number of peers that must have the new catalog version before the request returns.
+    /// Number of peers that must receive the new catalog version before the request returns.
     ///
-    /// If the value is 0 and a peer is connected, the request still waits briefly for one peer. If
-    /// the value is absent, `held_by` in the response is empty.
+    /// With 0, the request still waits briefly for one peer if any is connected. If the value is
+    /// absent, `held_by` in the response is empty.
     pub wait: Option<u64>,
-    /// Digest of the changes that were shown to the operator for confirmation. If the actual
-    /// changes differ, nothing is signed.
+    /// Digest of the changes that the operator approved. If the actual changes differ, nothing is
+    /// signed.
     pub shown: Option<String>,
     pub dry_run: bool,
 }
@@ -544,7 +544,9 @@ pub struct PublishRequest {
 #[serde(deny_unknown_fields)]
 pub struct DraftText {
     /// Path of the draft file. It is relative to the home directory if the file is inside that
-    /// directory. An asset's files are next to the draft, in a directory named after the slug.
+    /// directory.
+    ///
+    /// An asset's files are next to the draft, in a directory named after the slug.
     pub path: String,
     /// The file name without `.toml`.
     pub slug: String,
@@ -552,17 +554,15 @@ pub struct DraftText {
     pub text: String,
     /// Whether the draft is unmodified since it was last published.
     ///
-    /// An unmodified draft does not overwrite later changes by `adopt` or `withdraw`, unless the
-    /// request lists the draft in `slugs`.
+    /// An unmodified draft overwrites later changes by `adopt` or `withdraw` only if the request
+    /// lists it in `slugs`.
     #[serde(default)]
     pub published: bool,
-    /// Digest of the entry that was last published from this draft, if known.
+    /// Digest of the entry last published from this draft, if known. If the entry has changed
+    /// since, the draft overwrites it only when listed in `slugs`.
     ///
-    /// If the entry has changed since then, the draft overwrites it only if the request lists the
-    /// draft in `slugs`.
-    ///
-    /// An empty string means that the draft was never published. In that case, the draft cannot
-    /// replace an existing entry.
+    /// An empty string means that the draft was never published. Such a draft cannot replace an
+    /// existing entry.
     #[serde(default)]
     pub entry: Option<String>,
 }
@@ -573,8 +573,7 @@ pub struct DraftText {
 pub struct WithdrawRequest {
     /// Slug of a local entry, optionally prefixed with the county.
     pub slug: String,
-    /// A software directory, given instead of `slug`. All entries that were copied from this
-    /// directory are withdrawn.
+    /// A software directory whose mirrored entries are all withdrawn. Use this instead of `slug`.
     pub source: Option<String>,
     /// Reason code.
     #[schemars(transform = one_of(vocabulary::WITHDRAW_REASON.values()))]
@@ -586,19 +585,19 @@ pub struct WithdrawRequest {
     pub dry_run: bool,
 }
 
-/// Request to recall versions of an entry, or to lift a recall. Exactly one of `reason` and
-/// `all_clear` must be set.
+/// Request to recall an entry, or to lift a recall.
+///
+/// Exactly one of `reason` and `all_clear` must be set.
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 #[schemars(extend("required" = ["slug"]))]
 pub struct RecallRequest {
-    /// Slug of a local entry, optionally prefixed with the county. Withdrawn entries are accepted
-    /// too.
+    /// Slug of one of this county's entries, even a withdrawn one. The county prefix is optional.
     pub slug: String,
     /// What is wrong, and what users should do.
     pub reason: Option<String>,
-    /// The versions to recall. An empty list means all versions. If `all_clear` is set, the recalls
-    /// of these versions are lifted instead.
+    /// The versions to recall. An empty list means all versions. With `all_clear`, the recalls of
+    /// these versions are lifted instead.
     pub versions: Vec<String>,
     /// Why the recall is lifted.
     pub all_clear: Option<String>,
@@ -628,7 +627,7 @@ impl WithdrawRequest {
 #[serde(default, deny_unknown_fields)]
 pub struct AcknowledgeRequest {
     /// Number of catalog heads from another machine that the operator has reviewed. If the node
-    /// knows a different number of such heads, the request has no effect.
+    /// knows a different number, the request has no effect.
     pub count: Option<u64>,
     /// Whether to only list the catalog heads that another machine signed, without clearing the
     /// alarm.
@@ -638,8 +637,9 @@ pub struct AcknowledgeRequest {
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct AdoptRequest {
-    /// The entry to adopt (`county/slug[@version or @seq]`), or the URL of a product. It can be
-    /// omitted if `title` and `vendor` identify the product.
+    /// The entry (`county/slug[@version or @seq]`) or the product URL to adopt.
+    ///
+    /// May be omitted if `title` and `vendor` are given.
     #[serde(rename = "ref")]
     pub reference: String,
     /// Name of the product.
@@ -657,13 +657,14 @@ pub struct AdoptRequest {
     /// Last day of the contract, as an unparsed date.
     #[schemars(transform = like("2028-12-31"))]
     pub contract_until: Option<String>,
-    /// Slugs of this county's assets that contain related documents, such as the tender. The list
-    /// replaces the adoption's previous list.
-    pub documents: Vec<String>,
-    /// Stage of the adoption.
+    /// Slugs of this county's assets with related documents, such as the tender.
     ///
-    /// If absent, an existing adoption keeps its stage. A new adoption starts at `interest` for an
-    /// entry, and at `operation` for a product that has no entry.
+    /// Replaces the previous list.
+    pub documents: Vec<String>,
+    /// Stage of the adoption. Defaults to the current stage.
+    ///
+    /// A new adoption starts at `interest` for an entry, and at `operation` for a third-party
+    /// product.
     #[schemars(transform = one_of(vocabulary::STAGE.values()))]
     pub stage: Option<String>,
     #[schemars(transform = one_of(vocabulary::OPERATING_MODEL.values()))]
@@ -684,15 +685,15 @@ pub struct AdoptRequest {
     pub effort_days: Option<u64>,
     /// Whether to record that this county now uses the entry's current version.
     pub update: bool,
-    /// Whether to publish which version this county uses. If absent, an existing adoption keeps its
-    /// setting, and a new adoption does not publish the version.
+    /// Whether to publish which version this county uses. Defaults to the previous choice, or
+    /// false.
     pub publish_version: Option<bool>,
     /// Whether to allow the adoption even if the entry was recalled.
     pub despite_recall: bool,
     /// Whether to skip fetching the entry's files.
     pub no_files: bool,
-    /// Digest of the adoption that was shown to the operator for confirmation. If the actual
-    /// adoption differs, nothing is signed.
+    /// Digest of the adoption that the operator approved. If the actual adoption differs, nothing
+    /// is signed.
     pub shown: Option<String>,
     /// Language of entry text in the response.
     pub lang: Option<String>,
@@ -709,11 +710,10 @@ pub struct VouchesRequest {}
 pub struct VouchRequest {
     /// Slug, municipality code (AGS), name or id of the publisher to vouch for.
     pub county: String,
-    /// The publisher's signed identity document, in hex. The node stores the document even in a dry
-    /// run.
+    /// The publisher's signed identity document, in hex. It is stored even in a dry run.
     pub identity: Option<String>,
-    /// How the operator verified the publisher's check digits: any of `phone`, `letter` and
-    /// `meeting`. Defaults to `phone`.
+    /// How the operator verified the publisher's check digits: any of `phone` (the default),
+    /// `letter` and `meeting`.
     #[schemars(transform = one_of(vocabulary::VOUCH_METHOD.values()))]
     pub method: Vec<String>,
     /// The expected version of the local catalog. The request fails if the actual version differs.
@@ -724,8 +724,7 @@ pub struct VouchRequest {
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct PendingRequest {
-    /// Whether to include membership requests that were postponed, ignored or left unanswered for a
-    /// long time.
+    /// Whether to include postponed, ignored and old membership requests.
     pub all: bool,
 }
 
@@ -804,11 +803,11 @@ pub struct DraftNewRequest {
     pub kind: String,
     /// Slug of the new draft.
     pub slug: String,
-    /// Title of the new entry. For a support request, the title describes the help that is needed.
+    /// Title of the new entry.
     pub title: Option<String>,
     /// Topics, by value or label.
     pub topics: Vec<String>,
-    /// Reference (`county/slug`) to another county's support request that this new request joins.
+    /// Reference (`county/slug`) to the support request to join.
     pub joins: Option<String>,
     pub dry_run: bool,
 }
@@ -824,7 +823,7 @@ pub struct LintRequest {
 #[serde(default, deny_unknown_fields)]
 pub struct MirrorsRequest {}
 
-/// Request to look up a product from a county's software inventory in the catalogs.
+/// Request to look up a product in the catalogs.
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct KnownRequest {
@@ -841,8 +840,8 @@ pub struct DraftImportRequest {
     pub name: String,
     /// Content of the file.
     pub bytes: Vec<u8>,
-    /// Whether to also import the logo and screenshots that the file refers to. Their paths are
-    /// relative to the file.
+    /// Whether to import the logo and screenshots too. Their paths are relative to the imported
+    /// file.
     pub with_images: bool,
     pub dry_run: bool,
 }

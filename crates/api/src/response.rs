@@ -90,8 +90,7 @@ pub struct Warning {
     pub problem: Option<Problem>,
 }
 
-/// Wrapper around the data of a JSON response. It adds a schema name, a timestamp, the data source
-/// and warnings.
+/// A JSON response: the data with its schema name, timestamp, source and warnings.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 #[schemars(rename = "{T}Document", bound = "T: Document + JsonSchema")]
 pub struct ApiResponse<T> {
@@ -109,7 +108,7 @@ pub struct ApiResponse<T> {
 pub type ApiResult<T> = Result<ApiResponse<T>, Failure>;
 
 impl Warning {
-    /// Creates a warning, looking up the English message by `slug`.
+    /// Creates the warning with the identifier `slug`.
     #[must_use]
     pub fn new(slug: &str, place: Option<String>) -> Self {
         Self {
@@ -137,7 +136,7 @@ impl Warning {
         self
     }
 
-    /// Returns the localised message, falling back to `message` if the slug is unknown.
+    /// Returns the localised message.
     #[must_use]
     pub fn text(&self, language: Language) -> String {
         let mut args = Args::default();
@@ -171,7 +170,7 @@ impl<T: Document> ApiResponse<T> {
         }
     }
 
-    /// Adds a warning, looking up the English message by `slug`.
+    /// Adds the warning with the identifier `slug`.
     #[must_use]
     pub fn warn(mut self, slug: &str, place: Option<String>) -> Self {
         self.warnings.push(Warning::new(slug, place));

@@ -34,8 +34,7 @@ pub(crate) fn entry_ref(schema: &mut Schema) {
     like("uelzen/kuubu")(schema);
 }
 
-/// Sets a JSON Schema `keyword` to `value`. If the schema describes a list, the keyword is set on
-/// the list's items.
+/// Sets a JSON Schema `keyword` on a field, or on the items of a list.
 fn set(schema: &mut Schema, keyword: &str, value: Value) {
     match schema.get_mut("items").and_then(Value::as_object_mut) {
         Some(items) => items.insert(keyword.to_owned(), value),

@@ -34,8 +34,7 @@ pub fn is_blank(text: &str) -> bool {
     !text.contains(|character: char| is_safe(character) && !character.is_whitespace())
 }
 
-/// Replaces each character in `json` that [`block`] would remove with a `\uXXXX` escape. The result
-/// parses to the same JSON value.
+/// Escapes the characters in `json` that are unsafe for a terminal.
 #[must_use]
 pub fn escape_json(json: &str) -> String {
     let mut escaped = String::with_capacity(json.len());
@@ -90,8 +89,7 @@ fn is_safe(character: char) -> bool {
     is_space || matches!(character, '"' | '\'' | '\\') || is_printable(character)
 }
 
-/// Whether `character` has a glyph. Control, format, separator, private-use and unassigned
-/// characters have no glyph.
+/// Whether `character` has a glyph.
 fn is_printable(character: char) -> bool {
     character.escape_debug().len() == 1
 }

@@ -11,7 +11,7 @@ use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use thiserror::Error;
 
-/// Error returned for a malformed RFC 3339 time, or for a time outside the years 1 to 9999.
+/// Error for a malformed RFC 3339 time, or for a time outside the years 1 to 9999.
 #[derive(Clone, Copy, Debug, Eq, Error, PartialEq)]
 #[error("expected an RFC 3339 time, such as 2026-11-23T13:05:11Z")]
 pub struct InvalidTime;

@@ -5,10 +5,10 @@ use std::fmt;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Text from a catalog or a peer, exactly as it was signed.
+/// Untrusted text from a catalog or a peer. In JSON, the text stays exactly as it was signed.
 ///
-/// It has no `Display` on purpose: to print it, pass it to [`crate::terminal`], which removes
-/// control characters. In JSON the text stays unchanged.
+/// The type deliberately has no `Display` implementation. Use [`crate::terminal`] to print it
+/// without control characters.
 #[derive(
     Clone, Default, Deserialize, Eq, Hash, JsonSchema, Ord, PartialEq, PartialOrd, Serialize,
 )]

@@ -10,7 +10,7 @@ use crate::failure::{ErrorCode, Failure};
 const QUERY_BYTES_MAX: usize = 8 * 1024;
 /// Path alias for the node's own county.
 const SELF: &str = "self";
-/// The characters to percent-encode: all except `@` and the unreserved characters of RFC 3986.
+/// The characters to percent-encode (RFC 3986).
 const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'-')
     .remove(b'.')
@@ -79,9 +79,9 @@ pub(crate) fn path_fields(parameters: &[(String, String)]) -> Vec<(String, Strin
     }
 }
 
-/// Appends the `fields` that differ from `defaults` to `uri` as a query string.
+/// Appends the non-default `fields` to `uri` as a query string.
 ///
-/// Default values are omitted because older nodes reject fields that they do not know.
+/// Omitting defaults keeps requests compatible with older nodes.
 pub(crate) fn with_query(mut uri: String, fields: Fields, defaults: &Fields) -> String {
     let mut separator = '?';
     for (name, value) in fields {
@@ -121,7 +121,7 @@ pub(crate) fn parse<R: Serialize + DeserializeOwned>(
     })
 }
 
-/// Validates a query string, and rewrites it into a form that `serde_html_form` accepts.
+/// Validates and normalises a query string.
 fn normalise(
     path: &[(String, String)],
     query: &str,

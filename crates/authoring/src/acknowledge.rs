@@ -11,12 +11,12 @@ use kreisnetz_home::{Home, HomeLock, store};
 use kreisnetz_query::foreign_heads;
 
 impl<N: Announce> Authoring<N> {
-    /// Clears the alarm about catalog heads that another machine signed with our key. Returns those
-    /// heads.
+    /// Clears the alarm that another machine has signed with our key. Returns the catalog versions
+    /// that it signed.
     ///
     /// # Errors
     ///
-    /// `expectation_failed` if another head of that kind has arrived since the user saw the list.
+    /// `expectation_failed` if the machine has signed again since the user saw the list.
     pub async fn acknowledge(
         &self,
         request: AcknowledgeRequest,
@@ -32,11 +32,11 @@ impl<N: Announce> Authoring<N> {
     }
 }
 
-/// Like [`Authoring::acknowledge`], but operates on the home of a stopped node.
+/// Like [`Authoring::acknowledge`], but for a stopped node.
 ///
 /// # Errors
 ///
-/// The errors of that method, and `not_initialised`, `home_in_use` and disk errors.
+/// Also fails with `not_initialised`, `home_in_use` or a disk error.
 pub fn acknowledge_stopped(
     home: &Home,
     request: AcknowledgeRequest,

@@ -32,20 +32,18 @@ use kreisnetz_replica::storage::PublishedHead;
 const PREFIX: &str = "nachnutzung";
 /// Maximum slug length.
 const SLUG_BYTES_MAX: usize = 64;
-/// Default language in which an asset's requirements are shown.
+/// Default language for showing an asset's requirements.
 const LANGUAGE: &str = "de";
 
-/// A planned adoption.
 #[derive(Clone, Debug, Default)]
 struct PlannedAdoption {
     reference: String,
-    /// Name of the adopted product, if the adoption is about a product that has no catalog entry.
+    /// Name of the adopted product, if it has no catalog entry.
     product: Option<String>,
     adoption_ref: String,
     version: Option<String>,
     version_public: bool,
-    /// The version in use, to be stored locally without publishing it. The tuple contains the slug
-    /// of our adoption, the adopted entry and the version name.
+    /// The version in use, to be recorded privately: adoption slug, adopted entry and version name.
     record: Option<(Slug, EntryRef, Option<String>)>,
     offered: Option<String>,
     digest: String,
@@ -58,8 +56,7 @@ struct PlannedAdoption {
     recalled: bool,
     discontinued: bool,
     files_unconfirmed: bool,
-    /// Whether an existing adoption is moved here from another entry that describes the same
-    /// software.
+    /// Whether an existing adoption switches to another entry for the same software.
     is_moved: bool,
     warnings: Vec<Warning>,
 }
@@ -68,11 +65,10 @@ impl<N: Announce> Authoring<N> {
     /// Publishes an adoption, which states that this county uses an entry or a product. A dry run
     /// only returns the plan.
     ///
-    /// A new adoption starts in the `interest` stage by default. If the request names a product by
-    /// URL or title, the default is `operation`.
+    /// The default stage is `interest`, or `operation` for a product named by URL or title.
     ///
-    /// For an existing adoption, only the fields set in the request change. An adoption in the
-    /// `operation` stage also gets a new confirmation date.
+    /// An update changes only the fields set in the request. It also renews the confirmation date
+    /// in the `operation` stage.
     ///
     /// # Errors
     ///
@@ -185,14 +181,14 @@ impl<N: Announce> Authoring<N> {
     }
 }
 
-/// The entry that a request wants to adopt, and our existing adoption of that entry, if any.
+/// The entry to adopt, and our existing adoption of it.
 pub(super) struct Selection {
     /// Reference of the adopted entry, `county/slug`.
     pub(super) name: String,
     pub(super) slug: Slug,
     pub(super) before: Option<Entry>,
     pub(super) adopted: AdoptionTarget,
-    /// Whether our existing adoption refers to a different entry that describes the same software.
+    /// Whether our existing adoption switches to another entry for the same software.
     pub(super) is_moved: bool,
     /// Whether the user asked for a specific version.
     is_pinned: bool,
@@ -355,7 +351,7 @@ fn plan(
     Ok((plan, planned))
 }
 
-/// Returns a copy of `options` in which each document name is resolved to an asset in our catalog.
+/// Returns a copy of `options` with the document names resolved to our assets.
 fn resolve_documents(
     sources: &PlanSources,
     options: &AdoptOptions,
@@ -383,9 +379,8 @@ fn resolve_documents(
     Ok(resolved)
 }
 
-/// Returns the slug of our existing adoption of the same software as `subject`, if that adoption
-/// refers to a mirrored entry or a product. The caller points that adoption at `subject` instead of
-/// creating a duplicate.
+/// Returns the slug of an existing adoption that can be moved to `subject`. It must be about the
+/// same software.
 fn movable(view: &View, subject: &Subject) -> Option<Slug> {
     let solutions = &view.derived.solutions;
     let entries = solutions.entries(subject).into_iter();
@@ -396,8 +391,7 @@ fn movable(view: &View, subject: &Subject) -> Option<Slug> {
         .next()
 }
 
-/// Whether the change from `before` to `after` starts an adoption, restarts it or advances it to a
-/// later stage. Returns `false` if the change only confirms or ends the adoption.
+/// Whether `after` starts or restarts an adoption, or advances it to a later stage.
 pub(super) fn starts_or_advances(before: Option<&Entry>, after: &Entry) -> bool {
     let stage_index = |entry: &Entry| {
         STAGE
@@ -409,7 +403,6 @@ pub(super) fn starts_or_advances(before: Option<&Entry>, after: &Entry) -> bool 
         && (old.is_none() || old < new || before.and_then(Entry::state) == Some("ended"))
 }
 
-/// Resolves a reference to an entry and its publisher.
 fn resolve_provider<'v>(
     view: &'v View,
     reference: &Reference,
@@ -444,8 +437,7 @@ fn resolve_provider<'v>(
     }
 }
 
-/// Returns the entry that the existing adoption `before` refers to, and the name of the version in
-/// use.
+/// Returns the entry and version that the adoption `before` refers to.
 fn existing_version(
     sources: &PlanSources,
     view: &View,
@@ -472,8 +464,7 @@ fn states_version(entry: &Entry) -> bool {
     })
 }
 
-/// Selects which version of an entry to adopt. An existing adoption keeps its version unless the
-/// request names a version or asks for an update.
+/// Selects the version of an entry to adopt. An existing adoption keeps its version by default.
 fn select_version(
     sources: &PlanSources,
     view: &View,
@@ -594,7 +585,7 @@ fn select_version(
     })
 }
 
-/// Whether `after` only renews the confirmation date of `before`.
+/// Whether `before` and `after` differ only in their confirmation date.
 fn only_confirms(before: &Entry, after: &Entry) -> bool {
     let undated = |entry: &Entry| {
         let mut root = entry.root().clone();
@@ -607,17 +598,12 @@ fn only_confirms(before: &Entry, after: &Entry) -> bool {
     undated(before) == undated(after)
 }
 
-/// Returns the name of the version that `pin` selects.
-///
-/// That is `offered` if `pin` selects the entry's current version. Otherwise the text of `pin` is
-/// taken as the name of another version.
+/// Resolves `pin` to a version name. `offered` is the name of the entry's current version.
 ///
 /// # Errors
 ///
-/// Fails with the text of `pin` if that text cannot be a version name. This happens in two cases:
-///
-/// - The entry does not name its versions.
-/// - `pin` is a number, but `offered` is not.
+/// Returns the text of `pin` if the entry does not name its versions, or if `pin` is a number but
+/// `offered` is not.
 fn resolve_pin<'a>(
     pin: &'a Pin,
     offered: Option<&'a str>,
@@ -632,8 +618,7 @@ fn resolve_pin<'a>(
     }
 }
 
-/// Loads the entry version that `about` refers to. Returns `None` if `about` names no specific
-/// version or that version is not stored locally.
+/// Loads the entry version that `about` refers to, if that version is stored.
 fn load_entry(sources: &PlanSources, about: &EntryRef) -> Result<Option<Entry>, Failure> {
     let Some((_, digest)) = about.pin() else {
         return Ok(None);
@@ -647,8 +632,7 @@ fn load_entry(sources: &PlanSources, about: &EntryRef) -> Result<Option<Entry>, 
         .map_err(|_| Failure::new(ErrorCode::StoreDamaged).with("ref", about.slug()))
 }
 
-/// Returns an unused slug for a new adoption. The slug is `nachnutzung-<subject>`. If that is
-/// taken, the name of the adopted entry's publisher is inserted.
+/// Returns an unused slug for a new adoption.
 fn free_slug(
     sources: &PlanSources,
     view: &View,
@@ -673,8 +657,7 @@ fn truncate_slug(name: &str) -> &str {
     name[..name.len().min(SLUG_BYTES_MAX)].trim_end_matches('-')
 }
 
-/// Validates an adoption entry with the same rules that other nodes apply. If a required field is
-/// missing, the error names the command-line flag that sets it.
+/// Validates an adoption entry as other nodes would.
 pub(super) fn validate(entry: &Entry, own: &KnownPublisher, name: &str) -> Result<(), Failure> {
     let writer = own.writer();
     let Conformance::Nonconforming(violations) =

@@ -25,11 +25,11 @@ const EFFORT_DAYS_MAX: u64 = 5000;
 
 /// The entry to adopt.
 pub(super) struct AdoptionTarget {
-    /// Reference to the adopted entry. It names a specific version if that version is known.
+    /// Reference to the adopted entry, with its version if known.
     pub(super) about: EntryRef,
     /// Whether the published adoption reveals which version is in use.
     pub(super) is_public: bool,
-    /// Whether `about` refers to exactly the version that is in use.
+    /// Whether the reference points to the exact version in use.
     pub(super) is_exact: bool,
     /// Adopted version, if known.
     pub(super) version: Option<String>,
@@ -46,8 +46,7 @@ pub(super) struct AdoptionTarget {
 }
 
 impl AdoptionTarget {
-    /// Returns the reference to put into the published adoption. The reference names a specific
-    /// version only if that version is in use and may be made public.
+    /// Returns the reference to publish in the adoption. A private or inexact version is omitted.
     pub(super) fn signed_reference(&self) -> EntryRef {
         let pin = self.about.pin().filter(|_| self.is_public && self.is_exact);
         self.about.clone().with_pin(pin)
@@ -61,16 +60,15 @@ pub(super) struct AdoptOptions {
     operating_model: Option<String>,
     ended_reason: Option<String>,
     note: Option<String>,
-    /// The new summary. An empty string removes the summary. The same applies to `provider` and
-    /// `contract_until`.
+    /// The new summary. An empty string removes the summary.
     summary: Option<String>,
     topics: Vec<&'static str>,
     provider: Option<String>,
     procurement: Option<String>,
     contract_until: Option<String>,
-    /// Names of the assets in our catalog to attach as documents, as the user typed them.
+    /// Names of our assets to attach as documents.
     pub(super) documents: Vec<String>,
-    /// The assets that `documents` resolve to.
+    /// References to the assets to attach as documents.
     pub(super) document_refs: Vec<EntryRef>,
     once_cents: Option<u64>,
     year_cents: Option<u64>,
@@ -147,8 +145,8 @@ impl AdoptOptions {
     }
 }
 
-/// Rejects a note that contains a personal name or a phone number. In a draft, such data only
-/// causes a warning. Notes are checked more strictly because they are signed without review.
+/// Rejects a note that contains a personal name or a phone number. A draft only gets a warning for
+/// such data, but a note is signed without review.
 pub(super) fn reject_personal_data(flag: &str, note: &str) -> Result<(), Failure> {
     let number = || {
         let first = person::find_phone_numbers(note).into_iter().next()?;
@@ -160,9 +158,8 @@ pub(super) fn reject_personal_data(flag: &str, note: &str) -> Result<(), Failure
     }
 }
 
-/// Fails if a text in `request` contains a personal e-mail address or a version number. Version
-/// numbers are allowed if the request asks to publish the version. They are also allowed in the
-/// title, because the caller removes them there.
+/// Fails if `request` would reveal personal data, or a version number that should stay private. The
+/// caller must remove version numbers from the title.
 fn reject_private_data(request: &AdoptRequest) -> Result<(), Failure> {
     let title = request.title.as_deref().unwrap_or_default();
     if let Some(found) = privacy::personal_data(title) {
@@ -198,7 +195,7 @@ fn personal_data(flag: &str, value: &str) -> Failure {
         .with("value", value)
 }
 
-/// Returns the date in ISO form, or an empty text for empty input.
+/// Converts the end date of a contract to ISO format. Empty input stays empty.
 fn parse_contract_end(input: &str) -> Result<String, Failure> {
     match lenient::date(input) {
         Some(date) => Ok(date.to_string()),
@@ -239,7 +236,7 @@ fn invalid_value(flag: &str, value: &str, allowed: &str) -> Failure {
         .with("allowed", allowed)
 }
 
-/// Builds a new or updated adoption entry as a tree of values. The caller must validate the result.
+/// Builds a new or updated adoption entry. The caller must validate the result.
 pub(super) fn build_entry(
     slug: &Slug,
     adopted: &AdoptionTarget,
@@ -341,10 +338,8 @@ fn new_root(slug: &Slug, today: Date) -> TreeMap {
     .collect()
 }
 
-/// Sets the stage of an adoption and the date on which it was reached.
-///
-/// Going back to an earlier stage clears the dates of the later stages. Restarting an ended
-/// adoption clears all dates.
+/// Sets the stage of an adoption and its date. Clears the dates of any later stages. Restarting an
+/// ended adoption clears all dates.
 fn set_stage(
     body: &mut TreeMap,
     before: Option<&str>,
@@ -400,8 +395,7 @@ fn set_stage(
     Ok(())
 }
 
-/// Returns the stage of `before` if setting that stage again would fully undo the change from
-/// `before` to `after`. Otherwise returns `None`.
+/// Returns the stage of `before` if going back to that stage would undo the whole change.
 pub(super) fn previous_stage<'a>(before: &'a Entry, after: &Entry, today: Date) -> Option<&'a str> {
     let stage = before.state()?;
     let mut body = after.body()?.clone();
@@ -424,13 +418,13 @@ fn set_end(body: &mut TreeMap, stage: &str, options: &AdoptOptions) -> Result<()
     Ok(())
 }
 
-/// Sets this year's cost of the type `basis`, such as `one-off` or `per-year`. Costs of other years
-/// are kept. If the list of costs is full, the oldest cost of the same type is dropped.
+/// Sets one of this year's costs. `basis` is the type of cost, such as `per-year`.
+///
+/// If the list is full, the oldest cost of that type is dropped.
 ///
 /// # Errors
 ///
-/// `usage` if this year's costs were itemised in a draft, since a single amount cannot replace
-/// them.
+/// `usage` if this year's costs consist of several items.
 fn set_cost(
     body: &mut TreeMap,
     basis: &str,

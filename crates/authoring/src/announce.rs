@@ -5,23 +5,21 @@ use kreisnetz_identity::{Digest, PublisherId, Verified};
 
 use kreisnetz_replica::storage::PublishedHead;
 
-/// Announces our new heads to the network.
+/// Announces new versions of our catalog to the network.
 pub trait Announce: Clone + Send + Sync + 'static {
-    /// Announces a head that has been persisted. Does not block.
+    /// Announces a new version of our catalog, which must already be stored. Does not block.
     fn announce(&self, signed: &PublishedHead);
 
-    /// Contacts every peer directly, so that the peers learn about our latest catalog head even if
-    /// gossip does not reach them.
+    /// Tells every peer directly about our latest catalog version, bypassing gossip.
     fn greet_peers(&self);
 
-    /// Returns the number of other nodes known to have our latest head. Sends no requests.
+    /// Returns the number of other nodes known to have our latest catalog version.
     fn holder_count(&self) -> usize;
 
-    /// Returns the publishers whose connected nodes are known to have this head or a newer one.
+    /// Returns the connected publishers that have this catalog version or a newer one.
     fn held_by(&self, head: &Verified<Head>) -> Vec<PublisherId>;
 
-    /// Returns how many other publishers have the files of one of our assets. The asset is
-    /// identified by its manifest digest.
+    /// Returns how many other publishers have the files listed in `manifest`.
     fn files_held_by(&self, manifest: &Digest) -> u64;
 
     /// Whether any peer is connected.

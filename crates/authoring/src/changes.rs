@@ -11,7 +11,7 @@ use kreisnetz_store::Reader;
 use super::View;
 use kreisnetz_home::store::read_failure;
 
-/// Pending changes to our catalog, along with their descriptions for the response.
+/// Pending changes to our catalog.
 #[derive(Default)]
 pub(super) struct ChangeSet {
     pub(super) changes: Vec<Change>,

@@ -11,7 +11,7 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_identity::{Digest, PublisherId};
 
-/// Returns the digest of `changes`. `leaves` contains the current leaves of the catalog.
+/// Returns a digest of `changes` to the catalog that consists of `leaves`.
 pub(super) fn digest(own: PublisherId, leaves: &[Leaf], changes: &[Change]) -> String {
     let is_node = |kind: &str| kind == Kind::Node.name();
     let lines = changes.iter().filter_map(|change| match change {
@@ -34,8 +34,7 @@ pub(super) fn digest(own: PublisherId, leaves: &[Leaf], changes: &[Change]) -> S
     Digest::of(lines.collect::<String>().as_bytes()).to_string()
 }
 
-/// Returns a new digest that covers both the plan's `digest` and the `text` of the `node` draft. A
-/// plan's digest alone does not cover the `node` entry.
+/// Extends a plan's `digest` to cover the `text` of the `node` draft.
 pub(super) fn with_node_draft(digest: &str, text: &str) -> String {
     Digest::of(format!("{digest}{text}").as_bytes()).to_string()
 }
@@ -49,7 +48,7 @@ fn content_digest(own: PublisherId, entry: &[u8]) -> Digest {
     Digest::of(&strip_own_pins(own, &Tree::Map(root)).encode())
 }
 
-/// Strips `seq` and `digest` from references to our own entries.
+/// Removes the version from all references to our own entries.
 fn strip_own_pins(own: PublisherId, tree: &Tree) -> Tree {
     match tree {
         Tree::List(items) => {

@@ -19,7 +19,7 @@ use super::files::{FileLister, ProposalFiles};
 use kreisnetz_replica::derived::{KnownPublisher, NamingError};
 use kreisnetz_replica::storage::referenced_versions;
 
-/// Provides the lookups needed to resolve drafts into entries.
+/// The data needed to convert drafts into entries.
 pub(crate) struct DraftContext {
     view: View,
     reader: Reader,
@@ -27,18 +27,16 @@ pub(crate) struct DraftContext {
     today: Date,
     files: FileLister,
     predecessors: BTreeSet<Ags>,
-    /// Sequence number of the head that this run will sign.
+    /// Sequence number of the catalog version to be signed.
     next_seq: u64,
-    /// Current peer ID and addresses of this node. `None` if the `node` entry is not updated
-    /// automatically.
+    /// This node's peer ID and addresses, if they are published automatically.
     node: Option<LocalNode>,
-    /// Entries resolved so far in this run.
+    /// The entries that were converted from drafts so far.
     resolved: RefCell<BTreeMap<Slug, Entry>>,
 }
 
 impl DraftContext {
-    /// Creates the context for one run. `files` is the folder that contains one subfolder per
-    /// asset.
+    /// Creates a context. `files` is the folder that has one subfolder per asset.
     pub(crate) fn new(
         view: View,
         reader: Reader,
@@ -66,41 +64,40 @@ impl DraftContext {
         Self { node, ..self }
     }
 
-    /// Makes the context take asset files from `proposal` instead of the drafts folder. `None`
-    /// selects the drafts folder.
+    /// Reads asset files from `proposal`, if given, instead of the drafts folder.
     pub(crate) fn with_proposal(mut self, proposal: Option<ProposalFiles>) -> Self {
         self.files.proposal = proposal;
         self
     }
 
-    /// Registers an entry so that later drafts in this run can refer to it.
+    /// Adds an entry so that later drafts can refer to it.
     pub(crate) fn add_resolved(&self, entry: Entry) {
         self.resolved
             .borrow_mut()
             .insert(entry.slug().clone(), entry);
     }
 
-    /// Whether `name`, the part of a reference before the `/`, resolves to our own publisher.
+    /// Whether the publisher name `name` refers to us.
     pub(crate) fn is_own(&self, name: &str) -> bool {
         self.resolve(name)
             .is_ok_and(|(id, _)| id == self.view.own())
     }
 
-    /// Whether our catalog has a live entry for `slug`.
+    /// Whether our catalog currently contains the entry `slug`.
     pub(crate) fn is_published(&self, slug: &Slug) -> bool {
         self.reader
             .leaf(&self.view.own(), slug)
             .is_ok_and(|leaf| leaf.is_some_and(|leaf| leaf.entry().is_some()))
     }
 
-    /// Whether our catalog has a tombstone for `slug`.
+    /// Whether we have withdrawn the entry `slug`.
     pub(crate) fn is_withdrawn(&self, slug: &Slug) -> bool {
         self.reader
             .leaf(&self.view.own(), slug)
             .is_ok_and(|leaf| leaf.is_some_and(|leaf| leaf.entry().is_none()))
     }
 
-    /// Whether our catalog has a permanent tombstone for `slug`.
+    /// Whether we have permanently withdrawn the entry `slug`.
     pub(crate) fn is_recalled(&self, slug: &Slug) -> bool {
         self.reader
             .leaf(&self.view.own(), slug)
@@ -117,9 +114,8 @@ impl DraftContext {
         }
     }
 
-    /// Looks for the version `pin` among the entry versions that our published entries already
-    /// refer to. This keeps our drafts valid when they refer to an entry that has since been
-    /// updated.
+    /// Finds the version `pin` among the versions that our published entries refer to. This keeps a
+    /// draft valid after the entry that it refers to is updated.
     fn find_referenced_version(
         &self,
         publisher: &PublisherId,
@@ -144,8 +140,8 @@ impl DraftContext {
         self.view.derived.publisher(publisher)?.identity.ags()
     }
 
-    /// Returns the sequence number at which an entry last changed, together with the entry. Fails
-    /// if the entry is unknown or withdrawn.
+    /// Returns an entry and the sequence number of its last change. Fails if it is unknown or
+    /// withdrawn.
     fn live_entry(&self, publisher: &PublisherId, slug: &Slug) -> Result<(u64, Entry), RefError> {
         let leaf = self
             .reader

@@ -33,7 +33,7 @@ use kreisnetz_home::system::clock::Clock;
 pub struct DraftsFolder<'a> {
     /// Loaded settings, including the home path.
     pub loaded: &'a LoadedConfig,
-    /// Used to date new drafts.
+    /// The clock that dates new drafts.
     pub clock: Clock,
 }
 

@@ -15,16 +15,14 @@ use kreisnetz_interop::publiccode::{self, BYTES_MAX};
 /// Number of bytes at the start of each file that are scanned for secrets.
 const SECRET_SCAN_BYTES: u64 = 64 * 1024;
 
-/// The asset files that are available to a proposal: its uploads and the files that are already
-/// published. An upload replaces the published file of the same name.
+/// The uploaded and published files of a proposed asset. Uploads take precedence.
 #[derive(Clone, Debug)]
 pub(crate) struct ProposalFiles {
     pub(crate) uploads: PathBuf,
     pub(crate) published: Arc<[ManifestFile]>,
 }
 
-/// Lists and hashes asset files. Each asset has a subfolder of the drafts folder, named after its
-/// slug.
+/// Lists and hashes the files of assets in the drafts folder.
 pub struct FileLister {
     drafts: PathBuf,
     pub(crate) proposal: Option<ProposalFiles>,
@@ -38,8 +36,7 @@ impl FileLister {
         }
     }
 
-    /// Returns the manifest entries for the file or folder at `path`. Paths are relative to the
-    /// asset's folder.
+    /// Lists the files at `path`, which is relative to the folder of the asset `slug`.
     pub fn list(&self, slug: &Slug, path: &SafePath) -> Result<FileListing, FilesError> {
         let folder = self.folder(slug);
         if let Some(proposal) = &self.proposal
@@ -101,8 +98,7 @@ impl FileLister {
         })
     }
 
-    /// Returns the files and non-empty folders in the folder of `slug` that no path in `named`
-    /// covers.
+    /// Returns the paths in the asset's folder that are missing from `named`.
     pub fn unlisted(&self, slug: &Slug, named: &[&str]) -> Vec<String> {
         let folder = self.folder(slug);
         let named: Vec<&Path> = named.iter().map(Path::new).collect();

@@ -26,15 +26,14 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_query::naming_failure;
 use kreisnetz_replica::derived::{KnownPublisher, NamingError};
 
-/// Extra results of planning to copy another publisher's entries.
+/// The outcome of copying another publisher's entries.
 #[derive(Default)]
 struct Outcome {
-    /// Our copies of the old entries, including those from earlier runs.
+    /// All copied entries, including those from earlier runs.
     entries: Vec<Entry>,
-    /// Old entries that were not copied, because the copy would be invalid or no slug is free.
+    /// The entries that could not be copied.
     skipped: Vec<String>,
-    /// Whether the county's previous identity declared different predecessor or successor counties
-    /// than we do.
+    /// Whether our previous identity listed different predecessor or successor counties.
     lost_lineage: bool,
 }
 
@@ -42,8 +41,7 @@ impl<N: Announce> Authoring<N> {
     /// Copies the entries of the publisher `from` into our catalog. A dry run only returns the
     /// plan.
     ///
-    /// Returns the response and all copied entries, including those that previous calls copied. The
-    /// caller can use the entries to fetch files that are still missing.
+    /// Returns the response and all entries that were copied so far.
     pub async fn inherit(
         &self,
         from: String,
@@ -133,8 +131,7 @@ fn plan(
     Ok((Plan::new(sources, view.clone(), next, change_set)?, outcome))
 }
 
-/// Returns the publisher called `name`, whose entries are to be copied. If `name` is our own name,
-/// returns the previous identity of our county.
+/// Resolves `name` to the publisher to copy from. Our own name means our previous identity.
 fn resolve_source<'v>(
     view: &'v View,
     own: &KnownPublisher,
@@ -194,21 +191,19 @@ struct Copier<'a> {
     reader: &'a Reader,
     own: &'a KnownPublisher,
     old: &'a KnownPublisher,
-    /// Whether we are the successor of another county, rather than a new identity of the same
-    /// county.
+    /// Whether the entries come from another county that we succeed.
     is_successor: bool,
     today: String,
-    /// Sequence number of the head that will be signed.
+    /// Sequence number of the catalog version to be signed.
     seq: u64,
-    /// Maps each old slug to two references: the old entry and our copy.
+    /// References to the original entry and to our copy, by original slug.
     copied: BTreeMap<Slug, (EntryRef, EntryRef)>,
     change_set: ChangeSet,
     outcome: Outcome,
 }
 
 impl Copier<'_> {
-    /// Returns the entries of the old publisher that we have not copied yet. Remembers the entries
-    /// that we have already copied.
+    /// Returns the entries that we have not copied yet.
     fn select(&mut self, named: &[String]) -> Result<BTreeMap<Slug, (EntryRef, Entry)>, Failure> {
         let (old, copies) = (self.old.identity.publisher(), self.existing_copies()?);
         let mut selected = BTreeMap::new();
@@ -236,10 +231,10 @@ impl Copier<'_> {
         }
     }
 
-    /// Maps the slugs of the old publisher's entries to the slugs of our existing copies.
+    /// Maps the slugs of already copied entries to the slugs of our copies.
     ///
-    /// If the old publisher is a previous identity of our own county, every entry in our catalog
-    /// counts as a copy. Withdrawn entries count too, so that they are not copied again.
+    /// When we copy from our own previous identity, every entry in our catalog counts as a copy.
+    /// Withdrawn entries count too, so that they are not copied again.
     fn existing_copies(&self) -> Result<BTreeMap<Slug, Slug>, Failure> {
         let (own, succession) = (self.view.own(), &self.view.derived.succession);
         let leaves = self.reader.leaves(&own).map_err(read_failure)?;
@@ -311,10 +306,7 @@ impl Copier<'_> {
         Ok(())
     }
 
-    /// Chooses the slug for a copy: the old slug, or `OLDCOUNTY-SLUG` if the old slug is taken.
-    ///
-    /// Returns `None` if we have withdrawn an entry with that slug, so that a withdrawn copy does
-    /// not come back.
+    /// Returns an unused slug for a copy. Returns `None` if we have withdrawn an earlier copy.
     fn free_slug(&self, old: &Slug) -> Result<Option<Slug>, Failure> {
         let prefixed = format!("{}-{old}", self.old.stable_slug()).parse().ok();
         for slug in std::iter::once(old.clone()).chain(prefixed) {
@@ -350,8 +342,8 @@ impl Copier<'_> {
         Tree::Map(root)
     }
 
-    /// Returns a copy of `map` in which references to the old publisher's entries point to our
-    /// copies. An `about` reference to an outdated version is left unchanged.
+    /// Returns `map` with its references redirected from the original entries to our copies. An
+    /// `about` reference to an outdated version is left unchanged.
     fn repin(&self, map: &TreeMap) -> TreeMap {
         let mut copy = TreeMap::default();
         for (key, value) in map.iter() {

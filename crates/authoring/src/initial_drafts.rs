@@ -9,17 +9,17 @@ use toml_edit::{ArrayOfTables, DocumentMut, InlineTable, Item, Table, Value, val
 
 use super::owner::IdentityOwner;
 
-/// Header comment for drafts of publishers that are not on the official list.
+/// Header comment for the drafts of publishers that are not counties.
 const UNLISTED_HEADER: &str =
     "# The summary and the contact are suggestions. Edit them as needed.\n";
 /// Footer comment of the `node` draft.
 const NODE_FOOTER: &str = "# The node always publishes its current peer id and addresses, ignoring the values here. See: kreisnetz help reachability\n";
-/// NUTS revision used by the official list.
+/// Version of the EU region codes (NUTS) in the official county list.
 const NUTS_VERSION: i64 = 2024;
 /// Maximum number of decimal places in a draft.
 const DECIMAL_PLACES_MAX: usize = 4;
 
-/// Returns the draft of the publisher's profile, the first entry of every catalog.
+/// Returns the draft of the publisher's profile.
 pub fn profile(owner: &IdentityOwner, contact: &str) -> String {
     let draft = match owner {
         IdentityOwner::County(county) => self::county(county, contact),

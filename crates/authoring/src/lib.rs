@@ -73,27 +73,25 @@ pub struct Authoring<N> {
     sources: PlanSources,
     storage: StorageHandle,
     network: N,
-    /// Destination for the files of our assets. If `None`, files are listed but not stored.
+    /// The store for our assets' files. If `None`, files are listed but not stored.
     files: Option<OwnFiles>,
 }
 
-/// Read-only inputs for planning, with no access to the signing key or the network.
+/// The read-only data needed to plan a publication.
 #[derive(Clone, Debug)]
 pub(crate) struct PlanSources {
     /// Path of the drafts folder.
     pub drafts: PathBuf,
     pub store_view: StoreView,
     pub clock: Clock,
-    /// Current values for the `node` entry. If `None`, the draft supplies them.
+    /// This node's current peer ID and addresses, if they are published automatically.
     node: Option<watch::Receiver<LocalNode>>,
-    /// The files of the proposal that is being planned, if any. They are used instead of the files
-    /// in the drafts folder.
+    /// The files of a proposal, which replace those in the drafts folder.
     proposal: Option<files::ProposalFiles>,
 }
 
 impl<N: Announce> Authoring<N> {
-    /// Creates a writer for the county's catalog. `drafts` is the folder that contains the drafts
-    /// and their files.
+    /// Creates a writer for the county's catalog. `drafts` is the drafts folder.
     pub fn new(
         drafts: PathBuf,
         store_view: StoreView,
@@ -115,7 +113,7 @@ impl<N: Announce> Authoring<N> {
         }
     }
 
-    /// Sets the store into which asset files are copied when they are published.
+    /// Sets the store for the files of published assets.
     #[must_use]
     pub fn with_files(self, files: OwnFiles) -> Self {
         Self {
@@ -124,16 +122,14 @@ impl<N: Announce> Authoring<N> {
         }
     }
 
-    /// Sets the source of the peer ID and addresses in the `node` entry. If `node` is `None`, they
-    /// are taken from the entry's draft.
+    /// Sets the source of the published peer ID and addresses. `None` uses the `node` draft.
     #[must_use]
     pub fn with_node(mut self, node: Option<watch::Receiver<LocalNode>>) -> Self {
         self.sources.node = node;
         self
     }
 
-    /// Signs a new catalog head without changing any entries. `based_on` identifies the head that
-    /// is being renewed.
+    /// Signs the catalog again without changing any entries. `based_on` is its current version.
     ///
     /// # Errors
     ///
@@ -146,13 +142,13 @@ impl<N: Announce> Authoring<N> {
         .await
     }
 
-    /// Returns the number of other nodes known to have our latest head. Sends no requests.
+    /// Returns the number of other nodes known to have our latest catalog version.
     #[must_use]
     pub fn holder_count(&self) -> usize {
         self.network.holder_count()
     }
 
-    /// Signs and announces a new head, then waits until the changes are indexed.
+    /// Signs and announces a new catalog version, then waits until it is indexed.
     async fn sign(&self, order: PublishCommand) -> Result<PublishedHead, Failure> {
         let is_recall = order.changes.iter().any(|change| match change {
             Change::Put { kind, .. } => kind == Kind::Recall.name(),
@@ -226,8 +222,7 @@ impl View {
         self.derived.head(&self.own()).map(Ranked::rank)
     }
 
-    /// Whether our catalog head should be signed again because its timestamp differs from `now` by
-    /// at least `age_seconds`.
+    /// Whether our catalog was signed at least `age_seconds` before or after `now`.
     fn is_renewal_due(&self, now: Timestamp, age_seconds: u64) -> bool {
         self.derived
             .head(&self.own())
@@ -242,8 +237,8 @@ impl View {
         Ok(self.membership.publisher(known))
     }
 
-    /// Fails if our current catalog head is not the `expected` one. If we have not published yet,
-    /// our sequence number counts as 0.
+    /// Fails if our current catalog version is not the `expected` one. Before the first
+    /// publication, our sequence number counts as 0.
     fn check_expected(&self, expected: Option<ExpectedHead>) -> Result<(), Failure> {
         let Some(expected) = expected else {
             return Ok(());

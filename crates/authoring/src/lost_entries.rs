@@ -23,15 +23,13 @@ const FOLDER: &str = "conflicts";
 const FOLDER_MODE: u32 = 0o750;
 /// Number of hex digits of the entry's digest used in file names.
 const NAME_DIGITS: usize = 8;
-/// Enough bytes to read the first line of a draft, which contains the entry's digest.
+/// Number of bytes to read to get the first line of a draft.
 const FIRST_LINE_BYTES: u64 = 128;
 
-/// Saves the entries that were overwritten when two conflicting versions of our catalog were
-/// merged. Each entry becomes the draft `conflicts/SLUG.DIGEST8.toml`, and its files go into a
-/// folder of the same name.
+/// Saves the entries that a catalog merge overwrote, as drafts in `conflicts/`.
 ///
-/// Blocks until the data is on disk, and never overwrites a file. Returns the leaves of the saved
-/// entries, which the store may now drop.
+/// Blocks until the data is on disk, and never overwrites a file. Returns the saved entries. The
+/// store may then drop them.
 ///
 /// # Errors
 ///
@@ -109,7 +107,7 @@ fn copy_files(home: &Home, manifest: &Digest, to: &Path) -> Result<(), Box<dyn s
     Ok(export.finish()?)
 }
 
-/// Converts an entry to TOML: the inverse of resolving a draft. Unknown fields are kept.
+/// Converts an entry back into a TOML draft. Unknown fields are kept.
 pub(crate) fn to_draft(reader: &Reader, entry: &Entry) -> String {
     let schema = entry.kind().map(schema::of);
     let envelope = schema.map(schema::envelope).unwrap_or_default();
@@ -132,7 +130,7 @@ struct Converter<'a> {
 }
 
 impl Converter<'_> {
-    /// Returns the values in schema order, omitting those that are set during publishing.
+    /// Returns the fields of `map` that belong in a draft, in schema order.
     fn table<'t>(&self, map: &'t TreeMap, fields: &[Field]) -> Vec<(&'t str, Value)> {
         let index = |key: &str| fields.iter().position(|field| field.name == key);
         let mut pairs: Vec<_> = map.iter().collect();
@@ -184,9 +182,8 @@ impl Converter<'_> {
         }
     }
 
-    /// Formats the reference `to` for the draft field `key`. A reference to an outdated version
-    /// loses its version number, because it could not be published again. Only the `about` field
-    /// may keep an outdated version.
+    /// Formats the reference `to` for the draft field `key`. Omits an outdated version, except in
+    /// the `about` field.
     fn reference(&self, key: &str, to: &EntryRef) -> String {
         let publisher = to.publisher();
         let name = match self.reader.identity(&publisher) {

@@ -15,9 +15,10 @@ use super::drafts::schema_files;
 use super::lost_entries::to_draft;
 use kreisnetz_home::{FOLDER_MODE, PLAIN_MODE, create_folder, replace};
 
-/// Writes a draft for each entry that has none. Entry kinds that do not use drafts are skipped.
+/// Writes a draft for each published entry that lacks one. Skips entry kinds that do not use
+/// drafts.
 ///
-/// The drafts are recorded as unedited, so `publish` skips them even if their files are missing.
+/// The new drafts count as unedited, so `publish` skips them.
 pub fn write_missing_drafts(
     entries: impl IntoIterator<Item = Entry>,
     reader: &Reader,

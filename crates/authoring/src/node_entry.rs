@@ -14,16 +14,15 @@ use crate::owner::IdentityOwner;
 use crate::problems;
 use kreisnetz_home::store::read_failure;
 
-/// Slug of the entry and of its draft.
+/// Slug of the entry that describes our node.
 const NODE: &str = "node";
 
 impl<N: Announce> Authoring<N> {
-    /// Signs a new head if the peer ID or addresses in the published `node` entry are out of date.
-    /// Returns the head's sequence number, or `None` if no update was needed.
+    /// Publishes this node's peer ID and addresses if they have changed. Returns the new sequence
+    /// number, if any.
     ///
-    /// All other fields keep their published values, and the draft is neither read nor written.
-    /// Does nothing if the entry was withdrawn. Also does nothing if the catalog has no head yet,
-    /// since a user must publish the first one.
+    /// Does nothing if the `node` entry was withdrawn or nothing has been published yet. The draft
+    /// is neither read nor written, and all other fields keep their published values.
     ///
     /// # Errors
     ///
@@ -84,7 +83,7 @@ fn node_entry_changes(sources: &PlanSources, view: &View) -> Result<ChangeSet, F
     Ok(change_set)
 }
 
-/// Builds the `node` entry from the default draft that `init` writes.
+/// Builds the default `node` entry.
 fn initial_entry(sources: &PlanSources, view: &View) -> Result<Option<Entry>, Failure> {
     let own = view
         .derived

@@ -8,11 +8,11 @@ use kreisnetz_identity::{Ags, Class, Identity};
 /// The organisation that an identity belongs to.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum IdentityOwner {
-    /// A county or independent city, named by the official list.
+    /// A county or independent city from the official list.
     County(&'static County),
     /// A municipality within a county, with a self-declared name.
     Municipality {
-        /// Eight-digit AGS.
+        /// The eight-digit official municipality code.
         ags: Ags,
         name: String,
     },
@@ -21,7 +21,7 @@ pub enum IdentityOwner {
 }
 
 impl IdentityOwner {
-    /// Returns the owner of `identity`, or `None` for a county that is not on the official list.
+    /// Returns the owner of `identity`, or `None` if the county is unknown.
     pub fn from_identity(identity: &Identity) -> Option<Self> {
         match (identity.class(), identity.ags()) {
             (Class::County, Some(ags)) => county::by_ags(ags).map(Self::County),
@@ -65,7 +65,7 @@ impl IdentityOwner {
         }
     }
 
-    /// Returns the full name, as used in the inception and in entries.
+    /// Returns the owner's full name.
     pub fn full_name(&self) -> String {
         match self {
             Self::County(county) => county.full_name(),
@@ -73,7 +73,7 @@ impl IdentityOwner {
         }
     }
 
-    /// Returns the value for `node.county`: the AGS, or a partner's slug.
+    /// Returns the owner's official municipality code, or the slug of a partner organisation.
     pub fn key(&self) -> String {
         self.ags()
             .map_or_else(|| text::slugify(&self.full_name()), |ags| ags.to_string())

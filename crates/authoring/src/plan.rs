@@ -32,7 +32,7 @@ pub(super) struct Plan {
     pub(super) problems: Vec<Problem>,
     /// File manifests of the drafts.
     pub(super) manifests: Vec<(Slug, Manifest)>,
-    /// Members that would lose their membership because these changes end vouches.
+    /// The publishers that would lose their membership through this plan.
     pub(super) lapsing: Vec<Publisher>,
     /// Merkle root and leaf count of the resulting catalog.
     pub(super) root: String,
@@ -40,7 +40,7 @@ pub(super) struct Plan {
 }
 
 impl Plan {
-    /// Plans the drafts named in `slugs`, or all drafts if `slugs` is empty.
+    /// Plans the publication of the drafts `slugs`. An empty `slugs` means all drafts.
     pub(super) fn from_drafts(
         sources: &PlanSources,
         drafts: &[DraftText],
@@ -149,8 +149,8 @@ pub(super) fn vouches_after(view: &View, changes: &[Change]) -> Vec<Vouch> {
 
 /// Returns the publishers that would lose their membership if `changes` were published.
 ///
-/// Even a new vouch can end a membership. Only a limited number of our vouches count, so a new
-/// vouch can displace an existing one.
+/// Even a new vouch can end a membership. Only a limited number of our vouches count, so it can
+/// displace an existing one.
 fn lapsing(view: &View, changes: &[Change]) -> Vec<Publisher> {
     let after = vouches_after(view, changes);
     if after == vouches_after(view, &[]) {
@@ -187,8 +187,8 @@ fn select_drafts<'d>(
         .collect())
 }
 
-/// Resolves drafts into entries and collects all errors. If the run publishes all drafts, an
-/// invalid draft does not block the valid ones.
+/// Converts drafts into entries and collects all errors. When all drafts are published, an invalid
+/// draft does not block the valid ones.
 fn resolve(
     texts: &[&DraftText],
     context: &DraftContext,

@@ -6,21 +6,19 @@ use std::ops::Range;
 use kreisnetz_entries::person;
 use kreisnetz_entries::text::slugify;
 
-/// Last labels of host names that are not on the internet.
+/// Top-level domains of internal networks.
 const INTERNAL_DOMAINS: &str = "local lan intern internal intra intranet home corp localhost loc";
-/// Names of login pages. A URL that contains one points to an installation and not to a product
-/// page.
+/// Words that mark a URL as a login page.
 const LOGIN_PAGES: &str = "login signin logon";
 /// Query parameters that select a page.
 const PAGE_PARAMETERS: &str = "id p page_id title q type";
-/// Words which show that the following number is a version number.
+/// Words that introduce a version number.
 const VERSION_WORDS: &str = "version versionsstand release ver build patch patchlevel";
-/// Prefixes which show that a number is a version number, as in `v5` and `CU23`.
+/// Prefixes of version numbers, as in `v5` and `CU23`.
 const VERSION_PREFIXES: &str = "v cu sp";
-/// Words after which a number such as `7.13` counts as a version number, as in "still running
-/// 7.13".
+/// Words that can introduce a version number in a sentence, as in "still running 7.13".
 const RUNNING_WORDS: &str = "auf noch ist stand aktuell derzeit installiert on is still running";
-/// Minimum length of a token in an address.
+/// Minimum length of an access token in a URL.
 const TOKEN_MIN: usize = 20;
 
 fn is_in(list: &str, word: &str) -> bool {
@@ -36,11 +34,10 @@ pub(crate) fn personal_data(text: &str) -> Option<String> {
 
 /// A number in a text, such as `5` or `7.13.2`.
 struct Number<'a> {
-    /// Position of the number in the text, including any preceding word or prefix that marks it as
-    /// a version.
+    /// Position of the number in the text, including a prefix such as `v`.
     range: Range<usize>,
     is_marked: bool,
-    /// Number of dot-separated parts. It is 1 for dates, amounts and the marketing term `4.0`.
+    /// Number of dot-separated parts. Dates, amounts and `4.0` count as one part.
     parts: usize,
     word_before: &'a str,
 }
@@ -86,10 +83,10 @@ fn is_date_or_amount(digits: &str) -> bool {
     }
 }
 
-/// Returns a product name without its version, such as `5.2.1`, `v5` or `Version 5`. Any text after
-/// the version is removed too.
+/// Returns a product name without its version, such as `5.2.1` or `v5`.
 ///
-/// A plain integer is kept, as in `Windows 11`. The marketing term `4.0` is also kept.
+/// Names such as `Windows 11` and `Verwaltung 4.0` are unchanged. Any text after a version is
+/// removed too.
 pub(crate) fn without_version(name: &str) -> &str {
     numbers(name)
         .filter(|number| number.is_marked || number.parts > 1)
@@ -99,10 +96,7 @@ pub(crate) fn without_version(name: &str) -> &str {
         .unwrap_or(name)
 }
 
-/// Returns the first version number in `text`, which is a text about `product`.
-///
-/// A number such as `2.1` could also denote a standard or a department. It therefore counts as a
-/// version only after the product's name or after a word such as "running".
+/// Returns the first number in `text` that looks like a version of `product`.
 pub(crate) fn stated_version<'a>(text: &'a str, product: &str) -> Option<&'a str> {
     let is_introduced =
         |word: &str| !word.is_empty() && (is_in(RUNNING_WORDS, word) || is_in(product, word));
@@ -111,15 +105,15 @@ pub(crate) fn stated_version<'a>(text: &'a str, product: &str) -> Option<&'a str
         .map(|number| &text[number.range])
 }
 
-/// Splits a URL into scheme with host, and the rest.
+/// Splits a URL after its host.
 fn split_origin(url: &str) -> (&str, &str) {
     let host = url.find("://").map_or(0, |at| at + 3);
     let rest = url[host..].find(['/', '?', '#']);
     url.split_at(rest.map_or(url.len(), |at| host + at))
 }
 
-/// Whether `url` points to an internal installation rather than a public product page. Any host
-/// whose name contains `own_domain` counts as internal.
+/// Whether `url` points to an internal installation. Hosts that contain `own_domain` count as
+/// internal.
 pub(crate) fn is_internal(url: &str, own_domain: Option<&str>) -> bool {
     let (origin, rest) = split_origin(url);
     let host = origin.rsplit('/').next().unwrap_or_default();
@@ -137,8 +131,7 @@ pub(crate) fn contains_slug(text: &str, slug: &str) -> bool {
     format!("-{}-", slugify(text)).contains(&format!("-{slug}-"))
 }
 
-/// Shortens `url` so that it is safe to publish. The path is cut off at the first version number,
-/// token or e-mail address. Query parameters are kept only if they select a page.
+/// Shortens `url` so that it contains no version number, access token or e-mail address.
 #[must_use]
 pub fn public_url(url: &str) -> String {
     let (origin, rest) = split_origin(url);

@@ -5,8 +5,7 @@ use kreisnetz_api::{Problem, ProblemLevel};
 use kreisnetz_entries::draft;
 use kreisnetz_entries::schema::Level;
 
-/// Converts a draft diagnostic into an API problem. Returns `None` for notes, which do not concern
-/// the draft itself.
+/// Converts a draft diagnostic into an API problem. Returns `None` for notes.
 pub fn problem(diagnostic: draft::Problem) -> Option<Problem> {
     let level = match diagnostic.level {
         Level::Error => ProblemLevel::Error,

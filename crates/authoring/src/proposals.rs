@@ -34,8 +34,7 @@ use crate::{Announce, Authoring};
 /// Maximum length of a comment in characters.
 const COMMENT_CHARS_MAX: usize = 4_000;
 
-/// Performs the operations on proposals for a single web request. Must be used on a thread that may
-/// block.
+/// Handles the proposal operations of one web request. Its methods block.
 pub struct ProposalDesk<'a, N> {
     pub proposals: &'a Proposals,
     pub authoring: &'a Authoring<N>,
@@ -231,9 +230,8 @@ impl<N: Announce> ProposalDesk<'_, N> {
         Ok((record, target))
     }
 
-    /// Reads a proposal and merges the currently published values of its entry into it. Returns the
-    /// proposal and the result of looking up the entry. The proposal is returned even if that
-    /// lookup fails.
+    /// Reads a proposal and updates it with its entry's published values. The inner `Result` is the
+    /// entry.
     fn read(&self, id: &str) -> Result<(Record, Result<Target, Failure>), Failure> {
         let mut record = self.proposals.read(id)?.ok_or_else(not_found)?;
         let (action, created) = (&record.summary.action, record.created.as_deref());

@@ -17,24 +17,26 @@ use super::{Announce, Authoring, PLAN_ATTEMPTS_MAX, PlanSources, blocking};
 use kreisnetz_catalog::SILENT_AFTER_SECONDS;
 use kreisnetz_replica::storage::{PublishCommand, PublishedHead};
 
-/// Interval for polling which peers have a head.
+/// Interval for polling which peers have stored a publication.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
-/// Default time to wait until one peer has stored a new head. Long enough to ask the peers three
-/// times.
+/// Default time to wait for the first peer to store a publication.
 const FIRST_HOLDER_TIMEOUT: Duration = Duration::from_millis(2_500);
-/// Maximum time to wait for peers to store a head.
+/// Maximum time to wait for peers to store a publication.
 const WAIT_MAX: Duration = Duration::from_secs(60);
 /// Maximum number of changes for which undo commands are generated.
 const UNDO_MAX: usize = 50;
 
 impl<N: Announce> Authoring<N> {
-    /// Plans or publishes drafts. If nothing changed, no head is signed unless a renewal is due.
+    /// Publishes drafts, or only plans the changes in a dry run.
+    ///
+    /// If nothing changed, the catalog is signed only if it is due for renewal.
     ///
     /// # Errors
     ///
-    /// `timeout` if the head was signed but too few peers stored it. `draft_invalid`, listing all
-    /// problems. `not_found` if a requested draft does not exist. Also `expectation_failed`,
-    /// `too_large`, `moved`, `seq_exhausted` and `disk_full`.
+    /// - `timeout` if too few peers stored the signed catalog
+    /// - `draft_invalid`, with a list of all problems
+    /// - `not_found` if a requested draft does not exist
+    /// - `expectation_failed`, `too_large`, `moved`, `seq_exhausted` or `disk_full`
     pub async fn publish(
         &self,
         request: PublishRequest,
@@ -50,8 +52,8 @@ impl<N: Announce> Authoring<N> {
         self.report(plan, signed, dry_run, wait).await
     }
 
-    /// Computes a plan with `make_plan` and signs it. Starts over if the catalog changes between
-    /// planning and signing. If `expect` is set, fails instead of starting over.
+    /// Computes a plan with `make_plan` and signs it. Retries after a concurrent change unless
+    /// `expect` is set.
     pub(super) async fn plan_and_sign(
         &self,
         expect: Option<ExpectedHead>,
@@ -91,8 +93,7 @@ impl<N: Announce> Authoring<N> {
         }
     }
 
-    /// Copies the plan's files into the store, so that peers can fetch them as soon as the head is
-    /// announced.
+    /// Copies the plan's files into the store, from which peers can fetch them.
     async fn import_files(&self, plan: &Plan) -> Result<(), Failure> {
         let Some(files) = self.files.clone().filter(|_| !plan.manifests.is_empty()) else {
             return Ok(());
@@ -182,7 +183,8 @@ impl<N: Announce> Authoring<N> {
         Ok(self.sources.respond(data))
     }
 
-    /// Waits until `min_holders` other publishers have the head, or until `limit` elapses.
+    /// Waits up to `limit` until `min_holders` other publishers have stored the new catalog
+    /// version.
     async fn wait_for_holders(
         &self,
         head: &Verified<Head>,
@@ -224,13 +226,12 @@ pub(super) fn require_confirmed(
     }
 }
 
-/// Whether entries of this kind are written as drafts rather than created by a command.
+/// Whether entries of this kind are published from drafts.
 fn has_draft(kind: &str) -> bool {
     schema::by_name(kind).is_none_or(|schema| schema.origin != Origin::Command)
 }
 
-/// Returns a command line that reverts `changes`, or `None` if they cannot be reverted or there are
-/// too many.
+/// Returns a command line that reverts `changes`, if possible.
 fn undo_command(changes: &[Change]) -> Option<String> {
     let mut commands = Vec::new();
     for change in changes {

@@ -21,18 +21,17 @@ use super::{Announce, Authoring, PlanSources, View};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{is_version_range, may_cover};
 
-/// Maximum number of bytes of the recalled entry's slug that are reused in the slug of the recall.
+/// Maximum length of an entry's slug within the slug of its recall.
 const STEM_BYTES_MAX: usize = 46;
 /// Link types that identify a product.
 const ADDRESS_LINKS: [&str; 2] = ["repository", "homepage"];
 
 impl<N: Announce> Authoring<N> {
-    /// Publishes a recall for one of our entries, or an all-clear that lifts its existing recalls.
-    /// A dry run only returns the plan.
+    /// Publishes or lifts a recall of one of our entries. A dry run only returns the plan.
     ///
     /// # Errors
     ///
-    /// - `usage` unless the request has either a reason or an all-clear text, but not both
+    /// - `usage` unless the request has exactly one of a reason and an all-clear text
     /// - `not_found`, and the errors of [`publish`](Self::publish)
     pub async fn recall(
         &self,
@@ -52,9 +51,7 @@ impl<N: Announce> Authoring<N> {
     }
 }
 
-/// Returns warnings about likely mistakes in the versions that a recall names. There is a warning
-/// for each version in an unclear notation, and one if the recall does not cover the entry's
-/// current version.
+/// Returns warnings about likely mistakes in a recall's version numbers.
 pub(super) fn version_warnings(
     sources: &PlanSources,
     request: &RecallRequest,
@@ -152,8 +149,7 @@ pub(super) fn plan(
     Plan::new(sources, view.clone(), next, change_set)
 }
 
-/// The title and URLs of recalled software. They identify the software for counties that adopted it
-/// as a product, without referring to our entry.
+/// The title and URLs of recalled software.
 struct Product {
     title: String,
     addresses: Vec<String>,
@@ -167,8 +163,7 @@ impl Product {
         Self::new(title, asset.asset_type(), asset.repository(), linked)
     }
 
-    /// Reads the product from the draft of `slug`. The draft is the only source left after the
-    /// entry was withdrawn.
+    /// Reads the product from the draft `slug`.
     fn of_draft(sources: &PlanSources, slug: &Slug) -> Option<Self> {
         let file = format!("{slug}.toml");
         let text = read_draft(&sources.drafts.join(&file)).ok()?;
@@ -209,10 +204,8 @@ impl Product {
     }
 }
 
-/// Builds a recall entry.
-///
-/// The slug is derived from the recall's content. Repeating the command therefore changes nothing,
-/// and different recalls never overwrite each other.
+/// Builds a recall entry. Its slug is derived from its content, so repeating a recall changes
+/// nothing.
 fn new_recall(about: &EntryRef, versions: &[&str], reason: &str, today: &Tree) -> TreeMap {
     let mut body = TreeMap::default();
     body.insert("about", about.to_tree());
@@ -238,8 +231,8 @@ fn new_recall(about: &EntryRef, versions: &[&str], reason: &str, today: &Tree) -
     .collect()
 }
 
-/// Returns our active recalls of `slug`, each with `text` added as its all-clear. If `versions` is
-/// not empty, only recalls that are limited to those versions are returned.
+/// Returns our active recalls of `slug` with the all-clear `text` added. A non-empty `versions`
+/// selects only the recalls that are limited to those versions.
 fn cleared(
     sources: &PlanSources,
     view: &View,

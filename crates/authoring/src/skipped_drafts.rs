@@ -19,15 +19,15 @@ use crate::problems;
 
 /// Problem code for a draft whose entry was withdrawn.
 pub const WITHDRAWN: &str = "draft_withdrawn";
-/// Problem code for a draft whose entry has since been changed by another command.
+/// Problem code for a draft whose entry was changed by another command.
 pub const OVERTAKEN: &str = "draft_overtaken";
-/// Problem code for an edited draft that is based on an outdated version of its entry.
+/// Problem code for an edited draft that is based on an outdated entry.
 pub const BEHIND: &str = "draft_behind";
 /// Warning code for a draft that overwrites a newer version of its entry. It applies only to drafts
 /// named on the command line.
 pub const REPLACES: &str = "draft_replaces";
-/// Warning code for a draft that brings back an entry that was withdrawn with the reason `recall`,
-/// `legal` or `personal-data`. It applies only to drafts named on the command line.
+/// Warning code for a draft that restores a permanently withdrawn entry. It applies only to drafts
+/// named on the command line.
 pub const RECALLED: &str = "draft_recalled";
 
 /// Decides which drafts to skip in one `publish` run.
@@ -35,12 +35,12 @@ pub(super) struct SkippedDrafts<'a> {
     context: &'a DraftContext,
     /// Slugs of drafts that are unchanged since they were last published.
     unedited: BTreeSet<&'a str>,
-    /// Digest of the entry last published from each draft, by slug.
+    /// Digest of the entry that each draft is based on, by slug.
     base_digests: BTreeMap<&'a str, &'a str>,
     /// Whether drafts may be skipped. `false` if the user named specific drafts.
     may_skip: bool,
-    /// Whether entries may have disappeared from the catalog without a tombstone. That happens when
-    /// old tombstones are purged, or after `recover`.
+    /// Whether withdrawn entries may have lost their tombstones. That happens when old tombstones
+    /// are purged, or after `recover`.
     may_lack_tombstones: bool,
 }
 
@@ -137,8 +137,8 @@ impl SkippedDrafts<'_> {
         })
     }
 
-    /// Whether the entry `published` has changed since it was last published from `draft`. Always
-    /// `false` for the `node` entry, which is updated automatically.
+    /// Whether the `published` entry has changed since `draft` was last published. Ignores the
+    /// `node` entry.
     fn is_behind(&self, draft: &Draft, published: &Entry) -> bool {
         let base = self.base_digests.get(draft.slug().as_str());
         draft.kind() != Some(Kind::Node)

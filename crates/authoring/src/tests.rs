@@ -26,7 +26,7 @@ use crate::test_home::test_home;
 use kreisnetz_home::{Home, own_identity};
 use kreisnetz_replica::storage;
 
-/// Maximum number of index polls, 10 ms apart, before a test fails.
+/// Maximum number of times that a test polls the search index.
 const POLLS_MAX: usize = 40_000;
 const SERVICE: &str = r#"
 kind = "service"
@@ -62,7 +62,6 @@ cost = "free"
 valid_until = 2027-06-30
 "#;
 
-/// A test county with its home and storage thread.
 struct TestNode {
     folder: TempDir,
     authoring: Authoring<NoNetwork>,
@@ -134,7 +133,7 @@ impl TestNode {
         fs::write(self.drafts().join(format!("{slug}.toml")), text).unwrap();
     }
 
-    /// Reads all drafts, like the CLI.
+    /// Returns a request to publish all drafts.
     fn request(&self) -> PublishRequest {
         let mut drafts: Vec<DraftText> = fs::read_dir(self.drafts())
             .unwrap()
@@ -161,7 +160,7 @@ impl TestNode {
         }
     }
 
-    /// Reads all drafts and marks them as unchanged since publication.
+    /// Returns a request to publish all drafts, with each marked as unedited.
     fn unedited_request(&self) -> PublishRequest {
         let request = self.request();
         PublishRequest {
@@ -210,7 +209,7 @@ impl TestNode {
             .collect()
     }
 
-    /// Waits until a search returns `number` hits. Pulled catalogs are indexed asynchronously.
+    /// Waits until a search returns `number` hits.
     async fn wait_for_hits(&self, text: &str, number: usize) -> Vec<String> {
         for _ in 0..POLLS_MAX {
             let found = self.search(text);
@@ -222,7 +221,7 @@ impl TestNode {
         self.search(text)
     }
 
-    /// Copies the entire catalog to `other`, simulating a pull.
+    /// Copies this node's catalog to `other`.
     async fn replicate_to(&self, other: &Self) -> StoreOutcome {
         let view = self.authoring.sources.view();
         let identity = view
@@ -1054,8 +1053,7 @@ async fn rejects_catalog_that_does_not_match_its_head() {
     assert!(coesfeld.store_view.derived().head(&view.own()).is_none());
 }
 
-/// Returns two nodes. The first has published a bus service, and the second has a copy of that
-/// catalog.
+/// Returns two nodes. The first has published a bus service and replicated it to the second.
 async fn with_bus() -> [TestNode; 2] {
     let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
     uelzen.write("buergerbus", SERVICE);

@@ -25,15 +25,16 @@ use super::{Announce, Authoring, PlanSources, View};
 use kreisnetz_query::{naming_failure, vouch_items};
 use kreisnetz_replica::derived::{KnownPublisher, NamingError};
 
-/// Default method by which the check digits were compared.
+/// Default method for verifying a publisher's identity.
 const DEFAULT_METHOD: &str = "phone";
-/// Number of hex digits of a partner's ID used in the slug of a vouch.
+/// Number of hex digits of a partner's ID to use in a slug.
 const SLUG_ID_DIGITS: usize = 16;
 
 impl<N: Announce> Authoring<N> {
     /// Publishes a vouch, which states that another publisher's identity is genuine. A dry run only
-    /// returns the plan. The vouch replaces any vouch of ours for another identity of the same
-    /// county or municipality.
+    /// returns the plan.
+    ///
+    /// Replaces our previous vouch for the same county or municipality.
     ///
     /// # Errors
     ///
@@ -138,7 +139,7 @@ pub(super) fn plan(
     Ok((plan, issued))
 }
 
-/// Returns the slug, or the id if another identity has the same slug.
+/// Returns the publisher's slug, or its ID if the slug is ambiguous.
 fn unique_name(view: &View, known: &KnownPublisher) -> String {
     let slug = known.stable_slug();
     let namesakes = view
@@ -153,8 +154,7 @@ fn unique_name(view: &View, known: &KnownPublisher) -> String {
     }
 }
 
-/// Returns the identity that `county` names. If several identities claim the same county, `county`
-/// must be the exact id or slug of one of them.
+/// Resolves the name `county` to a publisher. Fails if the name is ambiguous.
 pub(super) fn resolve<'v>(view: &'v View, county: &str) -> Result<&'v KnownPublisher, Failure> {
     let (id, known) = (view.membership.resolve(&view.derived, county)).map_err(|error| {
         let failure = naming_failure(county, error);
@@ -210,8 +210,7 @@ fn has_same_subject(one: &Vouch, other: &Vouch) -> bool {
     one.ags() == other.ags() && (one.ags().is_some() || one.publisher() == other.publisher())
 }
 
-/// Returns the slug under which to publish `vouch`. Reuses the slug of our existing vouch for the
-/// same organisation, if there is one.
+/// Returns the slug for `vouch`. An existing vouch for the same organisation keeps its slug.
 fn slug_for(view: &View, vouch: &Vouch) -> Result<Slug, Failure> {
     let own = view.own();
     let mut existing = view.derived.vouches.by_author(&own);
@@ -221,11 +220,9 @@ fn slug_for(view: &View, vouch: &Vouch) -> Result<Slug, Failure> {
     }
 }
 
-/// Returns a label for the publisher that `vouch` is for: its official key (AGS), or else a prefix
-/// of its ID.
+/// Returns the municipality code or shortened ID of the publisher that receives `vouch`.
 ///
-/// The publisher's name is not used, because the publisher could not have it erased from our
-/// catalog later.
+/// Names are avoided, because their owners could not erase them from our catalog.
 fn subject(vouch: &Vouch) -> String {
     vouch.ags().map_or_else(
         || (vouch.publisher().to_string().chars().take(SLUG_ID_DIGITS)).collect(),
@@ -269,8 +266,7 @@ fn build_entry(
     Entry::parse(&Tree::Map(root).encode()).map_err(Failure::internal)
 }
 
-/// Fails if `vouch` would not count because we have too many vouches, or if it would displace one
-/// of our other vouches.
+/// Fails if adding `vouch` would exceed the limit on our vouches.
 fn require_capacity(view: &View, vouch: &Vouch, changes: &[Change]) -> Result<(), Failure> {
     let own = view.own();
     let mut register = view.membership.current_register(&view.derived);

@@ -91,11 +91,7 @@ impl<N: Announce> Authoring<N> {
         Ok(response)
     }
 
-    /// Returns a warning if a copy of the erased entry `slug` is still published in another
-    /// catalog. Two catalogs can have a copy:
-    ///
-    /// - The catalog of a predecessor county from which we copied the entry.
-    /// - The catalog of another identity of our own county, under the same slug.
+    /// Returns a warning if our predecessor or previous identity still publishes the erased entry.
     fn originals_warning(&self, slug: &str) -> Result<Option<Warning>, Failure> {
         let (view, Ok(slug)) = (self.sources.view(), slug.parse::<Slug>()) else {
             return Ok(None);
@@ -118,8 +114,7 @@ impl<N: Announce> Authoring<N> {
         Ok((!names.is_empty()).then(|| Warning::new("original_remains", Some(names.join(", ")))))
     }
 
-    /// Returns a warning if an entry is withdrawn with the reason `recall`, but we have published
-    /// no recall notice that explains the problem to its users.
+    /// Returns a warning if an entry is withdrawn as recalled, but has no recall notice.
     fn unexplained_warning(&self, slug: &str, reason: &str) -> Option<Warning> {
         let view = self.sources.view();
         let subject = (view.own(), slug.parse().ok()?);
@@ -128,8 +123,7 @@ impl<N: Announce> Authoring<N> {
             .then(|| Warning::new("recall_unexplained", Some(slug.to_owned())))
     }
 
-    /// Returns a warning if the entry `slug` was copied from a predecessor county, whose original
-    /// becomes visible again after the withdrawal.
+    /// Returns a warning if withdrawing a copied entry makes the original visible again.
     fn predecessor_warning(&self, slug: &str) -> Option<Warning> {
         let view = self.sources.view();
         let own = (view.own(), slug.parse().ok()?);
@@ -140,8 +134,7 @@ impl<N: Announce> Authoring<N> {
             .then(|| Warning::new("predecessor_returns", Some(name)))
     }
 
-    /// Moves the drafts of `slugs` out of the way. Returns a warning that names their new location,
-    /// or `None` if there were no drafts.
+    /// Moves the drafts of `slugs` aside. Returns a warning with their new location.
     async fn set_drafts_aside(&self, slugs: BTreeSet<Slug>) -> Result<Option<Warning>, Failure> {
         let (drafts, now) = (self.sources.drafts.clone(), self.sources.clock.now());
         blocking(move || {

@@ -6,7 +6,7 @@ use kreisnetz_entries::manifest::{Manifest, ManifestDecodeError, ManifestError};
 use kreisnetz_entries::path::SafePathError;
 use kreisnetz_identity::Digest;
 
-/// What a signed catalog entry states about its manifest, which is the list of the entry's files.
+/// The digest and totals of a manifest, as signed in its catalog entry.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct ManifestSummary {
     /// SHA-256 of the manifest.
@@ -20,20 +20,19 @@ pub struct ManifestSummary {
 /// Error validating a received manifest.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum InvalidManifest {
-    /// The manifest does not match the signed digest. The peer that sent the manifest is at fault.
+    /// The manifest does not match the signed digest. The peer that sent it is at fault.
     #[error("manifest does not match the signed digest")]
     Digest,
     /// The manifest is malformed.
     #[error(transparent)]
     Document(#[from] ManifestDecodeError),
-    /// The total size differs from the signed entry.
+    /// The manifest's total size differs from the signed value.
     #[error("manifest lists {listed} bytes, but the entry declares {signed}")]
     Bytes { listed: u64, signed: u64 },
-    /// The number of files differs from the signed entry.
+    /// The manifest's file count differs from the signed value.
     #[error("manifest lists {listed} files, but the entry declares {signed}")]
     Files { listed: u64, signed: u64 },
-    /// The size of a file contradicts its hash. For example, the manifest lists the same hash with
-    /// two different sizes.
+    /// A file has an impossible size, for example two different sizes for one hash.
     #[error("{path}: size is inconsistent with the hash")]
     Size {
         /// Path of the file in the manifest.

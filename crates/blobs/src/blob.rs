@@ -7,7 +7,7 @@ use bao_tree::{BaoTree, BlockSize, ChunkNum, ChunkRanges};
 use kreisnetz_catalog::groups::{GROUP_BYTES, Groups, group_count};
 use kreisnetz_entries::manifest::ManifestFile;
 
-/// Base-2 logarithm of the number of 1 KiB BLAKE3 chunks in a chunk group.
+/// Base-2 logarithm of the number of BLAKE3 chunks per group.
 const GROUP_CHUNKS_LOG: u8 = 4;
 /// Number of BLAKE3 chunks per group.
 pub(crate) const GROUP_CHUNKS: u64 = 1 << GROUP_CHUNKS_LOG;
@@ -16,7 +16,7 @@ const _: () = assert!(
     "tree block size must equal the group size"
 );
 
-/// Content address of a file. Files with equal content are the same blob.
+/// A file, identified by its hash and size.
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct Blob {
     root: [u8; 32],
@@ -47,8 +47,7 @@ impl Blob {
         Groups::all(self.size)
     }
 
-    /// Returns the number of bytes needed to transfer the chunk groups in `groups`. This includes
-    /// the hashes that verify them.
+    /// Returns the transfer size of the chunk groups in `groups`, including their hashes.
     #[must_use]
     pub fn slice_bytes(&self, groups: &Groups) -> u64 {
         if groups.is_empty() {
@@ -70,8 +69,7 @@ impl Blob {
             .sum()
     }
 
-    /// Whether `slice` contains the chunk groups in `groups`, with hashes that prove that they
-    /// belong to this file.
+    /// Whether `slice` is a valid encoding of the given chunk groups of this file.
     #[must_use]
     pub fn is_valid_slice(&self, groups: &Groups, slice: &[u8]) -> bool {
         let ranges = chunk_ranges(groups);
@@ -80,8 +78,7 @@ impl Blob {
                 .all(|item| item.is_ok())
     }
 
-    /// Decodes a `slice` that covers the whole file, and returns the file's content. Returns `None`
-    /// if verification fails.
+    /// Decodes the whole file from `slice`. Returns `None` if verification fails.
     #[must_use]
     pub fn decode(&self, slice: &[u8]) -> Option<Vec<u8>> {
         let (ranges, mut content) = (chunk_ranges(&self.groups()), Vec::new());
@@ -106,10 +103,9 @@ impl Blob {
         groups.end() <= group_count(self.size)
     }
 
-    /// Returns the name under which the blob is stored on disk.
+    /// Returns the blob's file name on disk.
     ///
-    /// The name contains both the hash and the size. Otherwise a peer could overwrite a stored file
-    /// by announcing the same hash with a wrong size.
+    /// The name includes the size, so a peer cannot overwrite a file by claiming a wrong size.
     pub(crate) fn file_name(&self) -> String {
         format!("{}-{}", hex::encode(self.root), self.size)
     }

@@ -21,7 +21,7 @@ use crate::hash;
 
 /// Name of the checksum file, which is in `sha256sum` format.
 pub const CHECKSUM_FILE: &str = "SHA256SUMS";
-/// Name of the checksum file if one of the exported files is already called `SHA256SUMS`.
+/// Name of the checksum file if one of the exported files is called `SHA256SUMS`.
 const FALLBACK_CHECKSUM_FILE: &str = "SHA256SUMS.kreisnetz";
 
 const TEMP_FILE: &str = ".kreisnetz-unfinished";
@@ -39,7 +39,7 @@ pub enum ExportError {
         /// Path of the file in the asset.
         path: String,
     },
-    /// The path is a symlink or a device, or one of its parents is not a folder.
+    /// The path is a symlink or a device, or has a parent that is not a folder.
     #[error("{path}: refusing to write through a symlink or special file")]
     UnsafePath {
         /// Path of the file in the asset.
@@ -243,7 +243,7 @@ impl<'m> Export<'m> {
             .map_err(|error| ExportError::at(path, error))
     }
 
-    /// Reads the checksum file of an earlier export, ignoring malformed lines.
+    /// Reads the checksum file of a previous export, ignoring malformed lines.
     fn read_checksums(&self) -> Result<BTreeMap<String, [u8; 32]>, ExportError> {
         let name = checksum_file_name(self.manifest);
         let flags = OFlags::RDONLY | OFlags::NOFOLLOW | OFlags::NONBLOCK | OFlags::CLOEXEC;

@@ -8,7 +8,7 @@ use rustix::fs::Dir;
 use crate::safe_open::{self, FileKind};
 use crate::{ASSET_BYTES_MAX, FILE_BYTES_MAX, FILES_MAX, ScanError};
 
-/// The paths and sizes of the files found so far, sorted bytewise by path.
+/// The paths and sizes of the files found so far.
 #[derive(Debug, Default)]
 pub(crate) struct Listing {
     files: BTreeMap<String, u64>,
@@ -17,9 +17,7 @@ pub(crate) struct Listing {
 }
 
 impl Listing {
-    /// Adds a file, or a folder recursively. Duplicates are ignored.
-    ///
-    /// The recursion skips symlinks, cache directories and names that match `is_excluded`.
+    /// Adds a file, or all files in a folder. Skips symlinks, cache directories and excluded names.
     pub(crate) fn add(
         &mut self,
         root: &OwnedFd,

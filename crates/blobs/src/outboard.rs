@@ -10,11 +10,10 @@ use bao_tree::{BaoTree, TreeNode};
 
 use crate::Blob;
 
-/// Size of a parent node's two child hashes.
+/// Size of a pair of hashes in the hash tree.
 const PAIR_BYTES: usize = 64;
 
-/// The file that stores a blob's BLAKE3 hash tree, separately from the data. A blob of at most 16
-/// KiB needs no such file.
+/// The file that stores a blob's BLAKE3 hash tree. Blobs of up to 16 KiB have none.
 pub(crate) struct OutboardFile<'f> {
     root: Hash,
     tree: BaoTree,

@@ -46,7 +46,7 @@ pub struct PartialFile {
     state: Arc<SharedState>,
 }
 
-/// Error receiving a part of a file. The data that was verified before the error stays stored.
+/// Error receiving part of a file. Previously verified data is kept.
 #[derive(Debug, thiserror::Error)]
 pub enum ReceiveError {
     /// A chunk group does not match its hash. The sender is at fault.
@@ -64,7 +64,7 @@ pub enum ReceiveError {
 }
 
 impl PartialFile {
-    /// Opens or creates the data file and the file with its hash tree. Both are sparse files.
+    /// Opens or creates the sparse files for the data and its hash tree.
     pub(crate) fn open(
         folder: &Path,
         blob: Blob,
@@ -108,11 +108,12 @@ impl PartialFile {
         lock(&self.state.stored_groups).clone().unwrap_or_default()
     }
 
-    /// Reads the chunk groups in `groups` from `source`, verifies each group and writes it to the
-    /// file. Calls `on_group` with the index of each written group.
+    /// Reads chunk groups from `source`, verifies them and writes them to the file without syncing.
     ///
-    /// `source` must yield the output of [`BlobStore::slice`](crate::BlobStore::slice). The file is
-    /// not synced. After a crash, it is hashed again to find the valid groups.
+    /// `source` must yield the output of [`BlobStore::slice`](crate::BlobStore::slice). `on_group`
+    /// is called with the index of each written group.
+    ///
+    /// After a crash, the file is hashed again to find the valid groups.
     ///
     /// # Errors
     ///
@@ -156,7 +157,8 @@ impl PartialFile {
         Ok(self.write_batch(&mut batch, on_group)?)
     }
 
-    /// Writes the consecutive, verified chunk groups in `batch` to the file, and clears `batch`.
+    /// Writes the chunk groups in `batch` to the file, and clears `batch`. The groups must be
+    /// consecutive and verified.
     fn write_batch(
         &self,
         batch: &mut Vec<Leaf>,
@@ -232,7 +234,7 @@ impl PartialFile {
         (&self.data, self.outboard.as_ref())
     }
 
-    /// Determines which chunk groups on disk are valid, unless this process has already done so.
+    /// Scans the file for valid chunk groups. Only the first call has an effect.
     fn scan_once(&self) -> Result<(), WriteError> {
         let mut stored_groups = lock(&self.state.stored_groups);
         if stored_groups.is_none() {
@@ -258,7 +260,7 @@ fn valid_groups(blob: &Blob, data: &File, outboard: Option<&File>) -> io::Result
     Ok(groups)
 }
 
-/// Adds the groups in `range` that pass verification, finding them by bisection.
+/// Finds the valid chunk groups in `range` by bisection.
 fn add_valid_groups(
     blob: &Blob,
     data: &File,
@@ -288,7 +290,7 @@ fn add_valid_groups(
     Ok(())
 }
 
-/// Returns the path of the file that stores the hash tree for the data at `path`.
+/// Returns the path of the hash tree for the file at `path`.
 pub(crate) fn outboard_path(path: &Path) -> PathBuf {
     path.with_extension("tree")
 }
@@ -318,7 +320,8 @@ struct TeeReader<'f, R> {
     source: R,
     target: &'f File,
     offset: u64,
-    /// The write error, kept separately so that it is not mistaken for a read error.
+    /// The error from writing the copy, if any. It is kept separately so that it is not mistaken
+    /// for a read error.
     write_error: Option<io::Error>,
 }
 

@@ -62,8 +62,7 @@ pub(crate) fn normalise(name: &str) -> String {
     name.nfc().collect()
 }
 
-/// Returns `name` as it is spelled on disk, where its Unicode normalisation may differ. For
-/// example, macOS may store `ü` as `u` plus a combining mark.
+/// Returns `name` in the Unicode normalisation form that it has on disk.
 pub(crate) fn on_disk_name(folder: &OwnedFd, name: &str) -> String {
     let exists = !matches!(
         statat(folder, name, AtFlags::SYMLINK_NOFOLLOW),
@@ -106,7 +105,7 @@ pub(crate) fn folder(parent: &OwnedFd, name: &str, path: &str) -> Result<OwnedFd
     openat(parent, name, flags, Mode::empty()).map_err(|error| ScanError::at(path, error))
 }
 
-/// Opens the parent folder of `path` and returns it with the on-disk name of the last component.
+/// Opens the parent folder of `path`. Returns the folder and the file's name on disk.
 pub(crate) fn parent(root: &OwnedFd, path: &str) -> Result<(OwnedFd, String), ScanError> {
     let mut parts = components(path)?;
     let name = parts.pop().unwrap_or_default().to_owned();

@@ -24,12 +24,14 @@ pub struct Progress {
     pub total: u64,
 }
 
-/// Hashes the files of a draft and returns them sorted bytewise by path.
+/// Hashes the files at `paths`, and returns them sorted bytewise by path.
 ///
-/// Each element of `paths` is a `/`-separated path relative to `root`. Folders are scanned
-/// recursively, including hidden files. Duplicates and empty folders are ignored. Symlinks under
-/// `root` are never followed; symlinks and cache directories inside a folder are skipped.
-/// `progress` is called on the calling thread at least every 256 KiB.
+/// Paths are `/`-separated and relative to `root`. Folders are scanned recursively, including
+/// hidden files. Symlinks and cache directories inside them are skipped.
+///
+/// `progress` is called at least every 256 KiB.
+///
+/// Symlinks under `root` are never followed. Duplicates and empty folders are ignored.
 ///
 /// # Errors
 ///
@@ -42,8 +44,7 @@ pub fn scan(
     scan_excluding(root, paths, |_| false, progress).map(|(files, _)| files)
 }
 
-/// Like [`scan`], but skips folder entries whose names match `is_excluded`. Also returns the
-/// skipped paths.
+/// Like [`scan`], but skips the names that match `is_excluded`. Also returns the skipped paths.
 ///
 /// # Errors
 ///
@@ -101,7 +102,7 @@ fn scan_file(
 }
 
 impl ScannedFile {
-    /// Returns the relative, `/`-separated path. The path is not necessarily valid in a manifest.
+    /// Returns the relative, `/`-separated path. It has not been validated.
     #[must_use]
     pub fn path(&self) -> &str {
         &self.path
@@ -113,7 +114,7 @@ impl ScannedFile {
         self.size
     }
 
-    /// Returns the SHA-256 digest (FIPS 180-4), with which users can verify the file.
+    /// Returns the SHA-256 digest (FIPS 180-4).
     #[must_use]
     pub const fn sha256(&self) -> &[u8; 32] {
         &self.sha256

@@ -36,9 +36,9 @@ pub enum ScanError {
     /// The total size exceeds the limit.
     #[error("{path}: asset too large ({size} bytes, limit {ASSET_BYTES_MAX})")]
     AssetTooLarge {
-        /// Path of the file at which the total size first exceeded the limit.
+        /// Path of the file that pushed the total over the limit.
         path: String,
-        /// Total size in bytes of the files counted when the limit was exceeded.
+        /// Total size in bytes of the files counted so far.
         size: u64,
     },
     #[error("{path}: too many files in the asset (limit {FILES_MAX})")]

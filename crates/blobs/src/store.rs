@@ -32,8 +32,7 @@ use crate::outboard::OutboardFile;
 use crate::partial::{SharedState, outboard_path};
 use crate::{Blob, PartialFile, WriteError};
 
-/// Maximum number of files that are synced one by one. For more files, the whole file system is
-/// synced.
+/// Maximum number of files to sync individually instead of syncing the whole file system.
 const INDIVIDUAL_SYNCS_MAX: usize = 8;
 
 /// Stores the files of assets. The caller must ensure that only one process uses the folder.
@@ -45,18 +44,17 @@ pub struct BlobStore {
     /// State of the partial files opened since startup.
     partials: Mutex<BTreeMap<Blob, Arc<SharedState>>>,
     checksums: checksum::Cache,
-    /// Held during renames, so that a file is not opened while it is being moved.
+    /// Lock that prevents opening a file while it is being renamed.
     rename_lock: Mutex<()>,
 }
 
-/// Error reading a slice.
+/// Error reading part of a file.
 #[derive(Debug, thiserror::Error)]
 pub enum SliceError {
     /// Some of the requested chunk groups are not stored.
     #[error("requested groups are not stored")]
     NotStored,
-    /// The file is corrupt on disk. The store now treats the file as incomplete and keeps its
-    /// intact parts.
+    /// The file is corrupt on disk, and has been marked as incomplete. Its intact parts are kept.
     #[error("file is corrupt on disk")]
     Corrupt,
     #[error("failed to read file: {0}")]
@@ -73,8 +71,8 @@ pub enum ImportError {
     Write(#[from] WriteError),
 }
 
-/// Reads a complete file into memory from the store in `folder`, without opening the store. Returns
-/// `None` if the file is missing or does not match both of its digests.
+/// Reads a file from the store in `folder` without opening the store. Returns `None` if the file is
+/// missing or corrupt.
 ///
 /// # Errors
 ///
@@ -95,7 +93,7 @@ impl BlobStore {
     ///
     /// # Errors
     ///
-    /// Fails if the folders cannot be created or the records of kept assets cannot be read.
+    /// Fails on I/O errors, or if a retention record is unreadable.
     pub fn open(folder: &Path, limits: Limits) -> Result<Self, WriteError> {
         for part in ["files", "partial", "kept"] {
             let path = folder.join(part);
@@ -119,8 +117,8 @@ impl BlobStore {
             .is_ok_and(|metadata| metadata.is_file() && metadata.len() == blob.size())
     }
 
-    /// Returns the chunk groups of a file that are on disk. For an incomplete file, the first call
-    /// after startup hashes the file.
+    /// Returns the chunk groups of a file that are on disk. The first call hashes an incomplete
+    /// file.
     ///
     /// # Errors
     ///
@@ -136,8 +134,7 @@ impl BlobStore {
         }
     }
 
-    /// Opens a file so that received data can be written to it. The file may already be complete,
-    /// because writing verified data cannot change its content.
+    /// Opens a file for writing received data. The file may already be complete.
     ///
     /// # Errors
     ///
@@ -177,8 +174,7 @@ impl BlobStore {
         }
     }
 
-    /// Syncs the fully received files among `blobs` and marks them as complete. Skips files that
-    /// still lack data.
+    /// Syncs the fully received files among `blobs`, and marks them as complete.
     ///
     /// # Errors
     ///
@@ -214,8 +210,7 @@ impl BlobStore {
         }
     }
 
-    /// Reads the chunk groups in `groups` and encodes them for transfer, together with the hashes
-    /// that verify them. The data is verified while it is read.
+    /// Reads and verifies chunk groups of a file, and encodes them with their hashes for transfer.
     ///
     /// # Errors
     ///
@@ -266,8 +261,8 @@ impl BlobStore {
         }
     }
 
-    /// Syncs the entire file system, since syncing each file costs several milliseconds. `syncfs`
-    /// reports write errors since Linux 5.8.
+    /// Syncs the entire file system, which is faster than syncing many files. Write errors are
+    /// reported only on Linux 5.8 and later.
     fn sync_all(&self) -> Result<(), WriteError> {
         let folder =
             File::open(&self.folder).map_err(|error| WriteError::at(&self.folder, error))?;

@@ -34,11 +34,11 @@ impl RunningDigest {
 
 /// Result of reading a frame.
 pub(crate) enum Frame {
-    /// A record that has not been added to the running digest yet.
+    /// A complete record.
     Record(Vec<u8>),
     /// End of file, possibly in the middle of a record.
     Eof,
-    /// Invalid length prefix. The next record boundary is unknown.
+    /// The length prefix is invalid.
     InvalidLength,
 }
 

@@ -15,7 +15,7 @@ use crate::frames::{self, Frame, RunningDigest};
 use crate::record::{self, Trailer, kind};
 use crate::{Refusal, RefusedCatalog};
 
-/// Maximum number of parts in a bundle: one catalog for each possible publisher, plus the trailer.
+/// Maximum number of catalogs in a bundle, plus one for the trailer.
 const PARTS_MAX: usize = PUBLISHERS_MAX + 1;
 
 /// Streaming bundle reader.
@@ -28,7 +28,7 @@ pub struct Reader<R> {
     catalogs: u64,
     entries: u64,
     state: State,
-    /// One record of lookahead.
+    /// The next record, if it has already been read.
     lookahead: Option<Vec<u8>>,
     charter: Vec<u8>,
 }
@@ -45,12 +45,12 @@ enum State {
 pub enum Part {
     /// The start of a catalog. The caller may read or skip its body.
     Catalog(CatalogHeader),
-    /// A catalog that is rejected because its header is malformed or truncated.
+    /// A catalog whose header is malformed or truncated.
     Refused(RefusedCatalog),
     End(Integrity),
 }
 
-/// The unverified start of a catalog.
+/// The unverified header of a catalog.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct CatalogHeader {
     /// The publisher's ID, which is the digest of its identity document.
@@ -64,8 +64,7 @@ pub struct CatalogHeader {
 /// Result of reading the contents of one catalog.
 #[derive(Debug)]
 pub enum Body {
-    /// The contents were read completely. They are not yet verified against the publisher's
-    /// signature.
+    /// The complete but unverified contents.
     Complete(Box<Delta>),
     /// The contents are truncated or malformed.
     Refused(Refusal),
@@ -152,8 +151,8 @@ impl<R: Read> Reader<R> {
         Ok(())
     }
 
-    /// Returns the network charter that the bundle contains, if there is a readable one. The
-    /// charter is untrusted, so only pass it to [`Chain::extend`].
+    /// Returns the bundle's network charter, if any. It is untrusted, so only pass it to
+    /// [`Chain::extend`].
     #[must_use]
     pub fn charter(&self) -> Option<Chain> {
         Chain::parse(&self.charter).ok()
@@ -171,8 +170,8 @@ impl<R: Read> Reader<R> {
         self.checksum.bytes()
     }
 
-    /// Returns the SHA-256 of the bytes read. At the end of an intact bundle, this is the file's
-    /// digest.
+    /// Returns the SHA-256 of the bytes read so far. At the end of an intact bundle, this is the
+    /// file's digest.
     #[must_use]
     pub fn sha256(&self) -> Digest {
         self.checksum.digest()
@@ -212,8 +211,7 @@ impl<R: Read> Reader<R> {
         }
     }
 
-    /// Reads the contents of the current catalog. Reads no more than the totals that `head`
-    /// declares.
+    /// Reads the contents of the current catalog, up to the size that `head` declares.
     ///
     /// # Errors
     ///
@@ -241,8 +239,8 @@ impl<R: Read> Reader<R> {
         }
     }
 
-    /// Reads the header of a catalog, whose first record is `first`. Rejects the catalog if its
-    /// publisher is repeated or out of order.
+    /// Reads a catalog header that starts with the record `first`. Rejects repeated or unsorted
+    /// publishers.
     fn read_header(&mut self, first: &[u8]) -> Result<Part, ReadError> {
         self.state = State::InCatalog;
         let refused = |publisher, refusal| Ok(Part::Refused(RefusedCatalog { publisher, refusal }));
@@ -266,8 +264,7 @@ impl<R: Read> Reader<R> {
         }
     }
 
-    /// Skips the rest of the current catalog. Its entries are counted, so that the totals in the
-    /// trailer can be checked.
+    /// Skips the rest of the current catalog, but counts its entries.
     fn skip_catalog(&mut self) -> Result<(), ReadError> {
         while let Some(record) = self.next_record_until(kind::INCEPTION)? {
             match record::peek_kind(&record) {
@@ -287,8 +284,8 @@ impl<R: Read> Reader<R> {
         self.state = State::BetweenCatalogs;
     }
 
-    /// Returns the next record. Returns `None` if that record is the trailer or has the type
-    /// `stop`, or if the file has ended.
+    /// Returns the next record. Returns `None` at the end of the bundle or at a record of type
+    /// `stop`.
     fn next_record_until(&mut self, stop: u64) -> Result<Option<Vec<u8>>, ReadError> {
         match self.next_record()? {
             Some(record)

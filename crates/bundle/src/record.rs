@@ -15,7 +15,7 @@ pub(crate) mod kind {
     pub(crate) const CHARTER: u64 = 66;
 }
 
-/// Totals and digest of everything before the trailer.
+/// The last record of a bundle, with its totals and checksum.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) struct Trailer {
     pub(crate) catalogs: u64,
@@ -29,7 +29,7 @@ pub(crate) fn peek_kind(record: &[u8]) -> Option<u64> {
     kreisnetz_canonical::leading_number(record)
 }
 
-/// Reads the number of entries from a record's CBOR array header, without decoding the entries.
+/// Returns the number of entries in a record without decoding them.
 pub(crate) fn peek_entry_count(record: &[u8]) -> u64 {
     match record.get(2..).unwrap_or_default() {
         [header @ 0x80..=0x97, ..] => u64::from(header - 0x80),
@@ -46,7 +46,7 @@ pub(crate) fn encode_begin(network: NetworkId) -> Vec<u8> {
     kreisnetz_canonical::encode(&(kind::BEGIN, network))
 }
 
-/// Parses the first record.
+/// Parses the network ID from the first record of a bundle.
 pub(crate) fn parse_begin(record: &[u8]) -> Option<NetworkId> {
     let (kind, network): (u64, NetworkId) =
         kreisnetz_canonical::decode_extensible(record, RECORD_BYTES_MAX).ok()?;

@@ -15,14 +15,13 @@ pub enum Refusal {
     /// The catalog belongs to a different network than the bundle.
     #[error("the catalog belongs to another network")]
     WrongNetwork,
-    /// The publisher is not a member of the network. This is only checked when a node imports the
-    /// bundle.
+    /// The publisher is not a member of the network. Only imports check this.
     #[error("the publisher is not a member")]
     NotAdmitted,
     /// The publisher's identity document is invalid.
     #[error("the identity is invalid")]
     InvalidIdentity,
-    /// The signature on the catalog is invalid, or the publisher did not authorise the signing key.
+    /// The catalog's signature is invalid or was made with an unauthorised key.
     #[error("the publisher did not sign the head")]
     InvalidSignature,
     /// The contents of the catalog differ from what the publisher signed.
@@ -36,7 +35,7 @@ pub enum Refusal {
 /// A refused catalog.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct RefusedCatalog {
-    /// The publisher that the catalog claims to be from, if that could be read.
+    /// The catalog's unverified publisher, if known.
     pub publisher: Option<PublisherId>,
     pub refusal: Refusal,
 }

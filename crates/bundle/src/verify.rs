@@ -34,8 +34,7 @@ pub struct BundleReport {
 pub struct CatalogReport {
     pub identity: Identity,
     pub head: Verified<Head>,
-    /// Number of the catalog's entries that the bundle contains. Excludes withdrawn entries and
-    /// entries that the exporting node had blocked.
+    /// Number of entries in the catalog, excluding withdrawn and blocked ones.
     pub entries: u64,
 }
 
@@ -57,8 +56,7 @@ pub enum FindError {
     /// The catalog is present but invalid.
     #[error(transparent)]
     Refused(#[from] Refusal),
-    /// The catalog was not found, and the bundle is truncated or altered. The catalog may have been
-    /// in the damaged part.
+    /// The catalog was not found, but may have been in a damaged part of the bundle.
     #[error("the bundle is truncated or altered")]
     Damaged,
     #[error(transparent)]
@@ -82,8 +80,7 @@ impl BundleReport {
 impl Bundle {
     /// Verifies the signatures and contents of every catalog in a bundle.
     ///
-    /// Unlike an import, this does not check that the publishers are members, that the catalogs are
-    /// up to date, or that omitted entries are really blocked.
+    /// Does not check membership, freshness or why entries were omitted.
     ///
     /// # Errors
     ///
@@ -95,8 +92,7 @@ impl Bundle {
         Self::verify_with_progress(source, expected_network, |_| {})
     }
 
-    /// Like [`verify`](Self::verify), but calls `progress` after each catalog with the number of
-    /// catalogs checked so far.
+    /// Like [`verify`](Self::verify), but reports the number of checked catalogs to `progress`.
     ///
     /// # Errors
     ///
@@ -142,8 +138,8 @@ impl Bundle {
 }
 
 impl<R: Read> Reader<R> {
-    /// Skips to the catalog of `publisher` and verifies it. Returns `None` if the bundle is intact
-    /// and does not contain it.
+    /// Finds and verifies the catalog of `publisher`. Returns `None` if the bundle does not contain
+    /// it.
     ///
     /// # Errors
     ///

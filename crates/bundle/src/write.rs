@@ -76,8 +76,7 @@ impl<W: Write> Writer<W> {
         record::encode_charter(&chain.encode()).try_for_each(|record| self.write_record(&record))
     }
 
-    /// Appends one publisher's catalog to the bundle. Catalogs must be written in ascending order
-    /// of publisher ID.
+    /// Appends a catalog to the bundle. Catalogs must be sorted by publisher ID.
     ///
     /// # Errors
     ///

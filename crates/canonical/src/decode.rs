@@ -58,8 +58,8 @@ pub fn decode<T: Serialize + DeserializeOwned>(
     }
 }
 
-/// A writer that compares its input with expected bytes. The field holds the bytes that are still
-/// expected, or `None` after a mismatch.
+/// A writer that compares everything written to it with the expected bytes. Holds `None` after a
+/// mismatch.
 struct ComparingWriter<'a>(Option<&'a [u8]>);
 
 impl io::Write for ComparingWriter<'_> {
@@ -74,10 +74,9 @@ impl io::Write for ComparingWriter<'_> {
     }
 }
 
-/// Decodes only those fields of a CBOR map that `T` declares. The caller can use them to choose how
-/// to decode the whole map.
+/// Decodes only the fields of a CBOR map that `T` declares.
 ///
-/// Other fields are skipped, so the input must still be validated with [`decode`].
+/// This does not replace full validation with [`decode`].
 ///
 /// # Errors
 ///
@@ -94,8 +93,8 @@ pub fn peek<T: DeserializeOwned>(bytes: &[u8], limit: usize) -> Result<T, Decode
         .map_err(|error| DecodeError::Type(error.to_string()))
 }
 
-/// Returns the encoded values that a CBOR map has for `keys`, without decoding or copying them.
-/// Checks that the whole map is deterministically encoded.
+/// Looks up `keys` in a CBOR map and returns their values, still encoded. The whole map must be
+/// deterministically encoded.
 ///
 /// # Errors
 ///

@@ -4,8 +4,7 @@ use serde::Serialize;
 
 /// Returns the deterministic CBOR encoding of a value.
 ///
-/// Struct fields are not sorted at runtime, so they must be declared in the bytewise order of their
-/// encoded names. For names shorter than 24 bytes, this means by length and then alphabetically.
+/// Struct fields must be declared in canonical order: shorter names first, then alphabetically.
 ///
 /// # Panics
 ///

@@ -10,12 +10,11 @@ use serde::{Deserialize, Serialize, Serializer, forward_to_deserialize_any, ser}
 use crate::DecodeError;
 use crate::form::{self, DEPTH_MAX};
 
-/// Decodes deterministic CBOR of at most `limit` bytes, ignoring unknown struct keys and extra
-/// tuple elements. Known fields must have exactly the declared type.
+/// Decodes deterministic CBOR, ignoring unknown struct fields and extra tuple elements.
 ///
 /// Different inputs can decode to the same value, so always hash and relay the original bytes.
 ///
-/// CBOR tags may appear only in the ignored parts. Enums may have only unit variants.
+/// `T` must not contain CBOR tags or enums with data.
 ///
 /// # Errors
 ///
@@ -34,8 +33,7 @@ pub fn decode_extensible<T: DeserializeOwned>(
     T::deserialize(&mut Reader(bytes)).map_err(|error| DecodeError::Type(error.to_string()))
 }
 
-/// Returns the first element of a CBOR array if that element is an unsigned integer. The rest of
-/// the array is not read.
+/// Returns the unsigned integer at the start of a CBOR array, if there is one.
 #[must_use]
 pub fn leading_number(bytes: &[u8]) -> Option<u64> {
     let (Header::Array(Some(1..)), elements) = form::read_header(bytes).ok()? else {
@@ -56,8 +54,7 @@ pub fn split_tag(bytes: &[u8]) -> Option<(u64, &[u8])> {
     }
 }
 
-/// An untagged CBOR value that is kept in encoded form, so that encoding it again gives the same
-/// bytes.
+/// An untagged CBOR value that is kept as raw bytes.
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub struct Opaque(Box<[u8]>);
 
@@ -86,7 +83,7 @@ impl Serialize for Opaque {
     }
 }
 
-/// A deserializer over the remaining input. The input must already have passed [`form::check`].
+/// A deserializer for input that has passed [`form::check`].
 struct Reader<'de>(&'de [u8]);
 
 impl<'de> Reader<'de> {
@@ -120,8 +117,8 @@ impl<'de> Reader<'de> {
         form::read_header(self.0).is_ok_and(|(header, _)| predicate(header))
     }
 
-    /// Passes the next item to `visitor` if the item's header satisfies `predicate`, and fails
-    /// otherwise. Without this check, Serde would convert silently between text, bytes and arrays.
+    /// Passes the next item to `visitor`. Fails if `predicate` rejects the item's header. Without
+    /// this check, Serde would silently convert between text, bytes and arrays.
     fn expect<V: Visitor<'de>>(
         &mut self,
         visitor: V,
@@ -216,7 +213,7 @@ impl<'de> de::Deserializer<'de> for &mut Reader<'de> {
         visitor.visit_enum(self.text()?.into_deserializer())
     }
 
-    /// Only text keys identify fields. Serde would treat an integer key as a field index.
+    /// Deserializes a field name. Integer keys never match a field.
     fn deserialize_identifier<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
         if self.next_is(|header| matches!(header, Header::Text(_))) {
             self.deserialize_str(visitor)

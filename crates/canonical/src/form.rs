@@ -5,7 +5,7 @@ use ciborium_ll::{Decoder, Header, simple};
 /// Maximum nesting depth of arrays, maps and tags.
 pub const DEPTH_MAX: usize = 16;
 
-/// The way in which the input violates the rules of deterministic CBOR.
+/// A violation of the rules of deterministic CBOR.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum FormError {
     /// The input is truncated or not CBOR.
@@ -51,8 +51,7 @@ pub fn check(bytes: &[u8]) -> Result<(), FormError> {
     }
 }
 
-/// Checks that the first CBOR item in `bytes` is deterministically encoded, and returns the bytes
-/// after it.
+/// Validates the first CBOR item and returns the remaining bytes.
 pub(crate) fn check_item(bytes: &[u8], depth: usize) -> Result<&[u8], FormError> {
     let (header, rest) = read_header(bytes)?;
     match header {
@@ -83,8 +82,7 @@ pub(crate) fn read_header(bytes: &[u8]) -> Result<(Header, &[u8]), FormError> {
     common_header(bytes).map_or_else(|| any_header(bytes), Ok)
 }
 
-/// Parses the most common valid CBOR headers (RFC 8949 §3) faster than the library does. Returns
-/// `None` for any other header.
+/// Parses a common CBOR header (RFC 8949 §3) quickly. Returns `None` for other headers.
 #[inline]
 fn common_header(bytes: &[u8]) -> Option<(Header, &[u8])> {
     let (first, rest) = bytes.split_first()?;
@@ -145,8 +143,8 @@ const fn shortest_header_len(argument: u64) -> usize {
     }
 }
 
-/// Returns the encoded values that a CBOR map has for `keys`, or `None` if the input is not a map.
-/// Validates the input in the same way as [`check`].
+/// Validates a CBOR map and returns the encoded values of `keys`. Returns `None` if the input is
+/// not a map.
 pub(crate) fn find_values<'a, const N: usize>(
     bytes: &'a [u8],
     keys: [&str; N],
@@ -186,8 +184,7 @@ fn check_array(mut rest: &[u8], length: usize, depth: usize) -> Result<&[u8], Fo
     Ok(rest)
 }
 
-/// Checks the key-value pairs of a map and calls `visit` on each pair. Returns the bytes after the
-/// map.
+/// Validates a map, calls `visit` on each key-value pair, and returns the remaining bytes.
 fn check_map<'a>(
     mut rest: &'a [u8],
     length: usize,

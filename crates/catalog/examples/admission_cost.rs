@@ -29,8 +29,7 @@ fn profile(number: usize) -> Profile {
     }
 }
 
-/// Builds a register in which each county vouches for its own municipalities and for `vouches`
-/// other counties.
+/// Builds a register of all German counties and municipalities.
 fn germany(vouches: usize) -> Register {
     let mut register = Register::starting_from((0..FOUNDERS).map(id));
     for number in 0..PUBLISHERS {

@@ -7,11 +7,9 @@ use serde_bytes::ByteBuf;
 
 use crate::{Head, InclusionPath, LEAF_BYTES_MAX, Leaf};
 
-/// A proof that a slug is absent from a catalog. It consists of the Merkle leaves directly before
-/// and after the slug.
+/// The two Merkle leaves around a missing slug. They prove that the slug is not in the catalog.
 ///
-/// The proof has one leaf if the slug would sort first or last, and no leaf if the catalog is
-/// empty. It is encoded as CBOR `[[leaf, path], …]`.
+/// There are fewer leaves at either end of the catalog. Encoded as CBOR `[[leaf, path], …]`.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(transparent)]
 pub struct Neighbours(Vec<(ByteBuf, InclusionPath)>);
@@ -35,10 +33,7 @@ impl Neighbours {
         Some(Self(indices.filter_map(row).collect()))
     }
 
-    /// Whether these neighbours prove that `slug` is absent from the catalog that `head` signs.
-    ///
-    /// The neighbours must be adjacent leaves of that catalog, and `slug` must sort strictly
-    /// between them.
+    /// Whether these neighbours prove that `slug` is not in the catalog of `head`.
     #[must_use]
     pub fn proves_absence(&self, slug: &Slug, head: &Head) -> bool {
         let Some(rows) = self
@@ -59,7 +54,7 @@ impl Neighbours {
     }
 }
 
-/// Verifies that a leaf is in the catalog that `head` signs. Returns the leaf's slug and index.
+/// Verifies a leaf's inclusion proof and returns the leaf's slug and index.
 fn verify_leaf((bytes, path): &(ByteBuf, InclusionPath), head: &Head) -> Option<(Slug, u64)> {
     let leaf: Leaf = kreisnetz_canonical::decode(bytes, LEAF_BYTES_MAX).ok()?;
     let is_valid = path.size() == head.count && path.proves(&head.root, bytes);

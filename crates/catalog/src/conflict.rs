@@ -11,12 +11,10 @@ use serde_bytes::{ByteBuf, Bytes};
 
 use crate::{HEAD_BYTES_MAX, Head, HeadError, HeadVerifyError, Position, parse_head, verify_head};
 
-/// Maximum size of an encoded conflict. Future versions of the format must also stay within this
-/// limit.
+/// Maximum size of an encoded conflict, in any format version.
 pub const CONFLICT_BYTES_MAX: usize = 2 * STATEMENT_BYTES_MAX + 1024;
 
-/// Proof that a publisher has signed two different catalog heads with the same epoch and sequence
-/// number.
+/// Proof that a publisher has signed two different catalogs under the same version number.
 ///
 /// Encoded as CBOR `[head, head]`, sorted by digest.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -27,7 +25,7 @@ pub struct Conflict {
 /// Error verifying a conflict.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum ConflictError {
-    /// The bytes are not a pair of conflicting heads, or the pair is not sorted by digest.
+    /// The input is not a sorted pair of conflicting heads.
     #[error("not a pair of conflicting heads")]
     Malformed,
     /// A head is malformed.
@@ -71,9 +69,8 @@ impl Conflict {
             .ok_or(ConflictError::Malformed)
     }
 
-    /// Whether this conflict should replace `other`. A node keeps only one conflict per publisher.
-    ///
-    /// The conflict with the higher epoch and sequence number wins. In a tie, the lower id wins.
+    /// Whether this conflict replaces `other`. The later conflict wins, and the lower id breaks
+    /// ties.
     #[must_use]
     pub fn supersedes(&self, other: &Self) -> bool {
         (self.position(), Reverse(self.id())) > (other.position(), Reverse(other.id()))

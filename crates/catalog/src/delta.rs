@@ -29,15 +29,14 @@ impl Since {
     }
 }
 
-/// A catalog update from a peer. Its signed head has been verified, but its content has not.
+/// A catalog update from a peer. Only its signed head has been verified.
 #[derive(Clone, Debug)]
 pub struct Delta {
     pub head: Verified<Head>,
     pub since: Since,
-    /// The Merkle leaves of the entries that the update adds, changes or withdraws.
+    /// The Merkle leaves of the changed entries.
     pub leaves: Vec<Leaf>,
-    /// The encoded entries that the leaves refer to, in any order. The sender may omit entries that
-    /// the receiver already has.
+    /// The encoded entries, in any order. Entries that the receiver already has may be omitted.
     pub entries: Vec<Vec<u8>>,
 }
 
@@ -50,20 +49,16 @@ pub enum CatalogError {
     /// The catalog has too many leaves or live entries.
     #[error("too many leaves in the catalog")]
     TooManyLeaves,
-    /// The revision number of a leaf is out of range. It must be higher than the sequence number
-    /// that the delta starts from, and no higher than that of the signed head.
+    /// A leaf's revision is outside the range of versions that the delta covers.
     #[error("entry {0} has a `rev` out of range")]
     InvalidRev(Slug),
-    /// The resulting catalog does not match the Merkle root, leaf count or size in the signed head.
-    /// The caller should retry once with the full catalog.
+    /// The resulting catalog does not match its signed head. Retry with the full catalog.
     #[error("the leaves do not match the head's Merkle root")]
     RootMismatch,
-    /// The delta contains an entry that no leaf of the delta refers to.
+    /// The delta contains an entry without a matching leaf.
     #[error("received an entry that the catalog does not list")]
     UnlistedEntry,
-    /// A leaf refers to an entry that is neither in the delta nor in the store.
-    ///
-    /// The sender is not at fault: it may have deleted the entry because its charter blocks it.
+    /// An entry is neither in the delta nor in the store. The sender is not at fault.
     #[error("content of entry {0} is missing")]
     MissingEntry(Slug),
     /// An entry is malformed, or its slug or kind differs from its leaf.
@@ -71,8 +66,7 @@ pub enum CatalogError {
     InvalidEntry(Slug),
 }
 
-/// A catalog update that has been verified against its signed head. The store accepts updates only
-/// in this form.
+/// A catalog update that has been verified against its signed head.
 #[derive(Clone, Debug)]
 pub struct VerifiedUpdate {
     head: Verified<Head>,
@@ -83,10 +77,9 @@ pub struct VerifiedUpdate {
 }
 
 impl Delta {
-    /// Applies the delta to a stored catalog and verifies the result against the signed head.
+    /// Applies the delta to the `stored` leaves and verifies the result against the signed head.
     ///
-    /// `stored` contains the catalog's leaves, sorted by slug. `lookup_entry` returns a stored
-    /// entry by its digest, in case the delta omits that entry.
+    /// `stored` must be sorted by slug. `lookup_entry` loads a stored entry by its digest.
     ///
     /// # Errors
     ///
@@ -114,8 +107,7 @@ impl Delta {
         self.verify_excluding(stored, &BTreeSet::new(), lookup_entry)
     }
 
-    /// Like [`Self::verify_with_tree`], but does not require the entries whose slugs are in
-    /// `blocked`. If the delta contains any of these entries, they are discarded.
+    /// Like [`Self::verify_with_tree`], but skips the entries in `blocked`.
     ///
     /// # Errors
     ///
@@ -151,7 +143,7 @@ impl Delta {
         })
     }
 
-    /// Returns the slugs of the entries that the delta refers to but does not contain.
+    /// Returns the slugs of the entries whose content is missing from the delta.
     #[must_use]
     pub fn absent_slugs(&self) -> BTreeSet<Slug> {
         let received: BTreeSet<Digest> =
@@ -190,8 +182,7 @@ impl Delta {
 }
 
 impl VerifiedUpdate {
-    /// Creates the update for a catalog that this node has just signed. `tree` contains the new
-    /// leaves.
+    /// Creates the update for a catalog that this node has just signed.
     pub(crate) fn from_local(
         head: Verified<Head>,
         stored: &LeafTree,
@@ -230,8 +221,7 @@ impl VerifiedUpdate {
         self.tree.leaves()
     }
 
-    /// Returns the catalog's Merkle tree. Its cached hashes speed up the verification of the next
-    /// update.
+    /// Returns the catalog's Merkle tree.
     #[must_use]
     pub const fn tree(&self) -> &LeafTree {
         &self.tree
@@ -243,7 +233,7 @@ impl VerifiedUpdate {
         &self.changed
     }
 
-    /// Returns the slugs whose leaves the update removes from the catalog.
+    /// Returns the slugs that the update removes from the catalog.
     #[must_use]
     pub fn removed(&self) -> &[Slug] {
         &self.removed
@@ -276,8 +266,7 @@ fn check_entry(leaf: &Leaf, length: u64, bytes: &[u8]) -> Result<(), CatalogErro
     }
 }
 
-/// Checks that each leaf in `listed` has a matching entry, unless its slug is blocked. Returns the
-/// received entries, keyed by digest.
+/// Checks the `received` entries against their leaves, and returns them keyed by digest.
 fn check_entries(
     listed: &[Leaf],
     received: Vec<Vec<u8>>,
@@ -343,10 +332,9 @@ fn difference(stored: &LeafTree, tree: &LeafTree) -> (Vec<Leaf>, Vec<Slug>) {
     (changed, removed)
 }
 
-/// Checks that `tree` matches the signed head, and then that it does not have too many entries.
+/// Checks that `tree` matches the signed head and is within the entry limit.
 ///
-/// The head is checked first, because after a fork even an honest delta can yield too many entries.
-/// That case must be reported as a root mismatch.
+/// A mismatch is reported first, because a fork can push an honest delta over the limit.
 fn check_summary(head: &Head, tree: &LeafTree) -> Result<(), CatalogError> {
     let summary = (tree.root(), tree.count() as u64, tree.bytes());
     // Stored leaves from another epoch may have a `rev` that peers would reject in a full list.

@@ -7,23 +7,22 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Head, Rank, Ranked, merkle_root};
 
-/// One row of a node's version vector (frontier). It identifies the newest catalog head that the
-/// node has of one publisher.
+/// One item of a version vector: a publisher and its newest known catalog version.
 ///
-/// Encoded as CBOR `[publisher, epoch, seq, head digest, []]`. The final array contains the id of
-/// the publisher's [`Conflict`](crate::Conflict), if any.
+/// Encoded as CBOR `[publisher, epoch, seq, head digest, [conflict id]]`. The last array may be
+/// empty.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(from = "Row", into = "Row")]
 pub struct FrontierItem {
     pub publisher: PublisherId,
     pub rank: Rank,
-    /// Id of the recorded conflict, if the publisher has signed two heads with the same sequence
-    /// number. Must be `None` when the item is hashed into a `seen_root`.
+    /// Id of the publisher's [`Conflict`](crate::Conflict), if any. Must be `None` when passed to
+    /// `seen_root`.
     pub conflict: Option<Digest>,
 }
 
 impl FrontierItem {
-    /// Creates the item that identifies `head`. The item has no conflict.
+    /// Creates the item for `head`.
     #[must_use]
     pub fn from_head(head: &Verified<Head>) -> Self {
         Self {
@@ -59,8 +58,7 @@ impl From<FrontierItem> for Row {
     }
 }
 
-/// A 16-byte digest of a node's version vector (frontier). Two nodes with the same fingerprint have
-/// the same catalogs.
+/// A 16-byte hash of a version vector. Nodes with equal fingerprints have the same catalogs.
 #[derive(Clone, Copy, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(try_from = "serde_bytes::ByteBuf", into = "serde_bytes::ByteBuf")]
 pub struct Fingerprint([u8; 16]);
@@ -93,9 +91,8 @@ impl fmt::Debug for Fingerprint {
     }
 }
 
-/// Returns the SHA-256 of the encoded items, truncated to 16 bytes.
-///
-/// The items must be sorted by publisher. They must include the item for the node's own catalog.
+/// Returns the fingerprint (truncated SHA-256) of `items`, which must be sorted by publisher. They
+/// must include the item for the node's own catalog.
 #[must_use]
 pub fn fingerprint<'a>(items: impl IntoIterator<Item = &'a FrontierItem>) -> Fingerprint {
     let mut bytes = Vec::new();
@@ -117,10 +114,9 @@ fn truncated_hash(bytes: &[u8]) -> Fingerprint {
     Fingerprint(first)
 }
 
-/// Returns the Merkle root over `items`. A publisher signs this value to show which catalog heads
-/// it has seen.
+/// Returns the Merkle root over the catalog versions that a publisher has seen.
 ///
-/// `items` must cover all other publishers, sorted by publisher.
+/// `items` must cover all other publishers and be sorted by publisher.
 #[must_use]
 pub fn seen_root<'a>(items: impl IntoIterator<Item = &'a FrontierItem>) -> Digest {
     merkle_root(items.into_iter().map(kreisnetz_canonical::encode))

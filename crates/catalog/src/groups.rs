@@ -5,8 +5,7 @@
 
 use std::ops::Range;
 
-/// Size of a group, the unit in which files are transferred and verified. A group consists of 16
-/// BLAKE3 chunks.
+/// Size of a group, the unit in which files are transferred and verified.
 pub const GROUP_BYTES: u64 = 16 * 1024;
 
 /// Returns the number of groups in a file of `size` bytes. An empty file has none.
@@ -15,7 +14,8 @@ pub const fn group_count(size: u64) -> u64 {
     size.div_ceil(GROUP_BYTES)
 }
 
-/// A set of groups (16 KiB pieces) of a file, stored as sorted, disjoint, non-adjacent ranges.
+/// A set of groups (16 KiB pieces) of a file, stored as sorted ranges. The ranges neither overlap
+/// nor touch.
 #[derive(Clone, Debug, Default, Eq, Hash, PartialEq)]
 pub struct Groups(Vec<Range<u64>>);
 

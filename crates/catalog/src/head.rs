@@ -6,21 +6,16 @@ use kreisnetz_identity::{
 };
 use serde::{Deserialize, Serialize};
 
-/// Maximum size of a signed catalog head.
-///
-/// A typical head takes about 700 bytes. The limit leaves room for future additions, such as
-/// post-quantum signatures.
+/// Maximum size of a signed catalog head. A typical head takes about 700 bytes. The rest is
+/// reserved for future additions, such as post-quantum signatures.
 pub const HEAD_BYTES_MAX: usize = 16 * 1024;
 const VERSION: u64 = 1;
 
-/// The summary of a catalog that its publisher signs.
-///
-/// It contains the Merkle root of the catalog. A second root records which heads of other
-/// publishers were known at signing time.
+/// The summary of a catalog that its publisher signs, including the Merkle root.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Head {
     v: u64,
-    /// Sequence number of the head. It restarts at 1 with each new signing key period (epoch).
+    /// Sequence number of the head. It restarts at 1 when the signing key changes.
     pub seq: u64,
     /// Digest of the previous head. `None` if and only if `seq` is 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -31,22 +26,19 @@ pub struct Head {
     pub bytes: u64,
     /// Number of leaves, including tombstones.
     pub count: u64,
-    /// Number of the signing key period in which this head was signed.
+    /// Generation number of the signing key.
     pub epoch: u64,
-    /// Time of signing, by the signer's clock. Used for display only, and may have any value.
+    /// Signing time, for display only. Not validated.
     pub issued: Timestamp,
     /// The network that the publisher belongs to.
     pub network: NetworkId,
     /// The owner of the catalog.
     pub publisher: PublisherId,
-    /// Merkle root over the newest heads of all other publishers, as known at signing time.
+    /// Merkle root over the catalog versions that the publisher had seen when signing.
     pub seen_root: Digest,
-    /// The statement in which the publisher's root keys authorise the key that signed this head.
-    ///
-    /// Because it is embedded, verifying the head only requires the publisher's identity document.
+    /// The certificate that authorises the signing key.
     pub delegation: Signed<Delegation>,
-    /// Revision up to which tombstones have been removed from the catalog. Permanent tombstones are
-    /// never removed.
+    /// Revision up to which expired tombstones have been removed.
     pub purge_floor: u64,
 }
 
@@ -55,25 +47,23 @@ impl cose::Payload for Head {
     const BYTES_MAX: usize = HEAD_BYTES_MAX;
 }
 
-/// The place of a head in its publisher's history: an epoch and a sequence number. After a fork,
-/// two heads can have the same position.
+/// The version number of a catalog: an epoch and a sequence number. After a fork, two heads can
+/// have the same version number.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Hash, Ord, PartialEq, PartialOrd, Serialize)]
 pub struct Position {
-    /// Number of the signing key period. It takes precedence over the sequence number in
-    /// comparisons.
+    /// Generation number of the signing key.
     pub epoch: u64,
     /// Sequence number within the epoch.
     pub seq: u64,
 }
 
-/// The sort key that decides which of a publisher's heads is newer. The valid head with the highest
-/// rank is the current one.
+/// The sort key of a publisher's catalog heads. A higher rank means a newer head.
 ///
 /// Encoded as CBOR `[epoch, seq, digest]`.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Hash, PartialEq, Serialize)]
 #[serde(from = "(u64, u64, Digest)", into = "(u64, u64, Digest)")]
 pub struct Rank {
-    /// Number of the signing key period in which the head was signed.
+    /// Generation number of the signing key.
     pub epoch: u64,
     /// Sequence number within the epoch.
     pub seq: u64,
@@ -115,7 +105,7 @@ impl From<Rank> for (u64, u64, Digest) {
     }
 }
 
-/// Provides the rank of a signed head, whether or not the head has been verified.
+/// A signed catalog head that has a [`Rank`].
 pub trait Ranked {
     fn rank(&self) -> Rank;
 }
@@ -138,7 +128,7 @@ pub enum HeadError {
     /// The bytes are not a head in a `COSE_Sign1` envelope.
     #[error(transparent)]
     Cose(#[from] cose::CoseError),
-    /// The head uses a newer format than this software supports. This is not the sender's fault.
+    /// The head's format is too new for this software. The sender is not at fault.
     #[error("head with {0} needs a newer kreisnetz")]
     UnknownVersion(#[from] cose::Unsupported),
     /// The named field is invalid.
@@ -152,10 +142,10 @@ pub enum HeadVerifyError {
     /// The head names a different network than the publisher's identity document.
     #[error("the head and its publisher belong to different networks")]
     WrongNetwork,
-    /// The publisher's root keys did not authorise the key that signed the head.
+    /// The signing key is not authorised by the publisher.
     #[error(transparent)]
     Delegation(#[from] DelegationError),
-    /// The head's signature was not made with the authorised signing key.
+    /// The head's signature is invalid.
     #[error("invalid head signature")]
     Signature,
 }
@@ -192,9 +182,8 @@ impl Head {
         }
     }
 
-    /// Whether the head embeds `delegation`.
-    ///
-    /// Only the content is compared, because the same delegation can have several valid signatures.
+    /// Whether the head contains `delegation`. Signatures are not compared. The same delegation can
+    /// have several valid signatures.
     #[must_use]
     pub fn has_delegation(&self, delegation: &Signed<Delegation>) -> bool {
         self.delegation.claims() == delegation.claims()
@@ -249,10 +238,8 @@ fn unsupported_delegation(head: &[u8]) -> Option<cose::Unsupported> {
     cose::check_supported::<Delegation>(&delegation, VERSION).err()
 }
 
-/// Verifies a head against its publisher's identity.
-///
-/// The publisher's root keys must have authorised a signing key, and that key must have signed the
-/// head. The function does not check whether a newer head exists.
+/// Verifies the signatures of a catalog head against its publisher's identity. Does not check
+/// whether a newer head exists.
 ///
 /// # Errors
 ///

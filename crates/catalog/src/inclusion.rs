@@ -152,8 +152,7 @@ mod tests {
         path
     }
 
-    /// Returns the leaves that the Certificate Transparency reference implementation uses as test
-    /// vectors.
+    /// Returns the test vectors from Certificate Transparency.
     fn vectors() -> Vec<Vec<u8>> {
         let leaves: [&[u8]; 8] = [
             &[],

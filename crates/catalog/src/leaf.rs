@@ -16,31 +16,25 @@ use crate::merkle::leaf_hash;
 /// Maximum size of an encoded leaf. The fields of the current format take up to 153 bytes.
 pub const LEAF_BYTES_MAX: usize = 256;
 
-/// Maximum number of elements that a future format may append to an encoded leaf.
-///
-/// The number is limited because each element takes about 32 bytes of memory, even if its encoding
-/// is tiny.
+/// Maximum number of unknown elements in an encoded leaf. This bounds memory use.
 const UNKNOWN_ELEMENTS_MAX: usize = 4;
 
 /// Maximum length of an entry kind or a withdrawal reason, in bytes.
 const NAME_BYTES_MAX: usize = 32;
 
-/// Withdrawal reasons that make a tombstone permanent. A permanent tombstone never expires, and it
-/// wins when two catalogs are merged.
+/// Withdrawal reasons whose tombstones never expire.
 const PERMANENT_REASONS: [&str; 3] = ["recall", "legal", "personal-data"];
 
 /// Withdrawal reasons that require nodes to erase all versions of the entry.
 const ERASING_REASONS: [&str; 2] = ["legal", "personal-data"];
 
-/// The withdrawal reason that readers of a catalog see for an entry that the charter blocks.
+/// The withdrawal reason that is shown for a blocked entry.
 pub const BLOCKED_REASON: &str = "blocked";
 
-/// A leaf of a catalog's Merkle tree. It describes one published or withdrawn entry. Cheap to
-/// clone.
+/// A leaf of a catalog's Merkle tree, describing one entry. Cheap to clone.
 ///
-/// A published entry is encoded as CBOR `[slug, kind, rev, digest, length]`, and a withdrawn one as
-/// `[slug, kind, rev, reason]`. Future formats may append elements. These are preserved, because
-/// they affect the Merkle root.
+/// Encoded as CBOR `[slug, kind, rev, digest, length]`, or `[slug, kind, rev, reason]` for a
+/// withdrawn entry. Unknown trailing elements are preserved. They affect the Merkle root.
 #[derive(Clone)]
 pub struct Leaf(Arc<Inner>);
 
@@ -115,7 +109,7 @@ impl Leaf {
         &self.0.kind
     }
 
-    /// Returns the sequence number of the catalog version in which the entry last changed.
+    /// Returns the catalog version in which the entry last changed.
     #[must_use]
     pub fn rev(&self) -> u64 {
         self.0.rev
@@ -135,22 +129,19 @@ impl Leaf {
         }
     }
 
-    /// Whether the leaf is a tombstone that never expires. This applies to the withdrawal reasons
-    /// `recall`, `legal` and `personal-data`.
+    /// Whether the leaf is a tombstone that never expires.
     #[must_use]
     pub fn is_permanent(&self) -> bool {
         matches!(self.content(), Content::Withdrawn { reason } if PERMANENT_REASONS.contains(&reason.as_str()))
     }
 
-    /// Whether the leaf is a tombstone that requires all versions of the entry to be erased. This
-    /// applies to the withdrawal reasons `legal` and `personal-data`.
+    /// Whether the leaf is a tombstone that requires erasing all versions of the entry.
     #[must_use]
     pub fn is_erased(&self) -> bool {
         matches!(self.content(), Content::Withdrawn { reason } if ERASING_REASONS.contains(&reason.as_str()))
     }
 
-    /// Whether the leaf is an expired tombstone. A tombstone has expired if it is not permanent and
-    /// its revision is at most `purge_floor`.
+    /// Whether the leaf is a non-permanent tombstone with a revision up to `purge_floor`.
     #[must_use]
     pub fn is_purged(&self, purge_floor: u64) -> bool {
         self.rev() <= purge_floor && self.entry().is_none() && !self.is_permanent()
@@ -288,8 +279,7 @@ impl<'de> de::Visitor<'de> for LeafVisitor {
     }
 }
 
-/// The fourth element of an encoded leaf: either the entry's digest (bytes) or a withdrawal reason
-/// (text).
+/// The entry's digest, or the reason why the entry was withdrawn.
 enum DigestOrReason {
     Digest(Digest),
     Reason(String),
@@ -322,8 +312,7 @@ impl de::Visitor<'_> for DigestOrReasonVisitor {
     }
 }
 
-/// Checks that an entry kind or a withdrawal reason has a valid length and contains only lowercase
-/// letters, digits and hyphens.
+/// Checks that `text` is a short name of lowercase letters, digits and hyphens.
 fn validate_name<E: de::Error>(text: String) -> Result<String, E> {
     let is_allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
     if (1..=NAME_BYTES_MAX).contains(&text.len()) && text.bytes().all(is_allowed) {

@@ -7,17 +7,13 @@ use kreisnetz_identity::Digest;
 use crate::Leaf;
 use crate::merkle::root_of_hashes;
 
-/// Number of leaves per block. A power of two, so that every block is a subtree of the Merkle tree
-/// (RFC 9162 §2.1.1).
+/// Number of leaves per block. Must be a power of two (RFC 9162 §2.1.1).
 const BLOCK_LEAVES: usize = 64;
 
-/// The Merkle tree of a catalog, with its leaves sorted by slug.
-///
-/// The leaves are stored in blocks. An updated tree shares the unchanged blocks and their hashes
-/// with the original.
+/// The Merkle tree of a catalog. Versions of a tree share their unchanged parts.
 #[derive(Clone, Debug, Default)]
 pub struct LeafTree {
-    /// The blocks of leaves. No block is empty, and only the last one may be partly filled.
+    /// The leaves, in blocks. All blocks but the last are full.
     blocks: Arc<[Arc<Block>]>,
     /// Contiguous copy of the leaves, built on demand.
     leaves: OnceLock<Arc<[Leaf]>>,
@@ -29,7 +25,7 @@ struct Block {
     /// Number of entries in the block that are not withdrawn.
     live: usize,
     bytes: u64,
-    /// Revision of the block's oldest tombstone, ignoring permanent tombstones.
+    /// Revision of the block's oldest non-permanent tombstone.
     oldest_tombstone: Option<u64>,
     highest_rev: u64,
     root: OnceLock<Digest>,
@@ -115,9 +111,7 @@ impl LeafTree {
             .flat_map(|(_, block)| &block.leaves)
     }
 
-    /// Returns a new tree that includes the `changed` leaves, which must be sorted by slug.
-    ///
-    /// Tombstones with a revision up to `purge_floor` are removed, unless they are permanent.
+    /// Returns a new tree with the sorted `changed` leaves applied and expired tombstones removed.
     pub(crate) fn merge<'a>(
         &self,
         changed: impl Iterator<Item = &'a Leaf>,

@@ -57,12 +57,11 @@ pub use witness::{HeadRelation, VerifiedWitness, WITNESS_BYTES_MAX, Witness, Wit
 
 /// Maximum number of entries in a catalog, excluding withdrawn ones.
 pub const ENTRIES_MAX: usize = 10_000;
-/// Maximum total size of a catalog's entries. Enough for 1,000 entries of maximum size, or 10,000
-/// entries of typical size.
+/// Maximum total size of a catalog's entries.
 pub const CATALOG_BYTES_MAX: u64 = 32 * 1024 * 1024;
 /// Maximum number of leaves in a catalog, including tombstones.
 pub const LEAVES_MAX: usize = 20_000;
-/// Time without a newly signed catalog after which a publisher is considered inactive (30 days).
+/// Time without a new signature after which a publisher counts as inactive (30 days).
 pub const SILENT_AFTER_SECONDS: u64 = 30 * 24 * 60 * 60;
 /// Lifetime of a tombstone that is not [permanent](Leaf::is_permanent): 180 days.
 pub const TOMBSTONE_SECONDS: u64 = 180 * 24 * 60 * 60;

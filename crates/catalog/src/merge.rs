@@ -8,16 +8,12 @@ use kreisnetz_identity::Verified;
 
 use crate::{Content, Head, Leaf};
 
-/// The result of merging two versions of a catalog entry by entry. The order of the two versions
-/// does not matter.
+/// The result of merging two versions of a catalog. The order of the two versions does not matter.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Merge {
-    /// The leaves of the merged catalog, sorted by slug. Each keeps its original revision.
-    ///
-    /// The merged catalog may exceed the size limits.
+    /// The leaves of the merged catalog, sorted by slug. They may exceed the size limits.
     pub leaves: Vec<Leaf>,
-    /// Revision up to which tombstones have been removed. This is the higher of the two catalogs'
-    /// values.
+    /// Revision up to which expired tombstones have been removed.
     pub purge_floor: u64,
 }
 
@@ -52,21 +48,16 @@ impl Merge {
     }
 }
 
-/// Returns the key that decides between two leaves with the same slug in a merge. The leaf with the
-/// higher key wins.
-///
-/// At equal revisions, a tombstone beats a published entry, and the higher digest beats the lower
-/// one.
+/// Returns the priority of a leaf in a merge. The higher value wins. At equal revisions, a
+/// tombstone beats a published entry.
 fn precedence(leaf: &Leaf) -> (bool, u64, &Content, &str) {
     (leaf.is_permanent(), leaf.rev(), leaf.content(), leaf.kind())
 }
 
-/// Whether two catalogs of one publisher have forked, which means that `winner` lacks a change from
-/// the lower-ranked `loser`. Both lists of leaves must be sorted by slug.
+/// Whether two versions of a catalog have forked, i.e. `winner` lacks a change from `loser`.
 ///
-/// This is a heuristic that only compares the leaves, and it returns `true` if in doubt. A false
-/// positive is harmless, because the publisher's node recognises the catalogs that it has signed
-/// itself.
+/// Both lists of leaves must be sorted by slug. False positives are possible. They are harmless,
+/// because a node recognises the catalogs that it has signed itself.
 #[must_use]
 pub fn is_fork(
     (loser, loser_leaves): (&Verified<Head>, &[Leaf]),

@@ -9,8 +9,7 @@ use kreisnetz_identity::Digest;
 const LEAF_PREFIX: &[u8] = &[0x00];
 const NODE_PREFIX: &[u8] = &[0x01];
 
-/// Returns the root over the encoded leaves. The root of an empty tree is the digest of the empty
-/// string.
+/// Returns the Merkle root over the encoded leaves.
 #[must_use]
 pub fn merkle_root<L: AsRef<[u8]>>(leaves: impl IntoIterator<Item = L>) -> Digest {
     root_of_hashes(leaves.into_iter().map(|leaf| leaf_hash(leaf.as_ref())))
@@ -38,8 +37,7 @@ pub(crate) fn root_of_hashes(hashes: impl Iterator<Item = Digest>) -> Digest {
         .fold(last, |right, (_, left)| node_hash(left, right))
 }
 
-/// Returns the hash of a leaf. A prefix byte ensures that it differs from the hash of any inner
-/// node.
+/// Returns the hash of a leaf.
 pub(crate) fn leaf_hash(leaf: &[u8]) -> Digest {
     Digest::of_parts(&[LEAF_PREFIX, leaf])
 }

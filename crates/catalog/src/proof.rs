@@ -19,8 +19,7 @@ pub use report::{ProofReport, ProvenClaim, ProvenPublisher, ProvenWitness};
 
 /// Maximum size of a proof file.
 pub const PROOF_BYTES_MAX: usize = 3 * 1024 * 1024;
-/// Maximum number of witnesses in a proof. A witness is evidence that another county has seen the
-/// catalog.
+/// Maximum number of witnesses in a proof.
 pub const PROOF_WITNESSES_MAX: usize = 64;
 
 /// Input for building a proof.
@@ -35,8 +34,8 @@ pub struct ProofInput<'a> {
     pub slug: &'a Slug,
     /// The encoded entry, or `None` if it is withdrawn or absent.
     pub entry: Option<&'a [u8]>,
-    /// Evidence that other counties have seen the catalog, each with the identity of that county.
-    /// Evidence about an earlier or unrelated catalog head is ignored.
+    /// Evidence that other counties have seen the catalog, each with the county's identity.
+    /// Evidence about an earlier or unrelated catalog version is ignored.
     pub witnesses: Vec<(VerifiedWitness, Identity)>,
 }
 
@@ -46,7 +45,7 @@ pub struct Proof {
     bytes: Vec<u8>,
 }
 
-/// Error building or verifying a proof. One invalid part invalidates the entire proof.
+/// Error building or verifying a proof.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum ProofError {
     /// The proof exceeds the size or witness limit.
@@ -70,7 +69,7 @@ pub enum ProofError {
     /// The head is not signed by the publisher's key.
     #[error("invalid head: {0}")]
     Refused(#[from] HeadVerifyError),
-    /// The Merkle leaf is malformed, or is not for the slug that the proof is about.
+    /// The Merkle leaf is malformed or has the wrong slug.
     #[error("the leaf does not match the slug")]
     Leaf,
     /// The inclusion path does not match the head's root.
@@ -96,17 +95,14 @@ pub enum ProofError {
         index: usize,
         error: IdentityError,
     },
-    /// A witness does not concern the proven catalog head, or the witnesses are not sorted. The
-    /// value is the one-based index of the witness.
+    /// The witness at this one-based index is irrelevant or out of order.
     #[error("witness {0} is unrelated to this head or out of order")]
     UnexpectedWitness(usize),
 }
 
 impl Proof {
-    /// Builds a proof file.
-    ///
-    /// If not all witnesses fit, the proof prefers those that contradict the catalog head, and then
-    /// the oldest ones.
+    /// Builds a proof file. Excess witnesses are dropped. Witnesses that contradict the catalog are
+    /// kept first, then the oldest ones.
     ///
     /// # Errors
     ///
@@ -121,12 +117,13 @@ impl Proof {
         self.bytes
     }
 
-    /// Verifies a self-contained proof file and reports what it proves.
+    /// Verifies a proof file and reports what it proves.
+    ///
+    /// Evidence of a conflicting catalog version is not an error. It appears in the report.
     ///
     /// # Errors
     ///
-    /// Fails if any part of the proof is invalid. If another county has seen a conflicting catalog
-    /// head, this is stated in the report and is not an error.
+    /// Fails if any part of the proof is invalid.
     pub fn verify(bytes: &[u8], network: Option<NetworkId>) -> Result<ProofReport, ProofError> {
         let file = ProofFile::parse(bytes)?;
         let claimed = parse_head(&file.head)?;

@@ -20,8 +20,7 @@ pub enum Change {
         /// The encoded entry.
         entry: Vec<u8>,
     },
-    /// Withdraws an entry. If the entry is already withdrawn, its reason can be changed to a
-    /// [permanent](Leaf::is_permanent) one.
+    /// Withdraws an entry, or makes an existing withdrawal [permanent](Leaf::is_permanent).
     Withdraw {
         slug: Slug,
         /// The reason code.
@@ -53,8 +52,7 @@ pub enum RevisionError {
     /// The entry to withdraw does not exist or is already withdrawn.
     #[error("there is no entry {0} to withdraw")]
     NotFound(Slug),
-    /// The sequence number would overflow. The publisher must start a new signing key period
-    /// (epoch) to reset it.
+    /// The sequence number would overflow. A new signing key resets it.
     #[error("sequence numbers of this epoch are exhausted")]
     SeqExhausted,
     /// An entry is malformed, does not match its leaf, or is missing.
@@ -77,11 +75,10 @@ pub struct Revision {
 impl Revision {
     /// Creates the next version of a catalog by applying `changes`.
     ///
-    /// `prev` is the catalog's current head, and `stored` contains its current leaves. For a new
-    /// catalog, pass `None` and an empty tree.
+    /// `prev` and `stored` describe the current version. For a new catalog, pass `None` and an
+    /// empty tree.
     ///
-    /// Expiring tombstones up to the revision `purge_floor` are removed. This value must be at
-    /// least `prev.purge_floor` and at most `prev.seq`.
+    /// `purge_floor` must be in `prev.purge_floor..=prev.seq`.
     ///
     /// # Errors
     ///
@@ -131,10 +128,10 @@ impl Revision {
         Self::new(prev, tree, purge_floor, entries)
     }
 
-    /// Creates the catalog version that resolves a fork, with the content of `merge`.
+    /// Creates the catalog version that merges a fork.
     ///
-    /// The new version follows `winner`, which must be the higher of the two forked heads.
-    /// `entries` are the encoded entries that are not stored yet.
+    /// `winner` is the newer of the two forked heads. `entries` are the entries that are not stored
+    /// yet.
     ///
     /// # Errors
     ///
@@ -148,10 +145,9 @@ impl Revision {
         Self::new(Some(winner), tree, merge.purge_floor, entries)
     }
 
-    /// Creates the first catalog version of a new signing key period (epoch).
+    /// Creates the first catalog version for a new signing key.
     ///
-    /// The catalog consists of `leaves`, with each revision reset to 1. If a slug occurs twice, its
-    /// last leaf is used. `entries` are the encoded entries that are not stored yet.
+    /// All `leaves` are reset to revision 1. `entries` are the entries that are not stored yet.
     ///
     /// # Errors
     ///
@@ -189,8 +185,7 @@ impl Revision {
         })
     }
 
-    /// Marks the entries with these slugs as blocked. The content of a blocked entry may be
-    /// missing, and is discarded if present.
+    /// Marks entries as blocked, so that their content is left out.
     #[must_use]
     pub fn with_blocked(self, blocked: BTreeSet<Slug>) -> Self {
         Self { blocked, ..self }
@@ -208,11 +203,9 @@ impl Revision {
         self.tree.count()
     }
 
-    /// Signs the revision and returns the update to store. The changed entries are validated as a
-    /// peer would validate them.
+    /// Validates and signs the revision, and returns the update to store.
     ///
-    /// `stored` contains the leaves before this revision. `lookup_entry` returns a stored entry by
-    /// its digest.
+    /// `stored` is the previous tree. `lookup_entry` loads a stored entry by its digest.
     ///
     /// # Errors
     ///

@@ -20,11 +20,9 @@ use kreisnetz_identity::{Ags, Digest, PublisherId};
 
 /// Number of counties (stewards) that should store a copy of each asset's files.
 pub const STEWARDS: usize = 5;
-/// Number of counties that are shortlisted to store an asset. The extra ones step in if a first
-/// choice fails.
+/// Number of counties on the shortlist for storing an asset, including substitutes.
 pub const SHORTLIST_LEN: usize = 3 * STEWARDS;
-/// Maximum weight that a member can have when counties are chosen to store an asset. The weight is
-/// the disk space that the member offers, in GiB.
+/// Maximum disk space, in GiB, that counts towards a county's chance of being chosen.
 pub const STEWARD_WEIGHT_MAX: u64 = 1_024;
 
 /// A member that may be chosen to store copies of an asset's files.
@@ -46,11 +44,10 @@ pub struct Candidate {
 /// Domain separator for the rendezvous hash.
 const DOMAIN: &[u8] = b"kreisnetz/steward/1";
 
-/// Selects up to [`STEWARDS`] counties to store copies of an asset. `manifest` is the digest of the
-/// asset's manifest.
+/// Selects up to [`STEWARDS`] counties to store copies of the asset with this `manifest`.
 ///
-/// The asset's publisher is never selected, and no county is selected twice. If none of the
-/// selected counties is reachable over HTTPS, one extra county with HTTPS is added.
+/// The asset's publisher is never selected. One more county may be added so that the asset is
+/// available over HTTPS.
 pub fn stewards(
     manifest: &Digest,
     publisher: &PublisherId,
@@ -60,10 +57,7 @@ pub fn stewards(
     chosen.iter().map(|steward| steward.publisher).collect()
 }
 
-/// Returns up to [`SHORTLIST_LEN`] counties that could store an asset, in order of preference. The
-/// list contains the [`stewards`] and their substitutes.
-///
-/// If none of these counties is reachable over HTTPS, one extra county with HTTPS is added.
+/// Returns the [`stewards`] of an asset and their substitutes, in order of preference.
 pub fn shortlist(
     manifest: &Digest,
     publisher: &PublisherId,
@@ -108,10 +102,9 @@ fn choose(
         .collect()
 }
 
-/// Returns a member's pseudorandom score for an asset. Lower scores are preferred.
+/// Returns a member's pseudorandom score for an asset, from 1 to 2³⁸. Lower is better.
 ///
-/// The score is −log₂(x), where x in (0, 1) is a hash of both arguments. It is in units of 2⁻³² and
-/// ranges from 1 to 2³⁸.
+/// The score is −log₂(x) in units of 2⁻³². Here x is a hash of both arguments, scaled to (0, 1).
 fn score(manifest: &Digest, member: &PublisherId) -> u64 {
     let digest = Digest::of_parts(&[DOMAIN, manifest.as_bytes(), member.as_bytes()]);
     let mut first = [0; 8];

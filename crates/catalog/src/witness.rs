@@ -45,7 +45,7 @@ pub enum WitnessError {
     /// The head of the witnessing county was not signed by the given identity.
     #[error(transparent)]
     Refused(#[from] HeadVerifyError),
-    /// The witnessing county claims to have seen its own head, which proves nothing.
+    /// The witness refers to its own catalog.
     #[error("a county cannot witness its own head")]
     SelfWitness,
     /// The Merkle path does not prove that the witnessing county has seen the head.
@@ -53,14 +53,14 @@ pub enum WitnessError {
     Path,
 }
 
-/// How the catalog head that a witness has seen relates to a given head.
+/// How the catalog version that a witness has seen relates to a given version.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum HeadRelation {
     /// The witness has seen the given head.
     Same,
-    /// The witness has seen a later head from the same signing key period.
+    /// The witness has seen a later head with the same signing key.
     Later,
-    /// The witness has seen a different head with the same epoch and sequence number.
+    /// The witness has seen a different head with the same version number.
     Contradicts,
 }
 
@@ -97,20 +97,19 @@ impl Witness {
         Self::parse(bytes)?.verify_with(identity)
     }
 
-    /// Returns the county that claims to have signed the witness. Pass that county's identity to
-    /// [`Self::verify`].
+    /// Returns the county that claims to have signed the witness.
     #[must_use]
     pub const fn author(&self) -> PublisherId {
         self.head.claims().publisher
     }
 
-    /// Returns the publisher and rank of the catalog head that was seen.
+    /// Returns the catalog version that the witness has seen.
     #[must_use]
     pub const fn item(&self) -> &FrontierItem {
         &self.item
     }
 
-    /// Returns the signing key period (epoch) in which the witness claims to have been signed.
+    /// Returns the claimed generation number of the witness's signing key.
     #[must_use]
     pub const fn epoch(&self) -> u64 {
         self.head.claims().epoch
@@ -141,8 +140,8 @@ impl Witness {
 impl VerifiedWitness {
     /// Builds evidence that the signer of `head` has seen the catalog of `subject`.
     ///
-    /// `frontier` lists the heads that the signer knew at signing time, sorted by publisher.
-    /// Returns `None` if this list does not match `head.seen_root` or does not contain `subject`.
+    /// `frontier` must be sorted by publisher. Returns `None` if it does not match `head` or does
+    /// not contain `subject`.
     #[must_use]
     pub fn from_frontier(
         head: Verified<Head>,
@@ -180,14 +179,13 @@ impl VerifiedWitness {
         self.head.publisher
     }
 
-    /// Returns the time at which the witnessing county signed. It had seen the other publisher's
-    /// catalog by then.
+    /// Returns the time at which the witness signed.
     #[must_use]
     pub fn issued(&self) -> Timestamp {
         self.head.issued
     }
 
-    /// Returns the publisher and rank of the catalog head that was seen.
+    /// Returns the catalog version that the witness has seen.
     #[must_use]
     pub const fn item(&self) -> &FrontierItem {
         &self.item
@@ -199,12 +197,10 @@ impl VerifiedWitness {
         &self.head
     }
 
-    /// Compares `head` with the catalog head that the witness has seen. Returns `None` if the
-    /// witness has seen an earlier head, or a head of another publisher or signing key period
-    /// (epoch).
+    /// Compares `head` with the head that the witness has seen.
     ///
-    /// A head from a later epoch does not confirm `head`, because the publisher may have started
-    /// that epoch to recover from a key theft.
+    /// Returns `None` if the witness saw an earlier head, or one from another publisher or epoch. A
+    /// later epoch does not confirm `head`, because it may be a recovery from key theft.
     #[must_use]
     pub fn relation_to(&self, head: &Verified<Head>) -> Option<HeadRelation> {
         let (item, position) = (&self.item, head.position());

@@ -39,12 +39,12 @@ pub(crate) struct Global {
 }
 
 impl Global {
-    /// Fails if `--dry-run` is set. Called by commands that do not support this flag.
+    /// Fails if `--dry-run` is set.
     pub(crate) fn reject_dry_run(&self, command: &str) -> Result<(), Failure> {
         reject(self.dry_run, "--dry-run", command)
     }
 
-    /// Fails if `--fields` is set. Called by commands that do not support this flag.
+    /// Fails if `--fields` is set.
     pub(crate) fn reject_fields(&self, command: &str) -> Result<(), Failure> {
         reject(!self.fields.is_empty(), "--fields", command)
     }
@@ -83,8 +83,7 @@ fn parse_timeout(text: &str) -> Result<Span, kreisnetz_home::config::UnitError> 
     }
 }
 
-/// Parser for an argument that must be a term of a vocabulary. Accepts the term's value or its
-/// display label, and returns the value.
+/// Parser for an argument with a fixed set of values. Also accepts their display labels.
 #[derive(Clone)]
 pub(crate) struct Choice(pub(crate) &'static Vocabulary);
 

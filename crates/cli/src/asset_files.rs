@@ -53,7 +53,7 @@ pub(crate) async fn fetch(
     fetched
 }
 
-/// Returns a warning if the entry `reference` was recalled, and otherwise an empty list.
+/// Returns a warning if the entry `reference` was recalled.
 pub(crate) async fn recall_warnings(
     session: &Session<'_>,
     client: &Client,
@@ -70,7 +70,7 @@ pub(crate) async fn recall_warnings(
     warnings
 }
 
-/// Writes any missing files to `to`, along with a checksum list for `sha256sum -c`.
+/// Writes an asset's missing files and a checksum list to the folder `to`.
 pub(crate) async fn export(
     session: &mut Session<'_>,
     client: &Client,

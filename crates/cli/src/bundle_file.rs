@@ -70,7 +70,7 @@ pub(crate) fn receive(
     })
 }
 
-/// Fails with `store_damaged` if `report` shows that the exported bundle is invalid.
+/// Fails if `report` shows that the exported bundle is invalid.
 fn check_report(report: &BundleReport) -> Result<(), Failure> {
     if report.is_valid() {
         return Ok(());

@@ -130,7 +130,7 @@ impl Client {
     }
 }
 
-/// A response type that can be decoded from a complete HTTP response in memory.
+/// A response type that can be decoded from a buffered HTTP body.
 pub trait FromBody: Sized {
     /// Decodes the response from its headers and body.
     ///
@@ -200,9 +200,9 @@ async fn read_body(body: Incoming) -> Result<Bytes, Failure> {
     }
 }
 
-/// Converts a timeout or lost connection into the error `outcome_unknown`, because the node may
-/// still have carried out the write. `check_command` is the command that the user can run to find
-/// out.
+/// Converts a timeout or lost connection into the error `outcome_unknown`.
+///
+/// The error suggests `check_command` for finding out whether the write succeeded.
 pub(crate) fn map_lost_response<T>(
     response: Result<T, Failure>,
     dry_run: bool,
@@ -221,7 +221,7 @@ pub(crate) fn map_lost_response<T>(
     })
 }
 
-/// Error for a connection that closed before the response was complete.
+/// Returns the error for a connection that closed early.
 fn connection_lost() -> Failure {
     Failure::new(ErrorCode::NodeNotRunning)
         .detail("broken_off")

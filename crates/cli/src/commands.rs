@@ -122,16 +122,14 @@ struct Command {
 }
 
 impl Command {
-    /// Creates a command with the standard startup, which drops root, loads the settings and starts
-    /// an async runtime.
+    /// Creates a command that runs with loaded settings and without root privileges.
     fn new<A: Parser>(
         run: impl AsyncFn(&mut Session<'_>, A) -> Result<u8, Failure> + Send + Sync + 'static,
     ) -> Self {
         Self::custom(move |invocation, args| invocation.run(&run, args))
     }
 
-    /// Creates a command that handles its own startup, such as dropping root and loading the
-    /// settings.
+    /// Creates a command that handles its own startup.
     fn custom<A: Parser>(
         main: impl Fn(Invocation<'_, '_>, A) -> Result<u8, Failure> + Send + Sync + 'static,
     ) -> Self {
@@ -158,7 +156,7 @@ fn grammar() -> clap::Command {
 }
 
 /// Parses the arguments, excluding the program name. Command names may contain capitals and
-/// umlauts, as in `Veröffentlichen`.
+/// umlauts.
 pub(crate) fn parse(words: &[String]) -> Result<ArgMatches, clap::Error> {
     let program = std::iter::once("kreisnetz");
     let result = GRAMMAR
@@ -224,8 +222,7 @@ pub(crate) fn positionals(words: &[String]) -> Vec<usize> {
     found
 }
 
-/// Returns the flag of `command` that `word` names. Returns `None` if there is no such flag or the
-/// flag takes no value.
+/// Returns the flag that `word` names, if that flag takes a value.
 fn flag_with_value<'a>(command: &'a clap::Command, word: &str) -> Option<&'a clap::Arg> {
     command.get_arguments().find(|flag| {
         let aliases = flag.get_all_aliases().unwrap_or_default();

@@ -22,11 +22,10 @@ use crate::session::Session;
 /// Polling interval while waiting for the node to start.
 const START_POLL_INTERVAL: Duration = Duration::from_millis(200);
 
-/// Polling interval while waiting for a sync, or for another command to release the home.
+/// Polling interval while waiting for a sync or a lock.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
-/// A client of a running node. If the node was started for this command, dropping this value stops
-/// it.
+/// A client of a running node. Dropping it stops an in-process node.
 pub(super) struct Node {
     client: Client,
     /// The in-process node, if any, and the lock on its home. The lock must be dropped last.
@@ -53,13 +52,13 @@ impl Node {
         self.embedded.is_some()
     }
 
-    /// Stops an embedded node, and returns the failure that ended it early, if any.
+    /// Stops the in-process node, if any. Returns an error if the node had failed.
     pub(super) fn stop(self) -> Result<(), Failure> {
         self.embedded.map_or(Ok(()), |(node, _lock)| node.stop())
     }
 
-    /// Fetches the latest catalogs from peers, calling `on_progress` periodically. `--timeout` does
-    /// not apply, because the node has its own time limit.
+    /// Fetches the latest catalogs from peers, calling `on_progress` periodically. Ignores
+    /// `--timeout`.
     pub(super) async fn sync(&self, mut on_progress: impl FnMut(&SyncData)) -> ApiResult<SyncData> {
         let (client, request) = (self.client.clone().without_timeout(), SyncRequest {});
         let mut sync = pin!(client.call(&request));
@@ -78,8 +77,7 @@ impl Node {
         }
     }
 
-    /// Returns the root cause of `failure`. If a request failed because the in-process node has
-    /// stopped, that is the error that stopped the node. Otherwise it is `failure` itself.
+    /// Returns the error that stopped the in-process node, if any, and otherwise `failure`.
     fn cause_of(&self, failure: Failure) -> Failure {
         use ErrorCode::{NodeNotRunning, NodeStarting, OutcomeUnknown};
         match (&self.embedded, failure.code()) {
@@ -91,10 +89,9 @@ impl Node {
     }
 }
 
-/// Connects to the node, or starts one for the duration of the command.
+/// Connects to the running node, or starts one in this process.
 ///
-/// If another command is running its own temporary node, waits up to `--timeout` for that command
-/// to finish.
+/// Waits up to `--timeout` if another command is using the home.
 pub(super) async fn node_or_embedded(session: &Session<'_>) -> Result<Node, Failure> {
     let (home, client) = (Home::new(session.home()), session.client());
     if is_running(home.root()) {
@@ -138,7 +135,7 @@ pub(super) fn embedded(
     })
 }
 
-/// The running node, or the store of a stopped one.
+/// The source that answers queries: a running node, or a stopped node's store.
 pub(super) enum Backend {
     Node(Client),
     Store(Box<StoppedNode>),
@@ -231,7 +228,7 @@ pub(super) fn open_store(loaded: &LoadedConfig) -> Result<StoppedNode, Failure> 
     StoppedNode::open(&home, &loaded.config, Clock::from_env()?.now())
 }
 
-/// Marks each signature in a proof as superseded if the node knows that its key has been replaced.
+/// Marks the signatures in a proof whose keys have since been replaced.
 pub(super) async fn mark_superseded(
     shown: &mut ProofContents,
     backend: &Backend,

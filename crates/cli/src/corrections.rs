@@ -6,8 +6,7 @@ use kreisnetz_api::i18n::Language;
 use crate::render::command_names::translate;
 use crate::shell::shell_quote;
 
-/// Adds suggestions to `failure` when an entry was named without its publisher. Each suggestion is
-/// the command line `words` with one possible publisher filled in.
+/// Adds corrected command lines to `failure` if an entry reference lacks its publisher.
 pub(super) fn add(failure: Failure, words: &[String], language: Language) -> Failure {
     let context = failure.context();
     let (Some(typed), Some(publishers)) = (context.get("typed"), context.get("publishers")) else {

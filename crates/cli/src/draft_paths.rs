@@ -8,7 +8,7 @@ use kreisnetz_home::config::LoadedConfig;
 
 use crate::args::Global;
 
-/// Makes the draft paths in a response absolute. This applies only to text output.
+/// Makes the draft paths in text output absolute.
 pub(crate) struct DraftPaths<'a> {
     loaded: &'a LoadedConfig,
     is_text: bool,

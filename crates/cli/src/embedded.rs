@@ -8,11 +8,11 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_node::daemon::{Contact, Embedded};
 
-/// The in-process nodes, keyed by home. The mutex is held while a node stops, so the process cannot
-/// exit midway.
+/// The nodes that run in this process, keyed by home. The mutex is held while a node stops, so the
+/// process cannot exit midway.
 static NODES: Mutex<BTreeMap<PathBuf, Embedded>> = Mutex::new(BTreeMap::new());
 
-/// Stops the node of a home when dropped.
+/// Stops an in-process node when dropped.
 #[derive(Debug)]
 pub(crate) struct Guard(PathBuf);
 
@@ -22,8 +22,7 @@ impl Guard {
         Self(home.to_owned())
     }
 
-    /// Starts an in-process node. If the user presses Ctrl-C during startup, the cleanup waits
-    /// until startup has finished creating its files.
+    /// Starts an in-process node. Ctrl-C takes effect only after the startup.
     pub(crate) fn start(loaded: &LoadedConfig, contacts: Vec<Contact>) -> Result<Self, Failure> {
         let (mut nodes, home) = (nodes(), loaded.home().to_owned());
         nodes.insert(home.clone(), Embedded::start(loaded.clone(), contacts)?);
@@ -46,7 +45,7 @@ pub(crate) fn is_running(home: &Path) -> bool {
     nodes().contains_key(home)
 }
 
-/// Stops all nodes and permanently prevents new ones from starting. The process must exit
+/// Stops all in-process nodes and prevents new ones from starting. The process must exit
 /// afterwards.
 pub(crate) fn stop_all() {
     let mut nodes = nodes();
@@ -54,8 +53,7 @@ pub(crate) fn stop_all() {
     std::mem::forget(nodes);
 }
 
-/// Runs `work` so that the Ctrl-C cleanup cannot interrupt it. If the cleanup has already begun,
-/// `work` never runs.
+/// Runs `work` without letting Ctrl-C interrupt it. After Ctrl-C, `work` is never started.
 ///
 /// `work` must be short, and must not start or stop a node.
 pub(crate) fn uninterrupted<T>(work: impl FnOnce() -> T) -> T {

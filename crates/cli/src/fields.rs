@@ -4,7 +4,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::terminal;
 use serde_json::{Map, Value};
 
-/// Keeps only `fields` in each item, or in `data` itself if it has no `items`.
+/// Removes everything except `fields` from a JSON response.
 pub(super) fn select(mut document: Value, fields: &[String]) -> Result<Value, Failure> {
     if fields.is_empty() {
         return Ok(document);

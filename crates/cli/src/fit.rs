@@ -11,7 +11,7 @@ use textwrap::{Options, WordSeparator, WordSplitter};
 const GAP: &str = "  ";
 /// Minimum width for placing a description next to its name.
 const COLUMN_MIN: usize = 30;
-/// A help line shorter than this is assumed to end in an intentional line break.
+/// Minimum length of a help line that may be joined with the next one.
 const FULL_LINE_MIN: usize = 60;
 
 /// Wraps each line that is wider than `width`.
@@ -23,8 +23,7 @@ pub(crate) fn lines(text: &str, width: usize) -> String {
     lines.join("\n")
 }
 
-/// Returns the number of terminal rows that `text` occupies, including the extra rows of lines that
-/// the terminal wraps.
+/// Returns the number of terminal rows that `text` occupies after wrapping.
 pub(crate) fn rows(text: &str, width: usize) -> usize {
     lines(text, width)
         .lines()
@@ -32,8 +31,7 @@ pub(crate) fn rows(text: &str, width: usize) -> usize {
         .sum()
 }
 
-/// Like [`lines`], but for help text that already contains line breaks. Paragraphs that are too
-/// wide are joined and wrapped again.
+/// Rewraps the paragraphs of `text` that are wider than `width`.
 pub(crate) fn paragraphs(text: &str, width: usize) -> String {
     let all: Vec<&str> = text.split('\n').collect();
     let reflow = |paragraph: &[&str]| {
@@ -86,7 +84,7 @@ fn wrap_line(line: &str, width: usize) -> String {
     )
 }
 
-/// Wraps `text` after `prefix`, with a hanging indent of the same width.
+/// Wraps `text` after `prefix`. Further lines are indented by the width of `prefix`.
 fn fill(prefix: &str, text: &str, width: usize) -> String {
     let indent = " ".repeat(display_width(prefix));
     let options = options(width)
@@ -103,7 +101,7 @@ pub(crate) fn options(width: usize) -> Options<'static> {
         .word_splitter(WordSplitter::NoHyphenation)
 }
 
-/// Splits `text` at spaces, treating a command as one word.
+/// Splits `text` into words. A suggested command counts as one word.
 fn words(mut text: &str) -> Box<dyn Iterator<Item = Word<'_>> + '_> {
     Box::new(iter::from_fn(move || {
         let is_command = ["→ ", "kreisnetz ", "sudo ", "chmod ", "rm "]
@@ -121,8 +119,7 @@ fn words(mut text: &str) -> Box<dyn Iterator<Item = Word<'_>> + '_> {
     }))
 }
 
-/// Returns the offset at which the command at the start of `text` ends. That is the first unquoted
-/// space after a punctuation mark.
+/// Returns the byte offset at which the command at the start of `text` ends.
 fn command_end(text: &str) -> Option<usize> {
     let mut quote = None;
     for (index, c) in text.char_indices() {

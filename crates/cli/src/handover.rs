@@ -22,27 +22,23 @@ use crate::session::Session;
 
 /// Delay before the user is told that the command is syncing with a peer.
 const NOTE_DELAY: Duration = Duration::from_secs(1);
-/// Default time after which a command continues offline if no peer has responded. It is shorter
-/// than the dial timeout of 15 seconds.
+/// Default time to wait for a peer before continuing offline.
 const OFFLINE_AFTER: Duration = Duration::from_secs(6);
-/// Initial pause between two attempts to copy a change to peers. The pause doubles up to
-/// [`PAUSE_MAX`].
+/// Initial pause between attempts to copy a change to peers.
 const PAUSE_MIN: Duration = Duration::from_millis(200);
-/// Longest pause between two attempts to copy a change to peers. Peers allow one attempt per
-/// second.
+/// Maximum pause between attempts to copy a change to peers. Peers allow one attempt per second.
 const PAUSE_MAX: Duration = Duration::from_millis(1_200);
-/// Default time without progress after which a command stops copying its changes to peers. It is
-/// long because a peer may be busy with other downloads.
+/// Default time without progress after which copying to peers is abandoned.
 const STALL_TIMEOUT: Duration = Duration::from_secs(60);
-/// Time to wait for progress from slow peers once all data has at least one copy on another node.
-/// The slow peers can fetch from that copy later.
+/// Time to wait for slow peers once the data has been copied at least once.
 const STRAGGLER_TIMEOUT: Duration = Duration::from_secs(4);
-/// Total time limit for copying changes to peers. Without it, a peer could keep the command running
-/// forever by making slow progress.
+/// Total time limit for copying changes to peers. Without it, a slow peer could keep the command
+/// running forever.
 const DURATION_MAX: Duration = Duration::from_hours(1);
 
-/// Connects to the node for a command that signs. Fails if the home has no identity. A temporary
-/// node syncs with peers first, so that the change is based on the latest catalog.
+/// Connects to the node in order to publish. Fails if the home has no identity.
+///
+/// A temporary node syncs with peers first.
 pub(crate) async fn connect(session: &mut Session<'_>) -> Result<Node, Failure> {
     if Home::new(session.home()).is_reader() {
         return Err(reader::needs_identity());
@@ -50,8 +46,7 @@ pub(crate) async fn connect(session: &mut Session<'_>) -> Result<Node, Failure> 
     connect_synced(session).await
 }
 
-/// Connects to the running node, or starts a temporary one. A temporary node first tries to sync
-/// with peers, unless this is a dry run.
+/// Connects to the running node, or starts a temporary node and syncs it. A dry run does not sync.
 pub(crate) async fn connect_synced(session: &mut Session<'_>) -> Result<Node, Failure> {
     let node = node_or_embedded(session).await?;
     if is_temporary(session, &node) && !session.global.dry_run {
@@ -60,7 +55,7 @@ pub(crate) async fn connect_synced(session: &mut Session<'_>) -> Result<Node, Fa
     Ok(node)
 }
 
-/// Syncs with a peer. A failure only prints a note, since commands also work offline.
+/// Syncs with a peer. A failure only prints a note.
 pub(crate) async fn catch_up(session: &mut Session<'_>, node: &Node) {
     let language = session.output.language;
     let (has_peer, has_timeout) = (AtomicBool::new(false), session.global.timeout.is_some());
@@ -98,24 +93,21 @@ pub(crate) async fn catch_up(session: &mut Session<'_>, node: &Node) {
     }
 }
 
-/// Returns whether the node only runs as part of a command, rather than as a permanent service. The
-/// command may be another process, such as `kreisnetz web`.
+/// Whether the node runs only for the duration of a command.
 pub(crate) fn is_temporary(session: &Session<'_>, node: &Node) -> bool {
     node.is_embedded() || EmbeddedMark::is_set(&Home::new(session.home()))
 }
 
-/// The result of a handover: which peers have copies of the local catalog and its files.
+/// The result of copying our catalog and its files to peers.
 pub(crate) struct Handover {
     data: HandoverData,
-    /// Why the handover ended early.
+    /// The reason why copying stopped early, if it did.
     failure: Option<String>,
 }
 
-/// Copies the local catalog and its files to peers. Returns `None` if there is nothing to copy, or
-/// if a permanent node takes care of it.
+/// Copies our catalog and its files to peers. Errors are recorded in the result.
 ///
-/// Errors are recorded in the result, so that the caller can still report the change as signed and
-/// stored.
+/// Returns `None` if there is nothing to copy or a permanent node is running.
 pub(crate) async fn run(session: &mut Session<'_>, node: &Node) -> Option<Handover> {
     let is_reader = Home::new(session.home()).is_reader();
     if is_reader || session.global.dry_run || !is_temporary(session, node) {
@@ -127,7 +119,7 @@ pub(crate) async fn run(session: &mut Session<'_>, node: &Node) -> Option<Handov
     (data.seq > 0 || failure.is_some()).then_some(Handover { data, failure })
 }
 
-/// Repeats the handover request until peers have copies of everything, or until progress stalls.
+/// Waits until peers have copied everything, or until progress stalls.
 async fn wait(
     session: &mut Session<'_>,
     node: &Node,
@@ -188,25 +180,24 @@ fn is_complete(data: &HandoverData) -> bool {
 }
 
 impl Handover {
-    /// Returns the sequence number of the catalog head that was offered to peers.
+    /// Returns the sequence number of the catalog version that was offered to peers.
     pub(crate) const fn seq(&self) -> u64 {
         self.data.seq
     }
 
-    /// Whether other nodes have confirmed that they store our latest catalog and all its files.
+    /// Whether peers have stored our latest catalog and all its files.
     pub(crate) fn is_complete(&self) -> bool {
         is_complete(&self.data)
     }
 
-    /// Adds a warning to a JSON response if the handover is incomplete. For text output, see
-    /// [`Self::render`].
+    /// Adds a warning to a JSON response if peers lack some of our data.
     pub(crate) fn warn<T>(&self, session: &Session<'_>, response: &mut ApiResponse<T>) {
         if session.output.format != OutputFormat::Text {
             response.warnings.extend(self.warning());
         }
     }
 
-    /// Updates `published` with the peers that received a copy during the handover.
+    /// Adds the peers that received a copy to `published`.
     pub(crate) fn update(&self, published: &mut PublishData) {
         published.held_by.clone_from(&self.data.held_by);
         for change in &mut published.changes {
@@ -218,7 +209,7 @@ impl Handover {
         }
     }
 
-    /// Renders which peers confirmed a copy, and a warning if some data has no copy yet.
+    /// Renders which peers received a copy, and warns if data is missing.
     pub(crate) fn render(&self, screen: &Screen) -> String {
         let HandoverData {
             held_by, assets, ..
@@ -258,7 +249,7 @@ impl Handover {
     }
 }
 
-/// Runs the handover, then prints `response` and the handover's result.
+/// Copies our changes to peers, then prints `response` and the outcome.
 pub(crate) async fn print<T: Document + Serialize>(
     session: &mut Session<'_>,
     node: Node,
@@ -277,7 +268,7 @@ pub(crate) async fn print<T: Document + Serialize>(
     Ok(0)
 }
 
-/// Stops an embedded node. An error does not fail the command, whose result is already stored.
+/// Stops an in-process node. An error does not fail the command.
 pub(crate) fn stop(session: &mut Session<'_>, node: Node) {
     if let Err(failure) = node.stop() {
         let language = session.output.language;

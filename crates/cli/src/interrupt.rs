@@ -21,10 +21,10 @@ use signal_hook::low_level;
 use crate::args::Global;
 use crate::process::Process;
 
-/// Deadline for the cleanup, since a write to a full pipe could block forever.
+/// Time limit for the cleanup after Ctrl-C. A write to a full pipe could block forever.
 const CLEANUP_TIMEOUT: Duration = Duration::from_secs(1);
 
-/// Deadline for stopping an embedded node. The node may spend up to two seconds finishing its
+/// Time limit for stopping an in-process node. The node may spend up to two seconds finishing its
 /// index.
 const STOP_TIMEOUT: Duration = Duration::from_secs(5);
 
@@ -84,27 +84,25 @@ pub(crate) fn install_handler(
     Ok(())
 }
 
-/// If Ctrl-C was pressed, blocks until the signal handler ends the process. This keeps the command
-/// from reporting errors that the interruption caused.
+/// Blocks until the process exits if Ctrl-C was pressed. This keeps the command from reporting
+/// errors that the interruption caused.
 pub(crate) fn yield_to_handler() {
     while IS_INTERRUPTED.load(Ordering::SeqCst) {
         std::thread::park();
     }
 }
 
-/// Records whether the home is new and will be removed on Ctrl-C. If so, the interruption message
-/// does not say that work was kept.
+/// Records whether the home is new and will be removed on Ctrl-C.
 pub(crate) fn set_home_new(is_new: bool) {
     IS_HOME_NEW.store(is_new, Ordering::SeqCst);
 }
 
-/// Records whether a secret is visible on the terminal's alternate screen. If so, Ctrl-C erases
-/// that screen and returns to the normal one.
+/// Records whether a secret is on screen, so that Ctrl-C can erase it.
 pub(crate) fn set_secret_visible(visible: bool) {
     SECRET_VISIBLE.store(visible, Ordering::SeqCst);
 }
 
-/// Ignores Ctrl-C from now on, because a pager or editor takes over the terminal.
+/// Ignores Ctrl-C from now on, so that a pager or editor can handle it.
 pub(crate) fn leave_to_child() {
     LEFT_TO_CHILD.store(true, Ordering::SeqCst);
     // Replaces the default action if no handler is installed. Unlike `SIG_IGN`, a handler is not

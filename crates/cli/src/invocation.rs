@@ -17,7 +17,7 @@ use crate::render::screen::Screen;
 use crate::session::Session;
 use crate::{corrections, interrupt, style};
 
-/// Maximum size of a county list. The embedded one is about 60,000 bytes.
+/// Maximum size of the county list file.
 const COUNTIES_BYTES_MAX: u64 = 1024 * 1024;
 
 /// A parsed command line whose settings are not loaded yet.
@@ -121,15 +121,14 @@ pub(crate) fn block_on(command: impl Future<Output = Result<u8, Failure>>) -> Re
         .block_on(command)
 }
 
-/// Tries to re-execute as the home's owner, so that the language setting can be read. Root never
-/// reads the home's settings. On failure, the language comes from the environment.
+/// Tries to re-execute the program as the home's owner, ignoring errors. Root never reads the
+/// home's settings, so the language setting is only available to the owner.
 pub(crate) fn try_drop_root(process: &Process<'_>) {
     let sources = process.sources(style::flag_value("--home", process).map(Path::new));
     let _ = Home::new(sources.location.home).become_owner(&[]);
 }
 
-/// Replaces the embedded county list if the home has its own list. This way, a change of county
-/// boundaries does not require a new release.
+/// Replaces the built-in county list with the home's list, if it has one.
 fn load_counties(home: &Home) -> Result<(), Failure> {
     if home.is_used_by_root() {
         return Ok(());

@@ -6,8 +6,8 @@ use kreisnetz_api::Moment;
 use kreisnetz_home::system::clock::{Clock, moment_of};
 use kreisnetz_home::system::hardening::protect_memory;
 
-/// jemalloc returns memory to the OS after a burst of catalogs, whereas the system allocator's
-/// per-thread arenas retain it.
+/// The global allocator. Unlike the system allocator, jemalloc returns memory to the OS after load
+/// peaks.
 #[global_allocator]
 static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 

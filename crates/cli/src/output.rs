@@ -39,8 +39,7 @@ impl OutputFormat {
     }
 }
 
-/// Age in seconds after which the data in a read-only home counts as old. The output then mentions
-/// the age.
+/// Age in seconds after which the output mentions that the data in a read-only home is old.
 const OLD_AFTER_SECONDS: i64 = 24 * 60 * 60;
 
 pub(super) struct Output<'a> {
@@ -48,24 +47,24 @@ pub(super) struct Output<'a> {
     pub(super) stderr: &'a mut dyn Write,
     pub(super) format: OutputFormat,
     pub(super) language: Language,
-    /// Whether stdout is a terminal. If so, JSON is pretty-printed.
+    /// Whether stdout is a terminal.
     pub(super) is_terminal: bool,
     /// Shell-quoted value of `--home`, which is added to suggested commands.
     pub(super) home: Option<String>,
-    /// Used to recognise suggested commands.
+    /// The command-line grammar, used to recognise suggested commands.
     pub(super) grammar: &'static clap::Command,
     pub(super) quiet: bool,
     pub(super) widths: Widths,
     pub(super) accessible: bool,
     /// Whether progress bars may be drawn on stderr.
     pub(super) show_progress_bars: bool,
-    /// Whether the home is read-only, which means that it has no identity and cannot publish.
+    /// Whether the home is read-only and cannot publish.
     pub(super) is_reader: bool,
     pub(super) now: Moment,
 }
 
 impl<'a> Output<'a> {
-    /// Creates a fallback output, for use when valid flags and settings are not available.
+    /// Creates an output for use when the flags or settings are invalid.
     pub(super) fn fallback(process: &'a mut Process<'_>, grammar: &'static clap::Command) -> Self {
         let accessible = process
             .env_var("ACCESSIBLE")
@@ -118,8 +117,7 @@ impl<'a> Output<'a> {
         }
     }
 
-    /// Writes untrusted content. Files and pipes get it verbatim; for a terminal, control sequences
-    /// are removed.
+    /// Writes untrusted content. Removes control sequences if stdout is a terminal.
     pub(super) fn content<T: Document>(
         &mut self,
         response: &ApiResponse<T>,
@@ -133,7 +131,7 @@ impl<'a> Output<'a> {
         }
     }
 
-    /// Writes text unchanged, except for control sequences.
+    /// Writes text without wrapping it. Removes control sequences.
     pub(super) fn verbatim(&mut self, text: &str) -> WriteResult {
         write_out(
             self.stdout,
@@ -141,7 +139,7 @@ impl<'a> Output<'a> {
         )
     }
 
-    /// Writes raw bytes. Fails if stdout is a terminal, which would interpret control sequences.
+    /// Writes raw bytes. Fails if stdout is a terminal.
     pub(super) fn bytes(&mut self, mut content: impl io::Read) -> WriteResult {
         if self.is_terminal {
             return Err(Failure::new(ErrorCode::Usage).detail("terminal"));
@@ -269,13 +267,13 @@ impl<'a> Output<'a> {
 }
 
 /// Returns the `--home` value to add to suggested commands, if any. A named instance always gets
-/// its name, even without `flag`, because `sudo` would drop `KREISNETZ_HOME`.
+/// its name, because `sudo` would drop `KREISNETZ_HOME`.
 pub(super) fn home_flag(flag: Option<&str>, home: &Path) -> Option<String> {
     let instance = Instance::of_home(home).map(|instance| instance.to_string());
     instance.as_deref().or(flag).map(shell_quote)
 }
 
-/// Rewrites the systemd unit names and the credential path in `text` for the instance `name`.
+/// Adapts the systemd unit names and paths in `text` to the instance `name`.
 fn name_instance(text: &str, name: &str) -> String {
     let mut result = String::with_capacity(text.len());
     let mut in_arguments = false;

@@ -18,7 +18,7 @@ pub(crate) fn references(text: &str) -> Result<Option<Vec<String>>, Failure> {
     Ok((!found.is_empty()).then_some(found))
 }
 
-/// Like [`references`], for a command that takes one entry.
+/// Extracts a single entry reference from the URL of a web page.
 pub(crate) fn reference(text: &str) -> Result<Option<String>, Failure> {
     match references(text)? {
         Some(found) if found.len() > 1 => Err(not_an_entry(text)),
@@ -26,11 +26,10 @@ pub(crate) fn reference(text: &str) -> Result<Option<String>, Failure> {
     }
 }
 
-/// Returns the URL in `text` if it points to an external website, and `None` if it points to a
-/// catalog entry or is not a URL.
+/// Returns the URL in `text`, unless it points to a catalog entry.
 ///
-/// A `ref` query parameter marks an entry only if it has the form `county/slug`, because other
-/// websites use `ref` for tracking.
+/// A `ref` query parameter marks an entry only in the form `county/slug`. Other websites use `ref`
+/// for tracking.
 pub(crate) fn outside(text: &str) -> Option<&str> {
     let url = without_brackets(text);
     let is_entry =

@@ -12,7 +12,8 @@ use crate::output::write_out;
 use crate::process::Process;
 use crate::{fit, interrupt, style};
 
-/// Commands whose output may be paged. They print a single result and never prompt on stdout.
+/// Commands whose output may be shown in a pager. They must print a single result and never prompt
+/// on stdout.
 const PAGED: &[&str] = &[
     "adopters",
     "adoptions",
@@ -51,8 +52,7 @@ pub(crate) fn run(
     result
 }
 
-/// Returns the pager's shell command. Returns `None` if the session is not interactive or `PAGER`
-/// is empty.
+/// Returns the pager's shell command, or `None` if no pager should be used.
 fn pager(process: &Process<'_>) -> Option<String> {
     let is_interactive = process.owns_signals
         && process.terminals.stdin

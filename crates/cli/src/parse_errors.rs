@@ -66,8 +66,7 @@ fn usage(detail: &str) -> Failure {
     Failure::new(ErrorCode::Usage).detail(detail)
 }
 
-/// Returns the error for the missing argument `what`. The brackets around the name are removed so
-/// that it can be translated.
+/// Returns the error for the missing argument `what`.
 fn missing(what: &str) -> Failure {
     usage("missing").with("missing", what.trim_matches(['<', '>', '[', ']', '.', ',']))
 }
@@ -89,8 +88,8 @@ fn unknown_command(name: &str, command: Option<&str>) -> Failure {
     }
 }
 
-/// Returns a corrected command if the user put an unknown flag before a positional argument. For
-/// example, `show --county uelzen` becomes `show uelzen`.
+/// Returns the command line without an unknown `flag`. For example, `show --county uelzen` becomes
+/// `show uelzen`.
 fn without_flag(flag: &str, command: &str, words: &[String]) -> Option<String> {
     let mut words = words.iter().flat_map(|word| word.splitn(2, '='));
     words.find(|word| *word == flag && flag.starts_with('-'))?;

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::Moment;
 use kreisnetz_home::config::{HomeLocation, Sources, find_home};
 
-/// Process state used by an invocation. Tests construct their own.
+/// The arguments, environment and streams of a process.
 pub struct Process<'a> {
     /// Arguments, excluding the program name.
     pub args: Vec<String>,
@@ -15,11 +15,11 @@ pub struct Process<'a> {
     pub env: BTreeMap<String, String>,
     /// Folder containing the system-wide settings.
     pub system_dir: PathBuf,
-    /// Used for prompts and for the file name `-`.
+    /// Standard input.
     pub stdin: &'a mut dyn BufRead,
-    /// Used for data.
+    /// Standard output.
     pub stdout: &'a mut dyn Write,
-    /// Used for messages to the user.
+    /// Standard error.
     pub stderr: &'a mut dyn Write,
     pub terminals: Terminals,
     /// Path of the controlling terminal, which is unaffected by redirection. See tty(4).
@@ -28,7 +28,7 @@ pub struct Process<'a> {
     pub columns: Option<u16>,
     /// Terminal height, if known.
     pub rows: Option<u16>,
-    /// Whether the invocation owns the process and may install a Ctrl-C handler.
+    /// Whether the program may install a Ctrl-C handler.
     pub owns_signals: bool,
     pub now: Moment,
 }
@@ -54,7 +54,7 @@ impl Terminals {
 }
 
 impl Process<'_> {
-    /// Returns a `Process` that is like this one, but writes its output to `stdout`.
+    /// Returns a copy of this `Process` that writes to `stdout`.
     pub(super) fn with_stdout<'b>(&'b mut self, stdout: &'b mut dyn Write) -> Process<'b> {
         Process {
             args: self.args.clone(),

@@ -18,12 +18,12 @@ const POLL_INTERVAL: Duration = Duration::from_millis(100);
 const INITIAL_DELAY: Duration = Duration::from_millis(300);
 /// Minimum interval between progress events.
 const EVENT_INTERVAL: Duration = Duration::from_millis(500);
-/// Minimum interval between progress lines, which are used if no bar can be drawn.
+/// Minimum interval between lines of progress output.
 const LINE_INTERVAL: Duration = Duration::from_secs(10);
 
 /// The progress of one phase of a command.
 pub(super) struct Progress {
-    /// Phase name used in events. Its label is the message `progress-<phase>`.
+    /// Name of the phase. It is used in events, and its label is the message `progress-<phase>`.
     phase: &'static str,
     unit: Unit,
     total: Option<u64>,
@@ -167,8 +167,7 @@ impl Progress {
         bar.set_message(format_snapshot(language, self.unit, snapshot));
     }
 
-    /// Prints a progress line if one is due. Lines appear at the start and then at most once per
-    /// 10% of progress.
+    /// Prints a progress line, at most once per 10% of progress.
     fn line(&mut self, output: &mut Output<'_>, snapshot: &Snapshot) {
         let decile = snapshot
             .total

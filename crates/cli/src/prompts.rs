@@ -16,17 +16,16 @@ impl Session<'_> {
         self.terminal.is_some()
     }
 
-    /// Whether to ask the user for confirmation. That is the case unless `--yes` or `--dry-run` is
-    /// set.
+    /// Whether to ask for confirmation. Returns `false` with `--yes` or `--dry-run`.
     pub(crate) const fn needs_confirmation(&self) -> bool {
         !self.global.yes && !self.global.dry_run
     }
 
-    /// Asks for confirmation. Defaults to no, because signatures are public statements.
+    /// Asks for confirmation. The default answer is no.
     ///
     /// # Errors
     ///
-    /// `declined`, or `missing_input` with a hint to pass `--yes` if the session is not interactive.
+    /// `declined`, or `missing_input` if the session is not interactive.
     pub(crate) fn confirm(&mut self, prompt_key: &str) -> Result<(), Failure> {
         self.confirm_or(false, prompt_key)
     }
@@ -36,15 +35,14 @@ impl Session<'_> {
         self.confirm_or(true, prompt_key)
     }
 
-    /// Shows `plan`, which describes what will be signed, and asks for confirmation. The plan is
-    /// not shown in non-interactive use with JSON output.
+    /// Shows `plan` and asks for confirmation. Non-interactive JSON output omits the plan.
     pub(crate) fn confirm_plan(&mut self, plan: &str, prompt_key: &str) -> Result<(), Failure> {
         let is_shown = self.is_interactive() || self.output.format == OutputFormat::Text;
         self.confirm_statement(if is_shown { plan } else { "" }, prompt_key)
     }
 
     /// Shows `statement` and asks for confirmation. The statement is printed even without a
-    /// terminal, so that the caller sees what `--yes` would confirm.
+    /// terminal.
     pub(crate) fn confirm_statement(
         &mut self,
         statement: &str,
@@ -65,7 +63,7 @@ impl Session<'_> {
         }
     }
 
-    /// Returns the value of `flag`, or prompts for a non-empty one.
+    /// Returns the value of `flag`, or prompts for it if it is missing.
     pub(crate) fn flag_or_prompt(
         &mut self,
         value: Option<String>,

@@ -9,15 +9,15 @@ use kreisnetz_entries::county;
 use kreisnetz_home::{SECRET_MODE, read_text, replace};
 use serde::{Deserialize, Serialize};
 
-/// Lifetime of remembered rows, in seconds.
+/// Number of seconds for which row numbers stay valid.
 const TTL_SECS: i64 = 600;
-/// Maximum size of the file that stores the remembered rows.
+/// Maximum size of the file that stores the row numbers.
 const BYTES_MAX: u64 = 1024 * 1024;
 /// Maximum number of rows in a list.
 const ROWS_MAX: usize = 1000;
-/// Programs that run a command as another user, often in a new session.
+/// Programs that run a command as another user.
 const WRAPPERS: [&str; 3] = ["sudo", "doas", "su"];
-/// Maximum number of wrapper processes, such as `sudo`, to skip when looking up the session.
+/// Maximum number of wrapper processes to skip, such as `sudo`.
 const WRAPPERS_MAX: usize = 8;
 
 /// Words that users may type between references.
@@ -31,7 +31,7 @@ struct Rows {
     refs: Vec<String>,
 }
 
-/// Saves the references of a list. Errors are ignored, since row numbers are only a convenience.
+/// Saves a list's references, so that later commands can use row numbers. Errors are ignored.
 pub(super) fn remember(home: &Path, now: Moment, list: String, refs: Vec<String>) {
     let Ok(text) = serde_json::to_string(&Rows {
         at: now,
@@ -66,7 +66,7 @@ pub(super) fn split_references(words: &[String]) -> impl Iterator<Item = &str> {
         .filter(|name| !name.is_empty() && !CONJUNCTIONS.contains(&name.to_lowercase().as_str()))
 }
 
-/// Resolves a row number against the last list, and returns any other text unchanged. Row numbers
+/// Converts a row number of the last list into a reference. Other text is unchanged. Row numbers
 /// are only allowed on a terminal.
 pub(super) fn resolve(
     home: &Path,
@@ -110,8 +110,7 @@ pub(super) fn resolve(
     })
 }
 
-/// Returns the path of the file of remembered rows. Each terminal session has its own file, since
-/// several users may share a node.
+/// Returns the path of the file that stores this terminal session's row numbers.
 fn path(home: &Path) -> PathBuf {
     home.join(format!(
         "run/rows-{}.json",

@@ -19,12 +19,11 @@ use crate::interrupt;
 use crate::prompts::ATTEMPTS_MAX;
 use crate::session::Session;
 
-/// How long input is discarded after the sheet appears. Prevents a double press of Enter from
-/// dismissing the sheet.
+/// How long to ignore input after a recovery sheet appears, to catch a double Enter.
 const INPUT_DISCARD_DELAY: Duration = Duration::from_millis(500);
 
 pub(crate) struct SecretScreen {
-    /// `None` in non-interactive use.
+    /// Path of the terminal device. `None` in non-interactive use.
     device: Option<PathBuf>,
     has_alternate_screen: bool,
     language: Language,

@@ -89,9 +89,8 @@ impl<'a> Session<'a> {
             .write_response(response, &self.global.fields, || render(response, screen))
     }
 
-    /// Prints text that the user will pass on to someone else. The text is not wrapped, and
-    /// `--home` is not added to the commands in it. Prints nothing unless the output format is
-    /// text.
+    /// Prints text that is meant to be forwarded, without wrapping it or adding `--home`. Prints
+    /// nothing unless the output format is text.
     pub(super) fn print_for_others(&mut self, text: &str) -> WriteResult {
         if self.output.format != OutputFormat::Text || !self.global.fields.is_empty() {
             return Ok(());
@@ -99,8 +98,8 @@ impl<'a> Session<'a> {
         self.output.verbatim(text)
     }
 
-    /// Reads a file, or stdin for `-`. Reads up to `limit + 1` bytes, so that the caller can detect
-    /// oversized input.
+    /// Reads up to `limit + 1` bytes from a file, or from stdin for `-`. The extra byte lets the
+    /// caller detect oversized input.
     pub(super) fn read(&mut self, path: &Path, limit: u64) -> Result<Vec<u8>, Failure> {
         let read = if path == Path::new(DASH) {
             let mut bytes = Vec::new();
@@ -163,7 +162,7 @@ impl<'a> Session<'a> {
         }
     }
 
-    /// Resolves a row number or a page's URL, and returns any other text unchanged.
+    /// Converts a row number or URL into an entry reference. Other text is unchanged.
     pub(super) fn reference(&mut self, text: &str) -> Result<String, Failure> {
         if let Some(reference) = page_url::reference(text)? {
             return Ok(reference);
@@ -180,7 +179,7 @@ impl<'a> Session<'a> {
         Ok(resolved.reference)
     }
 
-    /// Resolves a list of references, which may contain commas and conjunctions: `1,2 und 3`.
+    /// Resolves a list of references such as `1,2 und 3`.
     pub(super) fn references(&mut self, words: &[String]) -> Result<Vec<String>, Failure> {
         let mut expanded = Vec::new();
         for word in words {
@@ -191,7 +190,7 @@ impl<'a> Session<'a> {
             .collect()
     }
 
-    /// Remembers the rows of a list that the command printed.
+    /// Saves the rows of a printed list, so that later commands can use row numbers.
     pub(super) fn remember_rows(&self, list: &str, refs: impl Iterator<Item = String>) {
         if self.output.is_terminal && !self.global.json && !self.global.jsonl {
             row_numbers::remember(

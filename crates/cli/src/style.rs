@@ -36,7 +36,7 @@ pub(super) fn language(
     flag.or_else(setting).or_else(locale).unwrap_or_default()
 }
 
-/// Selects the language on a best-effort basis, for when the arguments or settings fail to parse.
+/// Selects the language when the arguments or settings are invalid.
 pub(super) fn fallback_language(process: &Process<'_>) -> Language {
     let flag = flag_value("--lang", process).and_then(|value| value.parse().ok());
     let setting =
@@ -75,7 +75,7 @@ pub(super) fn screen(process: &Process<'_>, global: &Global, config: &Config) ->
     }
 }
 
-/// Returns whether output is meant for a screen reader, without needing a session.
+/// Whether the output is meant for a screen reader.
 pub(super) fn is_accessible(process: &Process<'_>) -> bool {
     let sources = process.sources(flag_value("--home", process).map(Path::new));
     is_enabled(process.env_var("ACCESSIBLE"))

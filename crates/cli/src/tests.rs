@@ -38,7 +38,7 @@ fn stopped_home() -> TempDir {
     home
 }
 
-/// Creates a home whose read socket serves the fixed responses of [`respond`].
+/// Creates a home with a mock node that sends fixed responses.
 fn mock_node() -> TempDir {
     let home = tempfile::tempdir().unwrap();
     std::fs::create_dir(home.path().join("run")).unwrap();
@@ -790,7 +790,7 @@ fn translated_commands_parse_identically() {
     }
 }
 
-/// Only checks that the commands parse. `packaging/trial/run` executes them, but needs root.
+/// Checks that the commands in the operating manual parse.
 #[test]
 fn operating_manual_commands_parse() {
     let manual = concat!(

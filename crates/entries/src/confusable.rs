@@ -13,8 +13,7 @@ use unicode_security::confusable_detection::skeleton;
 use crate::county::{self, County};
 use crate::text::is_latin;
 
-/// Counties, indexed by the confusable skeleton (UTS 39) of their slug, name and full name. Strings
-/// that look alike have the same skeleton.
+/// Counties, indexed by the confusable skeletons (UTS 39) of their names.
 static BY_SKELETON: LazyLock<HashMap<String, &'static County>> = LazyLock::new(|| {
     let mut by_skeleton = HashMap::new();
     for county in county::all() {
@@ -33,10 +32,9 @@ static BY_SKELETON: LazyLock<HashMap<String, &'static County>> = LazyLock::new(|
     by_skeleton
 });
 
-/// Returns the county whose name looks like `name`, if any.
+/// Returns the county whose name looks like `name`, if any (UTS 39).
 ///
-/// The comparison treats look-alike characters as equal (UTS 39) and `ä` as `ae`. It ignores case,
-/// accents, spaces and punctuation.
+/// Case, accents, spaces and punctuation are ignored.
 #[must_use]
 pub fn confusable_county(name: &str) -> Option<&'static County> {
     [folded_skeleton(name), folded_skeleton(&transliterate(name))]
@@ -61,8 +59,7 @@ pub fn escape_non_latin(name: &str) -> String {
     escaped
 }
 
-/// Returns the confusable skeleton (UTS 39) of `name`, in lowercase and with only letters and
-/// digits.
+/// Returns the lowercase, alphanumeric confusable skeleton (UTS 39) of `name`.
 fn folded_skeleton(name: &str) -> String {
     // Two passes are needed. The skeleton of a lowercase letter can be an uppercase letter, and
     // lowercasing that letter can change the skeleton again.

@@ -118,7 +118,7 @@ impl County {
         &self.slug
     }
 
-    /// Returns the official name without a prefix such as `Landkreis`. An example is `Uelzen`.
+    /// Returns the official name without a prefix, such as `Uelzen`.
     #[must_use]
     pub fn name(&self) -> &str {
         &self.row.name
@@ -203,18 +203,17 @@ impl County {
         Some(((one.0 - other.0).hypot(east) * KILOMETRES_PER_DEGREE) as u64)
     }
 
-    /// Returns the county's role in the Smarte.Land.Regionen programme, or an empty string if it
-    /// did not take part.
+    /// Returns the county's role in the Smarte.Land.Regionen programme, or an empty string.
     #[must_use]
     pub fn programme(&self) -> &str {
         &self.row.smarte_land_regionen
     }
 }
 
-/// Replaces the embedded county list with a newer one. This has no effect after the first lookup.
+/// Replaces the embedded county list. This has no effect after the first lookup.
 ///
-/// `text` must have the same columns as the embedded list. Its first line must give the date of the
-/// list, such as `# 2026-07-01`.
+/// `text` has the same columns as the embedded list. Its first line is a date, such as `#
+/// 2026-07-01`.
 ///
 /// # Errors
 ///
@@ -255,8 +254,7 @@ pub fn list_date() -> &'static str {
     &list().date
 }
 
-/// Looks up a county by its official code. For a municipality's code, returns the county that
-/// contains the municipality.
+/// Returns the county for an official county or municipality code.
 #[must_use]
 pub fn by_ags(ags: Ags) -> Option<&'static County> {
     let wanted = ags.county();
@@ -271,11 +269,9 @@ pub fn by_slug(slug: &str) -> Option<&'static County> {
     all().iter().find(|county| county.slug == slug)
 }
 
-/// Parses an official county or municipality code (AGS), accepting the variants that users and
-/// spreadsheets produce.
+/// Parses an official county or municipality code (AGS) leniently.
 ///
-/// For example, `03360`, `03360000` and `3360` all mean the same county. `3360025` is one of its
-/// municipalities.
+/// For example, `03360`, `03360000` and `3360` all mean the same county.
 #[must_use]
 pub fn parse_ags(text: &str) -> Option<Ags> {
     let text = text.trim();
@@ -293,8 +289,7 @@ pub fn parse_ags(text: &str) -> Option<Ags> {
     county.unwrap_or(&padded).parse().ok()
 }
 
-/// Looks up a county by slug, official code (AGS), name or full name. The code of a municipality
-/// matches nothing.
+/// Looks up a county by slug, official code or name. The code of a municipality matches nothing.
 ///
 /// # Errors
 ///
@@ -325,11 +320,8 @@ pub fn find(text: &str) -> Result<&'static County, CountyError> {
     expect_one(named, &wanted)
 }
 
-/// Looks up a county like [`find`], but rejects a name that could also be short for another
-/// county's name.
-///
-/// For example, `Oldenburg` is a rural county, but it is also short for the city of Oldenburg
-/// (Oldb). Use this function when users identify their own county.
+/// Looks up a county like [`find`], but rejects ambiguous short names such as `Oldenburg`. Use this
+/// when users identify their own county.
 ///
 /// # Errors
 ///
@@ -344,8 +336,7 @@ pub fn find_strict(text: &str) -> Result<&'static County, CountyError> {
     }
 }
 
-/// Returns all counties whose name matches the slug `wanted` after qualifiers such as `(Saale)` are
-/// removed.
+/// Returns the counties whose short name matches the slug `wanted`.
 fn by_short_name(wanted: &str) -> Vec<&'static County> {
     all()
         .iter()
@@ -353,8 +344,7 @@ fn by_short_name(wanted: &str) -> Vec<&'static County> {
         .collect()
 }
 
-/// Removes the qualifier from a county name. For example, `Region Hannover` becomes `Hannover`,
-/// `Halle (Saale)` becomes `Halle`, and `Frankfurt am Main` becomes `Frankfurt`.
+/// Shortens a county name, for example `Halle (Saale)` to `Halle`.
 fn short_name(name: &str) -> &str {
     let name = ["Region ", "Städteregion ", "Regionalverband "]
         .iter()
@@ -369,8 +359,7 @@ fn short_name(name: &str) -> &str {
         .map_or(name, |end| &name[..end])
 }
 
-/// Looks up a county, also accepting a unique prefix of its slug or official code. Intended for
-/// interactive use, not for scripts.
+/// Looks up a county, accepting a unique prefix of its slug or code.
 ///
 /// # Errors
 ///
@@ -413,8 +402,7 @@ fn nearest(wanted: &str) -> Option<&'static str> {
         .or_else(|| crate::vocabulary::nearest(wanted, all().iter().map(County::slug)))
 }
 
-/// Parses a county list and assigns slugs. If a county and a city share a name, their slugs get the
-/// suffixes `-land` and `-stadt`.
+/// Parses a county list and assigns unique slugs.
 fn parse_list(text: &str) -> Result<Vec<County>, ListError> {
     let mut reader = csv::ReaderBuilder::new()
         .comment(Some(b'#'))

@@ -33,8 +33,7 @@ use lower::{Lowered, Lowering};
 /// Maximum size of a draft in bytes.
 pub const DRAFT_BYTES_MAX: usize = 256 * 1024;
 
-/// Entry kinds that refer to solutions that the author uses. A version in such a reference reveals
-/// which version the author runs.
+/// Entry kinds whose references can reveal which software version the author runs.
 const STATES_USE: [Kind; 3] = [Kind::Adoption, Kind::Service, Kind::Pilot];
 
 /// A diagnostic for a draft, with its location and message arguments.
@@ -73,8 +72,7 @@ pub struct Resolved {
 }
 
 impl Resolved {
-    /// Returns the entry. If the draft changes nothing, its bytes equal those of the previous
-    /// version.
+    /// Returns the resulting entry.
     #[must_use]
     pub const fn entry(&self) -> &Entry {
         &self.entry
@@ -99,8 +97,7 @@ impl Resolved {
     }
 }
 
-/// The result of checking a draft: all problems that were found, and as much of the entry as could
-/// be built.
+/// A checked draft: its problems and the partially built entry.
 struct Checked {
     root: TreeMap,
     manifest: Option<Manifest>,
@@ -174,19 +171,19 @@ impl Draft {
         found
     }
 
-    /// Returns all problems in the draft, sorted by line. If `context` cannot check a reference or
-    /// a file, this is reported as a note.
+    /// Returns all problems in the draft, sorted by line.
     #[must_use]
     pub fn lint(&self, context: &dyn Context) -> Vec<Problem> {
         self.check(context, false).problems
     }
 
-    /// Converts the draft into an entry whose modification date is today. If the content is
-    /// unchanged, returns the previous version of the entry instead.
+    /// Converts the draft into an entry.
+    ///
+    /// An unchanged draft yields the previous version of the entry.
     ///
     /// # Errors
     ///
-    /// If any problem is an error, returns all problems, including warnings.
+    /// Returns all problems if any of them is an error.
     pub fn resolve(&self, context: &dyn Context) -> Result<Resolved, Vec<Problem>> {
         let checked = self.check(context, true);
         if checked
@@ -377,8 +374,9 @@ fn set_envelope(
     root.insert("modified", Tree::from(today.to_string()));
 }
 
-/// Writes the peer id and addresses of `node` into the entry. Returns a diagnostic if the draft
-/// lists different addresses.
+/// Writes the peer id and addresses of `node` into the entry.
+///
+/// Returns a diagnostic if the draft lists different addresses.
 fn add_local_node(root: &mut TreeMap, node: &LocalNode) -> Option<Issue> {
     if root.get("body").is_none() {
         root.insert("body", Tree::Map(TreeMap::default()));

@@ -60,13 +60,12 @@ pub enum EntryParseError {
     /// The top-level value is not a map.
     #[error("malformed entry: not a map")]
     NotAMap,
-    /// One of the fields `v`, `kind` and `slug` is missing or malformed. Contains the field's name.
+    /// The named field (`v`, `kind` or `slug`) is missing or malformed.
     #[error("malformed entry: `{0}` is missing or invalid")]
     Envelope(&'static str),
 }
 
-/// The result of the strict check that an entry must pass before it is published. Received entries
-/// get a more tolerant check, whose result is a [`Status`].
+/// The result of strictly validating an entry before publication.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Conformance {
     /// The entry satisfies all rules, possibly with warnings.
@@ -118,24 +117,21 @@ impl Entry {
         &self.bytes
     }
 
-    /// Returns the digest of the encoded entry. The catalog identifies the entry's content by this
-    /// digest.
+    /// Returns the digest of the encoded entry.
     #[must_use]
     pub fn digest(&self) -> Digest {
         Digest::of(&self.bytes)
     }
 
-    /// Checks the entry against its schema. Skips the rules that depend on the author or on other
-    /// catalogs.
+    /// Checks the entry against its schema, skipping the rules that need a context.
     #[must_use]
     pub fn conformance(&self) -> Conformance {
         self.conformance_with(ValidationContext::default())
     }
 
-    /// Checks the entry against its schema. `context` supplies the author and the list of former
-    /// counties.
+    /// Checks the entry against its schema, using `context` for its author and the former counties.
     ///
-    /// The result depends only on the entry and `context`, not on the current date.
+    /// The result does not depend on the current date.
     #[must_use]
     pub fn conformance_with(&self, context: ValidationContext<'_>) -> Conformance {
         if self.version > schema::VERSION {
@@ -270,7 +266,7 @@ impl Entry {
             .filter_map(|item| EntryRef::from_map(item.as_map()?))
     }
 
-    /// Returns the entry of a former county that this entry claims to take over.
+    /// Returns the former county's entry that this entry continues.
     #[must_use]
     pub fn continues(&self) -> Option<EntryRef> {
         EntryRef::from_map(self.root.map("continues")?)
@@ -294,8 +290,7 @@ impl Entry {
         self.root.text("modified").and_then(scalar::date)
     }
 
-    /// Returns the last day on which the entry appears in search results, or `None` if it does not
-    /// expire.
+    /// Returns the last day on which the entry appears in search results, if it expires.
     #[must_use]
     pub fn expiry_date(&self) -> Option<Date> {
         let expiry = self.schema()?.expiry?;
@@ -306,8 +301,8 @@ impl Entry {
         dates.filter_map(|date| scalar::date(date.as_text()?)).max()
     }
 
-    /// Iterates over the search facets that are specific to the entry's kind. Yields each facet's
-    /// name and the entry's values, which may contain duplicates.
+    /// Iterates over the entry's kind-specific search facets and their values. The values may
+    /// contain duplicates.
     pub fn facets(&self) -> impl Iterator<Item = (&'static str, Vec<String>)> {
         let context = self
             .kind()
@@ -318,8 +313,7 @@ impl Entry {
         })
     }
 
-    /// Returns references to the documents that belong to this entry. Each document is a file in an
-    /// asset.
+    /// Returns references to the entry's documents.
     #[must_use]
     pub fn documents(&self) -> Vec<EntryRef> {
         let field = self.schema().and_then(|schema| schema.documents);
@@ -334,12 +328,9 @@ impl Entry {
         references.filter(|to| to.part().is_some()).collect()
     }
 
-    /// Whether the entry has the given `part`, which is the text after `#` in a reference. A part
-    /// is one of:
+    /// Whether the entry has the given `part`, which is the text after `#` in a reference.
     ///
-    /// - the `id` of a list item, such as a measure in a strategy
-    /// - a file path that the entry lists
-    /// - a path inside a folder that the entry lists
+    /// A part is the `id` of a list item, a listed file, or a path inside a listed folder.
     #[must_use]
     pub fn has_part(&self, part: &str) -> bool {
         let values = self.body().into_iter().flat_map(TreeMap::iter);

@@ -10,8 +10,8 @@ const PART_BYTES_MAX: usize = 800;
 
 /// A reference to an entry, encoded as `{publisher, ags?, slug, seq?, digest?, part?}`.
 ///
-/// `seq` and `digest` select one version of the entry. They are included only if the author
-/// explicitly names a version, because they can reveal which version the author runs.
+/// The optional `seq` and `digest` select one version of the entry. They can reveal which version
+/// the author runs, so they are included only if the author names a version.
 #[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct EntryRef {
     publisher: PublisherId,
@@ -22,8 +22,7 @@ pub struct EntryRef {
 }
 
 impl EntryRef {
-    /// Creates a reference to one version of an entry. `seq` is the sequence number of the catalog
-    /// in which that version was published, and `digest` is the digest of the version.
+    /// Creates a reference to the entry version with the given `seq` and `digest`.
     #[must_use]
     pub const fn new(publisher: PublisherId, slug: Slug, seq: u64, digest: Digest) -> Self {
         Self {
@@ -58,18 +57,13 @@ impl EntryRef {
         Self { part, ..self }
     }
 
-    /// Sets the municipality code of the referenced entry's publisher. Partner organisations have
-    /// no code.
+    /// Sets the municipality code of the referenced publisher.
     #[must_use]
     pub fn with_ags(self, ags: Option<Ags>) -> Self {
         Self { ags, ..self }
     }
 
-    /// Returns the municipality code of the referenced entry's publisher, as claimed by the author
-    /// of the reference.
-    ///
-    /// A node that does not know the publisher's id can use this code to find the county's current
-    /// identity.
+    /// Returns the unverified municipality code of the referenced publisher.
     #[must_use]
     pub const fn ags(&self) -> Option<Ags> {
         self.ags
@@ -85,8 +79,7 @@ impl EntryRef {
         &self.slug
     }
 
-    /// Returns the catalog sequence number and the digest of the selected entry version, or `None`
-    /// if the reference selects no version.
+    /// Returns the sequence number and digest of the selected version, if any.
     #[must_use]
     pub const fn pin(&self) -> Option<(u64, Digest)> {
         self.pin

@@ -25,8 +25,9 @@ pub fn file_name(kind: Kind) -> String {
     format!("{kind}.json")
 }
 
-/// Returns the `#:schema` line that tells editors which schema applies to a draft. The line ends
-/// with a newline, and must be placed before the draft's first key.
+/// Returns the `#:schema` line that points editors to the schema for `kind`.
+///
+/// The line ends with a newline. It must be placed before the draft's first key.
 #[must_use]
 pub fn directive(kind: Kind) -> String {
     format!("#:schema ./{FOLDER}/{}\n", file_name(kind))
@@ -71,11 +72,9 @@ pub fn document(kind: Kind) -> Value {
 /// Options that relax the generated schema for a value.
 #[derive(Clone, Copy)]
 struct Rules {
-    /// Whether the draft is a copy from a public directory. Such a draft may use additional
-    /// languages.
+    /// Whether the draft is a copy from a public directory.
     mirrored: bool,
-    /// Whether the value may be incomplete. If so, required fields and minimum lengths are not
-    /// enforced inside it.
+    /// Whether required fields and minimum lengths are ignored.
     partial: bool,
 }
 
@@ -201,8 +200,7 @@ impl Rules {
         })
     }
 
-    /// Returns the schema of a multilingual text, which is either a German string or a table of
-    /// strings by language.
+    /// Returns the schema of a multilingual text.
     fn multilingual(self, min: usize, max: usize) -> Value {
         let text = self.text(min, max);
         let extra = if self.mirrored {
@@ -231,8 +229,7 @@ fn terms(shape: &Shape) -> Vec<&'static Term> {
     }
 }
 
-/// Returns a schema that applies the subschema `then` only to drafts in which `condition` evaluates
-/// to `outcome`.
+/// Returns an `if`/`then` schema that applies when `condition` equals `outcome`.
 fn conditional(
     fields: &[Field],
     condition: Condition,
@@ -249,8 +246,7 @@ fn conditional(
     }))
 }
 
-/// Returns the schema of a table whose keys come from the vocabulary `keys` and whose values match
-/// `value`.
+/// Returns the schema of a table with keys from the vocabulary `keys`.
 fn keyed(keys: &'static Vocabulary, value: &Value) -> Value {
     let properties: Map<_, _> = keys
         .values()
@@ -277,10 +273,9 @@ fn term_pattern(shape: &Shape) -> String {
     )
 }
 
-/// Returns a regular expression that matches any of `words`, ignoring case and differences in
-/// punctuation.
+/// Returns a regular expression for `words` that ignores case and punctuation.
 ///
-/// For simplicity, the expression also matches every non-ASCII string.
+/// It also matches every non-ASCII string.
 fn pattern<'a>(words: impl IntoIterator<Item = &'a str>) -> String {
     const SEPARATOR: &str = "[^A-Za-z0-9]";
     let slugs: BTreeSet<String> = words.into_iter().map(slugify).collect();

@@ -52,8 +52,7 @@ impl Kind {
             })
     }
 
-    /// Returns the slug that an entry of this kind must have, if a catalog can contain only one
-    /// such entry.
+    /// Returns the fixed slug of a kind that occurs only once per catalog.
     #[must_use]
     pub const fn fixed_slug(self) -> Option<&'static str> {
         if schema::of(self).singleton {

@@ -21,19 +21,19 @@ pub const LANGUAGES: &[&str] = &[
     "pl",
 ];
 
-/// Additional European languages that are allowed only in entries copied from public directories.
+/// Additional languages allowed in entries copied from public directories.
 pub const MIRRORED_LANGUAGES: &[&str] = &[
     "bg", "ca", "el", "es", "et", "eu", "fi", "ga", "gl", "hr", "hu", "is", "it", "lb", "lt", "lv",
     "mt", "nb", "nn", "no", "pt", "rm", "ro", "sk", "sl", "sv", "uk",
 ];
 
-/// Returns whether `tag` is one of the supported languages, including those for mirrored entries.
+/// Returns whether `tag` is a supported language.
 fn is_known(tag: &str) -> bool {
     LANGUAGES.contains(&tag) || MIRRORED_LANGUAGES.contains(&tag)
 }
 
-/// Whether `text` has the syntax of a language tag or a vocabulary term. If so, it is safe to
-/// display without escaping.
+/// Whether `text` looks like a language tag or a vocabulary term. Such text is safe to display
+/// without escaping.
 pub(crate) fn is_token(text: &str) -> bool {
     text.len() <= 64
         && text.starts_with(|first: char| first.is_ascii_alphanumeric())

@@ -71,10 +71,9 @@ pub fn integer(text: &str) -> Option<u64> {
     is_grouped.then(|| text.replace(separator, "").parse().ok())?
 }
 
-/// Parses an amount in euros and returns it in cents. Accepts forms such as `3500.5`, `3.500,00 €`,
-/// `3,500 EUR` and `3.500,-`, up to ten billion euros.
+/// Parses a euro amount such as `3500.5` or `3.500,00 €` and returns it in cents.
 ///
-/// A point or comma that is followed by three digits is read as a thousands separator.
+/// A separator before three digits is a thousands separator. The maximum is ten billion euros.
 #[must_use]
 pub fn cents(text: &str) -> Option<u64> {
     let text = text.trim().to_lowercase();
@@ -90,10 +89,9 @@ pub fn cents(text: &str) -> Option<u64> {
     scalar::cents(&normalise_number(number)?)
 }
 
-/// Parses a decimal such as `1462.59` or `1.462,59` into the canonical form used in entries.
+/// Parses a decimal such as `1462.59` or `1.462,59` into its canonical form.
 ///
-/// A single point is the decimal point, as in TOML. `1,462` is rejected because it means different
-/// numbers in German and English.
+/// Ambiguous input such as `1,462` is rejected.
 pub(crate) fn decimal(text: &str) -> Option<String> {
     scalar::decimal(text).or_else(|| {
         let (sign, digits) = text

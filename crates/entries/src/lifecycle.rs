@@ -93,8 +93,9 @@ pub const EVALUATION: Lifecycle = Lifecycle {
     from_any: &[],
 };
 
-/// Lifecycle of an adoption: interest → alignment → agreed → rollout ⇄ operation. Any stage can
-/// change to ended, and an ended adoption can restart at interest.
+/// Lifecycle of an adoption: interest → alignment → agreed → rollout ⇄ operation.
+///
+/// An adoption can end at any stage and then restart.
 pub const ADOPTION: Lifecycle = Lifecycle {
     key: "stage",
     forward: &["interest", "alignment", "agreed", "rollout", "operation"],

@@ -13,8 +13,8 @@ use crate::tree::{Tree, TreeMap};
 pub struct LocalNode {
     /// The peer id in base58.
     pub peer_id: String,
-    /// Addresses at which peers can reach the node, up to [`Self::ADDRESSES_MAX`]. Empty if it only
-    /// makes outbound connections.
+    /// Addresses at which peers can reach the node, up to [`Self::ADDRESSES_MAX`]. Empty if the
+    /// node only makes outbound connections.
     pub addresses: Vec<String>,
     /// The node's signature over [`Self::statement`]. It prevents a publisher from listing another
     /// publisher's node as its own.
@@ -31,8 +31,7 @@ impl LocalNode {
         kreisnetz_canonical::encode(&("kreisnetz/node/1", publisher))
     }
 
-    /// Reads the first node that a `node` entry lists. That node is assumed to be the one that
-    /// signs the catalog.
+    /// Returns the first node listed in a `node` entry.
     #[must_use]
     pub fn from_entry(entry: &Entry) -> Option<Self> {
         let view = entry.node()?;
@@ -45,10 +44,9 @@ impl LocalNode {
         })
     }
 
-    /// Returns a copy of a `node` entry that contains this node's peer id and addresses, and has
-    /// `today` as its modification date.
+    /// Returns `entry` updated with this node's peer id and addresses.
     ///
-    /// Returns `None` if the entry is already up to date or is not a `node` entry.
+    /// Returns `None` if there is nothing to update.
     #[must_use]
     pub fn update_entry(&self, entry: &Entry, today: Date) -> Option<Entry> {
         if entry.kind() != Some(Kind::Node) {
@@ -71,8 +69,7 @@ impl LocalNode {
 
     /// Writes this node's peer id, proof and addresses into the body of a `node` entry.
     ///
-    /// The listed node with the same peer id is overwritten. If there is no such node, the peer id
-    /// is assumed to have changed, and the first listed node is overwritten.
+    /// If no listed node has this peer id, the first one is overwritten.
     pub(crate) fn write_to(&self, body: &mut TreeMap) {
         let index = self.index_in(body);
         if body.get("nodes").is_none() {

@@ -37,8 +37,7 @@ pub struct ManifestFile {
 }
 
 impl ManifestFile {
-    /// Creates the description of one file. The BLAKE3 hash is used to verify transfers, and the
-    /// SHA-256 hash lets users check the file manually.
+    /// Creates the description of one file.
     #[must_use]
     pub const fn new(path: SafePath, size: u64, sha256: [u8; 32], blake3: [u8; 32]) -> Self {
         Self {
@@ -78,8 +77,8 @@ impl ManifestFile {
 pub struct Manifest {
     files: Vec<ManifestFile>,
     bytes: u64,
-    /// The original encoding of the manifest, kept only if it has unknown fields. The manifest's
-    /// digest covers those fields, so they must not be lost.
+    /// The original encoding, kept only if the manifest has unknown fields. The manifest's digest
+    /// covers those fields.
     extended: Option<Vec<u8>>,
 }
 
@@ -92,7 +91,7 @@ pub enum ManifestError {
     /// There are more than [`FILES_MAX`] files.
     #[error("{0} files, at most {FILES_MAX} are allowed")]
     TooMany(usize),
-    /// Two paths collide on a case-insensitive file system, or one path is both a file and a
+    /// Two paths would collide on a case-insensitive file system, or one path is both a file and a
     /// folder.
     #[error("{0} collides with another path")]
     PathCollision(SafePath),
@@ -274,8 +273,7 @@ fn check(files: &[ManifestFile]) -> Result<u64, ManifestError> {
     }
 }
 
-/// Checks that no two paths are equal after case folding, and that no path is both a file and a
-/// folder.
+/// Checks that no two paths collide on a case-insensitive file system.
 fn check_names(files: &[ManifestFile]) -> Result<(), ManifestError> {
     let mut names = BTreeSet::new();
     let mut folders = BTreeSet::new();

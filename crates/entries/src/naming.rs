@@ -15,20 +15,18 @@ use crate::{confusable, text};
 
 /// Number of hex digits of a publisher id that appear in a slug.
 const ID_DIGITS: usize = 8;
-/// Maximum number of characters that a publisher's self-chosen name contributes to its slug.
+/// Maximum length of the name part of a slug.
 const SLUG_NAME_MAX: usize = 36;
-/// Characters that look like quotation marks. They are replaced in self-chosen names, which are
-/// displayed in quotes.
+/// Characters that look like quotation marks.
 const QUOTES: &str = "\"„“”‟«»″‶〝〞〟＂ʺ˝ˮ❝❞";
 
-/// The class, municipality code and name that a publisher claims in its identity document.
+/// The class, municipality code and name that a publisher claims.
 #[derive(Clone, Copy, Debug)]
 pub struct Claim<'a> {
     pub class: Class,
     /// Official municipality code, or `None` for a partner organisation.
     pub ags: Option<Ags>,
-    /// The name that the publisher chose for itself. It is untrusted text. It is ignored for a
-    /// county, whose name comes from the official list.
+    /// The publisher's self-chosen name. It is untrusted, and is ignored for counties.
     pub name: &'a str,
 }
 
@@ -42,11 +40,10 @@ impl<'a> Claim<'a> {
         }
     }
 
-    /// Returns the display name, such as `Uelzen`, `Gemeinde „Bad Bevensen“ (Landkreis Uelzen)` or
-    /// `Partner „TU Ilmenau“`.
+    /// Returns the display name, such as `Uelzen` or `Partner „TU Ilmenau“`.
     ///
-    /// `Gemeinde` or `Partner` comes first, so that a truncated name cannot be mistaken for a
-    /// county's name.
+    /// The prefix `Gemeinde` or `Partner` comes first, so that a truncated name cannot be mistaken
+    /// for a county's name.
     #[must_use]
     pub fn name(&self) -> String {
         match (self.class, self.ags) {
@@ -61,8 +58,7 @@ impl<'a> Claim<'a> {
         }
     }
 
-    /// Returns the same as [`name`](Self::name), except that a county has its official prefix, as
-    /// in `Landkreis Uelzen`.
+    /// Returns the display name with its official prefix, such as `Landkreis Uelzen`.
     #[must_use]
     pub fn full_name(&self) -> String {
         match (self.class, self.ags) {
@@ -88,10 +84,9 @@ impl<'a> Claim<'a> {
         text::slugify(&format!("{class} {name} {suffix}"))
     }
 
-    /// Whether `input` matches the self-chosen name of this municipality or partner, and may
-    /// therefore be used in place of its slug.
+    /// Whether `input` is an accepted short name for this municipality or partner.
     ///
-    /// Returns `false` if `input` resembles a county's name or an official code.
+    /// Names that resemble a county's name are rejected.
     #[must_use]
     pub fn is_short_name(&self, input: &str) -> bool {
         let slug = text::slugify(input);

@@ -24,20 +24,18 @@ pub struct Reference {
     part: Option<String>,
 }
 
-/// The text after `@` in a reference, which selects one version of the entry. It is either a
-/// version name or a catalog sequence number.
+/// The version name or sequence number after the `@` in a reference.
 #[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct Pin(Version);
 
 impl Pin {
-    /// Returns the text as a version name. Callers should try this interpretation before `seq`.
+    /// Returns the pin as a version name.
     #[must_use]
     pub fn version(&self) -> &str {
         self.0.as_str()
     }
 
-    /// Returns the text as a catalog sequence number, if it is a positive integer. Callers should
-    /// use this only if no version name matches.
+    /// Returns the pin as a sequence number. A matching version name should take precedence.
     #[must_use]
     pub fn seq(&self) -> Option<u64> {
         let digits = self.0.as_str();
@@ -67,8 +65,7 @@ pub enum ReferenceError {
 }
 
 impl Reference {
-    /// Creates a reference that selects no particular version. If `publisher` is `None`, the
-    /// reference points into the local catalog.
+    /// Creates a reference without a version. A `publisher` of `None` means the local catalog.
     #[must_use]
     pub const fn new(publisher: Option<String>, slug: Slug) -> Self {
         Self {
@@ -79,8 +76,7 @@ impl Reference {
         }
     }
 
-    /// Returns the publisher as the user typed it, or `None` for the local catalog. The text can be
-    /// a slug, a municipality code, a name or an id.
+    /// Returns the publisher as the user typed it, or `None` for the local catalog.
     #[must_use]
     pub fn publisher(&self) -> Option<&str> {
         self.publisher.as_deref()
@@ -104,8 +100,7 @@ impl Reference {
     }
 }
 
-/// Extracts `county/slug` from a URL that points to an entry's web page, files or API resource. The
-/// scheme, host, path prefix, query and fragment are ignored.
+/// Extracts `county/slug` from the URL of an entry's web page, files or API resource.
 #[must_use]
 pub fn from_page_url(url: &str) -> Option<String> {
     let path = url.split(['?', '#']).next()?.trim_end_matches('/');

@@ -22,8 +22,7 @@ pub struct Profile {
     rural: Option<(String, String)>,
 }
 
-/// The components of the distance between two counties. A component is 0 if the counties are equal
-/// in that attribute.
+/// The components of the distance between two counties.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Distance {
     /// Difference in population, as the absolute logarithm of the ratio: `|ln(p₁/p₂)|`.
@@ -32,8 +31,7 @@ pub struct Distance {
     pub density: f64,
     /// 0.25 if the counties are in different federal states, and 0 otherwise.
     pub land: f64,
-    /// 0.5 if the counties are different types of rural area, and 0 otherwise. It is `None` unless
-    /// both counties use the same classification scheme.
+    /// 0.5 for different types of rural area, and 0 for the same type. `None` if not comparable.
     pub rural_type: Option<f64>,
 }
 
@@ -51,8 +49,7 @@ impl Profile {
         Self::new(view.level()?.to_owned(), land, population, area, rural)
     }
 
-    /// Builds a profile from the official county list. The profile has no rural type, because the
-    /// list does not provide one.
+    /// Builds a profile from the official county list.
     #[must_use]
     pub fn from_county(county: &County) -> Option<Self> {
         let level = match county.county_type() {
@@ -102,8 +99,7 @@ impl Profile {
         self.population
     }
 
-    /// Returns the distance to `other`, or `None` if the two have different administrative levels,
-    /// such as county and city.
+    /// Returns the distance to `other`, or `None` for different administrative levels.
     #[must_use]
     pub fn distance(&self, other: &Self) -> Option<Distance> {
         if self.level != other.level {
@@ -133,8 +129,7 @@ impl Profile {
 }
 
 impl Distance {
-    /// Whether the counties may be called similar: the populations differ by a factor of at most 2,
-    /// and the densities by a factor of at most 3.
+    /// Whether the populations are within a factor of 2 and the densities within a factor of 3.
     #[must_use]
     pub fn is_similar(&self) -> bool {
         self.population <= 2_f64.ln() && self.density <= 3_f64.ln()
@@ -146,8 +141,7 @@ impl Distance {
         self.population + self.density + self.land + self.rural_type.unwrap_or_default()
     }
 
-    /// Returns a similarity weight that is 1 for identical counties and decays exponentially with
-    /// the distance.
+    /// Returns a similarity weight between 0 and 1, where 1 means identical.
     #[must_use]
     pub fn weight(&self) -> f64 {
         (-self.sum()).exp()

@@ -8,8 +8,9 @@ use serde::{Deserialize, Deserializer, Serialize, de};
 /// Maximum length of a slug in characters.
 const SLUG_LENGTH_MAX: usize = 64;
 
-/// The name of an entry within its catalog, such as `digital-strategy`. It consists of 1 to 64
-/// lowercase letters, digits and hyphens. A hyphen must be between two letters or digits.
+/// The name of an entry within its catalog, such as `digital-strategy`.
+///
+/// A slug has 1 to 64 characters: lowercase letters, digits and single inner hyphens.
 #[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(transparent)]
 pub struct Slug(String);
@@ -20,17 +21,14 @@ pub enum SlugError {
     /// Empty, or longer than 64 characters.
     #[error("slug must have 1 to {SLUG_LENGTH_MAX} characters")]
     Length,
-    /// The text contains a character other than a-z, 0-9 and `-`, or has a leading, trailing or
-    /// doubled hyphen.
+    /// The text contains an invalid character or a misplaced hyphen.
     #[error("slug may only contain a-z, 0-9 and single inner hyphens")]
     Character,
 }
 
 impl Slug {
-    /// Derives a slug from `name` with [`crate::text::slugify`] and truncates it to the maximum
-    /// length.
-    ///
-    /// Returns `None` if `name` contains no Latin letter or digit.
+    /// Derives a slug from `name`, truncated to the maximum length. Returns `None` if `name` has no
+    /// Latin letter or digit.
     #[must_use]
     pub fn from_name(name: &str) -> Option<Self> {
         let mut slug = crate::text::slugify(name);

@@ -12,7 +12,7 @@ use crate::schema::{self, Condition, Field, Presence, Shape};
 use crate::vocabulary::Vocabulary;
 use crate::{Slug, json_schema};
 
-/// The common fields that a template lists at the end, after the kind-specific fields.
+/// The fields that a template lists last.
 const TRAILING_FIELDS: [&str; 5] = ["continues", "contact", "keywords", "links", "funding"];
 
 /// Builder for the text of a new draft.
@@ -89,8 +89,7 @@ impl Template {
     }
 }
 
-/// Returns the German labels of the values that a field of this type allows, or `None` if the type
-/// has no fixed set of values.
+/// Returns the German labels of the values that `shape` allows, if they are fixed.
 fn german_labels(shape: &Shape) -> Option<Vec<&'static str>> {
     match shape {
         Shape::Term(vocabulary) => Some(vocabulary.terms.iter().map(|term| term.de).collect()),
@@ -138,8 +137,7 @@ fn placeholder(shape: &Shape) -> String {
     }
 }
 
-/// Returns a short hint that shows the syntax of a value, such as `true | false`. The hint needs no
-/// translation.
+/// Returns a short syntax hint for a value, such as `true | false`.
 fn describe(shape: &Shape) -> String {
     match shape {
         Shape::Line { max } | Shape::Role { max } => format!("1..{max}"),

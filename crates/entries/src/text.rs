@@ -6,8 +6,7 @@ use unicode_normalization::{UnicodeNormalization, is_nfc};
 use unicode_security::mixed_script::AugmentedScriptSet;
 use unicode_segmentation::UnicodeSegmentation;
 
-/// Number of bytes allowed per grapheme cluster. A text that is limited to n clusters is also
-/// limited to 4·n bytes.
+/// Average number of bytes allowed per grapheme cluster.
 pub const BYTES_PER_CLUSTER: usize = 4;
 
 /// Whether a text is one line or has paragraphs and lists.
@@ -70,8 +69,7 @@ pub fn clean_line(text: &str) -> Cleaned {
     cleaned
 }
 
-/// Cleans imported multi-line text. Normalises line endings to `\n`, collapses consecutive empty
-/// lines and strips trailing whitespace.
+/// Cleans imported multi-line text and normalises its whitespace.
 #[must_use]
 pub fn clean_paragraphs(text: &str) -> Cleaned {
     let mut cleaned = clean(text);
@@ -103,8 +101,7 @@ fn clean(text: &str) -> Cleaned {
     }
 }
 
-/// Shortens `text` to at most `n` grapheme clusters and `4 * n` bytes. A shortened text ends with
-/// `…`, which counts towards the limits. The cut is made at a space if there is one near the end.
+/// Shortens `text` to at most `n` grapheme clusters and `4 * n` bytes, marking a cut with `…`.
 #[must_use]
 pub fn shorten(text: &str, n: usize) -> String {
     if fits(text, n) {
@@ -169,8 +166,7 @@ fn check_markdown(text: &str) -> Result<(), TextError> {
     }
 }
 
-/// Returns whether `after`, the text that follows a `<`, starts with a URL or email autolink
-/// (CommonMark 0.31, section 6.5).
+/// Returns whether the text after a `<` is an autolink (CommonMark 0.31, section 6.5).
 fn is_autolink(after: &str) -> bool {
     let Some((link, _)) = after.split_once('>') else {
         return false;
@@ -180,10 +176,9 @@ fn is_autolink(after: &str) -> bool {
         && !link.contains(|c: char| c.is_whitespace() || c == '<')
 }
 
-/// Returns whether `c` is a control, bidirectional, zero-width or private-use character, or a
-/// Unicode noncharacter.
+/// Returns whether `c` is a control, invisible, private-use or non-character code point.
 ///
-/// This function returns `true` for a newline, although [`check`] allows newlines in Markdown.
+/// Newlines count as forbidden here, although [`check`] allows them in Markdown.
 #[must_use]
 pub fn is_forbidden(c: char) -> bool {
     if c.is_ascii() {
@@ -218,8 +213,7 @@ pub fn grapheme_count(text: &str) -> usize {
     }
 }
 
-/// Returns whether all characters in `text` come before U+0300, the first combining mark. If so,
-/// the text is already in NFC, and each character except CR is a grapheme cluster of its own.
+/// Returns whether all characters in `text` are below U+0300, the first combining mark.
 fn is_below_marks(text: &str) -> bool {
     // 0xCC is the first byte of U+0300 in UTF-8. `max` is vectorised, unlike `all`.
     text.bytes().fold(0, u8::max) < 0xCC
@@ -240,11 +234,9 @@ pub fn is_latin(text: &str) -> bool {
     !scripts.is_empty()
 }
 
-/// Converts a name to slug form.
+/// Converts a name to slug form, without limiting its length.
 ///
-/// Lowercases it, transliterates ä, ö, ü and ß, drops other accents, and replaces each run of other
-/// characters with a hyphen. The result is empty if `name` has no Latin letter or digit. Unlike
-/// [`crate::Slug::from_name`], this does not limit the length.
+/// The result is empty if `name` has no Latin letter or digit.
 #[must_use]
 pub fn slugify(name: &str) -> String {
     let mut slug = String::with_capacity(name.len());

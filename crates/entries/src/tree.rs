@@ -40,8 +40,7 @@ impl Tree {
         kreisnetz_canonical::decode(bytes, limit)
     }
 
-    /// Decodes a tree, and drops any values that a `Tree` cannot represent. Such values can come
-    /// from a newer version of the format. Returns `None` if no value remains.
+    /// Decodes a tree, dropping unsupported values. Returns `None` if nothing remains.
     pub(crate) fn decode_lossy(bytes: &[u8], limit: usize) -> Result<Option<Self>, DecodeError> {
         kreisnetz_canonical::decode_extensible(bytes, limit).map(|Lossy(tree)| tree)
     }
@@ -184,8 +183,7 @@ impl TreeMap {
         self.search(key).ok().map(|index| self.0.remove(index).1)
     }
 
-    /// Returns all values at a dotted path, such as `dates.on`. If the path passes through a list,
-    /// the values from all of its items are returned.
+    /// Returns all values at a dotted path, such as `dates.on`, descending into lists.
     #[must_use]
     pub fn select(&self, path: &str) -> Vec<&Tree> {
         let (key, rest) = path.split_once('.').unwrap_or((path, ""));
@@ -328,8 +326,7 @@ impl<'de> Visitor<'de> for TreeVisitor {
     }
 }
 
-/// A tree that is decoded without failing on unsupported values. It contains `None` if the value is
-/// empty, has a CBOR tag, or is an integer below `i64::MIN`.
+/// A leniently decoded tree. Unsupported values become `None`.
 struct Lossy(Option<Tree>);
 
 impl<'de> Deserialize<'de> for Lossy {

@@ -58,17 +58,9 @@ impl Vocabulary {
         self.terms.iter().map(|term| term.value)
     }
 
-    /// Looks up a term from user input. Ignores case and treats `ae` as `ä`.
+    /// Looks up a term by its value, label or synonym.
     ///
-    /// The input can be:
-    ///
-    /// - the term's value
-    /// - the term's German or English label
-    /// - a synonym
-    /// - one comma-separated part of a label, if no other term has that part
-    ///
-    /// In the vocabulary of procurement procedures, trailing details are ignored, as in
-    /// "Direktauftrag nach § 14 UVgO".
+    /// Ignores case and treats `ae` as `ä`. An unambiguous part of a label is accepted too.
     #[must_use]
     pub fn by_label(&self, label: &str) -> Option<&'static Term> {
         let wanted = slugify(label);

@@ -5,8 +5,7 @@ use kreisnetz_identity::{Ags, Class, PublisherId};
 use crate::entry::Entry;
 use crate::kind::Kind;
 
-/// A publisher's confirmation that another publisher really has the given class and municipality
-/// code.
+/// A publisher's confirmation of another publisher's identity.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Vouch {
     publisher: PublisherId,
@@ -25,11 +24,10 @@ impl Vouch {
         }
     }
 
-    /// Parses a `vouch` entry. Returns `None` if the publisher, class or municipality code is
-    /// malformed.
+    /// Parses a `vouch` entry. Returns `None` if it is malformed.
     ///
-    /// All other fields are ignored, including the format version, and the official county list is
-    /// not consulted. This ensures that all versions of the program agree on who is a member.
+    /// Only the publisher, class and municipality code are read. This way, all versions of the
+    /// program agree on who is a member.
     #[must_use]
     pub fn from_entry(entry: &Entry) -> Option<Self> {
         let body = entry.body().filter(|_| entry.kind() == Some(Kind::Vouch))?;
@@ -53,8 +51,7 @@ impl Vouch {
         self.publisher
     }
 
-    /// Returns the class of publisher that the vouch confirms. An independent city has the class of
-    /// a county.
+    /// Returns the class of the publisher that is vouched for.
     #[must_use]
     pub const fn class(&self) -> Class {
         self.class

@@ -5,8 +5,7 @@ use std::sync::LazyLock;
 use kreisnetz_catalog::Admission;
 use kreisnetz_testkit::County;
 
-/// The three founding counties. They are cached because creating an identity takes longer than most
-/// fuzz iterations.
+/// The three founding counties, cached for speed.
 static FOUNDERS: LazyLock<[County; 3]> = LazyLock::new(|| std::array::from_fn(County::new));
 
 /// Returns founder `number`, which has not published anything yet.

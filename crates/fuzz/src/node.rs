@@ -74,10 +74,8 @@ impl Node {
         });
     }
 
-    /// Makes the engine send a request to the peer.
-    ///
-    /// `question % 3` selects what to request: the peer's frontier (0), the catalog of a known
-    /// county (1), or the identity of an unknown county (2).
+    /// Makes the engine send a request to the peer. `question % 3` selects the request: the peer's
+    /// frontier (0), a known county's catalog (1) or an unknown county's identity (2).
     pub fn ask(&mut self, question: u8) {
         self.asked.clear();
         static HEADS: LazyLock<[Vec<u8>; 2]> = LazyLock::new(|| {

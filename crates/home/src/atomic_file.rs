@@ -18,10 +18,9 @@ pub struct AtomicFile {
 }
 
 impl AtomicFile {
-    /// Creates an empty temporary file next to `target`. Any file left over from an interrupted run
-    /// is replaced.
+    /// Creates an empty temporary file next to `target`.
     ///
-    /// An existing file is never reused, since it could be a symlink that redirects the write.
+    /// A leftover file is replaced rather than reused, since it could be a symlink.
     pub fn create(target: &Path, mode: u32) -> Result<Self, Failure> {
         reject_dash(target)?;
         let mut name = target.as_os_str().to_owned();

@@ -25,7 +25,7 @@ pub fn file_name(slug: &str, now: Moment) -> String {
     format!("{PREFIX}{slug}-{digits}{SUFFIX}")
 }
 
-/// Whether `name` is a backup file name that [`file_name`] would produce for the county `slug`.
+/// Whether `name` is the file name of a backup of the county `slug`.
 pub fn belongs_to(name: &str, slug: &str) -> bool {
     parse_timestamp(name, slug).is_some()
 }
@@ -45,9 +45,7 @@ fn parse_timestamp(name: &str, slug: &str) -> Option<Moment> {
     if is_match { moment.parse().ok() } else { None }
 }
 
-/// Returns the time of the county's newest backup in `folder`, ignoring future timestamps.
-///
-/// Returns `None` if there is no backup or the directory is unreadable.
+/// Returns the time of the county's newest backup in `folder`, if any. Ignores future timestamps.
 pub fn newest(folder: &Path, slug: &str, now: Moment) -> Option<Moment> {
     let names = fs::read_dir(folder)
         .ok()?

@@ -11,8 +11,7 @@ use kreisnetz_identity::{Digest, NetworkId};
 
 use crate::{Home, PLAIN_MODE, io_failure, read_file, replace};
 
-/// File name of the charter in a node's home folder, in backups and in the system-wide config
-/// directory.
+/// File name of the charter.
 pub const FILE_NAME: &str = "charter.cbor";
 
 /// Reads a charter from a user-supplied path.
@@ -63,7 +62,7 @@ pub fn load(home: &Home) -> Result<Arc<Chain>, Failure> {
     Ok(Arc::new(chain))
 }
 
-/// Whether the network has been founded, which means that its charter names at least one trustee.
+/// Whether the network has been founded, that is, its charter has trustees.
 #[must_use]
 pub fn is_founded(chain: &Chain) -> bool {
     !chain.trustees.is_empty()
@@ -83,16 +82,15 @@ pub fn require_network(chain: &Chain, network: NetworkId) -> Result<(), Failure>
 /// A change to the current charter.
 #[derive(Clone, Debug)]
 pub enum Update {
-    /// Appends the charter versions that a majority of trustees has signed. The given chain may
-    /// come from an untrusted source.
+    /// Appends the new versions from an untrusted chain, if a majority of trustees signed them.
     Extend(Arc<Chain>),
-    /// Replaces the current charter with `chain`, which the administrator has chosen. `expected`
-    /// must be the digest of the current charter.
+    /// Replaces the current charter with `chain`. `expected` must be the current charter's digest.
     Replace { expected: Digest, chain: Arc<Chain> },
 }
 
 impl Update {
-    /// Durably writes the change to `path`. Returns the new chain, or `None` if nothing changed.
+    /// Applies the update and saves the charter to `path`. Returns the new chain, or `None` if
+    /// nothing changed.
     ///
     /// # Errors
     ///

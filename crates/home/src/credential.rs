@@ -15,12 +15,12 @@ use super::{Home, SECRET_MODE, io_failure, write_new};
 
 /// Name of the credential.
 const NAME: &str = "signing.key";
-/// Permission bits that the credential file must not have. The group read bit is allowed, because
-/// it appears as set when systemd grants access through an ACL.
+/// Permission bits that the credential file must not have. Group read is allowed, because systemd's
+/// ACL sets that bit.
 const FORBIDDEN_MODE: u32 = 0o037;
 
 impl Home {
-    /// Makes the home read its signing key from a systemd credential, if `variables` point to one.
+    /// Uses the signing key from a systemd credential, if `variables` provide one.
     #[must_use]
     pub fn with_credential(mut self, variables: &BTreeMap<String, String>) -> Self {
         self.credential = variables
@@ -30,7 +30,7 @@ impl Home {
         self
     }
 
-    /// Whether the node got its signing key from a systemd credential when it last started.
+    /// Whether the node's signing key was a systemd credential when the node last started.
     #[must_use]
     pub fn uses_credential(&self) -> bool {
         self.credential_marker().exists()
@@ -56,8 +56,7 @@ impl Home {
         })
     }
 
-    /// Records on disk whether the signing key comes from a systemd credential. The node calls this
-    /// at startup, and [`Self::uses_credential`] reads the result.
+    /// Records on disk whether the signing key is a systemd credential. Call this at startup.
     pub fn update_credential_marker(&self) {
         let marker = self.credential_marker();
         let result = match (self.credential.is_some(), self.uses_credential()) {

@@ -16,14 +16,13 @@ use crate::{Home, SECRET_MODE};
 
 /// Percentage of the disk that must be free to accept other counties' catalogs.
 const OTHERS_FREE_PERCENT: u64 = 5;
-/// Number of free bytes that is always enough to accept other counties' catalogs, even if it is
-/// less than `OTHERS_FREE_PERCENT` of the disk.
+/// Upper bound on the free bytes required to accept other counties' catalogs.
 const OTHERS_FREE_MAX: u64 = 256 << 20;
-/// Number of free bytes to provide before the county publishes a change. The reserved disk space is
-/// released in steps of this size.
+/// Number of free bytes to provide before publishing a change. Reserved space is released in steps
+/// of this size.
 const RESERVE_STEP: u64 = 8 << 20;
-/// Minimum free space for starting a write. If the disk fills up during a transaction, the store
-/// must be reopened.
+/// Minimum number of free bytes for starting a write. If the disk fills up during a transaction,
+/// the store must be reopened.
 const FREE_MIN: u64 = 2 << 20;
 
 /// The amount of free space on the disk.
@@ -31,14 +30,13 @@ const FREE_MIN: u64 = 2 << 20;
 pub enum SpaceLevel {
     /// There is enough space for all writes.
     Plenty,
-    /// There is enough space to publish our own changes, but not to store other counties' catalogs.
+    /// There is only enough space for our own publications.
     Low,
     /// The disk is full.
     Full,
 }
 
-/// Monitors the free space on the node's disk, and manages a file that reserves space for
-/// emergencies. Every call queries the file system.
+/// Monitors the free disk space, and keeps a reserve for emergencies.
 #[derive(Clone, Debug)]
 pub struct DiskSpace {
     reserve: PathBuf,
@@ -68,8 +66,7 @@ impl DiskSpace {
         self.disk().is_none_or(|disk| disk.free >= FREE_MIN)
     }
 
-    /// Releases reserved disk space until there is room to publish a change. Returns whether there
-    /// is enough room.
+    /// Releases reserved disk space if necessary. Returns whether there is room to publish.
     pub fn make_space(&self) -> bool {
         while self.disk().is_some_and(|disk| disk.free < RESERVE_STEP) {
             let reserved = self.reserved();
@@ -90,8 +87,7 @@ impl DiskSpace {
         true
     }
 
-    /// Resizes the file that reserves disk space to `bytes`. The file grows only if enough space
-    /// remains for other counties' catalogs.
+    /// Resizes the disk space reserve to `bytes`. The reserve does not grow if space is low.
     ///
     /// # Errors
     ///
@@ -146,8 +142,7 @@ impl DiskSpace {
     }
 }
 
-/// Whether the disk containing `folder` is too full to start a write. Uses the parent directory if
-/// `folder` does not exist.
+/// Whether the disk that contains `folder` is too full to start a write.
 pub fn is_full(folder: &Path) -> bool {
     let disk = Disk::containing(folder).or_else(|| Disk::containing(folder.parent()?));
     disk.is_some_and(|disk| disk.free < FREE_MIN)
@@ -180,7 +175,7 @@ impl Disk {
     }
 }
 
-/// Allocates disk space for `file`, growing it from the size `reserved` to the size `bytes`.
+/// Grows `file` from `reserved` to `bytes` bytes, and allocates the disk space.
 fn preallocate(mut file: File, reserved: u64, bytes: u64) -> io::Result<()> {
     match fallocate(&file, FallocateFlags::empty(), 0, bytes) {
         Err(Errno::OPNOTSUPP | Errno::NOSYS) => {}

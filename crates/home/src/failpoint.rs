@@ -41,8 +41,7 @@ pub enum Failpoint {
 }
 
 impl Failpoint {
-    /// Runs `write`. If a test has activated this failpoint, the write is delayed or the process is
-    /// killed during the write.
+    /// Runs `write`. A test can delay the write or kill the process during it.
     pub fn during<T>(self, write: impl FnOnce() -> T) -> T {
         while self.is_paused() {
             std::thread::sleep(Duration::from_millis(10));

@@ -10,17 +10,15 @@ use kreisnetz_api::failure::Failure;
 use crate::{io_failure, is_absent};
 
 const HOME_PREFIX: &str = "/var/lib/kreisnetz@";
-/// Folder in the system-wide settings that has one subfolder per instance.
+/// Name of the folder that contains the settings of all instances.
 const SETTINGS_FOLDER: &str = "instances";
 
-/// Name of an instance of `kreisnetz@.service`, which runs one of several nodes on a machine. It is
-/// displayed as `@NAME`, which `--home` accepts.
+/// Name of an instance of `kreisnetz@.service`. It is displayed as `@NAME`.
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub struct Instance(String);
 
 impl Instance {
-    /// Returns the instance that `home` refers to, if any. `home` can be `@NAME` or the path of the
-    /// instance's home folder.
+    /// Returns the instance that `home` refers to, either by path or as `@NAME`.
     #[must_use]
     pub fn of_home(home: &Path) -> Option<Self> {
         let text = home.to_str()?.trim_end_matches('/');
@@ -55,8 +53,7 @@ impl Instance {
         &self.0
     }
 
-    /// Returns the folder with this instance's own settings. They override the shared settings in
-    /// the folder `system`.
+    /// Returns this instance's settings folder, which is inside `system`.
     #[must_use]
     pub fn settings_folder(&self, system: &Path) -> PathBuf {
         system.join(SETTINGS_FOLDER).join(&self.0)

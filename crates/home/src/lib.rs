@@ -55,11 +55,10 @@ pub const SECRET_MODE: u32 = 0o600;
 /// Mode of files without secrets.
 pub const PLAIN_MODE: u32 = 0o644;
 
-/// Name of the subdirectory to which the drafts of erased entries are moved. The drafts directory
-/// and the conflicts directory each have one.
+/// Name of the subdirectory for the drafts of erased entries.
 pub const WITHDRAWN_FOLDER: &str = ".withdrawn";
 
-/// File name of [`Home::versions_in_use`].
+/// Name of the file that lists the software versions in use.
 pub const VERSIONS_FILE: &str = "versions-in-use.cbor";
 
 /// The directory containing all of a node's state.
@@ -112,8 +111,7 @@ impl Home {
         self.root.join("counties.csv")
     }
 
-    /// Path of the file that records which versions of adopted software this county runs. The file
-    /// is never published.
+    /// Path of the private file that lists the software versions in use.
     #[must_use]
     pub fn versions_in_use(&self) -> PathBuf {
         self.root.join(VERSIONS_FILE)
@@ -144,7 +142,7 @@ impl Home {
         self.keys().join("signing.key")
     }
 
-    /// Path of the certificate with which the county's root keys authorise the signing key.
+    /// Path of the certificate that authorises the signing key.
     #[must_use]
     pub fn delegation(&self) -> PathBuf {
         self.keys().join("delegation.cbor")
@@ -162,8 +160,7 @@ impl Home {
         self.root.join("drafts")
     }
 
-    /// Directory for our own entries that were overwritten when two diverging versions of our
-    /// catalog were merged.
+    /// Directory for our entries that were overwritten in a catalog merge.
     pub fn conflicts(&self) -> PathBuf {
         self.root.join("conflicts")
     }
@@ -192,7 +189,7 @@ impl Home {
         self.root.join("index")
     }
 
-    /// Path of the file that reserves disk space for when the disk is full.
+    /// Path of the file that reserves disk space for emergencies.
     #[must_use]
     pub fn reserve(&self) -> PathBuf {
         self.root.join("reserve")
@@ -204,21 +201,19 @@ impl Home {
         self.root.join("run")
     }
 
-    /// Path of the empty file that marks the home as read-only, which means that it has no
-    /// publisher identity.
+    /// Path of the empty file that marks the home as read-only.
     #[must_use]
     pub fn reader_marker(&self) -> PathBuf {
         self.root.join("reader")
     }
 
-    /// Path of the empty file whose presence shows that a long-running node has used this home.
+    /// Path of the empty file that marks the home as used by a service.
     #[must_use]
     pub fn service_marker(&self) -> PathBuf {
         self.run_dir().join("service")
     }
 
-    /// Whether this home is meant to have a long-running node. This is the case if the home belongs
-    /// to a system service, or if such a node has used it before.
+    /// Whether this home's node normally runs as a service.
     #[must_use]
     pub fn expects_service(&self) -> bool {
         self.root == Path::new(owner::SYSTEM_HOME)
@@ -232,7 +227,7 @@ impl Home {
         self.root.join("synced")
     }
 
-    /// Whether this is a read-only home, which stores catalogs but has no identity to publish with.
+    /// Whether this home is read-only and cannot publish.
     #[must_use]
     pub fn is_reader(&self) -> bool {
         self.reader_marker().exists() && self.store().exists()
@@ -250,8 +245,7 @@ impl Home {
         self.require_initialised()
     }
 
-    /// Whether the home has been set up. Its keys may still be missing, for example after `backup
-    /// restore`.
+    /// Whether the home has been set up. Its keys may still be missing.
     #[must_use]
     pub fn is_initialised(&self) -> bool {
         (self.signing_key().exists() || self.store().exists()) && !self.init_journal().exists()
@@ -274,8 +268,7 @@ impl Home {
         }
     }
 
-    /// Path of the journal in which `init` lists the files that it creates. The journal exists only
-    /// until `init` has finished.
+    /// Path of the journal for rolling back an interrupted `init`.
     pub fn init_journal(&self) -> PathBuf {
         self.run_dir().join("init.unfinished")
     }

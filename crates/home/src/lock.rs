@@ -49,8 +49,7 @@ impl HomeLock {
         Ok(Self { _file: file })
     }
 
-    /// Takes a lock that allows only one command at a time to start a temporary node. Returns
-    /// `None` if another command holds it.
+    /// Takes the lock for starting a temporary node. Returns `None` if another command holds it.
     ///
     /// # Errors
     ///
@@ -60,8 +59,7 @@ impl HomeLock {
         Ok(is_acquired(home, file.try_lock())?.then_some(Self { _file: file }))
     }
 
-    /// Takes the lock in shared mode. A reader needs this to repair the store after a crash. Fails
-    /// like [`Self::acquire`].
+    /// Takes the lock in shared mode. Fails like [`Self::acquire`].
     pub(crate) fn acquire_shared(home: &Home) -> Result<Self, Failure> {
         Self::try_lock_shared(home, open(home)?)
     }
@@ -81,9 +79,8 @@ impl HomeLock {
     }
 }
 
-/// A marker showing that the [`HomeLock`] is held by a temporary node, which runs for only one
-/// command. If a long-running node sees the marker at startup, it waits for the lock instead of
-/// failing.
+/// Marks the [`HomeLock`] as held by a short-lived command. A starting service then waits for the
+/// lock.
 #[derive(Debug)]
 pub struct EmbeddedMark {
     /// Closing the file removes the mark.

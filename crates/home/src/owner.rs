@@ -20,8 +20,8 @@ const SERVICE_USER: &str = "kreisnetz";
 /// A directory that exists only if systemd is the service manager (`sd_booted(3)`).
 const SYSTEMD: &str = "/run/systemd/system";
 
-/// Path of the running executable (proc(5)). Works even if the file was replaced or its directory
-/// is inaccessible to the home's owner.
+/// Path of the running executable (proc(5)). It works even if the file was replaced or the home's
+/// owner cannot access its directory.
 const SELF_EXE: &str = "/proc/self/exe";
 
 /// Numeric user and group id.
@@ -41,8 +41,7 @@ impl Owner {
 }
 
 impl Home {
-    /// Returns the Unix user that runs the system service for this home. Returns `None` if the home
-    /// is not system-wide or the user does not exist.
+    /// Returns the Unix user of the system service that uses this home, if any.
     fn service_user(&self) -> Option<Owner> {
         let name = match Instance::of_home(self.root()) {
             Some(instance) => instance.user(),
@@ -64,8 +63,7 @@ impl Home {
         }
     }
 
-    /// Fails if the home is given as `@NAME` and no service instance of that name exists. This
-    /// keeps a typo from creating a new home.
+    /// Fails if the home is given as `@NAME` and that service instance does not exist.
     ///
     /// # Errors
     ///
@@ -80,10 +78,10 @@ impl Home {
         }
     }
 
-    /// Creates the system-wide home folder if necessary, and makes the service user its owner.
-    /// Otherwise root would create files there that the service cannot read.
+    /// Gives an unused system-wide home to the service user, creating the folder if necessary.
+    /// Otherwise root would create files that the service cannot read.
     ///
-    /// Does nothing unless the caller is root and the home is system-wide and still unused.
+    /// Does nothing unless the process runs as root.
     ///
     /// # Errors
     ///
@@ -102,9 +100,9 @@ impl Home {
         }
     }
 
-    /// Creates a directory in a place that only root can write to, such as `/run`, and gives it to
-    /// the home's owner. Does nothing if the directory exists or the process is not running as
-    /// root.
+    /// Creates a directory for the home's owner in a root-only location such as `/run`.
+    ///
+    /// Does nothing if the directory exists or the process does not run as root.
     ///
     /// # Errors
     ///
@@ -183,8 +181,8 @@ impl Home {
         }
     }
 
-    /// If running as root, re-executes the program as the home's owner, so that new files belong to
-    /// that user. `extra_args` is appended to the original arguments.
+    /// If running as root, re-executes the program as the home's owner. Appends `extra_args` to the
+    /// arguments.
     ///
     /// # Errors
     ///
@@ -224,8 +222,7 @@ impl Home {
         )))
     }
 
-    /// If `failure` is a file permission error, adds a hint that the command runs as the user who
-    /// owns the home folder.
+    /// Adds a hint about the home's owner to a permission error.
     pub fn add_permission_hint(&self, failure: Failure) -> Failure {
         let is_about_file =
             failure.code() == ErrorCode::PermissionDenied && failure.context().keys().eq(["path"]);
@@ -239,7 +236,7 @@ impl Home {
     }
 }
 
-/// Returns the user's name, or the uid if it has none, as is common in containers.
+/// Returns the user's name, or the uid if there is no name.
 fn user_name(user: u32) -> String {
     uzers::get_user_by_uid(user).map_or_else(
         || user.to_string(),

@@ -26,7 +26,7 @@ const HEADING: &str =
 const POLICY_BYTES_MAX: u64 = 1024 * 1024;
 
 impl Decision {
-    /// Updates `data` to show what the decision would change. Does not write the policy file.
+    /// Updates `data` to show the effect of this decision, without saving it.
     pub fn preview(self, data: &mut TrustData, today: Date) {
         match self {
             Self::Allow => data.local = LocalRule::Allowed,
@@ -46,24 +46,21 @@ impl Decision {
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq)]
 #[serde(deny_unknown_fields)]
 struct PolicyFile {
-    /// Number of members that must vouch for a publisher before this node admits it. Must not be
-    /// lower than the network's default.
+    /// Number of vouches required to admit a publisher. Must be at least the network's default.
     quorum: Option<usize>,
-    /// IDs of the publishers that are admitted even if no member vouches for them. An ID has 64 hex
-    /// digits.
+    /// Hex IDs of the publishers that are admitted without vouches.
     #[serde(default)]
     allow: BTreeSet<String>,
     /// Publishers that are never admitted.
     #[serde(default)]
     block: BTreeSet<String>,
-    /// Publishers whose ID the administrator has verified out of band, by comparing check digits.
+    /// Publishers whose identity the administrator has verified.
     #[serde(default)]
     confirmed: BTreeSet<String>,
-    /// Publishers that are left out of the list of pending membership requests.
+    /// Publishers whose membership requests are hidden.
     #[serde(default)]
     ignored: BTreeSet<String>,
-    /// Publishers that are left out of the list of pending membership requests, each until the
-    /// given date.
+    /// Publishers whose membership requests are postponed, each with an end date.
     #[serde(default)]
     later: BTreeMap<String, String>,
 }
@@ -71,15 +68,15 @@ struct PolicyFile {
 /// An administrator's local decision about a publisher.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Decision {
-    /// Admit the publisher even if no member vouches for it.
+    /// Admit the publisher without vouches.
     Allow,
     /// Never admit the publisher.
     Block,
-    /// Record that the administrator has verified the publisher's ID by comparing check digits.
+    /// Mark the publisher's identity as verified.
     Confirm,
-    /// Hide the publisher from the list of pending membership requests.
+    /// Hide the publisher's membership request.
     Ignore,
-    /// Hide the publisher from the list of pending membership requests for 30 days.
+    /// Hide the publisher's membership request for 30 days.
     Later,
     /// Remove all previous decisions about the publisher.
     Forget,
@@ -101,8 +98,7 @@ pub fn read(path: &Path) -> Result<Policy, Failure> {
     load(path).map(|(policy, _)| policy)
 }
 
-/// Reads the parts of the policy file that do not affect admission: verified publishers and hidden
-/// membership requests.
+/// Reads the administrator's notes from the policy file.
 ///
 /// # Errors
 ///
@@ -169,8 +165,7 @@ pub fn undo_command(before: &TrustData, decision: Decision) -> Option<String> {
     Some(format!("kreisnetz trust {} --{rule}", before.publisher.id))
 }
 
-/// Records a decision in the policy file, preserving its other contents, and returns the new
-/// policy.
+/// Saves a decision in the policy file, and returns the new policy.
 ///
 /// # Errors
 ///
@@ -186,7 +181,7 @@ pub fn decide(
     Ok(policy)
 }
 
-/// Returns the policy and file contents that a decision would produce, without writing them.
+/// Returns the policy and file contents after a decision, without saving them.
 ///
 /// # Errors
 ///

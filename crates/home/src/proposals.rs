@@ -13,14 +13,13 @@ use serde::de::DeserializeOwned;
 
 use super::{io_failure, is_absent, read_file};
 
-/// Name of the folder that contains the catalog changes proposed by staff. It is inside the home
-/// folder.
+/// Name of the folder that contains the proposed catalog changes.
 pub const FOLDER: &str = "proposals";
 /// Subfolder for uploads in progress. Backups skip it.
 pub const INCOMING_FOLDER: &str = ".incoming";
-/// Maximum size of a proposal's JSON file. Uploaded files do not count.
+/// Maximum size of a proposal's JSON file.
 pub const BYTES_MAX: u64 = 1024 * 1024;
-/// Number of hexadecimal digits in an id.
+/// Number of hexadecimal digits in a proposal's ID.
 pub const ID_DIGITS: usize = 16;
 
 /// Returns the path of a proposal's file.

@@ -11,7 +11,7 @@ use rustix::fs::{FileType, Mode, OFlags, fstat, open};
 
 use super::text::decode;
 
-/// Reason for rejecting a readable file.
+/// Reason for refusing to read a file.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub(crate) enum FileRejection {
     /// The path is a directory, pipe, socket or device.
@@ -22,7 +22,7 @@ pub(crate) enum FileRejection {
     TooLong(u64),
 }
 
-/// Whether `error` means that nothing exists at `path`. Returns `false` for a dangling symlink,
+/// Whether `error` means that nothing exists at `path`. A dangling symlink counts as existing,
 /// because its target may be on an unmounted disk.
 #[must_use]
 pub fn is_absent(path: &Path, error: &io::Error) -> bool {

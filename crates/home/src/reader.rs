@@ -18,10 +18,9 @@ use crate::{
 /// Maximum size of the file with the time of the last sync.
 const SYNC_RECORD_BYTES_MAX: u64 = 32;
 
-/// Creates a read-only home, which has no publisher identity. The caller must have verified
-/// `charter`.
+/// Creates a read-only home. The caller must have verified `charter`.
 ///
-/// It is safe to call this again after an interruption.
+/// Safe to retry after an interruption.
 ///
 /// # Errors
 ///
@@ -56,8 +55,7 @@ pub fn create(home: &Home, charter: &Chain) -> Result<(), Failure> {
     sync_parent(&path)
 }
 
-/// Returns the paths that [`create`] and a first sync would newly create. They are in the order in
-/// which they can be deleted.
+/// Returns the paths of a read-only home that do not exist yet, in deletion order.
 #[must_use]
 pub fn absent_paths(home: &Home) -> Vec<PathBuf> {
     let mut paths = vec![
@@ -76,8 +74,9 @@ pub fn absent_paths(home: &Home) -> Vec<PathBuf> {
     paths
 }
 
-/// Undoes [`create`] by deleting the paths in `created`, which [`absent_paths`] must have returned
-/// before the home was created. Does nothing unless the home is read-only.
+/// Undoes [`create`] by deleting the paths in `created`. Does nothing unless the home is read-only.
+///
+/// `created` must be the result of calling [`absent_paths`] before [`create`].
 ///
 /// # Errors
 ///
@@ -104,8 +103,9 @@ pub fn remove(home: &Home, created: &[PathBuf]) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Converts a read-only home into one that can publish. The caller must hold the home lock, and
-/// must have written the identity and the keys.
+/// Converts a read-only home into one that can publish.
+///
+/// The caller must hold the home lock. The identity and keys must already be written.
 ///
 /// # Errors
 ///
@@ -121,7 +121,7 @@ pub fn last_sync(home: &Home) -> Option<Timestamp> {
     text.trim().parse().ok().map(Timestamp::from_seconds)
 }
 
-/// Records that the store was current at the given time.
+/// Records the time of a successful sync.
 ///
 /// # Errors
 ///

@@ -7,8 +7,8 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 static PATHS: Mutex<Vec<PathBuf>> = Mutex::new(Vec::new());
 
-/// A guard that registers a temporary file or folder for [`Scratch::remove_all`]. Dropping the
-/// guard unregisters the path.
+/// Guard that registers a temporary path for deletion on Ctrl-C. Dropping the guard unregisters the
+/// path.
 #[must_use]
 pub struct Scratch(PathBuf);
 

@@ -16,7 +16,7 @@ const SEARCHES_MAX: usize = 30;
 const CHARS_MAX: usize = 100;
 const FILE_BYTES_MAX: u64 = 64 * 1024;
 
-/// Serialises changes to the file.
+/// Lock that is held while the file is changed.
 static WRITER: Mutex<()> = Mutex::new(());
 
 /// Returns the saved searches, oldest first.
@@ -35,7 +35,7 @@ pub fn read(home: &Home) -> Result<Vec<String>, Failure> {
     }
 }
 
-/// Adds the search `words` to the saved searches if `is_saved` is true, and removes it otherwise.
+/// Saves the search `words`, or removes it if `is_saved` is false.
 ///
 /// # Errors
 ///

@@ -9,12 +9,11 @@ use kreisnetz_identity::{DELEGATION_BYTES_MAX, Delegation, Identity, KeyRole, Si
 use super::{Home, SECRET_MODE, io_failure, read_prefix, replace, sync_parent, write_key};
 
 impl Home {
-    /// Reads the signing key, and verifies the certificate (delegation) with which `identity`
-    /// authorises that key.
+    /// Reads the signing key, and verifies that `identity` has authorised it.
     ///
     /// # Errors
     ///
-    /// `key_missing` if either file is missing or they do not match. Otherwise the same as
+    /// `key_missing` if the key or its certificate is missing or wrong. Otherwise the same as
     /// [`read_key`](super::read_key).
     pub fn read_signer(&self, identity: Arc<Identity>) -> Result<Signer, Failure> {
         let key = self.read_signing_key()?;
@@ -40,9 +39,8 @@ impl Home {
         })
     }
 
-    /// Reads the certificate that authorises the signing key. Needs no access to the key itself.
-    ///
-    /// Returns `None` if the file is missing or malformed.
+    /// Reads the certificate that authorises the signing key. Returns `None` if it is missing or
+    /// malformed.
     ///
     /// # Errors
     ///
@@ -56,8 +54,9 @@ impl Home {
         }
     }
 
-    /// Writes the signing key and the certificate that authorises it. The two writes are not
-    /// atomic: after a crash between them, [`Self::read_signer`] fails.
+    /// Writes the signing key and its certificate.
+    ///
+    /// The two writes are not atomic. After a crash between them, [`Self::read_signer`] fails.
     ///
     /// # Errors
     ///
@@ -67,7 +66,7 @@ impl Home {
         replace(&self.delegation(), SECRET_MODE, signer.delegation().bytes())
     }
 
-    /// Deletes the signing key and the certificate that authorises it, if they exist.
+    /// Deletes the signing key and its certificate, if they exist.
     pub fn remove_signer(&self) -> Result<(), Failure> {
         for path in [self.signing_key(), self.delegation()] {
             match std::fs::remove_file(&path) {

@@ -13,7 +13,7 @@ use crate::{Home, HomeLock};
 
 /// Opens the store for writing. The caller must hold the home lock.
 ///
-/// A store with an older layout is copied and then migrated.
+/// An outdated store is backed up and migrated.
 ///
 /// # Errors
 ///
@@ -81,7 +81,7 @@ pub fn own_identity(home: &Home) -> Result<Identity, Failure> {
     query_store(home, || read_own_identity(&open_reader(home)?))
 }
 
-/// Returns the error for an operation that needs a publisher identity but runs on a read-only node.
+/// Returns the error for trying to publish from a read-only node.
 #[must_use]
 pub fn needs_identity() -> Failure {
     Failure::new(ErrorCode::NotInitialised)

@@ -10,16 +10,13 @@ use kreisnetz_store::layout_version;
 use super::disk_space::free_bytes;
 use super::{AtomicFile, Home, SECRET_MODE, io_failure, open_file, read_text, replace};
 
-/// Number of hours that the node must run after a migration before the copy of the old store is
-/// deleted.
+/// Hours of uptime after which the pre-migration copy is deleted.
 const RETENTION_HOURS: u64 = 24;
 const MIB: u64 = 1 << 20;
-/// Number of bytes that must stay free after the store has been copied, so that the migration can
-/// run.
+/// Number of free bytes that a migration needs in addition to the copy.
 const SPARE_BYTES: u64 = 8 * MIB;
 
-/// The backup copy of the store that is made before a migration. Modifying it requires the home
-/// lock.
+/// A copy of the store from before a migration. Modifying it requires the home lock.
 #[derive(Clone, Debug)]
 pub struct StoreCopy {
     store: PathBuf,
@@ -101,9 +98,7 @@ impl StoreCopy {
     }
 }
 
-/// Deletes all copies of the store, since they may contain data that must be erased.
-///
-/// This covers the pre-migration copy, and any damaged stores that were moved aside by `recover`.
+/// Deletes all copies of the store, including damaged ones. They may contain erased data.
 pub fn discard_all(home: &Home) -> Result<(), Failure> {
     let copy = StoreCopy::new(home);
     let failed = |error| io_failure(home.root(), &error);

@@ -10,8 +10,8 @@ pub struct DecodeError {
     pub line: usize,
 }
 
-/// Decodes UTF-8, UTF-16 with a byte order mark, or Windows-1252 ("ANSI" in Windows editors). Any
-/// byte order mark is stripped.
+/// Decodes text in UTF-8, UTF-16 or Windows-1252. UTF-16 requires a byte order mark, which is
+/// removed.
 ///
 /// # Errors
 ///

@@ -51,7 +51,7 @@ pub fn require_absent(path: &Path) -> Result<(), Failure> {
     }
 }
 
-/// Creates a new file and syncs both the file and its directory.
+/// Creates a new file, and syncs it and its directory.
 ///
 /// # Errors
 ///
@@ -94,7 +94,7 @@ pub fn replace(path: &Path, mode: u32, bytes: &[u8]) -> Result<(), Failure> {
     sync_parent(path)
 }
 
-/// Syncs the parent directory of `path`, making creations, renames and removals durable.
+/// Syncs the parent directory of `path` to disk.
 pub fn sync_parent(path: &Path) -> Result<(), Failure> {
     let Some(folder) = path.parent() else {
         return Ok(());
@@ -115,8 +115,8 @@ pub fn sync_parent(path: &Path) -> Result<(), Failure> {
 
 /// Converts an I/O error into an API error.
 ///
-/// OS errors map to `permission_denied`, `exists`, `not_found`, `disk_full` or `internal`. Files
-/// rejected by our readers map to `import_invalid` or `too_large`.
+/// The code is `permission_denied`, `exists`, `not_found`, `disk_full`, `import_invalid`,
+/// `too_large` or `internal`.
 pub fn io_failure(path: &Path, error: &std::io::Error) -> Failure {
     let rejected = |detail: &str| {
         Failure::new(ErrorCode::ImportInvalid)

@@ -5,11 +5,10 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
-/// An official German municipality code (Amtlicher Gemeindeschlüssel). It has five digits for a
-/// county or independent city, such as `03360`, and eight digits for a municipality.
+/// An official German municipality code (Amtlicher Gemeindeschlüssel).
 ///
-/// Only the syntax is validated, including the prefix for the federal state (01 to 16). A valid
-/// code does not have to belong to a real place.
+/// A county's code has five digits, such as `03360`, and a municipality's has eight. Only the
+/// syntax is validated.
 #[derive(Clone, Copy, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct Ags {
     digits: [u8; 8],

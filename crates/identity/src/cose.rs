@@ -63,14 +63,14 @@ pub enum CoseError {
 /// Maximum size of a signed statement in any format version, including future ones.
 pub const STATEMENT_BYTES_MAX: usize = 64 * 1024;
 
-/// The reason why this version of the program cannot parse a statement in a newer format. The
-/// sender is not at fault.
+/// The reason why a signed statement needs a newer version of this software. The sender is not at
+/// fault.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum Unsupported {
-    /// The statement has a newer format version. Contains that version.
+    /// The statement has this newer format version.
     #[error("version {0}")]
     Version(u64),
-    /// None of the signatures uses the supported algorithm and protected header.
+    /// No signature uses a supported algorithm.
     #[error("an unknown signature algorithm")]
     Algorithm,
     /// The publisher's class is unknown.
@@ -83,8 +83,7 @@ pub enum Unsupported {
 
 /// Checks that a signed statement uses a supported format version and signature algorithm.
 ///
-/// This check does not reject input that is malformed or larger than `limit` bytes. Rejecting such
-/// input is left to the parser.
+/// Malformed or oversized input passes this check and is left to the parser.
 ///
 /// # Errors
 ///
@@ -146,8 +145,7 @@ pub fn is_ed25519(protected: &[u8]) -> bool {
 
 /// A type that can be signed.
 pub trait Payload: Serialize + DeserializeOwned {
-    /// Domain separator that is signed along with the payload, as COSE's `external_aad`. It makes a
-    /// signature for one payload type invalid for any other type.
+    /// Domain separator for signatures of this type (COSE's `external_aad`).
     const DOMAIN: &'static str;
     /// Maximum size of the signed document, including the envelope.
     const BYTES_MAX: usize;
@@ -263,10 +261,7 @@ pub fn sign_payload(bytes: &[u8], limit: usize) -> Result<Vec<u8>, CoseError> {
     }
 }
 
-/// Verifies all Ed25519 signatures of a `COSE_Sign`.
-///
-/// First calls `is_authorised` with the sorted public keys of the signers, and fails if it returns
-/// `false`.
+/// Verifies the Ed25519 signatures of a `COSE_Sign`. `is_authorised` must accept the signers' keys.
 pub(crate) fn verify_sign<T: Payload>(
     signed: &Signed<T>,
     is_authorised: impl FnOnce(&[PublicKey]) -> bool,
@@ -375,8 +370,8 @@ pub fn cosign(bytes: &[u8], domain: &str, keys: &[&SecretKey]) -> Result<Vec<u8>
     Ok(kreisnetz_canonical::encode(&Required::<_, SIGN_TAG>(body)))
 }
 
-/// Returns those `keys` that have a valid signature in a `COSE_Sign`. If a key has several
-/// signatures, only the first one is verified.
+/// Returns the `keys` that have validly signed a `COSE_Sign`. Only the first signature of each key
+/// is checked.
 #[must_use]
 pub fn valid_signers(
     bytes: &[u8],

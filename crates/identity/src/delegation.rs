@@ -9,22 +9,20 @@ use serde_bytes::ByteBuf;
 use crate::cose::{self, CoseError};
 use crate::{Identity, PublicKey, PublisherId, SecretKey, Signed, Timestamp};
 
-/// Maximum size of a signed delegation. A delegation with one root key takes about 330 bytes. The
-/// rest is reserved for later versions.
+/// Maximum size of a signed delegation. A typical one takes about 330 bytes.
 pub const DELEGATION_BYTES_MAX: usize = 12 * 1024;
-/// The first signing key period (epoch) of a new publisher.
+/// Generation number of a publisher's first signing key.
 pub const FIRST_EPOCH: u64 = 1;
 const VERSION: u64 = 1;
 
-/// A statement by which a publisher's root keys authorise a signing key.
+/// A certificate in which a publisher's root keys authorise a signing key.
 ///
-/// It is signed as a `COSE_Sign` (RFC 9052 §4.1) by the signing key itself and by exactly
-/// [`Identity::threshold`] root keys.
+/// It is a `COSE_Sign` (RFC 9052 §4.1), signed by that key and by exactly [`Identity::threshold`]
+/// root keys.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Delegation {
     v: u64,
-    /// Number of the period in which the key signs the catalog, at least 1. A higher epoch
-    /// supersedes all lower ones.
+    /// Generation number of the signing key, at least 1. The highest generation wins.
     pub epoch: u64,
     /// The signing key. Must not be a root key.
     pub signer: PublicKey,
@@ -48,7 +46,7 @@ pub enum DelegationError {
     /// The delegation belongs to a different publisher.
     #[error("the delegation belongs to another publisher")]
     WrongPublisher,
-    /// A signature is invalid, a required signature is missing, or there is an extra signature.
+    /// A signature is invalid, missing or superfluous.
     #[error("the delegation is not signed by the root keys and the signing key")]
     Signatures,
     /// The delegation is for a different signing key.
@@ -106,18 +104,16 @@ impl<'de> Deserialize<'de> for Signed<Delegation> {
     }
 }
 
-/// Returns the epoch number for a new signing key. It is the current Unix time or `highest_known +
-/// 1`, whichever is higher.
+/// Returns the epoch for a new signing key: the Unix time, but at least `highest_known + 1`.
 ///
-/// Using the time lets a machine supersede older keys without knowing their epoch numbers.
+/// Using the time lets a machine supersede older keys without knowing their epochs.
 #[must_use]
 pub fn next_epoch(now: Timestamp, highest_known: Option<u64>) -> u64 {
     let highest = highest_known.unwrap_or(FIRST_EPOCH);
     now.as_seconds().max(highest.saturating_add(1))
 }
 
-/// A key that can sign a publisher's catalog, together with the verified delegation that authorises
-/// it.
+/// A catalog signing key with the delegation that authorises it.
 #[derive(Debug)]
 pub struct Signer {
     identity: Arc<Identity>,
@@ -126,8 +122,7 @@ pub struct Signer {
 }
 
 impl Signer {
-    /// Authorises `key` to sign the publisher's catalog, by signing a delegation with `root_keys`.
-    /// Only as many root keys are used as the identity requires.
+    /// Uses `root_keys` to authorise `key` as the publisher's signing key.
     ///
     /// # Errors
     ///
@@ -188,7 +183,7 @@ impl Signer {
         self.delegation.claims().publisher
     }
 
-    /// Returns the signing key's period (epoch), as stated in the delegation.
+    /// Returns the generation number of the signing key.
     #[must_use]
     pub const fn epoch(&self) -> u64 {
         self.delegation.claims().epoch

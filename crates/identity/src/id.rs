@@ -42,8 +42,7 @@ impl PublisherId {
     }
 }
 
-/// Identifies a network. Every signature covers the network id and is therefore invalid in other
-/// networks.
+/// Id of a network. Signatures are valid only within one network.
 #[derive(Clone, Copy, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct NetworkId([u8; 32]);
 
@@ -63,8 +62,8 @@ impl NetworkId {
         Self(*Digest::of(&bytes).as_bytes())
     }
 
-    /// Returns the id of the production network, which is derived from the name `kreisnetz` and an
-    /// all-zero salt. The id is fixed so that independently founded networks can merge.
+    /// Returns the fixed id of the production network. A fixed id lets independently founded
+    /// networks merge.
     #[must_use]
     pub fn production() -> Self {
         Self::derive("kreisnetz", &[0; 16])
@@ -76,8 +75,7 @@ impl NetworkId {
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct CheckDigits(u128);
 
-/// Returns the check digits of an id. They are the id's first 16 bytes, read as a big-endian
-/// number, modulo 10³².
+/// Returns the check digits of an id: its first 16 bytes as a big-endian number, modulo 10³².
 #[must_use]
 pub fn check_digits(id: &[u8; 32]) -> CheckDigits {
     let mut first = [0; 16];

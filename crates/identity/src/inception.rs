@@ -7,17 +7,15 @@ use serde::{Deserialize, Serialize};
 use crate::cose::{self, CoseError, Unsupported};
 use crate::{Ags, NetworkId, PublicKey, PublisherId, SecretKey, Verified};
 
-/// Maximum size of a signed identity document. A document with five root keys takes 1 KiB. The rest
-/// is reserved for later versions.
+/// Maximum size of a signed identity document.
 pub const INCEPTION_BYTES_MAX: usize = 16 * 1024;
-/// Maximum number of root keys. The limit is low because every catalog head includes signatures by
-/// the root keys.
+/// Maximum number of root keys per publisher. The limit is low because every catalog head includes
+/// their signatures.
 pub const ROOT_KEYS_MAX: usize = 5;
 const NAME_BYTES_MAX: usize = 200;
 const VERSION: u64 = 1;
 
-/// The kind of organisation that a publisher is. The publisher declares its own class, and members
-/// confirm the class when they vouch for the publisher.
+/// A publisher's type of organisation.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Class {
@@ -29,8 +27,9 @@ pub enum Class {
     Partner,
 }
 
-/// The identity document that creates a publisher and lists its root keys. All root keys sign it as
-/// a `COSE_Sign` (RFC 9052 §4.1).
+/// A publisher's identity document, which lists its root keys.
+///
+/// It is a `COSE_Sign` (RFC 9052 §4.1), signed by all root keys.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Inception {
     v: u64,
@@ -80,7 +79,7 @@ pub enum IdentityError {
     /// The input is not a `COSE_Sign` that contains an identity document.
     #[error(transparent)]
     Cose(#[from] CoseError),
-    /// The document uses a newer format than this program supports. The sender is not at fault.
+    /// The document's format is too new for this software.
     #[error("inception with {0} needs a newer kreisnetz")]
     UnknownVersion(#[from] Unsupported),
     /// The named field is invalid.
@@ -89,8 +88,7 @@ pub enum IdentityError {
     /// The identity belongs to a different network.
     #[error("the identity belongs to another network")]
     WrongNetwork,
-    /// A signature is invalid, a root key has not signed, or a key that is not a root key has
-    /// signed.
+    /// A signature is invalid, missing or superfluous.
     #[error("the inception is not signed by all of its root keys")]
     Signatures,
 }

@@ -15,7 +15,7 @@ use crate::SecretKey;
 pub const KEY_FILE_BYTES_MAX: usize = 4096;
 const FORMAT: &str = "kreisnetz-key/1";
 
-/// The purpose of a key. A key file is accepted only for the purpose that it states.
+/// The purpose of a key.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq)]
 #[serde(rename_all = "lowercase")]
 pub enum KeyRole {

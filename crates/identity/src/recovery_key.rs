@@ -23,11 +23,10 @@ pub struct RecoveryKey(Zeroizing<[[u8; DATA_PER_GROUP]; Self::GROUPS]>);
 /// Error parsing a recovery key. Messages never include the input.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum RecoveryKeyError {
-    /// A group of characters is mistyped or in the wrong place. Contains the group's number,
-    /// starting at 1.
+    /// The character group with this one-based number is mistyped or misplaced.
     #[error("group {0} is mistyped")]
     Group(usize),
-    /// The input has too few or too many groups of characters. Contains the number of groups found.
+    /// The input has the wrong number of character groups. The value is the number of groups found.
     #[error("expected {groups} groups, found {0}", groups = RecoveryKey::GROUPS)]
     Length(usize),
 }
@@ -46,8 +45,7 @@ impl RecoveryKey {
         Self(groups)
     }
 
-    /// Derives the root key. Its seed is the SHA-256 of `kreisnetz/recovery-key/1` followed by the
-    /// 32 data characters. Each character is encoded as one byte from 0 to 31.
+    /// Derives the root key from this recovery key, using SHA-256.
     #[must_use]
     pub fn root_key(&self) -> SecretKey {
         let hasher = Sha256::new_with_prefix(DOMAIN).chain_update(self.0.as_flattened());
@@ -68,8 +66,7 @@ impl RecoveryKey {
         text
     }
 
-    /// Whether `typed` matches the key's character group with the given `number`. Groups are
-    /// numbered from 1.
+    /// Whether `typed` matches the character group with this one-based `number`.
     #[must_use]
     pub fn matches_group(&self, number: usize, typed: &str) -> bool {
         let expected = number.checked_sub(1).and_then(|index| self.0.get(index));
@@ -81,8 +78,8 @@ impl RecoveryKey {
 impl FromStr for RecoveryKey {
     type Err = RecoveryKeyError;
 
-    /// Parses a recovery key, ignoring case, white space and hyphens. Reads `O` as 0, and reads
-    /// both `I` and `L` as 1.
+    /// Parses a recovery key. Ignores case and separators, and accepts `O` for 0 and `I` or `L` for
+    /// 1.
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         let symbols = Zeroizing::new(symbols(text).collect::<Vec<_>>());
         let mut groups = Zeroizing::new([[0; DATA_PER_GROUP]; Self::GROUPS]);
@@ -137,8 +134,8 @@ fn parse_group(number: usize, typed: &[Option<u8>]) -> Option<[u8; DATA_PER_GROU
     (check_symbol(number, data) == check?).then_some(data)
 }
 
-/// Computes a group's check character, by evaluating the group as a polynomial over GF(32). The
-/// check detects one wrong character, two swapped characters, or a misplaced group.
+/// Computes a group's check character as a polynomial over GF(32). It detects one wrong character,
+/// two swapped characters or a misplaced group.
 fn check_symbol(number: usize, data: [u8; DATA_PER_GROUP]) -> u8 {
     /// The field's reduction polynomial, x⁵ + x² + 1.
     const MODULUS: u8 = 0b10_0101;

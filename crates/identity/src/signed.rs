@@ -41,8 +41,7 @@ impl<T> Signed<T> {
         Digest::of(&self.bytes)
     }
 
-    /// Converts the document to [`Verified`] without checking it. The caller must already have
-    /// verified the signature.
+    /// Marks the document as [`Verified`]. The caller must have checked the signature.
     pub(crate) fn assume_verified(self) -> Verified<T> {
         let digest = self.digest();
         Verified {
@@ -58,8 +57,7 @@ impl<T: fmt::Debug> fmt::Debug for Signed<T> {
     }
 }
 
-/// A document whose signature has been verified. Code outside this crate can obtain one only by
-/// verifying a signature.
+/// A document whose signature has been verified.
 #[derive(Clone, Eq, PartialEq)]
 pub struct Verified<T> {
     signed: Signed<T>,

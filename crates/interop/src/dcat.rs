@@ -44,8 +44,7 @@ pub enum Profile {
     Cpsv,
     /// [`Profile::De3`] plus the ADMS status of each asset.
     Adms,
-    /// Everything that the other profiles export, plus all remaining entry kinds. These use
-    /// kreisnetz's own RDF vocabulary.
+    /// All entries, using kreisnetz's own vocabulary where no standard applies.
     Full,
 }
 
@@ -71,10 +70,9 @@ pub struct Item<'a> {
     pub entry: &'a Entry,
     /// The manifest, if the entry is an asset and its manifest is available.
     pub manifest: Option<Manifest>,
-    /// The documents that the entry refers to, if it is a strategy, an evaluation or a training.
+    /// The documents that the entry refers to.
     pub documents: &'a [Document],
-    /// Whether this version of the entry is recalled. If so, the exported title is marked as
-    /// recalled.
+    /// Whether this version of the entry is recalled.
     pub is_recalled: bool,
 }
 
@@ -144,8 +142,7 @@ impl Profile {
         }
     }
 
-    /// Returns the file name, without extension, under which a node serves this profile. Returns
-    /// `None` if the profile is not served.
+    /// Returns the stem of the file that serves this profile, if there is one.
     #[must_use]
     pub const fn file_stem(self) -> Option<&'static str> {
         match self {
@@ -176,7 +173,7 @@ pub fn export(
     Ok(write::write(graph.triples(), format)?)
 }
 
-/// Counts the files that the export omits because their publisher has no public export URL.
+/// Counts the files that the export omits for lack of a public URL.
 #[must_use]
 pub fn count_omitted_files(catalogs: &[Catalog<'_>], profile: Profile) -> usize {
     if profile == Profile::Cpsv {

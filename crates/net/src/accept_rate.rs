@@ -9,32 +9,29 @@ use std::time::Duration;
 use super::ip_block::IpBlock;
 use super::translate::Carrier;
 
-/// Minimum average interval between new connections from one IP block. Bursts of 40 connections are
-/// allowed.
+/// Average interval allowed between new connections from one IP block.
 const ARRIVAL_EVERY: Duration = Duration::from_secs(3);
 
-/// Minimum average interval between new connections from an IP block that hosts a member. Bursts of
-/// 240 connections are allowed, because counties share data centres.
+/// Average interval allowed between new connections from a member's IP block. It is short because
+/// counties share data centres.
 const ARRIVAL_EVERY_NEAR_MEMBER: Duration = Duration::from_millis(500);
 
-/// Burst allowance of the rate limiter. An IP block may open at once as many connections as the
-/// steady rate allows in this time.
+/// Burst size of the rate limiter, expressed as time at the steady rate.
 const ARRIVAL_BURST: Duration = Duration::from_secs(120);
 
-/// How long an IP block keeps its higher rate limit after a member has connected from it.
+/// How long an IP block counts as a member's after the member connected.
 const MEMBER_REMEMBERED: Duration = Duration::from_secs(24 * 3600);
 
 /// Maximum number of tracked IP blocks. While the table is full, connections from other blocks are
 /// refused.
 const BLOCKS_MAX: usize = 16_384;
 
-/// Minimum interval between two scans that remove idle IP blocks from the table.
+/// Minimum interval between sweeps for idle IP blocks.
 const SWEEP_EVERY: Duration = Duration::from_secs(1);
 
 #[derive(Debug, Default)]
 struct BlockState {
-    /// For each transport, the "theoretical arrival time" of the generic cell rate algorithm (ITU-T
-    /// I.371).
+    /// The "theoretical arrival time" (GCRA, ITU-T I.371) for each transport.
     tat: [Duration; 4],
     near_member_until: Duration,
 }

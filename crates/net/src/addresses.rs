@@ -27,7 +27,7 @@ pub enum AddressSource {
     Entry,
     /// The network's charter lists the address.
     Charter,
-    /// The peer responded at this address when we were dialling a different peer.
+    /// The peer answered a dial that was meant for another peer.
     Answered,
 }
 
@@ -35,11 +35,9 @@ pub enum AddressSource {
 #[derive(Debug, Default)]
 pub(super) struct PeerAddresses {
     by_source: BTreeMap<AddressSource, Vec<Multiaddr>>,
-    /// Addresses at which a different peer responded. The next dial skips them, because a response
-    /// from the wrong peer would abort the dial.
+    /// Addresses at which the wrong peer responded. The next dial skips them.
     wrong_peer: Vec<Multiaddr>,
-    /// Number of failed dials since the last connection. Used to rotate through the addresses when
-    /// there are too many for one dial.
+    /// Number of failed dials since the last connection.
     failed_dials: usize,
 }
 
@@ -85,8 +83,7 @@ impl PeerAddresses {
         all
     }
 
-    /// Returns up to eight addresses that `rules` allow, for use in the next dial. The address that
-    /// last worked comes first.
+    /// Returns up to eight allowed addresses for the next dial, best first.
     pub(super) fn for_dial(&self, rules: &DialRules) -> Vec<Multiaddr> {
         let mut allowed = self.all();
         allowed.retain(|address| rules.check(address).is_ok());
@@ -118,8 +115,7 @@ impl PeerAddresses {
         self.failed_dials = self.failed_dials.wrapping_add(1);
     }
 
-    /// Records that a different peer responded at `address`. Returns whether another address is
-    /// left to try.
+    /// Records that the wrong peer responded at `address`. Returns whether other addresses remain.
     pub(super) fn wrong_peer_at(&mut self, address: Multiaddr, rules: &DialRules) -> bool {
         if !self.wrong_peer.contains(&address) {
             self.wrong_peer.push(address);

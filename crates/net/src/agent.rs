@@ -4,7 +4,7 @@ pub(crate) const AGENT: &str = concat!("kreisnetz/1 ", env!("CARGO_PKG_VERSION")
 
 const VERSION_BYTES_MAX: usize = 24;
 
-/// Extracts the version from a peer's agent string, if it is well-formed and thus safe to display.
+/// Extracts a well-formed version from a peer's agent string.
 pub(crate) fn version_in(agent: &str) -> Option<&str> {
     let version = agent.strip_prefix("kreisnetz/1 ")?.split(' ').next()?;
     let is_allowed = |c: char| c.is_ascii_alphanumeric() || ".-+".contains(c);

@@ -12,28 +12,26 @@ use serde::{Deserialize, Serialize};
 use super::dial_rules::DialRules;
 use super::ip_block::network;
 
-/// Maximum number of anchors. An anchor is a peer to which we keep an outbound connection, even
-/// across restarts.
+/// Maximum number of long-term outbound connections (anchors).
 pub const ANCHORS_MAX: usize = 8;
 
 /// Maximum number of anchors per IPv4 /16 or IPv6 /32.
 pub(super) const PER_BLOCK_MAX: usize = 2;
 
-/// A peer that may be chosen as an anchor, which is a long-term outbound connection.
+/// A candidate for a long-term outbound connection.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Candidate {
     /// The peer's ID. Only nodes of members should be candidates.
     pub peer: PeerId,
     /// The address at which the peer was reached.
     pub ip: IpAddr,
-    /// Whether the peer is already an anchor. Existing anchors take precedence over other
-    /// candidates.
+    /// Whether the peer is already a long-term peer.
     pub is_anchor: bool,
     /// Total uptime of our outbound connections to the peer.
     pub held_seconds: u64,
 }
 
-/// The saved state of an anchor, which is a peer that we reconnect to after a restart.
+/// The saved state of a long-term peer.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct AnchorRecord {
     /// Peer ID in base58.
@@ -42,10 +40,10 @@ pub struct AnchorRecord {
     pub held_seconds: u64,
 }
 
-/// Selects the peers to keep long-term connections to (anchors). Existing anchors come first,
-/// followed by the peers with the longest uptime.
+/// Chooses the peers to keep long-term connections to.
 ///
-/// The number of anchors per IP block is limited, except in the configured private ranges.
+/// Previously chosen peers come first, then those with the longest uptime. The number of peers per
+/// IP block is limited. The configured private ranges are exempt from this limit.
 pub fn choose(candidates: &[Candidate], rules: &DialRules) -> Vec<PeerId> {
     let mut ranked: Vec<&Candidate> = candidates.iter().collect();
     ranked.sort_by_key(|candidate| {

@@ -64,14 +64,13 @@ pub enum Event {
     Stream(StreamEvent),
     /// An event on a file stream.
     Files(StreamEvent),
-    /// A peer identified itself. The information is untrusted; only the version is used, for
-    /// display.
+    /// A peer identified itself. The information is untrusted.
     Identify(Box<identify::Event>),
     Ping(ping::Event),
 }
 
-/// Outcome of publishing a gossip message. A failure needs no retry, because peers also compare
-/// their catalogs periodically.
+/// Outcome of publishing a gossip message. Failures need no retry. Peers also compare their
+/// catalogs periodically.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Announced {
     /// Queued for at least one peer.
@@ -123,8 +122,7 @@ impl Behaviour {
         self.limits.set_members(members);
     }
 
-    /// Deducts reputation points from a peer and updates its gossip score. Disconnects the peer if
-    /// too few points remain.
+    /// Lowers a peer's reputation by `points`, which may ban the peer.
     pub fn penalise(&mut self, peer: PeerId, points: u32) -> Penalty {
         let penalty = self.limits.penalise(peer, points);
         self.score(&peer);
@@ -166,8 +164,7 @@ impl Behaviour {
         }
     }
 
-    /// Tells gossipsub whether a message is valid. Returns `false` if gossipsub has already dropped
-    /// the message from its cache and can no longer forward it.
+    /// Tells gossipsub whether a message is valid. Returns `false` if the message has expired.
     pub fn gossip_verdict(
         &mut self,
         message: &MessageId,

@@ -99,8 +99,9 @@ impl Client {
         }
     }
 
-    /// Sends a request and returns the first response frame, along with the stream for reading the
-    /// rest. Retries for as long as the node is busy, so the caller must apply a deadline.
+    /// Sends a request and returns the first response frame and the stream.
+    ///
+    /// Retries while the node is busy, so the caller must apply a timeout.
     ///
     /// # Errors
     ///
@@ -180,8 +181,7 @@ impl Client {
     }
 }
 
-/// If `event` is a request from the remote node, responds with `Busy`. The remote node then does
-/// not count the request as failed.
+/// Responds with `Busy` if `event` is an inbound request.
 fn refuse(event: StreamEvent) {
     if let StreamEvent::Arrived { stream, .. } = event {
         tokio::spawn(async move {

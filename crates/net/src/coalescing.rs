@@ -12,15 +12,12 @@ use futures::{AsyncRead, AsyncWrite};
 use libp2p::core::UpgradeInfo;
 use libp2p::core::upgrade::{InboundConnectionUpgrade, OutboundConnectionUpgrade};
 
-/// Maximum size of the write buffer. This equals four full TLS records, which is the most that
-/// rustls accepts in one write.
+/// Maximum size of the write buffer: four full TLS records.
 const BUFFER_BYTES_MAX: usize = 64 * 1024;
-/// Size above which the write buffer grows straight to its maximum capacity, to avoid repeated
-/// reallocation.
+/// Size above which the write buffer grows straight to its maximum.
 const BULK_BYTES: usize = 8 * 1024;
 
-/// A connection upgrade that wraps the stream in [`Coalescing`] before passing it to the
-/// multiplexer `U`.
+/// A connection upgrade that adds [`Coalescing`] below the multiplexer `U`.
 #[derive(Clone, Debug)]
 pub(crate) struct Coalesced<U>(pub(crate) U);
 
@@ -55,8 +52,7 @@ impl<S, U: OutboundConnectionUpgrade<Coalescing<S>>> OutboundConnectionUpgrade<S
 
 /// A stream that combines small writes into larger ones.
 ///
-/// A flush first yields to the executor once, so that further writes can join the buffered data.
-/// The buffer is freed after each flush.
+/// A flush yields once, so that further writes can join the buffer.
 #[derive(Debug)]
 pub(crate) struct Coalescing<S> {
     inner: S,

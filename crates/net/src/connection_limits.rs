@@ -61,8 +61,7 @@ pub(super) struct Connection {
     block: IpBlock,
     is_inbound: bool,
     since: Duration,
-    /// Time of the peer's last request. Before the first request, the time at which the connection
-    /// was established.
+    /// Time of the peer's last activity.
     active: Duration,
 }
 
@@ -78,8 +77,7 @@ pub struct ConnectionLimits {
     anchors: BTreeSet<PeerId>,
     accept_rate: AcceptRate,
     eviction: Eviction,
-    /// The handshakes in progress. An inbound handshake maps to its IP block and transport, and an
-    /// outbound one to `None`.
+    /// The handshakes in progress, with the IP block and transport of each inbound one.
     pending: BTreeMap<ConnectionId, Option<(IpBlock, Carrier)>>,
     connections: BTreeMap<ConnectionId, Connection>,
     clock: Clock,
@@ -145,7 +143,7 @@ impl ConnectionLimits {
         })
     }
 
-    /// Deducts reputation points from a peer, and disconnects it if too few remain.
+    /// Lowers a peer's reputation by `points`, which may ban the peer.
     pub(super) fn penalise(&mut self, peer: PeerId, points: u32) -> Penalty {
         let was_banned = self.is_banned(&peer);
         let penalty = self.standing.penalise(self.wall.now(), peer, points);
@@ -167,8 +165,7 @@ impl ConnectionLimits {
         self.standing.is_banned(self.wall.now(), peer)
     }
 
-    /// Whether `remote` is exempt from the per-address limits, because it is in a configured
-    /// private range.
+    /// Whether `remote` is exempt from the per-address limits.
     fn is_exempt(&self, remote: &Multiaddr) -> bool {
         ip_of(remote).is_some_and(|ip| self.rules.is_private_range(ip))
     }
@@ -205,7 +202,7 @@ impl ConnectionLimits {
         Ok(from)
     }
 
-    /// Checks whether an authenticated peer may connect, given the bans and the connection limits.
+    /// Checks whether an authenticated peer may connect.
     fn check_peer(&mut self, peer: &PeerId, is_inbound: bool, max: usize) -> Result<(), Denied> {
         if self.is_banned(peer) {
             return Err(Denied::Banned);
@@ -255,10 +252,9 @@ impl ConnectionLimits {
         }
     }
 
-    /// Tries to close another member's connection to make room for `peer`. Returns whether a
-    /// connection was closed.
+    /// Tries to evict another member to make room for `peer`. Returns whether it did.
     ///
-    /// Call this only after `peer` has passed all other checks.
+    /// Call this after all other checks.
     fn replace_member(&mut self, peer: PeerId) -> bool {
         let members = self.connections.iter().filter(|(_, other)| {
             other.is_inbound
@@ -294,8 +290,9 @@ impl ConnectionLimits {
         self.guest_to_evict(block).map(drop)
     }
 
-    /// Returns the connection to close so that a non-member from the IP block `newcomer` can
-    /// connect. Returns `None` if a slot is free, and fails if no connection may be closed.
+    /// Picks the non-member connection to close for a `newcomer`.
+    ///
+    /// Returns `None` if a slot is free, and fails if no connection may be closed.
     fn guest_to_evict(&self, newcomer: IpBlock) -> Result<Option<ConnectionId>, Denied> {
         let free = self.inbound_max.saturating_sub(self.inbound_members());
         if self.guests().count() < free.clamp(reserved_for_guests(self.inbound_max), GUESTS_MAX) {
@@ -454,8 +451,7 @@ impl NetworkBehaviour for ConnectionLimits {
         match event {}
     }
 
-    /// Returns the next queued event. No waker is registered, because the swarm polls this
-    /// behaviour after every call that can queue an event.
+    /// Returns the next queued event. No waker is needed, because the swarm polls after each call.
     fn poll(&mut self, _: &mut Context<'_>) -> Poll<ToSwarm<Self::ToSwarm, THandlerInEvent<Self>>> {
         self.events.pop_front().map_or(Poll::Pending, Poll::Ready)
     }

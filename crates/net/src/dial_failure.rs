@@ -11,8 +11,7 @@ use super::https::{CertificateProblem, HttpsError};
 use super::proxy::ProxyError;
 use super::swarm::DialRefused;
 
-/// The reason why a dial to an address failed. The variants are ordered from most to least
-/// informative.
+/// The reason why a dial failed. The most informative variants come first.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum DialFailure {
     /// A node with a different key responded.
@@ -103,8 +102,7 @@ impl DialFailure {
 pub enum DialOutcome {
     /// Every address failed.
     Failed(Vec<(Multiaddr, DialFailure)>),
-    /// A different peer than expected responded at one address. The attempts at the other addresses
-    /// were aborted.
+    /// The wrong peer responded, which aborted the dial.
     Answered {
         address: Multiaddr,
         /// The peer that responded, or `None` if it was this node.

@@ -66,8 +66,9 @@ impl<T: Transport + Unpin> Transport for DialFilter<T> {
     }
 }
 
-/// Returns whether to dial `address` from the listening port or from a new one. QUIC always uses
-/// the listening port, because a new QUIC endpoint costs 3 MB of buffers.
+/// Decides whether to dial `address` from the listening port.
+///
+/// QUIC always reuses that port, because a new endpoint costs 3 MB.
 fn port_use(address: &Multiaddr, requested: PortUse) -> PortUse {
     let is_quic = address.iter().any(|part| part == Protocol::QuicV1);
     if is_quic { PortUse::Reuse } else { requested }

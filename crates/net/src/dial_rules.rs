@@ -15,8 +15,8 @@ use super::proxy::Proxy;
 use super::public_ip::is_public;
 use super::web_address::{PORT_HTTPS, WebAddress};
 
-/// Lowest port that may be dialled, so that nodes cannot be used to scan system services. Port 443
-/// is exempt, because many firewalls allow nothing else.
+/// Lowest port that may be dialled, apart from 443. This prevents scans of system services. Port
+/// 443 is exempt because many firewalls allow nothing else.
 pub const PORT_MIN: u16 = 1024;
 
 /// The reason an address may not be dialled.
@@ -37,7 +37,7 @@ pub enum Refusal {
     NotPublic(IpAddr),
     #[error("the address is our own")]
     Ourselves,
-    /// The address can only be dialled through a proxy, but no proxy is configured for it.
+    /// The address requires a proxy, but none is configured.
     #[error("no proxy applies to this address")]
     NoProxy,
 }
@@ -47,10 +47,8 @@ pub enum Refusal {
 pub(super) enum Destination {
     /// `/ip4/…/tcp/…` or `/ip4/…/udp/…/quic-v1`: a direct connection.
     Socket(SocketAddr),
-    /// An address of the form `/ip4/…/tcp/…/http`, which is never advertised to peers.
-    ///
-    /// - When dialling, it means that the socket is reached through the proxy.
-    /// - When listening, it is the local socket to which the county's web server forwards requests.
+    /// `/ip4/…/tcp/…/http`: a socket behind the proxy, or a listener behind a web server. Such
+    /// addresses are never advertised to peers.
     Http(SocketAddr),
     /// `/dns/…/tcp/443/https`: a node behind a web server.
     Web(WebAddress),
@@ -76,10 +74,7 @@ impl Destination {
     }
 }
 
-/// The rules for which addresses may be dialled: public addresses and those in the configured
-/// private ranges.
-///
-/// Cheap to clone.
+/// The rules for which addresses may be dialled. Cheap to clone.
 #[derive(Clone, Debug, Default)]
 pub struct DialRules {
     private_ranges: Arc<[IpNet]>,
@@ -88,9 +83,8 @@ pub struct DialRules {
 }
 
 impl DialRules {
-    /// Creates rules that allow `private_ranges` and refuse `own_addresses`.
-    ///
-    /// Own addresses without a literal IP and port are ignored.
+    /// Creates rules that allow `private_ranges` and refuse `own_addresses`. Own addresses without
+    /// a literal IP and port are ignored.
     pub fn new(private_ranges: &[IpNet], own_addresses: &[Multiaddr]) -> Self {
         let ourselves = own_addresses
             .iter()
@@ -109,8 +103,8 @@ impl DialRules {
         Self { proxy, ..self }
     }
 
-    /// Returns a copy of the rules that forbids all private addresses except `ip`. If the original
-    /// rules forbid `ip`, so does the copy.
+    /// Returns the rules with the allowed private ranges narrowed to the single address `ip`. If
+    /// the original rules forbid `ip`, it stays forbidden.
     #[must_use]
     pub(super) fn narrowed_to(&self, ip: Option<IpAddr>) -> Self {
         let allowed = ip.filter(|ip| self.is_private_range(*ip));
@@ -124,8 +118,10 @@ impl DialRules {
         &self.proxy
     }
 
-    /// Checks whether an address may be dialled. HTTPS addresses with a host name always pass,
-    /// because [`Contact::of`](crate::peer_address::Contact::of) has already checked them.
+    /// Checks whether an address may be dialled.
+    ///
+    /// Host names always pass. They are checked in
+    /// [`Contact::of`](crate::peer_address::Contact::of).
     ///
     /// # Errors
     ///
@@ -139,8 +135,7 @@ impl DialRules {
         }
     }
 
-    /// Returns the addresses to dial in order to reach `address`. These are `address` itself and,
-    /// for a public TCP address, its equivalent through the proxy.
+    /// Returns the routes to `address`: direct and, if possible, through the proxy.
     pub(super) fn routes(&self, address: &Multiaddr) -> impl Iterator<Item = Multiaddr> + use<> {
         let through_proxy = match Destination::of(address) {
             Ok(Destination::Socket(socket))

@@ -28,24 +28,23 @@ use super::dial_rules::DialRules;
 use super::ip_block::ip_of;
 use super::peer_address::Contact;
 
-/// Target number of outbound connections. All but two are long-term connections, and those two are
-/// for trying new peers.
+/// Target number of outbound connections.
 pub const OUTBOUND_WANTED: usize = ANCHORS_MAX + 2;
 
 /// Minimum number of outbound connections. A node with fewer also redials peers that recently had
 /// no free slot.
 pub const OUTBOUND_NEEDED: usize = 3;
 
-/// If a peer closes a new connection within this time, we assume that it has no free slot.
+/// A new connection that closes within this time counts as rejected. The peer is assumed to have no
+/// free slot.
 const REJECTED_WITHIN: Duration = Duration::from_secs(5);
 
-/// How long we avoid a peer that had no free slot, provided that we have enough other connections.
+/// How long to avoid a peer that had no free slot.
 const FULL_PEER_BACKOFF: Duration = Duration::from_secs(30 * 60);
 
-/// Maximum pause between dials to additional peers once the node has enough connections. Jitter
-/// shortens it by up to half.
+/// Maximum pause between dials while the node has enough connections.
 const SEEK_PAUSE_MS: u64 = 120_000;
-/// Pause before dialling another peer after an optional dial has failed.
+/// Pause after a failed dial to an additional peer.
 const SEEK_AGAIN_AFTER: Duration = Duration::from_secs(5);
 /// Maximum number of peers whose addresses are stored. Equals the maximum number of publishers.
 const CONTACTS_MAX: usize = 16_384;
@@ -56,10 +55,10 @@ const DIALS_AT_ONCE: u32 = 8;
 /// Steady-state interval between dials.
 const DIAL_EVERY: Duration = Duration::from_secs(1);
 
-/// Interval at which a node without any connection dials a peer, even if all peers are in back-off.
+/// Dial interval while the node has no connections.
 const ALONE_DIAL_EVERY: Duration = Duration::from_secs(5);
 
-/// Maximum back-off for long-term peers (anchors) and for peers that had no free slot.
+/// Maximum back-off for long-term peers and full peers, in milliseconds.
 const ANCHOR_PAUSE_MS_MAX: u64 = 60_000;
 
 /// A connection that lasts this long resets the peer's back-off.
@@ -101,18 +100,19 @@ struct Known {
     addresses: PeerAddresses,
     /// Whether any of the addresses may be dialled.
     is_dialable: bool,
-    /// A random number that determines the dial order, so that nodes do not all try the same peers
-    /// first.
+    /// A random number that determines the dial order. It keeps nodes from all trying the same
+    /// peers first.
     rank: u64,
     held: Duration,
     is_anchor: bool,
     /// Time of the last dial.
     tried: Option<Duration>,
-    /// Until this time, the peer is dialled only if the node has too few connections.
+    /// Time until which the peer is avoided. The peer is still dialled if the node has too few
+    /// connections.
     avoid_until: Duration,
     /// Per-address failures of the last dial.
     failures: Vec<(Multiaddr, DialFailure)>,
-    /// Addresses at which a different peer responded, each with the ID of that peer.
+    /// The other peers that responded at this peer's addresses.
     occupants: BTreeMap<Multiaddr, PeerId>,
 }
 
@@ -123,15 +123,13 @@ pub struct Dialler {
     rules: DialRules,
     contacts: BTreeMap<PeerId, Known>,
     links: BTreeMap<PeerId, Link>,
-    /// Nodes of publishers that have signed nothing for a long time. Their addresses are probably
-    /// dead, so they are dialled last.
+    /// Peers of long-inactive publishers. They are dialled last.
     silent: BTreeSet<PeerId>,
     backoff: Backoff<PeerId>,
     tokens: u32,
     refilled: Duration,
     last_dial: Duration,
-    /// Earliest time at which to dial an additional peer if the node already has enough
-    /// connections.
+    /// Earliest time at which to dial an additional peer.
     seeks_from: Duration,
 }
 
@@ -152,8 +150,7 @@ impl Dialler {
         }
     }
 
-    /// Updates the addresses that `source` provides for the given contacts. Other sources and other
-    /// peers are unaffected. A new address resets the peer's back-off.
+    /// Updates the contacts' addresses from `source`. A new address resets the peer's back-off.
     pub fn learn(
         &mut self,
         source: AddressSource,
@@ -188,13 +185,12 @@ impl Dialler {
         }
     }
 
-    /// Sets the peers whose publishers have been inactive for a long time. These peers are dialled
-    /// last.
+    /// Sets the peers of long-inactive publishers, which are dialled last.
     pub fn set_silent(&mut self, peers: BTreeSet<PeerId>) {
         self.silent = peers;
     }
 
-    /// Restores the long-term peers (anchors) that were saved before a restart, with their uptimes.
+    /// Restores the saved long-term peers and their uptimes.
     pub fn restore_anchors(&mut self, anchors: impl IntoIterator<Item = (PeerId, Duration)>) {
         for (peer, held) in anchors.into_iter().take(ANCHORS_MAX) {
             if let Some(known) = self.contacts.get_mut(&peer) {
@@ -236,10 +232,7 @@ impl Dialler {
         }
     }
 
-    /// Returns whether the dialler is still looking for peers. This is true in two cases:
-    ///
-    /// - A dial is in progress to a peer that has not failed before.
-    /// - The node has too few connections, and some peer has not been tried yet.
+    /// Returns whether the dialler is still looking for peers.
     pub fn is_busy(&self, is_banned: impl Fn(&PeerId) -> bool) -> bool {
         let is_untried = |(peer, known): (&PeerId, &Known)| {
             known.tried.is_none() && self.is_open(peer, known) && !is_banned(peer)
@@ -381,7 +374,7 @@ impl Dialler {
         self.choose_anchors(now);
     }
 
-    /// Returns the long-term peers (anchors), each with the total uptime of our connections to it.
+    /// Returns the long-term peers and their total uptimes.
     pub fn anchors(&self) -> impl Iterator<Item = (PeerId, Duration)> + '_ {
         self.contacts
             .iter()
@@ -438,8 +431,7 @@ impl Dialler {
         })
     }
 
-    /// Returns the earliest time at which `peer` may be dialled if the node has `outbound` outbound
-    /// connections.
+    /// Returns the earliest time at which `peer` may be dialled.
     fn wait(&self, peer: &PeerId, known: &Known, outbound: usize) -> Duration {
         let wait = Duration::from_millis(self.backoff.until(peer));
         if outbound < OUTBOUND_NEEDED {
@@ -511,7 +503,7 @@ impl Dialler {
             .map(|(peer, _)| *peer)
     }
 
-    /// Returns whether the dialler may now dial peers other than its long-term peers (anchors).
+    /// Returns whether the dialler may try new peers now.
     fn is_seeking(&self, now: Duration) -> bool {
         let dialling = self
             .links
@@ -523,8 +515,7 @@ impl Dialler {
             || self.seeks_from <= now
     }
 
-    /// Returns the peer whose last dial is longest ago, ignoring back-off. Returns `None` if the
-    /// node has a connection or has just dialled.
+    /// Returns the least recently dialled peer, if the node has no connections and a dial is due.
     fn least_recently_tried(
         &self,
         now: Duration,
@@ -547,11 +538,9 @@ impl Dialler {
             && (known.occupants.is_empty() || !self.unoccupied(known).is_empty())
     }
 
-    /// Returns the addresses to dial for a peer, except those at which we found another peer that
-    /// is now connected.
+    /// Returns a peer's addresses, except those occupied by another connected peer.
     ///
-    /// Dialling such an address would make the other peer assume that its existing connection to us
-    /// is dead.
+    /// Dialling such an address would make the other peer assume that its connection to us is dead.
     fn unoccupied(&self, known: &Known) -> Vec<Multiaddr> {
         let mut addresses = known.addresses.for_dial(&self.rules);
         addresses.retain(|it| {
@@ -606,8 +595,7 @@ impl Dialler {
         }
     }
 
-    /// Returns the IP blocks to which we have so many outbound connections that peers elsewhere are
-    /// preferred.
+    /// Returns the IP blocks that already have their share of outbound connections.
     fn full_blocks(&self) -> Vec<IpAddr> {
         let mut blocks: BTreeMap<IpAddr, usize> = BTreeMap::new();
         for link in self.links.values() {
@@ -632,8 +620,7 @@ impl Dialler {
             .any(|ip| full.contains(&anchors::block(ip)))
     }
 
-    /// Selects the long-term peers (anchors) among the connected peers. If fewer than eight
-    /// qualify, previous anchors that are now disconnected fill the remaining places.
+    /// Chooses the long-term peers, preferring connected ones.
     fn choose_anchors(&mut self, now: Duration) {
         let candidates: Vec<Candidate> = self
             .links
@@ -673,8 +660,7 @@ impl Dialler {
     }
 }
 
-/// Returns a function that scales a delay to between 50% and 100% of its value, depending on
-/// `entropy`.
+/// Returns a function that shortens a delay by up to half, depending on `entropy`.
 fn jitter(entropy: u64) -> impl FnOnce(u64) -> u64 {
     move |pause| pause / 2 + entropy % (pause / 2 + 1)
 }
@@ -733,8 +719,7 @@ mod tests {
         DialOutcome::Failed(vec![(address(number), DialFailure::Refused)])
     }
 
-    /// Runs the dialler through the time range `seconds` and lets every dial fail. Returns the time
-    /// and the peer of each dial.
+    /// Fails every dial during `seconds`, and returns the time and peer of each.
     fn failed_dials(dialler: &mut Dialler, seconds: std::ops::Range<u64>) -> Vec<(u64, PeerId)> {
         let mut dialled = Vec::new();
         for second in seconds {

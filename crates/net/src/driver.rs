@@ -70,7 +70,7 @@ const TICK: Duration = Duration::from_secs(1);
 /// Number of ticks between gossip score updates.
 const SCORES_EVERY: u64 = 60;
 
-/// Maximum time that the main loop sleeps. It caps deadlines that are infinitely far away.
+/// Maximum time that the main loop sleeps.
 const SLEEP_MAX: Duration = Duration::from_secs(3600);
 
 /// Timeout for closing connections at shutdown.
@@ -86,7 +86,7 @@ pub struct DriverSettings {
     pub admission: Arc<Admission>,
     /// Maps peers to the members that run them.
     pub owners: NodeOwners<PeerId>,
-    /// What the store contains at startup. The replication engine starts from this state.
+    /// The contents of the store at startup.
     pub knowledge: Knowledge,
     /// Known peer addresses, by source.
     pub contacts: BTreeMap<AddressSource, Vec<Contact>>,
@@ -98,9 +98,9 @@ pub struct DriverSettings {
     pub entropy: Box<dyn FnMut() -> u64 + Send>,
     /// Queue of jobs for the store.
     pub store: mpsc::Sender<StoreJob>,
-    /// The source from which peers' requests for catalogs are served.
+    /// The source of the catalogs served to peers.
     pub source: Arc<dyn Source>,
-    /// The source from which peers' requests for files are served.
+    /// The source of the files served to peers.
     pub files: Arc<dyn FileSource>,
 }
 
@@ -121,7 +121,7 @@ pub enum DriverError {
     StoreStopped,
 }
 
-/// The network task. Its listeners are open, but it does nothing until it is run.
+/// The network task.
 pub struct Driver {
     engine: Engine<PeerId>,
     swarm: Swarm<Behaviour>,
@@ -141,8 +141,8 @@ pub struct Driver {
     events: broadcast::Sender<NetworkEvent>,
     is_caught_up: watch::Sender<bool>,
     store: mpsc::Sender<StoreJob>,
-    /// Jobs that are waiting for capacity in the store's queue. Their number is bounded by the
-    /// engine's in-flight limits.
+    /// Jobs waiting for room in the store's queue. The engine's in-flight limits bound their
+    /// number.
     to_store: VecDeque<StoreJob>,
     storing: FuturesUnordered<BoxFuture<'static, Input<PeerId>>>,
     source: Arc<dyn Source>,
@@ -153,15 +153,14 @@ pub struct Driver {
     task_events: (mpsc::Sender<TaskEvent>, mpsc::Receiver<TaskEvent>),
     /// Requests whose stream is being opened.
     opening: BTreeMap<OpenId, (RequestId, Vec<u8>)>,
-    /// Callers that are waiting for a stream to open, in order to send a request without involving
-    /// the replication engine.
+    /// Callers waiting for a stream to send a direct request.
     opening_direct: BTreeMap<OpenId, files::Waiting>,
     /// Outbound requests in flight.
     in_flight: BTreeMap<RequestId, AbortHandle>,
     /// Inbound streams awaiting the engine's response.
     waiting: BTreeMap<StreamToken, (PeerId, SyncStream)>,
     large_responses: Arc<Slots>,
-    /// Limits the number of file streams that non-members may open from one IP address.
+    /// Limit on the file streams of non-members, per IP address.
     guest_file_streams: Arc<Slots>,
     verdicts: Verdicts,
     witnesses: Witnesses,
@@ -181,8 +180,7 @@ impl std::fmt::Debug for Driver {
     }
 }
 
-/// The driver's clocks. Timeouts, the validation of signed data and persisted state each use their
-/// own clock.
+/// The clocks for timeouts, validation and persisted state.
 #[derive(Debug)]
 struct Clocks {
     start: Instant,
@@ -204,8 +202,8 @@ impl Clocks {
         Timestamp::from_seconds(self.signed.now().as_secs())
     }
 
-    /// Converts an engine deadline to an `Instant`. The result is at least 1 ms from now, so that a
-    /// bug cannot cause a busy loop.
+    /// Converts a deadline in milliseconds to an `Instant` at least 1 ms ahead. The minimum
+    /// prevents a busy loop.
     fn instant(&self, millis: u64) -> Instant {
         let now = Instant::now();
         let due = self
@@ -230,8 +228,7 @@ enum Step {
     Swarm(Box<SwarmEvent<Event>>),
 }
 
-/// Creates the network task and opens its listeners. The task starts working once [`Driver::run`]
-/// is polled.
+/// Creates the network task and opens its listeners. Call [`Driver::run`] next.
 ///
 /// Must be called within a tokio runtime.
 ///
@@ -469,8 +466,7 @@ impl Driver {
             .failed(self.clocks.waiting.now(), peer, end, &mut self.entropy);
     }
 
-    /// Tells the connection limits which long-term peers (anchors) may connect even if all slots
-    /// are taken.
+    /// Passes the current long-term peers to the connection limits.
     fn refresh_anchors(&mut self) {
         let anchors = self.dialler.anchors().map(|(peer, _)| peer).collect();
         self.swarm.behaviour_mut().limits.set_anchors(anchors);

@@ -10,12 +10,12 @@ use std::time::Duration;
 
 use libp2p::PeerId;
 
-/// The period after a refused connection in which a new attempt counts as a retry. It starts after
-/// one second, because one dial can arrive over both TCP and QUIC.
+/// The time window after a refusal in which a new connection counts as a retry. It starts after one
+/// second, because one dial can arrive over both TCP and QUIC.
 const RETRY_WINDOW: std::ops::Range<Duration> = Duration::from_secs(1)..Duration::from_secs(300);
 
-/// How long a member is safe from eviction after it has taken over another member's slot. During
-/// this time, it cannot evict anyone either.
+/// How long a member is protected from eviction after winning a slot. During this time, it cannot
+/// evict anyone either.
 const PROTECTED_FOR: Duration = Duration::from_secs(600);
 
 /// An inbound connection from a member.
@@ -27,7 +27,7 @@ pub struct InboundConnection<C> {
     pub since: Duration,
 }
 
-/// Decides which connection to close when a member connects and all inbound slots are taken.
+/// Decides which member to evict when all inbound slots are taken.
 #[derive(Debug, Default)]
 pub struct Eviction(BTreeMap<PeerId, Outcome>);
 
@@ -38,8 +38,7 @@ enum Outcome {
 }
 
 impl Eviction {
-    /// Returns the connection among `taken` that should be closed to make room for `peer`. Returns
-    /// `None` if `peer` should be refused instead.
+    /// Returns the connection to close for `peer`, or `None` to refuse the peer.
     pub fn evict_for<C>(
         &mut self,
         now: Duration,

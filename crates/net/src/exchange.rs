@@ -46,8 +46,8 @@ pub enum TaskEvent {
 
 /// Sends a request and forwards each response frame to `events`.
 ///
-/// The end of the stream is always reported as a failure, even if the peer closed it cleanly. Only
-/// the replication engine can tell whether the response was complete.
+/// Even a clean end of the stream is reported as a failure. Only the replication engine can tell
+/// whether the response was complete.
 pub async fn send_request(
     mut stream: impl Duplex,
     request: RequestId,
@@ -144,8 +144,7 @@ impl std::fmt::Debug for FrameSink {
 }
 
 impl FrameSink {
-    /// Wraps a stream whose request has been read. The response must finish within 120 s, and each
-    /// frame within 15 s.
+    /// Wraps a stream for sending a response. The timeout is 15 s per frame and 120 s in total.
     pub fn new(stream: impl Duplex + 'static) -> Self {
         Self {
             stream: Box::new(stream),

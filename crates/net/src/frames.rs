@@ -179,8 +179,7 @@ mod tests {
         Instant::now() + Duration::from_secs(20)
     }
 
-    /// A reader that yields some bytes and then stalls forever. It panics if it is given too large
-    /// a buffer.
+    /// A reader that yields some bytes and then stalls forever.
     struct HalfSent {
         bytes: Vec<u8>,
         largest_read: usize,

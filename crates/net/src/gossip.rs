@@ -20,15 +20,17 @@ pub const MESSAGE_BYTES_MAX: usize = kreisnetz_protocol::limits::GOSSIP_RECEIVED
 /// Maximum protobuf overhead per message: topic name and lengths.
 const FRAMING_BYTES_MAX: usize = 128;
 
-/// Maximum size of an RPC. gossipsub applies this limit to its entire read buffer, which grows in 8
-/// KiB steps. If the buffer exceeds the limit, gossipsub silently drops the stream.
+/// Maximum size of a gossipsub RPC.
+///
+/// It includes some headroom, because gossipsub applies the limit to its whole read buffer. If the
+/// buffer exceeds the limit, gossipsub silently drops the stream.
 const RPC_BYTES_MAX: usize = MESSAGE_BYTES_MAX + 16 * 1024;
 
 /// Maximum size of the control messages in one RPC.
 const CONTROL_BYTES_MAX: usize = 16 * 1024;
 
-/// Maximum number of message IDs in one IHAVE message. With gossipsub's default of 5,000, the
-/// message would be too large for our own nodes to receive.
+/// Maximum number of message IDs in one IHAVE message. The default of 5,000 would make the message
+/// too large for our own nodes.
 const IDS_SENT_MAX: usize = 600;
 
 const ID_BYTES: usize = 20;
@@ -43,21 +45,16 @@ const QUEUE_MAX: usize = 1024;
 
 const MESSAGES_PER_RPC_MAX: usize = 32;
 
-/// How long gossipsub remembers a message in order to detect duplicates. A longer time would let
-/// untrusted peers fill the cache.
+/// How long gossipsub remembers a message to detect duplicates. A longer time would let untrusted
+/// peers fill the cache.
 const DUPLICATES_REMEMBERED: Duration = Duration::from_secs(120);
 
-/// Number of gossipsub heartbeats for which a message may wait for validation.
-///
-/// The default of 5 is too short, because validating a message from an unknown county requires
-/// fetching that county's identity and catalog.
+/// Number of heartbeats for which a message may wait for validation. The default of 5 is too short
+/// to fetch an unknown county's identity and catalog.
 pub const VERDICT_HEARTBEATS: usize = 60;
 
-/// How long the score of a disconnected peer is kept. This is long enough for the penalty for
-/// invalid messages to decay.
-///
-/// With the default of one hour, an attacker could fill our memory by connecting under ever new
-/// peer IDs.
+/// How long the score of a disconnected peer is kept. With the default of one hour, an attacker
+/// could fill our memory by using new peer IDs.
 const SCORES_KEPT: Duration = Duration::from_secs(60);
 
 /// Gossipsub restricted to a whitelist of topics, for both local and remote subscriptions.
@@ -103,8 +100,7 @@ pub fn build(topic: &Topic) -> Result<Gossip, GossipError> {
     Ok(gossip)
 }
 
-/// Returns the message ID: the first 20 bytes of SHA-256 over topic and data. A resent message thus
-/// counts as a duplicate.
+/// Returns the message ID: the first 20 bytes of SHA-256 over topic and data.
 pub fn message_id(topic: &TopicHash, data: &[u8]) -> MessageId {
     MessageId::new(&Digest::of_parts(&[topic.as_str().as_bytes(), data]).as_bytes()[..ID_BYTES])
 }
@@ -135,7 +131,7 @@ fn config(topic: &Topic) -> Result<Config, libp2p::gossipsub::ConfigBuilderError
 
 /// Returns the peer scoring parameters for the gossip topic.
 ///
-/// After two invalid messages, gossipsub ignores a peer, however good its score was before.
+/// Two invalid messages are enough to get any peer ignored.
 fn topic_score() -> TopicScoreParams {
     TopicScoreParams {
         topic_weight: 1.0,

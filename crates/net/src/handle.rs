@@ -31,15 +31,17 @@ pub const COMMANDS_MAX: usize = 64;
 /// Number of events a subscriber may lag behind before it misses some.
 pub const EVENTS_MAX: usize = 256;
 
-/// Timeout for asking a peer to dial us back. It exceeds the 15 s that the peer's dials can take.
+/// Timeout for asking a peer to dial us back. It must exceed the 15 s that the peer's dials can
+/// take.
 const DIAL_BACK_TIMEOUT: Duration = Duration::from_secs(25);
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 #[error("the network has stopped")]
 pub struct NetworkStopped;
 
-/// A handle to the network task. The task ends when the last handle is dropped. Once it has ended,
-/// all calls return [`NetworkStopped`].
+/// A handle to the network task.
+///
+/// The task ends when the last handle is dropped. If it has ended, calls return [`NetworkStopped`].
 #[derive(Clone, Debug)]
 pub struct NetworkHandle {
     pub(super) commands: mpsc::Sender<Command>,
@@ -130,7 +132,7 @@ pub(super) enum Command {
 #[derive(Clone, Debug)]
 pub struct SyncReport {
     pub status: SyncStatus,
-    /// Whether a connection is being established, or the node is still looking for its first peers.
+    /// Whether the node is still connecting to peers.
     pub is_dialling: bool,
 }
 
@@ -145,7 +147,7 @@ pub struct NetworkStatus {
     pub guests: usize,
     /// Number of publishers with a stored catalog.
     pub publishers: usize,
-    /// Number of catalogs for which a newer version is known but not yet stored.
+    /// Number of catalogs with a newer version still to fetch.
     pub lag: usize,
     /// Number of catalogs and charters that need a newer version of the program.
     pub left_out: usize,
@@ -158,7 +160,7 @@ pub struct NetworkStatus {
     pub reconciled_at: Option<Timestamp>,
     /// Stream and gossip traffic since start-up.
     pub traffic: TrafficStats,
-    /// How many other members' nodes are connected, and when that number dropped.
+    /// The current and recent number of connected members.
     pub connectivity: Connectivity,
     /// Up to eight unreachable peers, most recently tried first.
     pub unreached: Vec<Unreached>,
@@ -166,20 +168,17 @@ pub struct NetworkStatus {
     pub proxy: Option<String>,
 }
 
-/// The number of connected nodes that belong to other members, and the times at which that number
-/// dropped.
+/// The current and recent number of connected members.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Connectivity {
     connected: usize,
     running: Duration,
-    /// For each number `n`, the time elapsed since the number of connected nodes last dropped to
-    /// `n`.
+    /// Time since the number of connected nodes last dropped to each value.
     dropped_to: BTreeMap<usize, Duration>,
 }
 
 impl Connectivity {
-    /// Creates a snapshot. `running` is the time since start-up. `dropped_to` maps a number `n` to
-    /// the time elapsed since the number of connected nodes last dropped to `n`.
+    /// Creates a snapshot. `running` is the time since start-up.
     pub const fn new(
         connected: usize,
         running: Duration,
@@ -197,8 +196,7 @@ impl Connectivity {
         self.connected
     }
 
-    /// Returns for how long fewer than `wanted` nodes have been connected. Returns `None` if enough
-    /// nodes are connected now.
+    /// Returns for how long fewer than `wanted` nodes have been connected, if that is the case now.
     pub fn fewer_than(&self, wanted: usize) -> Option<Duration> {
         let too_few = wanted
             .checked_sub(1)
@@ -250,8 +248,7 @@ pub struct PeerReport {
     pub version: Option<String>,
     /// Round-trip time of the last ping.
     pub round_trip: Option<Duration>,
-    /// Result of the last catalog comparison with the peer. The first number counts the catalogs
-    /// that were newer at the peer, and the second those that were newer here.
+    /// Number of catalogs in which we were `(behind, ahead)` at the last comparison.
     pub compared: Option<(usize, usize)>,
     /// When we last compared catalogs with the peer.
     pub reconciled_at: Option<Timestamp>,
@@ -307,8 +304,8 @@ impl NetworkHandle {
         self.feed([Input::Published { head, change }]).await
     }
 
-    /// Sets the catalog versions that were displaced by a conflicting version from the same
-    /// publisher. Each is offered to its publisher's nodes, so that they can merge it.
+    /// Sets the catalog versions that lost a fork. They are offered to their publishers for
+    /// merging.
     pub async fn set_losers(&self, heads: Vec<Signed<Head>>) -> Result<(), NetworkStopped> {
         self.feed([Input::Losers { heads }]).await
     }
@@ -318,23 +315,21 @@ impl NetworkHandle {
         *self.is_caught_up.borrow()
     }
 
-    /// Waits until the node has compared catalogs with a peer and has fetched any newer version of
-    /// its own catalog.
+    /// Waits until the node has checked a peer for a newer version of its own catalog, and fetched
+    /// it.
     pub async fn caught_up(&self) -> Result<(), NetworkStopped> {
         let mut is_caught_up = self.is_caught_up.clone();
         let waited = is_caught_up.wait_for(|is_caught_up| *is_caught_up).await;
         waited.map(drop).map_err(|_| NetworkStopped)
     }
 
-    /// Asks all connected peers for signed statements that they have seen the catalog of
-    /// `publisher`. Returns the statements without verifying them.
+    /// Collects the peers' unverified attestations of `publisher`'s catalog.
     pub async fn witnesses(&self, publisher: PublisherId) -> Result<Vec<Vec<u8>>, NetworkStopped> {
         self.call(|reply| Command::Witnesses { publisher, reply })
             .await
     }
 
-    /// Reports that catalogs were imported from a file and stored. `identities` are the identity
-    /// documents of their publishers.
+    /// Reports that catalogs were imported from a file.
     pub async fn imported(
         &self,
         heads: Vec<Verified<Head>>,
@@ -369,8 +364,7 @@ impl NetworkHandle {
         .await
     }
 
-    /// Sets the publishers whose identity documents are missing here and should be requested from
-    /// peers.
+    /// Sets the publishers whose identities should be requested from peers.
     pub async fn want_identities(
         &self,
         publishers: Vec<PublisherId>,
@@ -392,14 +386,12 @@ impl NetworkHandle {
         .await
     }
 
-    /// Sets the peers whose publishers have been inactive for a long time. These peers are dialled
-    /// last.
+    /// Sets the peers of long-inactive publishers, which are dialled last.
     pub async fn set_silent(&self, peers: BTreeSet<PeerId>) -> Result<(), NetworkStopped> {
         self.call(|done| Command::SetSilent { peers, done }).await
     }
 
-    /// Sets the publishers whose entries this county uses, with their peer IDs. These peers are
-    /// always asked for updates.
+    /// Sets the publishers to always ask for updates, with their peer IDs.
     pub async fn follow(
         &self,
         nodes: BTreeMap<PublisherId, BTreeSet<PeerId>>,
@@ -407,14 +399,12 @@ impl NetworkHandle {
         self.feed([Input::Followed { nodes }]).await
     }
 
-    /// Starts a catalog comparison with all connected peers now, so that urgent updates do not
-    /// depend on gossip alone.
+    /// Starts a catalog comparison with all connected peers.
     pub async fn greet_all(&self) -> Result<(), NetworkStopped> {
         self.feed([Input::Unannounced]).await
     }
 
-    /// Resumes or pauses the download of catalogs, depending on `is_open`. Downloads are paused
-    /// while disk space is low.
+    /// Resumes or pauses the download of catalogs.
     pub async fn set_intake(&self, is_open: bool) -> Result<(), NetworkStopped> {
         self.feed([Input::Intake { is_open }]).await
     }
@@ -430,26 +420,21 @@ impl NetworkHandle {
         self.call(|reply| Command::ReconcileNow { reply }).await
     }
 
-    /// Executes `command`, if given, and starts any dials that are due. Returns the state of the
-    /// sync.
+    /// Executes an optional sync `command` and returns the state of the sync.
     pub async fn sync(&self, command: Option<SyncCommand>) -> Result<SyncReport, NetworkStopped> {
         self.call(|reply| Command::Sync { command, reply }).await
     }
 
-    /// Dials a peer at an address given by the operator, ignoring back-off, and remembers the
-    /// address.
+    /// Starts dialling an address given by the operator, ignoring back-off.
     ///
-    /// The inner result only covers starting the dial. Success is reported as an event, and failure
-    /// in [`PeerReport::unreached`].
+    /// Success is reported later as an event, and failure in [`PeerReport::unreached`].
     pub async fn dial(&self, contact: Contact) -> Result<Result<(), DialFailure>, NetworkStopped> {
         self.call(|reply| Command::Dial { contact, reply }).await
     }
 
-    /// Ensures that a peer is connected or being dialled. Uses its known addresses, or those in
-    /// `contact` if there are none. Returns `false` if there is no address to dial.
+    /// Connects to a peer temporarily. Returns `false` if there is no address to dial.
     ///
-    /// The connection stays open for a minute after the last call, and while files are being
-    /// transferred.
+    /// The connection stays open for a minute after the last call, and during file transfers.
     pub async fn connect(&self, contact: Contact) -> Result<bool, NetworkStopped> {
         self.call(|reply| Command::Connect { contact, reply }).await
     }
@@ -467,8 +452,8 @@ impl NetworkHandle {
         self.call(|reply| Command::OpenFiles { peer, reply }).await
     }
 
-    /// Sends a request to a connected peer, bypassing the engine, and returns the first frame of
-    /// the response. Returns `None` if the stream fails or the frame is invalid.
+    /// Sends a request directly to a connected peer and returns the first response frame. Returns
+    /// `None` if the stream fails or the frame is invalid.
     pub async fn request(
         &self,
         peer: PeerId,
@@ -481,8 +466,8 @@ impl NetworkHandle {
         Ok(frame.and_then(|frame| Response::decode(&frame).ok()))
     }
 
-    /// Asks a connected peer whether it can reach this node at its published addresses. Returns
-    /// `None` if the peer gives no usable response.
+    /// Asks a connected peer whether it can reach this node. Returns `None` if the peer gives no
+    /// usable response.
     pub async fn request_dial_back(
         &self,
         peer: PeerId,
@@ -531,8 +516,8 @@ impl NetworkHandle {
         self.call(|reply| Command::Frontier { reply }).await
     }
 
-    /// Returns the recent versions of a publisher's catalog that arrived by gossip since start-up.
-    /// Each comes with its arrival time since the Unix epoch.
+    /// Returns the gossip arrival times of a publisher's recent catalog versions. Times are
+    /// measured from the Unix epoch.
     pub async fn heard(
         &self,
         publisher: PublisherId,

@@ -49,30 +49,28 @@ const PATH: &str = "/kreisnetz/1";
 /// Maximum payload per body. nginx rejects bodies over 1 MiB by default.
 const BODY_MAX: usize = 256 * 1024;
 
-/// Size of the buffer between a connection and its HTTP requests, per direction. Bounds the memory
-/// that an unauthenticated client can occupy.
+/// Size of a connection's buffer in each direction. It bounds the memory that an unauthenticated
+/// client can occupy.
 const PIPE_BYTES: usize = 16 * 1024;
 
-/// Maximum size of a multipart request body. It exceeds [`BODY_MAX`], because the framing adds
-/// bytes and [`gather`] may read slightly more than that limit.
+/// Maximum size of a multipart request body, including its framing.
 const FORM_MAX: usize = BODY_MAX + PIPE_BYTES + 1024;
 
-/// Size of the read buffer of an HTTP connection, and thus the maximum size of a header section.
+/// Size of the read buffer of an HTTP connection. It also limits the size of the headers.
 const HTTP_BUFFER_BYTES: usize = 32 * 1024;
 
 /// Maximum duration of a long poll. Proxies and web servers time out after 60 s, some after 30 s.
 const HELD: Duration = Duration::from_secs(25);
 
-/// How long to wait for further data before sending a body, so that small writes share a request.
+/// How long to wait for further data before sending a body.
 const GATHERED: Duration = Duration::from_millis(3);
 
 /// Maximum time for which data is collected before it is sent in one HTTP body.
 const FILLED: Duration = Duration::from_millis(30);
 
-/// Waits for data from `pipe` and appends up to about [`BODY_MAX`] bytes to `kept`. Returns `false`
-/// at the end of the stream.
+/// Appends up to about [`BODY_MAX`] bytes from `pipe` to `kept`. Cancel-safe.
 ///
-/// This function is cancel-safe.
+/// Returns `false` at the end of the stream.
 async fn gather(pipe: &mut (impl AsyncRead + Unpin), kept: &mut BytesMut) -> io::Result<bool> {
     if kept.is_empty() {
         kept.reserve(PIPE_BYTES);

@@ -28,13 +28,11 @@ use super::peer_address::Contact;
 use super::web_address::WebAddress;
 
 pub const PREFIX: &str = "kreisnetz:";
-/// Maximum number of members whose addresses appear in a new invitation. Each member contributes up
-/// to two addresses.
+/// Maximum number of members whose addresses appear in an invitation.
 const MEMBERS_MAX: usize = 4;
 const ADDRESSES_MAX: usize = 2 * MEMBERS_MAX;
 const DIGEST_CHARS: usize = 64;
-/// Maximum number of responses that are read from one node when fetching the charter. Each response
-/// has up to 64 charter versions and 256 KiB.
+/// Maximum number of pages of charter versions to read from one node.
 const PAGES_MAX: usize = 32;
 const FETCH_TIMEOUT: Duration = Duration::from_secs(45);
 /// How long to wait for the other nodes after the first has sent the charter.
@@ -56,16 +54,16 @@ pub struct Fetched {
 /// Error fetching the charter. The variants are ordered from most to least informative.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum FetchError {
-    /// A node responded, but it does not have the charter version that the invitation names.
+    /// The node does not have the charter version named in the invitation.
     OtherCharter,
     Unreachable(DialFailure),
 }
 
 impl Invitation {
-    /// Creates an invitation with the addresses of the first few `members`. Returns `None` if no
-    /// member has a usable address.
+    /// Creates an invitation with the addresses of the first few `members`.
     ///
-    /// Private addresses are used only if the charter lists no public address.
+    /// Returns `None` if no member has a usable address. Private addresses are used only if the
+    /// charter lists no public address.
     pub fn new(charter: &Chain, members: impl IntoIterator<Item = Vec<Contact>>) -> Option<Self> {
         let rules = DialRules::default();
         let is_public = |address: &Multiaddr| rules.check(address).is_ok() && !is_local(address);
@@ -109,8 +107,7 @@ impl Invitation {
         })
     }
 
-    /// Finds an invitation in `text`, ignoring the line breaks and quoting that mail programs add.
-    /// Skips addresses that this version cannot parse.
+    /// Finds an invitation in `text`, ignoring line breaks and email quoting.
     pub fn parse(text: &str) -> Option<Self> {
         let is_significant = |it: &char| it.is_ascii_alphanumeric() || "/.:,-".contains(*it);
         let text: String = text.chars().filter(is_significant).collect();
@@ -130,13 +127,12 @@ impl Invitation {
         &self.addresses
     }
 
-    /// Removes the addresses whose host name could make a proxy connect to the intranet.
+    /// Removes the addresses whose host name may refer to the intranet.
     pub fn drop_local_names(&mut self) {
         self.addresses.retain(|address| !is_local(address));
     }
 
-    /// Fetches the charter from the invitation's addresses, using a throwaway identity. The charter
-    /// may be newer than the version that the invitation names.
+    /// Fetches the invitation's charter, or a newer version of it.
     ///
     /// # Errors
     ///
@@ -197,8 +193,7 @@ impl fmt::Display for Invitation {
     }
 }
 
-/// Returns the private IPs in `addresses` that `rules` do not allow. Each IP is returned as a range
-/// of its own.
+/// Returns the private IPs in `addresses` that `rules` refuse, as single-address ranges.
 pub fn refused_ranges<'a>(
     rules: &DialRules,
     addresses: impl IntoIterator<Item = &'a Multiaddr>,
@@ -250,7 +245,7 @@ fn is_web(address: &Multiaddr) -> bool {
     WebAddress::of(address).is_some()
 }
 
-/// Whether `address` is an HTTPS address that could make a proxy connect to a host on the intranet.
+/// Whether `address` has a host name that may refer to the intranet.
 #[must_use]
 pub fn is_local(address: &Multiaddr) -> bool {
     WebAddress::of(address).is_some_and(|web| !web.is_public())

@@ -6,8 +6,7 @@ use ipnet::IpNet;
 use libp2p::Multiaddr;
 use libp2p::multiaddr::Protocol;
 
-/// The IP addresses that count as one client for rate and connection limits: a single IPv4 address
-/// or an IPv6 /48.
+/// An IPv4 address or an IPv6 /48, which counts as one client for limits.
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub(super) enum IpBlock {
     /// An IPv4 address, or an IPv6 /48 prefix with the remaining bits zeroed.
@@ -26,8 +25,7 @@ impl IpBlock {
         Self::Ip(network(ip.to_canonical(), 32, 48))
     }
 
-    /// Returns a unique number for the block: the IPv4 address, or the first 64 bits of the IPv6
-    /// prefix.
+    /// Returns a number that uniquely identifies the block.
     pub(super) fn number(self) -> u64 {
         match self {
             Self::Ip(IpAddr::V4(ip)) => u64::from(ip.to_bits()),

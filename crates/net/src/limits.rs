@@ -20,12 +20,11 @@ pub const NEGOTIATING_STREAMS_MAX: usize = 16;
 /// Timeout for protocol negotiation on a stream.
 pub const NEGOTIATION_MAX: Duration = Duration::from_secs(10);
 
-/// Idle timeout for connections. It is longer than the interval between catalog comparisons, so
-/// that connections stay open between them.
+/// Idle timeout for connections. It must exceed the interval between catalog comparisons.
 pub const IDLE_CONNECTION: Duration = Duration::from_secs(600);
 
-/// Maximum number of streams per connection, across both directions and all protocols. Beyond it,
-/// yamux closes the connection, while QUIC makes the peer wait.
+/// Maximum total number of streams per connection. Beyond it, yamux closes the connection, and QUIC
+/// makes the peer wait.
 pub const CONNECTION_STREAMS_MAX: usize = 32;
 
 /// Number of streams per connection that are set aside for gossipsub, identify and ping.
@@ -34,23 +33,21 @@ pub const SERVICE_STREAMS_MAX: usize = 6;
 /// Maximum number of inbound sync streams served concurrently per connection.
 pub const SERVED_STREAMS_MAX: usize = 10;
 
-/// Maximum total number of concurrent large responses, such as catalogs, to non-members. If a peer
-/// stops reading, its response ties up a thread and up to 1 MiB of memory.
+/// Maximum number of concurrent large responses to non-members. Each one can tie up a thread and 1
+/// MiB of memory.
 pub const LARGE_RESPONSES_TO_GUESTS_MAX: usize = 32;
 
-/// Maximum size of a small response. Larger responses to non-members are subject to a concurrency
-/// limit.
+/// Maximum size of a response that counts as small. Larger responses to non-members are subject to
+/// a concurrency limit.
 pub const SMALL_RESPONSE_BYTES_MAX: usize = 32 * 1024;
 
-/// Maximum number of excess inbound streams per connection that get a BUSY response at the same
-/// time. Further streams are reset.
+/// Maximum number of concurrent BUSY responses per connection. Further streams are reset.
 pub const BUSY_STREAMS_MAX: usize = 3;
 
 /// Maximum number of outbound sync streams per connection.
 pub const OPENED_STREAMS_MAX: usize = 8;
 
-/// Maximum number of inbound file streams served per connection. A peer needs one stream, plus a
-/// replacement if that stream breaks.
+/// Maximum number of inbound file streams per connection.
 pub const SERVED_FILE_STREAMS_MAX: usize = 2;
 
 /// Maximum number of concurrent BUSY responses on file streams, per connection.
@@ -62,8 +59,7 @@ pub const OPENED_FILE_STREAMS_MAX: usize = 2;
 /// Maximum number of concurrent file responses across all peers. Each is up to 1 MiB.
 pub const FILE_RESPONSES_MAX: usize = 32;
 
-/// Maximum number of concurrent file responses to non-members. The remaining capacity is reserved
-/// for members.
+/// Maximum number of concurrent file responses to non-members.
 pub const FILE_RESPONSES_TO_GUESTS_MAX: usize = FILE_RESPONSES_MAX / 2;
 
 const _: () = assert!(
@@ -112,20 +108,17 @@ const _: () = assert!(
     "the TCP idle timeout must allow for a slow ping"
 );
 
-/// Maximum number of concurrent inbound handshakes per transport. Each transport is counted
-/// separately, so that QUIC handshakes from spoofed addresses cannot block TCP.
+/// Maximum number of concurrent inbound handshakes per transport. Separate counts keep spoofed QUIC
+/// handshakes from blocking TCP.
 pub const PENDING_IN_MAX: usize = 256;
 
-/// Number of pending handshakes at which stricter limits apply. An IP block that hosts a member may
-/// then have [`PENDING_PER_MEMBER_BLOCK_CROWDED`] pending handshakes, and any other block only one.
+/// Number of pending handshakes at which stricter per-IP limits apply.
 pub const PENDING_CROWDED: usize = 64;
 
-/// Maximum number of concurrent handshakes from a member's IP block while many handshakes are
-/// pending. Kept low, so that a few blocks cannot crowd out the other members.
+/// Maximum number of pending handshakes from a member's IP block under heavy load.
 pub const PENDING_PER_MEMBER_BLOCK_CROWDED: usize = 8;
 
-/// Number of pending handshakes at which the node accepts further ones only from addresses that are
-/// known to host a member.
+/// Number of pending handshakes at which unknown addresses are refused.
 pub const PENDING_UNKNOWN_MAX: usize = 192;
 
 /// Maximum number of concurrent dials.
@@ -139,27 +132,25 @@ pub const CONNECTIONS_OUT_MAX: u32 = 48;
 
 /// Maximum number of connections per peer.
 ///
-/// If both sides dial at once, there are two connections. After the peer restarts, it needs two
-/// more, because QUIC takes a minute to drop the dead ones.
+/// This allows for a simultaneous dial, plus two dead connections after a restart.
 pub const CONNECTIONS_PER_PEER_MAX: usize = 4;
 
-/// New connections are refused while the process uses more memory than this. Half of the systemd
-/// unit's `MemoryMax`.
+/// Memory use above which new connections are refused. It is half of the systemd unit's
+/// `MemoryMax`.
 pub const MEMORY_BYTES_MAX: usize = 256 * 1024 * 1024;
 
-/// Maximum number of concurrent handshakes per IP block and transport. It is high enough for all
-/// nodes in a data centre to start at once.
+/// Maximum number of concurrent handshakes per IP block and transport.
 pub const PENDING_PER_BLOCK_MAX: usize = GUESTS_PER_BLOCK_MAX;
 
-/// Maximum number of inbound connections from non-members in one IP block. This is enough for a
-/// data centre with twenty counties that are not yet admitted.
+/// Maximum number of inbound connections from non-members in one IP block. It allows for a data
+/// centre with twenty counties that are not admitted yet.
 pub const GUESTS_PER_BLOCK_MAX: usize = 24;
 
 /// Maximum number of inbound connections from peers that do not belong to a member.
 pub const GUESTS_MAX: usize = 32;
 
-/// Returns how many of the `inbound_max` connection slots are reserved for non-members: one eighth,
-/// but at most 8. These slots let a new county join even if members fill all others.
+/// Returns how many of the `inbound_max` connection slots are reserved for non-members. These slots
+/// let a new county join even if members fill all others.
 #[must_use]
 pub fn reserved_for_guests(inbound_max: usize) -> usize {
     (inbound_max / 8).min(8)
@@ -184,8 +175,7 @@ impl Rate {
 
 /// Rate limits for inbound gossip, counted in messages.
 ///
-/// A message counts once for every 3,584 bytes or part thereof. A packet without messages counts as
-/// one message.
+/// Large messages count once per 3,584 bytes.
 pub struct GossipRate;
 
 impl GossipRate {
@@ -212,17 +202,14 @@ impl GossipRate {
     };
 }
 
-/// Number of gossip messages that the non-members in one IP block may send in excess of the rate
-/// limit before they are banned.
-///
-/// The count resets when the block's token bucket has refilled.
+/// Number of excess gossip messages after which the non-members in an IP block are banned. The
+/// count resets when the block's token bucket has refilled.
 pub const FLOOD_BAN_AFTER: u32 = 1_000;
 
-/// How long the non-members in an IP block stay banned after they have sent too much gossip.
+/// Duration of a ban for flooding gossip.
 pub const FLOOD_BAN_DURATION: Duration = Duration::from_secs(60);
 
-/// Idle time after which a non-member's connection may be closed to make room for another
-/// non-member.
+/// Idle time after which a non-member's connection may be evicted.
 pub const GUEST_IDLE: Duration = Duration::from_secs(600);
 
 /// Capacity of the event queue from the behaviours to each connection.

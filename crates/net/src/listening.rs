@@ -51,7 +51,7 @@ pub struct Listeners {
 
 impl Listeners {
     /// Records that a listener closed. A QUIC listener closes permanently on its first socket
-    /// error, e.g. when an interface disappears.
+    /// error.
     pub fn ended(&mut self, listener: ListenerId) {
         self.ended.extend(
             self.open
@@ -76,8 +76,7 @@ impl Listeners {
 
 /// Listens on all addresses.
 ///
-/// Unavailable IPv6 addresses are skipped with a warning if another address remains, because the
-/// defaults include both families.
+/// Unavailable IPv6 addresses are skipped if another address works.
 ///
 /// # Errors
 ///

@@ -17,8 +17,7 @@ use super::reputation::{Reputation, ReputationRecord};
 /// Maximum number of address records per source.
 const ADDRESSES_MAX: usize = 1_024;
 
-/// The network state that is saved across restarts. Losing it is harmless: the node only forgets
-/// its bans and some peer addresses.
+/// The network state that is saved across restarts. Losing it is harmless.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct NetworkMemory {
     /// Peers with penalties or bans.
@@ -27,7 +26,7 @@ pub struct NetworkMemory {
     /// Addresses that last worked, and those entered by the operator.
     #[serde(default)]
     pub addresses: Vec<AddressRecord>,
-    /// The back-off state of the peers with which comparing catalogs has failed.
+    /// The saved back-off state of each peer.
     #[serde(default)]
     pub patience: Vec<BackoffRecord>,
 }
@@ -76,8 +75,7 @@ impl NetworkMemory {
         standing
     }
 
-    /// Returns, for each peer, how long to wait before comparing catalogs with it again. Skips
-    /// invalid records.
+    /// Returns the saved back-off state of each peer.
     pub fn patience(&self, now: Duration) -> Vec<BackoffState<PeerId>> {
         let read = |record: &BackoffRecord| {
             let left_ms = record.until_seconds.saturating_sub(now.as_secs()) * 1_000;
@@ -90,8 +88,7 @@ impl NetworkMemory {
         self.patience.iter().filter_map(read).collect()
     }
 
-    /// Returns the long-term peers (anchors), each with the total uptime of our connections to it.
-    /// Skips invalid records.
+    /// Returns the saved long-term peers and their uptimes.
     pub fn anchors(&self) -> Vec<(PeerId, Duration)> {
         let read = |record: &AnchorRecord| {
             Some((
@@ -116,8 +113,7 @@ impl NetworkMemory {
     }
 }
 
-/// The saved addresses of a peer. These are addresses that the operator entered, or at which the
-/// peer was last reached.
+/// The saved addresses of a peer.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct AddressRecord {
     /// Peer ID in base58.
@@ -127,7 +123,7 @@ pub struct AddressRecord {
     pub addresses: Vec<String>,
 }
 
-/// The saved back-off state of a peer with which comparing catalogs has failed.
+/// The saved back-off state of a peer.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct BackoffRecord {

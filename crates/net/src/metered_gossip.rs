@@ -27,24 +27,21 @@ use super::gossip::Gossip;
 use super::ip_block::IpBlock;
 use super::limits::{FLOOD_BAN_AFTER, FLOOD_BAN_DURATION, GossipRate};
 
-/// Number of control packets from a new peer that are exempt from the rate limit.
+/// Number of initial control packets from a peer that are exempt from the rate limit.
 ///
-/// The first packets set up the subscription. gossipsub never resends them, so dropping one would
-/// cut the peer off from gossip.
+/// These packets carry the subscription, which gossipsub never resends.
 const FREE_PACKETS: u32 = 4;
 
-/// Maximum size of the control messages in one packet from a non-member. This is enough for about
-/// 16 message IDs.
+/// Maximum size of the control messages in one packet from a non-member.
 ///
-/// gossipsub copies the IDs from an IHAVE message into its send queue. Without a limit, they would
-/// pile up there if the peer never reads.
+/// gossipsub copies message IDs from them into its send queue. Without a limit, the IDs would pile
+/// up if the peer never reads.
 const GUEST_CONTROL_BYTES_MAX: usize = 512;
 
-/// The event type of gossipsub's connection handler, which gossipsub does not export by name.
+/// The event type of gossipsub's connection handler.
 type HandlerEvent = THandlerOutEvent<Gossip>;
 
-/// A `Hasher` that counts the bytes written to it. It measures the size of gossipsub's control
-/// messages, whose type is private but implements `Hash`.
+/// A `Hasher` that only counts bytes, to measure gossipsub's private message types.
 struct ByteCount(usize);
 
 impl ByteCount {
@@ -78,8 +75,7 @@ pub struct MeteredGossip {
     members: Arc<BTreeSet<PeerId>>,
     /// The IP block of each connected peer. Bounded by the connection limits.
     blocks: BTreeMap<PeerId, IpBlock>,
-    /// For each connected peer, the number of further control packets that are exempt from the rate
-    /// limit.
+    /// Number of free control packets that each peer has left.
     free: BTreeMap<PeerId, u32>,
     /// The token bucket of each connected member.
     of_members: BTreeMap<PeerId, Bucket>,
@@ -141,8 +137,9 @@ impl MeteredGossip {
         true
     }
 
-    /// Filters a packet, removing the messages that exceed the peer's budget. A packet without
-    /// messages costs one token. Returns `false` if the entire packet should be dropped.
+    /// Removes the messages that exceed the peer's rate limit.
+    ///
+    /// Returns `false` if the entire packet should be dropped.
     fn meter(&mut self, peer: &PeerId, event: &mut HandlerEvent) -> bool {
         let HandlerEvent::Message {
             rpc,
@@ -169,8 +166,7 @@ impl MeteredGossip {
             || self.charge(peer)
     }
 
-    /// Takes one token from the peer's budget for every [`GOSSIP_MESSAGE_BYTES_MAX`] bytes of a
-    /// message, rounded up. Returns `false` if the budget is exhausted.
+    /// Charges a message of `bytes` to the peer's budget. Returns `false` if it is exhausted.
     fn charge_message(&mut self, peer: &PeerId, bytes: usize) -> bool {
         (0..bytes.div_ceil(GOSSIP_MESSAGE_BYTES_MAX).max(1)).all(|_| self.charge(peer))
     }

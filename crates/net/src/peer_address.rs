@@ -54,11 +54,9 @@ impl Contact {
         }
     }
 
-    /// Parses a peer ID and the addresses that the peer has published. An address may end in that
-    /// peer ID.
+    /// Parses a peer ID and its published addresses.
     ///
-    /// Skips invalid addresses, and host names that could refer to our intranet. Keeps at most two
-    /// addresses with a host name.
+    /// Invalid addresses and intranet names are skipped. At most two host names are kept.
     ///
     /// # Errors
     ///

@@ -68,8 +68,7 @@ impl NetworkBehaviour for Pings {
 
     fn on_swarm_event(&mut self, _event: FromSwarm) {}
 
-    /// Forwards the event to the ping behaviour for outbound connections, which collects the
-    /// results of all pings, including inbound ones.
+    /// Forwards the event to the behaviour that collects all ping results.
     fn on_connection_handler_event(
         &mut self,
         peer: PeerId,

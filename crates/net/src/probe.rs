@@ -50,8 +50,7 @@ impl Probe {
         })
     }
 
-    /// Returns the ways in which the node would dial `address`: directly and, if applicable,
-    /// through the proxy.
+    /// Returns the routes to `address`: direct and, if possible, through the proxy.
     pub fn routes(&self, address: &Multiaddr) -> Vec<Multiaddr> {
         self.rules.routes(address).collect()
     }
@@ -84,8 +83,7 @@ impl Probe {
         }
     }
 
-    /// Tests whether the proxy opens a tunnel to `address`. Returns `None` if the proxy does not
-    /// apply to it.
+    /// Tests whether the proxy opens a tunnel to `address`. Returns `None` if no proxy applies.
     pub async fn test_proxy(&self, address: &Multiaddr) -> Option<Result<(), ProxyError>> {
         let (host, port) = match Destination::of(address).ok()? {
             Destination::Socket(socket) | Destination::Http(socket) => {
@@ -114,9 +112,8 @@ impl Probe {
     }
 }
 
-/// Whether `address` is an IPv6 socket to which this machine has no route. Sends no packets.
-///
-/// A QUIC dial cannot detect this: it just times out, as it would behind a firewall.
+/// Whether `address` is an IPv6 address to which this machine has no route. A QUIC dial cannot
+/// detect this and just times out.
 fn lacks_ipv6_route(address: &Multiaddr) -> bool {
     let connect = |to| UdpSocket::bind((Ipv6Addr::UNSPECIFIED, 0))?.connect(to);
     matches!(Destination::of(address), Ok(Destination::Socket(to)) if to.is_ipv6() && connect(to).is_err())

@@ -69,11 +69,10 @@ impl Proxy {
         }
     }
 
-    /// Creates a configuration that uses the proxy at `url`.
+    /// Creates a configuration for the proxy at `url`.
     ///
-    /// `except` lists the hosts, domains and ranges that bypass the proxy, in the syntax of
-    /// `NO_PROXY`. `password` has the form `name:password` and overrides any credentials in the
-    /// URL.
+    /// `except` lists the hosts that bypass the proxy, in the syntax of `NO_PROXY`. `password` has
+    /// the form `name:password` and overrides any credentials in the URL.
     ///
     /// # Errors
     ///

@@ -7,10 +7,9 @@
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
-/// Returns whether `ip` is safe to dial when it comes from an untrusted source.
+/// Returns whether `ip` is a public address that is safe to dial.
 ///
-/// Addresses that embed an IPv4 address (mapped, 6to4, NAT64, Teredo) are never public. Use the
-/// IPv4 address directly instead.
+/// IPv6 addresses that embed an IPv4 address are never public.
 pub(super) fn is_public(ip: IpAddr) -> bool {
     match ip {
         IpAddr::V4(ip) => is_public_v4(ip),
@@ -20,8 +19,7 @@ pub(super) fn is_public(ip: IpAddr) -> bool {
 
 /// Returns whether `ip` belongs to this machine or its local network.
 ///
-/// Some addresses are neither private nor public. For example, a client on the internet can have a
-/// carrier-grade NAT, 6to4, Teredo or NAT64 address.
+/// Some addresses, such as those of carrier-grade NAT, are neither private nor public.
 #[must_use]
 pub const fn is_private(ip: IpAddr) -> bool {
     match ip {

@@ -25,11 +25,10 @@ const BAN_MIN: Duration = Duration::from_secs(12 * 3600);
 /// Maximum duration of a ban.
 const BAN_MAX: Duration = Duration::from_secs(7 * 24 * 3600);
 
-/// Time after the end of a peer's last ban at which its previous bans are forgotten.
+/// Time after a peer's last ban at which its ban count resets.
 const BAN_COUNT_RESET: Duration = Duration::from_secs(30 * 24 * 3600);
 
-/// Maximum number of peers whose reputation is tracked. When the table is full, the peer with the
-/// mildest penalties is removed.
+/// Maximum number of peers whose reputation is tracked.
 const PEERS_MAX: usize = 2_048;
 
 /// A score that is closer to zero than this counts as zero.
@@ -99,8 +98,7 @@ impl Score {
         self.banned_until
     }
 
-    /// Returns the sort key that decides which record is dropped when the table is full. The record
-    /// with the lowest key is dropped first.
+    /// Returns the record's weight. A full table drops the lightest record first.
     fn weight(&self, now: Duration) -> (Duration, u32, f64) {
         (
             self.banned_until.saturating_sub(now),
@@ -169,8 +167,8 @@ impl Reputation {
             .collect()
     }
 
-    /// Restores the output of [`Reputation::records`]. Drops invalid records and caps overlong bans,
-    /// since the file may be stale or the clock may have been wrong.
+    /// Restores the output of [`Reputation::records`], dropping invalid records and capping long
+    /// bans.
     pub fn restore(&mut self, now: Duration, records: impl IntoIterator<Item = ReputationRecord>) {
         for record in records.into_iter().take(PEERS_MAX) {
             let Ok(peer) = record.peer.parse() else {

@@ -15,9 +15,8 @@ type Holders = Vec<(IpBlock, Arc<Notify>)>;
 
 /// A concurrency limit whose slots are shared fairly between IP blocks.
 ///
-/// When all slots are in use, a new request takes over the oldest slot of the block that holds the
-/// most slots. If no block holds more than [`GUARANTEED`] slots, the request takes over the oldest
-/// slot overall.
+/// When the pool is full, the block with the most slots loses its oldest one. If no block has more
+/// than [`GUARANTEED`] slots, the oldest slot overall is taken.
 #[derive(Debug)]
 pub(super) struct Slots {
     total_max: usize,
@@ -41,8 +40,7 @@ impl Slots {
         })
     }
 
-    /// Acquires a slot for `block`. Returns `None` if the block has reached the per-block limit, or
-    /// already has its fair share of a full pool.
+    /// Acquires a slot for `block`. Returns `None` if the block already has its share.
     pub(super) fn acquire(self: &Arc<Self>, block: IpBlock) -> Option<Slot> {
         let mut holders = self.lock();
         let held_by = |block: IpBlock| holders.iter().filter(|(of, _)| *of == block).count();
@@ -73,7 +71,7 @@ impl Slots {
 }
 
 impl Slot {
-    /// Completes when the slot has been given to another block. The holder must then stop its work.
+    /// Completes when this slot is evicted. The holder must then stop its work.
     pub(super) async fn evicted(&self) {
         self.evicted.notified().await;
     }

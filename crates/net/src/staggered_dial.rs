@@ -31,20 +31,17 @@ use super::web_address::PORT_HTTPS;
 /// Delay between attempts: the Connection Attempt Delay of RFC 8305 §5.
 const ATTEMPT_DELAY: Duration = Duration::from_millis(250);
 
-/// Extra delay for dials over other transports if the last successful dial went through a proxy
-/// tunnel or HTTPS.
+/// Extra delay for other transports after a dial succeeded through the proxy or HTTPS.
 const BEHIND_PROXY: Duration = Duration::from_secs(1);
 
-/// Capacity of the channel that reports inbound connections to pending dials. If a dial misses a
-/// report, it simply runs to completion.
+/// Capacity of the channel that reports inbound connections.
 const ARRIVALS_MAX: usize = 64;
 
-/// A transport that delays the dials to a peer's less preferred addresses. Listening is unaffected.
+/// A transport that delays the dials to a peer's less preferred addresses.
 #[derive(Debug)]
 pub(super) struct StaggeredDial<T> {
     inner: T,
-    /// The `Carrier` of the last successful dial as a number, or `u8::MAX` if no dial has
-    /// succeeded.
+    /// The `Carrier` of the last successful dial, or `u8::MAX` if there is none.
     last: Arc<AtomicU8>,
     handshakes: Handshakes,
 }
@@ -59,11 +56,10 @@ impl<T> StaggeredDial<T> {
     }
 }
 
-/// Tracks the TCP handshakes in progress, so that a QUIC dial to the same peer can wait for their
-/// outcome. Clones share the state.
+/// The TCP handshakes in progress. A QUIC dial to the same peer waits for them.
 ///
-/// Waiting avoids a redundant connection, over which the peer might send its gossip subscriptions
-/// just before we close it.
+/// Waiting avoids a redundant connection. The peer's gossip subscriptions could be lost when that
+/// connection closes.
 #[derive(Clone, Debug)]
 pub(super) struct Handshakes {
     begun: watch::Sender<BTreeMap<PeerId, Instant>>,
@@ -131,10 +127,8 @@ fn peer_of(address: &Multiaddr) -> Option<PeerId> {
     }
 }
 
-/// Fails if the kernel has no route to the address `to`. Sends no packets.
-///
-/// QUIC ignores send errors, so without this check an offline machine would wait for the handshake
-/// to time out.
+/// Fails if the kernel has no route to `to`. Sends no packets. QUIC ignores send errors and would
+/// otherwise wait for its handshake to time out.
 fn require_route(to: SocketAddr) -> io::Result<()> {
     let any = match to {
         SocketAddr::V4(_) => IpAddr::V4(Ipv4Addr::UNSPECIFIED),

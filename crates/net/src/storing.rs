@@ -13,8 +13,8 @@ use super::exchange::FrameSink;
 use super::frames::FrameError;
 use super::streams::SyncStream;
 
-/// A job for the store. Jobs must run in order, because a publisher's identity must be stored
-/// before its catalog.
+/// A job for the store. Jobs must run in order. A publisher's identity has to be stored before its
+/// catalog.
 #[derive(Debug)]
 pub enum StoreJob {
     /// Store a new identity.
@@ -22,11 +22,9 @@ pub enum StoreJob {
         /// The publisher's verified identity document.
         identity: Arc<Identity>,
     },
-    /// Delete a publisher's identity document to make room for others. Nothing is deleted if the
-    /// store has other data from that publisher.
+    /// Delete the identity of a publisher that has no other stored data.
     ForgetIdentity { publisher: PublisherId },
-    /// Add new charter versions to the stored charter, including a conflicting version if there is
-    /// one. Afterwards, call
+    /// Store new charter versions, then call
     /// [`NetworkHandle::set_charter`](crate::handle::NetworkHandle::set_charter).
     Charter {
         /// The current charter, followed by the new versions that a peer sent.
@@ -34,15 +32,13 @@ pub enum StoreJob {
     },
     /// Store the evidence that a publisher has signed two conflicting versions of its catalog.
     Conflict { conflict: Box<Conflict> },
-    /// Check whether a signed catalog version conflicts with the stored versions of the same
-    /// catalog.
+    /// Check a catalog version for conflicts with the stored versions.
     Examine {
         head: Box<Verified<Head>>,
         /// Receives the result. Dropping the sender means that nothing was found.
         reply: oneshot::Sender<Examined>,
     },
-    /// Verify a downloaded catalog and store it atomically. If it is our own catalog, merge it with
-    /// the stored version.
+    /// Verify and store a downloaded catalog. Our own catalog is merged instead.
     Catalog {
         delta: Box<Delta>,
         /// Receives the outcome once the data is durable or the job has failed. Dropping the sender
@@ -54,20 +50,19 @@ pub enum StoreJob {
 /// Result of [`StoreJob::Examine`].
 #[derive(Debug, Default)]
 pub struct Examined {
-    /// The conflict between the examined catalog version and a stored version, if there is one.
+    /// The conflict with a stored catalog version, if any.
     pub conflict: Option<Box<Conflict>>,
-    /// Whether the examined version belongs to our own catalog, although this node has neither
-    /// signed nor merged it.
+    /// Whether this is an unmerged version of our own catalog from another machine.
     pub is_unmerged: bool,
 }
 
 /// Answers peers' requests with catalog data from the store.
 pub trait Source: Send + Sync {
-    /// Sends the frames described by [`StoreRead`], then finishes the sink. Responds with
-    /// [`ResponseFrames::absent`](kreisnetz_protocol::ResponseFrames::absent) if the data is not stored.
+    /// Sends the data described by [`StoreRead`], then finishes the sink.
     ///
-    /// Must not block the runtime. Buffer only one frame at a time, since a slow peer can stall
-    /// sending for up to two minutes.
+    /// Missing data is answered with
+    /// [`ResponseFrames::absent`](kreisnetz_protocol::ResponseFrames::absent). Implementations must
+    /// not block, and should buffer only one frame at a time.
     fn serve(
         &self,
         reading: StoreRead,
@@ -77,11 +72,9 @@ pub trait Source: Send + Sync {
 
 /// Serves files of assets to peers.
 pub trait FileSource: Send + Sync {
-    /// Serves requests on `stream` until it ends. Returns the peer's protocol violation, if there
-    /// was one. Members have priority over other peers.
+    /// Serves file requests on `stream`. Returns the peer's protocol violation, if any.
     ///
-    /// Must not block the runtime. The implementation is responsible for limiting concurrent
-    /// streams.
+    /// Implementations must not block, and must limit the number of concurrent streams.
     fn serve(
         &self,
         peer: PeerId,

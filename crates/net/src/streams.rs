@@ -25,7 +25,8 @@ use super::traffic::Traffic;
 
 pub use behaviour::Streams;
 
-/// The protocol of a stream. Each has its own limits, so that file transfers never block catalogs.
+/// The protocol of a stream. Each protocol has its own limits, so file transfers never block
+/// catalogs.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub enum StreamKind {
     /// The protocol for replicating catalogs.
@@ -51,14 +52,14 @@ pub struct ProtocolEvent {
     pub event: StreamEvent,
 }
 
-/// Maximum number of bytes that are drained from a refused request. Draining ensures that the peer
-/// receives the response instead of a reset.
+/// Maximum number of bytes drained from a refused request. Draining ensures that the peer receives
+/// the response instead of a reset.
 const REFUSED_BYTES_MAX: usize = 8 * 1024;
 
 /// Maximum size of a write, and thus of a yamux frame.
 ///
-/// The receiver allocates a buffer for each frame. Above 14 KiB, jemalloc gets that memory from the
-/// kernel, which costs an eighth of a transfer's CPU time.
+/// For larger frames, jemalloc gets the receive buffer from the kernel. That costs an eighth of a
+/// transfer's CPU time.
 const WRITE_BYTES_MAX: usize = 14 * 1024;
 
 /// A bidirectional byte stream.
@@ -90,7 +91,7 @@ pub enum OpenError {
 /// A stream event. Each stream should be handled in its own task.
 #[derive(Debug)]
 pub enum StreamEvent {
-    /// A peer opened a stream, and the limit on concurrent streams allows serving it.
+    /// A peer opened a stream.
     Arrived { peer: PeerId, stream: SyncStream },
     /// A peer opened more streams than allowed. The stream should be passed to [`refuse`].
     Excess { stream: SyncStream },

@@ -23,8 +23,8 @@ use super::proxy::Proxy;
 use super::reputation::Reputation;
 use super::transport::{self, TransportError};
 
-/// The dial concurrency factor that makes libp2p try all addresses of a peer at once. Our transport
-/// then delays the less preferred ones.
+/// The concurrency factor that dials all addresses of a peer at once. Our transport then delays the
+/// less preferred ones.
 const ALL_AT_ONCE: NonZeroU8 = NonZeroU8::MAX;
 
 /// Network settings, already validated by the configuration layer.
@@ -79,7 +79,7 @@ pub enum StartError {
 /// Error starting a dial.
 #[derive(Debug, thiserror::Error)]
 pub enum DialRefused {
-    /// The dial rules forbid all of the addresses. Contains the reason for the last address.
+    /// The dial rules forbid all of the addresses.
     #[error("no address may be dialled: {0}")]
     Addresses(Refusal),
     /// No address was given.
@@ -90,7 +90,7 @@ pub enum DialRefused {
     Swarm(#[from] libp2p::swarm::DialError),
 }
 
-/// Formats the error of a denied dial with its cause, since libp2p prints only "Dial error".
+/// Formats a dial error with its cause.
 fn with_cause(error: &libp2p::swarm::DialError) -> String {
     match error {
         libp2p::swarm::DialError::Denied { cause } => cause.to_string(),
@@ -144,8 +144,7 @@ pub fn dial_rules(settings: &NetworkSettings) -> DialRules {
     DialRules::new(&settings.private_ranges, &settings.external).with_proxy(settings.proxy.clone())
 }
 
-/// Starts dialling a peer at up to eight allowed addresses, unless it is connected or being
-/// dialled. Returns the connection ID used in swarm events.
+/// Starts dialling a peer, and returns the ID of the new connection.
 ///
 /// # Errors
 ///

@@ -103,8 +103,8 @@ impl<S: AsyncRead + AsyncWrite + Send + Unpin + 'static> OutboundConnectionUpgra
     type Error = UpgradeError;
     type Future = BoxFuture<'static, Result<Self::Output, Self::Error>>;
 
-    /// Performs the client side of the TLS handshake. The swarm then checks that the returned peer
-    /// ID is the one that was dialled.
+    /// Performs the client side of the TLS handshake. The swarm then checks that the peer ID is the
+    /// one that was dialled.
     fn upgrade_outbound(self, stream: S, _: Self::Info) -> Self::Future {
         async move {
             // The specification forbids SNI, and rustls omits it for IP addresses.
@@ -121,8 +121,7 @@ impl<S: AsyncRead + AsyncWrite + Send + Unpin + 'static> OutboundConnectionUpgra
     }
 }
 
-/// Verifies the listener's certificate and signature with `libp2p-tls`. This mirrors the verifier
-/// of that crate, which is private.
+/// A copy of the private certificate verifier of `libp2p-tls`.
 #[derive(Debug)]
 struct PeerVerifier {
     schemes: Vec<SignatureScheme>,
@@ -187,8 +186,7 @@ mod tests {
         certificate::generate(&Keypair::generate_ed25519()).unwrap()
     }
 
-    /// Returns whether our client accepts a listener that presents the certificates in `chain` and
-    /// signs with `key`.
+    /// Returns whether our client accepts a listener with the given `chain` and `key`.
     async fn is_accepted(chain: &[&CertificateDer<'static>], key: &PrivateKeyDer<'_>) -> bool {
         let chain = chain.iter().copied().cloned().collect();
         let presented = CertifiedKey::new(chain, any_supported_type(key).unwrap());

@@ -29,8 +29,7 @@ pub struct TrafficStats {
     pub stream_out: u64,
     /// Bytes of gossip messages received, excluding duplicates.
     pub gossip_in: u64,
-    /// Bytes of gossip messages that we published. Each message counts once, regardless of the
-    /// number of recipients.
+    /// Bytes of gossip messages published, counting each message once.
     pub gossip_out: u64,
 }
 

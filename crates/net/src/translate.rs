@@ -63,8 +63,7 @@ pub fn open_failure(error: &OpenError) -> Failure {
     }
 }
 
-/// Returns the protocol violation that a peer has committed if reading its request failed with
-/// `error`. Returns `None` if the peer is not to blame.
+/// Returns the protocol violation behind `error`, if the peer is to blame.
 pub fn request_offence(error: &FrameError) -> Option<Offence> {
     match error {
         // The request may contain a head from a later protocol version.

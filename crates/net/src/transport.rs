@@ -39,7 +39,7 @@ const READ_BYTES: usize = 32 * 1024;
 #[error("cannot generate a certificate from the transport key: {0}")]
 pub struct TransportError(#[from] tls::certificate::GenError);
 
-/// An error that exposes an I/O error as its `source`. libp2p's upgrade errors pass on only the
+/// A wrapper that exposes an I/O error as its `source`. libp2p's upgrade errors pass on only the
 /// source of an error.
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
@@ -100,8 +100,7 @@ pub(super) fn build(
     Ok(StaggeredDial::new(outbound, handshakes).boxed())
 }
 
-/// Flattens a timeout into `ErrorKind::TimedOut`, so that dial failures can be classified
-/// uniformly.
+/// Converts a transport timeout into `ErrorKind::TimedOut`.
 fn flatten_timeout(error: TransportTimeoutError<io::Error>) -> io::Error {
     match error {
         TransportTimeoutError::Timeout => ErrorKind::TimedOut.into(),
@@ -117,8 +116,7 @@ fn with_idle_timeout(stream: tcp::tokio::TcpStream) -> Pin<Box<TimeoutStream<Tcp
     Box::pin(stream)
 }
 
-/// Warms up the RNG used by handshakes. Its first use gathers jitter entropy for about 30 ms, which
-/// would delay the first connection.
+/// Warms up the RNG, whose first use takes about 30 ms.
 fn warm_up_rng() {
     std::thread::spawn(|| {
         // Any error will resurface in the first handshake.
@@ -138,8 +136,7 @@ fn quic_config(key: &Keypair) -> quic::Config {
     config
 }
 
-/// Returns the yamux configuration. It limits the number of streams, which also bounds the total
-/// receive window.
+/// Returns the yamux configuration. Its stream limit also bounds the total receive window.
 fn yamux_config() -> yamux::Config {
     let mut config = yamux::Config::default();
     config.set_max_num_streams(CONNECTION_STREAMS_MAX);

@@ -10,8 +10,7 @@ pub(super) const PORT_HTTPS: u16 = 443;
 /// Maximum number of web addresses accepted from a peer's published entry.
 pub(super) const PUBLISHED_NAMES_MAX: usize = 2;
 
-/// Domains that are in the public suffix list but not on the public internet. These are `.arpa`
-/// (RFC 8375), `.onion` (RFC 7686), and `.box`, which a common router uses.
+/// Non-public domains in the public suffix list (RFC 8375, RFC 7686, and home routers).
 const LOCAL_DOMAINS: [&str; 3] = [".arpa", ".onion", ".box"];
 
 /// Host name and port of a web server that forwards requests to a node.
@@ -43,9 +42,8 @@ impl WebAddress {
         })
     }
 
-    /// Returns whether the address is safe to dial when it comes from an untrusted source. If a
-    /// non-public name were dialled through a proxy, it could reach any host on the county's
-    /// intranet.
+    /// Returns whether the address is public, and thus safe to dial through a proxy. Any other name
+    /// could reach a host on the county's intranet.
     pub(super) fn is_public(&self) -> bool {
         let name = self.name.to_ascii_lowercase();
         // This also excludes names that a resolver would parse as an IP address, such as

@@ -50,15 +50,13 @@ impl<'a> Report<'a> {
         .map(|(key, count)| (self.language.say(key), count))
     }
 
-    /// Returns the adoptions of the entries that this county offers, each paired with the adopted
-    /// entry.
+    /// Returns the adopters of this county's entries, each paired with the entry.
     pub fn adopters(&self) -> impl Iterator<Item = (&'a Entry, &'a AdopterItem)> + use<'a> {
         let offers = self.entries.offers.iter();
         offers.flat_map(|own| own.adopters.iter().map(move |item| (&own.entry, item)))
     }
 
-    /// Returns the evaluations, pilots and feedback that others have published about our entries,
-    /// each paired with our entry.
+    /// Returns the evaluations, pilots and feedback on this county's entries.
     pub fn findings(&self) -> impl Iterator<Item = (&'a Entry, &'a JudgementInfo)> + use<'a> {
         let all = self.entries.offers.iter().chain(&self.entries.others);
         all.flat_map(|own| own.judgements.iter().map(move |item| (&own.entry, item)))
@@ -83,8 +81,7 @@ impl<'a> Report<'a> {
         join_nonempty(parts, ", ")
     }
 
-    /// Formats an adopter's experience: why the adoption ended, the lessons learned and the note.
-    /// Quotations are cut to `max` characters.
+    /// Formats an adopter's experience, cutting quotations to `max` characters.
     #[must_use]
     pub fn experience(&self, item: &AdopterItem, max: usize) -> String {
         let texts = item.experience.lessons.iter().chain(&item.experience.note);
@@ -93,8 +90,7 @@ impl<'a> Report<'a> {
         join_nonempty([reason, quotes], ": ")
     }
 
-    /// Returns a text that says when the adopter last confirmed its use, and whether a recall
-    /// affects the adopter.
+    /// Returns the caveats about an adopter, such as a recall.
     #[must_use]
     pub fn caveats(&self, item: &AdopterItem) -> String {
         let language = self.language;
@@ -393,8 +389,7 @@ impl<'a> Report<'a> {
     }
 }
 
-/// Returns the name of the provider of something that this county uses. The provider is the
-/// publisher of the entry or the vendor of the product.
+/// Returns the name of the publisher or vendor of a solution that we use.
 #[must_use]
 pub fn provider(own: &OwnUse) -> String {
     match own.adoption.product {

@@ -21,7 +21,7 @@ use kreisnetz_home::policy;
 use kreisnetz_replica::derived::{Derived, KnownPublisher, MembershipView};
 
 impl QueryView {
-    /// Lists the vouches that this node's publisher has given.
+    /// Lists the publishers that we have vouched for.
     ///
     /// # Errors
     ///
@@ -36,8 +36,7 @@ impl QueryView {
         }))
     }
 
-    /// Lists the publishers that are not members yet, but are known to this node or have been
-    /// vouched for. If our own publisher is among them, it comes first.
+    /// Lists the known publishers that are not members yet.
     #[must_use]
     pub fn pending(&self) -> ApiResponse<PendingData> {
         let admission = &self.membership.admission;
@@ -64,8 +63,7 @@ impl QueryView {
         self.respond(PendingData { items, hidden: 0 })
     }
 
-    /// Returns a publisher's fingerprint (check digits), and whether the local policy allows or
-    /// blocks the publisher. The publisher need not be a member.
+    /// Returns a publisher's fingerprint and its status in the local trust policy.
     ///
     /// # Errors
     ///
@@ -99,7 +97,7 @@ impl QueryView {
         }))
     }
 
-    /// Returns how a publisher was admitted, or which requirements it has yet to meet.
+    /// Returns a publisher's progress towards membership.
     pub(super) fn admission_path(&self, known: &KnownPublisher) -> AdmissionPath {
         let id = known.identity.publisher();
         let rule = match self.membership.admission.membership(&id) {
@@ -116,8 +114,7 @@ impl QueryView {
         }
     }
 
-    /// Returns the membership section of `status`: the numbers of members and applicants, and the
-    /// vouches on which our own membership depends.
+    /// Returns the membership section of the `status` response.
     pub(super) fn members(&self, own: Option<&KnownPublisher>) -> Members {
         let (membership, admission) = (&self.membership, &self.membership.admission);
         let known = || self.derived.publishers.iter();
@@ -151,9 +148,7 @@ impl QueryView {
         }
     }
 
-    /// Adds a warning to `checks` if our publisher is not a member. Adds another one if our
-    /// publisher, or a publisher that we vouch for, has the same municipality code as another
-    /// member.
+    /// Adds warnings about membership problems to `checks`.
     pub(super) fn check_membership(
         &self,
         checks: &mut Checks,
@@ -252,8 +247,8 @@ impl QueryView {
         lacks.iter().map(to_item).collect()
     }
 
-    /// Describes the non-member `id` for the `pending` list. `slug_counts` maps each slug to the
-    /// number of known identities that use it.
+    /// Builds the list item for a publisher that is not a member yet. `slug_counts` holds the
+    /// number of known identities per slug.
     fn pending_item(&self, id: PublisherId, slug_counts: &BTreeMap<String, usize>) -> PendingItem {
         let (known, standing) = (self.derived.publisher(&id), self.pending_status(&id));
         PendingItem {
@@ -275,7 +270,7 @@ impl QueryView {
         }
     }
 
-    /// Suggests the next command to run on this node, or `None` if there is nothing to do locally.
+    /// Suggests the next command for the operator to run, if any.
     fn next_command(
         &self,
         known: &KnownPublisher,
@@ -339,8 +334,7 @@ impl Query for TrustRequest {
     }
 }
 
-/// Returns the vouches that our publisher has given. Each item says whether the vouch counts
-/// towards admission.
+/// Lists the publishers that we have vouched for.
 pub fn vouch_items(derived: &Derived, membership: &MembershipView) -> Vec<VouchItem> {
     let own = membership.own;
     let slug = derived

@@ -139,8 +139,7 @@ impl QueryView {
         })
     }
 
-    /// Returns the entries that we currently use and whose files may have been published with a
-    /// stolen key.
+    /// Returns our adopted entries whose files may have been published with a stolen key.
     pub(super) fn unconfirmed_in_use(&self) -> Result<Vec<Subject>, Failure> {
         let sightings = kreisnetz_replica::files::unconfirmed(&self.reader, &self.derived)?;
         let mut subjects = Vec::new();
@@ -161,7 +160,7 @@ impl QueryView {
         Ok(subjects)
     }
 
-    /// Returns the entry's publisher, or a placeholder named by its id if the identity is unknown.
+    /// Returns the entry's publisher, or a placeholder if the publisher is unknown.
     fn upstream_publisher(&self, subject: &Subject) -> Publisher {
         self.derived.publisher(&subject.0).map_or_else(
             || Publisher {

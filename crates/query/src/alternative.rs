@@ -14,10 +14,7 @@ const CANDIDATES: u64 = 10;
 const SEARCHES_MAX: usize = 4;
 
 impl QueryView {
-    /// Returns the reference of a widely adopted entry that has the same kind and topic as `found`.
-    /// An alternative to an asset or a service must also have the same type and share a keyword.
-    ///
-    /// Returns `None` if there is no such entry or if the search fails.
+    /// Returns the reference of a widely adopted alternative to `found`, if any.
     pub(super) fn alternative(&self, found: &ResolvedEntry<'_>) -> Option<String> {
         match found.entry.kind()? {
             kind if schema::of(kind).solution => found
@@ -30,8 +27,7 @@ impl QueryView {
         }
     }
 
-    /// Searches for `words` and returns the hit that shares the most keywords with `found`. A hit
-    /// must share at least `shared_min` keywords.
+    /// Searches for `words` and returns the hit that is most similar to `found`.
     fn most_similar(
         &self,
         found: &ResolvedEntry<'_>,

@@ -13,10 +13,11 @@ use kreisnetz_replica::files::{NamedAsset, unconfirmed};
 use kreisnetz_replica::storage::referenced_versions;
 
 impl QueryView {
-    /// Returns the current version of an asset, or the version with `digest` if one is given. A
-    /// version requested by digest must be one that this county has adopted or reviewed.
+    /// Looks up an asset and checks that its files may be accessed. The web pages, the control API
+    /// and `adopt` access files only through this function.
     ///
-    /// The web pages, the control API and `adopt` access files only through this function.
+    /// `digest` selects a version that we have adopted or reviewed. The default is the current
+    /// version.
     ///
     /// # Errors
     ///
@@ -68,8 +69,8 @@ impl QueryView {
         Ok(NamedAsset::new(name, publisher, &entry, digest, epoch))
     }
 
-    /// Whether the files of `entry` may have been published with a stolen key. That is the case if
-    /// the publisher has replaced its key and has not published the files again since.
+    /// Whether the files of `entry` may have been published with a stolen key. This applies after a
+    /// key replacement, until the publisher publishes the files again.
     pub(super) fn has_unconfirmed_files(
         &self,
         publisher: PublisherId,

@@ -47,7 +47,7 @@ impl Query for EntryBytesRequest {
 }
 
 impl QueryView {
-    /// Returns the encoded bytes of the latest signed head of a publisher's catalog.
+    /// Returns the encoded, signed head of a publisher's catalog.
     ///
     /// # Errors
     ///

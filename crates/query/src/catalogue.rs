@@ -69,9 +69,8 @@ impl Query for CatalogueRequest {
 }
 
 impl QueryView {
-    /// Exports catalogs as RDF. If the request names no publisher, exports our own catalog and
-    /// those of all members. Invalid and withdrawn entries are skipped, and recalled versions are
-    /// marked.
+    /// Exports catalogs as RDF. The default is our own catalog and those of all members. Invalid
+    /// and withdrawn entries are skipped. Recalled versions are marked.
     ///
     /// # Errors
     ///
@@ -147,8 +146,8 @@ impl QueryView {
         Ok(())
     }
 
-    /// Resolves `names` to publishers. If `names` is empty, returns all members and our own
-    /// publisher. The result is sorted by id, so every node produces the same order.
+    /// Resolves `names` to publishers, sorted by id. An empty list selects all members and our own
+    /// publisher.
     fn resolve_publishers(&self, names: &[String]) -> Result<Vec<&KnownPublisher>, Failure> {
         let mut publishers: Vec<(PublisherId, &KnownPublisher)> = if names.is_empty() {
             self.searched().map(|(id, known)| (*id, known)).collect()
@@ -202,8 +201,7 @@ impl QueryView {
         Ok(is_requested.then_some(selected))
     }
 
-    /// Selects a single entry for export. `county` and `node` entries are exported as part of the
-    /// publisher's description instead.
+    /// Selects a single entry for export.
     fn select_one<'a>(
         &'a self,
         known: &'a KnownPublisher,
@@ -221,7 +219,7 @@ impl QueryView {
         Ok(selected)
     }
 
-    /// Selects only the publisher's description: its `county` and `node` entries.
+    /// Selects only the publisher's profile for export.
     fn select_profile<'a>(&'a self, known: &'a KnownPublisher) -> Result<Selection<'a>, Failure> {
         let only = |kind: Kind| match kind.fixed_slug().map(str::parse) {
             Some(Ok(slug)) => Ok::<_, Failure>(

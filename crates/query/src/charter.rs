@@ -22,8 +22,7 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::address_book::{AddressBook, NODE_SLUG};
 use report::NameResolver;
 
-/// Recommended number of trustees. With five trustees, two can lose their keys and the remaining
-/// three still form a majority.
+/// Recommended number of trustees. Five trustees keep a majority if two lose their keys.
 const TRUSTEES_ADVISED: usize = 5;
 const LAENDER_ADVISED: usize = 3;
 
@@ -39,8 +38,7 @@ impl Query for CharterRequest {
 }
 
 impl QueryView {
-    /// Runs a charter operation. Returns the response and an optional charter update, which the
-    /// caller must store before it sends the response.
+    /// Runs a charter operation. The caller must store the returned update before it responds.
     pub fn charter(
         &self,
         operation: &CharterOperation,
@@ -70,7 +68,7 @@ impl QueryView {
         Ok((self.respond(data), update))
     }
 
-    /// Returns the addresses from a member's `node` entry, in the charter's address format.
+    /// Returns the network addresses that a member has published.
     pub(super) fn published_addresses(&self, id: &PublisherId) -> Result<Vec<String>, Failure> {
         let Some(found) = self.live_entry(&(*id, NODE_SLUG.parse().map_err(Failure::internal)?))?
         else {
@@ -110,8 +108,8 @@ impl QueryView {
         Ok(chain)
     }
 
-    /// Checks that the entries that the proposal blocks exist. This catches typos, since a block
-    /// cannot be undone. References that name the publisher by id are not checked.
+    /// Checks that the entries to be blocked exist. A block cannot be undone. References that name
+    /// the publisher by id are not checked.
     fn require_entries(&self, request: &CharterProposal) -> Result<(), Failure> {
         for reference in &request.block {
             let Some((name, slug)) = reference.split_once('/') else {
@@ -239,8 +237,7 @@ impl QueryView {
         }
     }
 
-    /// Returns the slugs of our own entries that the charter blocks and that we have not withdrawn
-    /// yet.
+    /// Returns the slugs of our published entries that the charter blocks.
     fn live_blocked_slugs(&self) -> Vec<String> {
         let (chain, own) = (&self.membership.charter, self.membership.own);
         if !chain.blocked_entries.iter().any(|(id, _)| *id == own) {
@@ -272,10 +269,10 @@ fn relation(current: &Chain, file: &Chain) -> CharterRelation {
     }
 }
 
-/// Returns the first group of trustees whose approval `chain` needs but does not have yet.
+/// Returns the first trustee approval that `chain` still lacks.
 ///
-/// A new charter must be signed by a majority of the previous charter's trustees. A merge of two
-/// charters needs a majority of the trustees of each.
+/// A new charter needs a majority of the previous charter's trustees. A merge of two charters needs
+/// a majority of the trustees of each.
 fn missing_approval(chain: &Chain) -> Option<Approval<'_>> {
     let mut approvals = chain.approvals().into_iter();
     approvals.find(|approval| approval.signers.len() < approval.needed)

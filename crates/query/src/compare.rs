@@ -307,8 +307,7 @@ impl Query for CompareRequest {
     }
 }
 
-/// Returns the URL of a product. If its users disagree, returns all their URLs, each followed by
-/// the users that gave it.
+/// Returns the URL of a product, or all reported URLs if its users disagree.
 fn address(product: &kreisnetz_api::Product) -> Option<UntrustedText> {
     if product.addresses.is_empty() {
         return product.url.clone();
@@ -330,8 +329,7 @@ fn compared_kind(found: &ResolvedEntry<'_>) -> Option<Kind> {
     }
 }
 
-/// Checks that there are at least two entries and that their kinds can be compared. The error names
-/// the entries that do not fit the others.
+/// Checks that there are at least two entries and that their kinds are comparable.
 fn check_comparable(found: &[ResolvedEntry<'_>]) -> Result<(), Failure> {
     let usage = |detail| Failure::new(ErrorCode::Usage).detail(detail);
     if let [only] = found {
@@ -372,8 +370,7 @@ fn check_comparable(found: &[ResolvedEntry<'_>]) -> Result<(), Failure> {
     })
 }
 
-/// Returns the average rating (1 to 5) to one decimal place. Each county has equal weight,
-/// regardless of how many people it surveyed. The publisher's own county is not counted.
+/// Returns the average rating from other counties, from 1 to 5. Each county has equal weight.
 #[expect(clippy::cast_precision_loss, reason = "scores are small")]
 fn average_rating(notes: &[JudgementInfo]) -> Option<String> {
     let mut by_county = BTreeMap::<&str, Vec<u64>>::new();

@@ -5,8 +5,7 @@ use kreisnetz_api::failure::Failure;
 
 use super::{HomeView, QueryView, RunningNode};
 
-/// A read-only API request. It can be answered by a running node or directly from the store of a
-/// stopped node.
+/// A read-only API request.
 pub trait Query: Endpoint {
     /// Runs the query. May block.
     ///
@@ -15,8 +14,8 @@ pub trait Query: Endpoint {
     /// Depends on the query. Any query can fail with `not_initialised` or `store_damaged`.
     fn run(&self, context: &Context<'_>) -> Result<Self::Response, Failure>;
 
-    /// Returns the name of the publisher that this query is about. If a running node does not know
-    /// that publisher, it asks its peers before it runs the query.
+    /// Returns the name of the publisher that this query is about. If the publisher is unknown, a
+    /// running node asks its peers before it runs the query.
     fn publisher_to_look_up(&self) -> Option<&str> {
         None
     }

@@ -20,8 +20,7 @@ const LOW_COPIES_GRACE_SECONDS: u64 = 120;
 const LISTED_MAX: usize = 5;
 
 impl QueryView {
-    /// Returns how many copies of an entry's files the last audit confirmed. Returns `None` if
-    /// there is no recent audit.
+    /// Returns the number of recently confirmed copies of an entry's files.
     pub(super) fn copies(&self, found: &ResolvedEntry<'_>) -> Option<Copies> {
         let digest = found.entry.asset()?.manifest()?.digest();
         let audit = copies::read(&self.reader, &found.subject().0).remove(&digest)?;
@@ -72,8 +71,7 @@ impl QueryView {
         }
     }
 
-    /// Whether the files have had too few copies for longer than the grace period. The required
-    /// number of copies is capped at the number of active publishers.
+    /// Whether the files have had too few copies for longer than the grace period.
     fn is_low(&self, audit: &Audit) -> bool {
         let live = self
             .searched()

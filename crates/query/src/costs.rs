@@ -10,11 +10,11 @@ use kreisnetz_api::{
 };
 use kreisnetz_replica::derived::{Effort, KnownPublisher};
 
-/// Two figures count as far apart if one is more than this many times the other.
+/// Ratio above which a figure counts as an outlier.
 const OUTLIER_FACTOR: u64 = 3;
-/// Two amounts of money never count as far apart if they differ by at most this many cents.
+/// Largest cost difference that is always tolerated, in cents.
 pub(super) const TOLERANCE_CENTS: u64 = 50_000;
-/// Two effort figures never count as far apart if they differ by at most this many person-days.
+/// Largest effort difference that is always tolerated, in person-days.
 pub(super) const TOLERANCE_DAYS: u64 = 5;
 const MEDIAN_SOURCES: usize = CostRange::MEDIAN_SOURCES as usize;
 const UNIT_BASES: [&str; 3] = ["per-inhabitant-year", "per-user-year", "per-site-year"];
@@ -45,13 +45,12 @@ struct Sources<'a> {
     publisher: Option<Source<'a>>,
     /// Number of adopters that state any price.
     priced_adopters: usize,
-    /// Whether the publisher's figures are counted together with those of the adopters.
+    /// Whether the publisher counts as a source.
     counts_publisher: bool,
     is_free: bool,
 }
 
-/// The figures that were reported for one cost component, such as the yearly cost. The lowest
-/// figure comes first.
+/// The reported figures for one cost component, in ascending order.
 #[derive(Default)]
 struct Sample<'a> {
     accepted: Vec<(u64, &'a Source<'a>)>,
@@ -164,7 +163,7 @@ impl<'a> Sources<'a> {
         self.adopters.iter().chain(publisher)
     }
 
-    /// Whether at least three sources state prices, so that two of them can outvote a false one.
+    /// Whether at least three sources state prices. Two of them can then outvote a false one.
     fn has_majority(&self) -> bool {
         self.counted().filter(|it| it.has_prices()).count() >= MEDIAN_SOURCES
     }
@@ -207,8 +206,7 @@ impl<'a> Sources<'a> {
         sample
     }
 
-    /// Calculates the range of the five-year total from the ranges of the one-off cost and the
-    /// yearly cost.
+    /// Calculates the range of the total cost over five years.
     fn five_years(
         &self,
         once: Option<CostRange>,
@@ -242,10 +240,10 @@ impl<'a> Sources<'a> {
         })
     }
 
-    /// Returns the lowest and the highest amount that a cost component adds to a total.
+    /// Returns the lower and upper bound of a cost component.
     ///
-    /// If there are three or more sources but only two state the component, the higher amount could
-    /// be false. Both bounds are then the lower amount, marked with `partly_missing`.
+    /// If only two of three or more sources state the component, the higher amount could be false.
+    /// Both bounds are then the lower amount, marked with `partly_missing`.
     fn bounds(&self, range: CostRange, partly_missing: MissingCosts) -> [Amount; 2] {
         let amount = |cents, missing: MissingCosts| Amount {
             cents,
@@ -262,8 +260,7 @@ impl<'a> Sources<'a> {
         }
     }
 
-    /// Returns the budget to propose for the cost component that `amount` selects, in cents.
-    /// Figures that are only lower bounds are ignored.
+    /// Returns the proposed budget for one cost component, in cents.
     fn budget(&self, amount: fn(&Costs) -> Option<Amount>) -> Option<u64> {
         let values = self.sorted(|costs| Some(amount(costs).filter(|it| !it.at_least)?.cents));
         match values[..] {
@@ -290,8 +287,7 @@ impl<'a> Sample<'a> {
         self.doubted.iter().map(remark).collect()
     }
 
-    /// Returns the source that reported the median. If there are only two sources and one is the
-    /// publisher, returns the publisher.
+    /// Returns the source with the most typical figure, usually the median.
     fn typical(&self) -> Option<&'a Source<'a>> {
         let is_pair = self.accepted.len() == 2 && self.outliers == 0;
         let best = self.accepted.iter().max_by_key(|(value, source)| {

@@ -13,8 +13,7 @@ use kreisnetz_replica::derived::in_use;
 const IGNORED: [&str; 3] = ["continues", "modified", "v"];
 
 impl QueryView {
-    /// Returns the fields that differ between the version that we adopted and `found`. A list of
-    /// scalars is treated as a single value.
+    /// Returns the fields that have changed since we adopted the entry.
     ///
     /// # Errors
     ///
@@ -39,7 +38,7 @@ impl QueryView {
         ))
     }
 
-    /// Merges the envelope and the body into one object.
+    /// Returns the entry's fields to compare, as one JSON object.
     fn diffed_fields(&self, entry: &Entry) -> Map<String, Value> {
         let mut fields = self.body(entry.root());
         fields.retain(|key, _| !IGNORED.contains(&key.as_str()));

@@ -24,18 +24,18 @@ const DUPLICATES_MAX: usize = 20;
 /// An entry's duplicates, grouped by how they are linked.
 #[derive(Default)]
 struct Duplicates {
-    /// Entries that this entry declares to be the same.
+    /// Entries that this entry names as duplicates.
     declared: BTreeSet<Subject>,
-    /// Entries that declare themselves the same as this entry.
+    /// Entries that name this entry as a duplicate.
     declared_by: BTreeSet<Subject>,
     /// Other publishers' entries with the same repository.
     source: BTreeSet<Subject>,
-    /// URLs that this entry declares as equivalent, but for which no entry was found.
+    /// Declared duplicate URLs that match no known entry.
     urls: Vec<String>,
 }
 
 impl QueryView {
-    /// Returns all duplicates of an entry, including one-sided claims.
+    /// Returns all duplicates of an entry, including unconfirmed ones.
     pub(super) fn duplicates(
         &self,
         found: &ResolvedEntry<'_>,
@@ -62,8 +62,7 @@ impl QueryView {
         Ok(items)
     }
 
-    /// Returns the duplicates that have the same repository as this entry, or that this entry and
-    /// the duplicate both declare.
+    /// Returns the duplicates that are confirmed by a shared repository or a mutual reference.
     pub(super) fn confirmed_duplicates(
         &self,
         found: &ResolvedEntry<'_>,

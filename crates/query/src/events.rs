@@ -21,14 +21,11 @@ use kreisnetz_replica::derived::Subject;
 const CHANGES_PER_REQUEST: usize = 256;
 
 impl QueryView {
-    /// Returns the events after the cursor `request.after`. Without a cursor, returns only the
-    /// notices and the current cursor.
+    /// Returns the events after the cursor `request.after`.
     ///
-    /// Events about replaced versions of an entry have no title, version, state or subject, because
-    /// the store keeps only the current version.
-    ///
-    /// If the change log no longer reaches back to the cursor, the response has a warning and
-    /// continues from the latest change.
+    /// Without a cursor, returns only the notices and the current cursor. An expired cursor causes
+    /// a warning and skips to the latest change. Events about replaced versions of an entry have no
+    /// title, version, state or subject.
     ///
     /// # Errors
     ///
@@ -192,7 +189,7 @@ impl QueryView {
         }))
     }
 
-    /// Returns the entries that an adoption or judgement refers to.
+    /// Returns the entries that an adoption or a review refers to.
     fn about(&self, subject: &Subject) -> Vec<Subject> {
         let adopted = self.derived.adoptions.subject_of(subject).into_iter();
         let judged = self

@@ -11,12 +11,11 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::bundle::{Export, ExportPlan, start_export};
 use kreisnetz_replica::derived::KnownPublisher;
 
-/// The reason reported when an export skips a publisher that has never published anything.
+/// Reason code for skipping a publisher that has no catalog.
 const NO_CATALOG: &str = "no_catalog";
 
 impl QueryView {
-    /// Selects the catalogs to export, sorted by publisher id. If the request names no publisher,
-    /// selects our own catalog and those of all members.
+    /// Selects the catalogs to export. The default is our own catalog and those of all members.
     ///
     /// # Errors
     ///
@@ -59,8 +58,8 @@ impl QueryView {
         })
     }
 
-    /// Returns the digest of the head that the catalog had just before an entry was erased from it.
-    /// Uses the first erasure that was received on or after `day`.
+    /// Returns the digest of the head that the catalog had just before an erasure. Uses the first
+    /// erasure received on or after `day`.
     fn snapshot(&self, request: &ExportRequest, day: &str) -> Result<Digest, Failure> {
         let start = day
             .parse::<Date>()

@@ -7,15 +7,14 @@ use kreisnetz_api::InboxItem;
 use kreisnetz_identity::Class;
 use kreisnetz_replica::derived::{Judgement, KnownPublisher, Voice};
 
-/// Maximum number of judgements that one county can have in the list for one solution.
+/// Maximum number of reviews per county for one solution.
 const JUDGEMENTS_MAX: usize = 5;
-/// Maximum number of inbox messages from one county. Messages that need a decision do not count.
+/// Maximum number of informational inbox messages per county.
 const MESSAGES_MAX: usize = 5;
 
-/// Selects the judgements to show, with a limit per county. It prefers the county's own judgements
-/// to those of its municipalities, finished ones to planned ones, and new ones to old ones.
+/// Selects the reviews to show, with a limit per county.
 ///
-/// The number in each county's first tuple says how many of that county's judgements were omitted.
+/// Each county's first review comes with the number of omitted reviews.
 pub(super) fn judgements<'a>(
     all: impl IntoIterator<Item = (&'a KnownPublisher, &'a Judgement)>,
 ) -> Vec<(&'a KnownPublisher, &'a Judgement, u64)> {
@@ -39,12 +38,10 @@ pub(super) fn judgements<'a>(
     by_voice.into_values().flatten().collect()
 }
 
-/// Reorders messages so that the sending counties take turns, and drops the messages that exceed a
-/// county's limit. `items` must be sorted by urgency.
+/// Limits the messages per county and interleaves the counties. `items` must be sorted by urgency.
 ///
-/// Messages that need a decision come first and are never dropped. Other members cannot flood the
-/// inbox with them, because they only concern entries that this county has published, adopted or
-/// fetched.
+/// Messages that need a decision come first and are never dropped. They cannot flood the inbox,
+/// because they only concern entries that we have published, adopted or fetched.
 pub(super) fn messages(mut items: Vec<InboxItem>) -> Vec<InboxItem> {
     // Read messages must not use up a county's share.
     items.sort_by_key(|item| item.read);

@@ -17,16 +17,13 @@ use serde_json::Value;
 use super::QueryView;
 use kreisnetz_replica::index::{MIN_ADOPTERS_MAX, hidden};
 
-/// Name of the sort order that ranks entries by their confirmed adopters. Each adopter is weighted
-/// by its similarity to this county.
+/// Name of the sort order that favours entries used by similar counties.
 pub(super) const SIMILAR: &str = "similar";
 const LICENCE: &str = "licence";
-/// Maximum number of licence expressions that one filter value expands to. The most frequent
-/// expressions are kept.
+/// Maximum number of licence expressions that one filter value expands to.
 const LICENCES_MAX: usize = 16;
 
-/// Validated search filters in two forms: as index facets, and as the values to echo in the
-/// response.
+/// Validated search filters.
 #[derive(Debug, Default)]
 pub(super) struct Filters {
     pub(super) facets: BTreeMap<String, Vec<String>>,
@@ -122,9 +119,6 @@ impl QueryView {
     }
 
     /// Returns the slug under which the publisher `name` is indexed.
-    ///
-    /// Members that claim the same municipality code share one slug in the index. `name` may be
-    /// that shared slug.
     fn indexed_slug(&self, name: &str) -> Result<String, Failure> {
         if (self.searched()).any(|(_, known)| known.is_disputed && known.stable_slug() == name) {
             return Ok(name.to_owned());
@@ -307,8 +301,7 @@ pub(super) fn parse_sort(text: Option<&str>) -> Result<Sort, Failure> {
     }
 }
 
-/// Parses a date or an age (`7d`, `3m`, `1y`) and returns the start of that day as a Unix
-/// timestamp.
+/// Parses a date or an age such as `7d`. Returns the start of that day in Unix seconds.
 fn parse_since(text: &str, today: Date) -> Result<i64, Failure> {
     let invalid = || invalid_value("--since", text, "30d, 6w, 3m, 1y, 31.01.2026, 2026-01-31");
     let day = match lenient::date(text).or_else(|| text.parse().ok()) {
@@ -322,7 +315,7 @@ fn parse_since(text: &str, today: Date) -> Result<i64, Failure> {
         .map_err(|_| invalid())
 }
 
-/// Parses `3m`, or an age as displayed in lists: `vor 3 Monaten`, `3 months ago`, `gestern`.
+/// Parses an age such as `3m`, `3 months ago` or `gestern`.
 fn parse_age(text: &str) -> Option<Span> {
     let text = text.trim().to_lowercase();
     let text = match text.as_str() {

@@ -16,8 +16,7 @@ use kreisnetz_home::{Home, SpaceLevel};
 use kreisnetz_replica::derived::{KnownPublisher, Subject};
 use kreisnetz_replica::index::IndexState;
 
-/// Names of the `DialFailure` variants that indicate a problem in the county's own network. They
-/// are listed in the order in which they should be fixed.
+/// Dial failures caused by the local network, in the order in which to fix them.
 const LOCAL_CAUSES: [&str; 4] = [
     "proxy_unreachable",
     "proxy_password",
@@ -28,8 +27,7 @@ const LOCAL_CAUSES: [&str; 4] = [
 const DIAL_FAILURES_MAX: usize = 3;
 
 impl QueryView {
-    /// Runs the health checks. For a running node, returns the results of all checks. For a stopped
-    /// node, returns only the failed checks.
+    /// Runs the health checks. For a stopped node, returns only the failed checks.
     pub(super) fn checks(
         &self,
         own: Option<&KnownPublisher>,
@@ -156,8 +154,7 @@ impl QueryView {
         }
     }
 
-    /// Warns if the last backup is too old. Does nothing if no backup folder is configured or
-    /// nothing has been published yet.
+    /// Warns if the last backup is too old.
     fn check_backup(
         &self,
         checks: &mut Checks,
@@ -200,8 +197,7 @@ impl QueryView {
         }
     }
 
-    /// Warns if an adopted entry was recalled, or if its files may have been published with a
-    /// stolen key.
+    /// Warns about adopted entries that were recalled or may be compromised.
     fn check_adopted(&self, checks: &mut Checks) {
         let recalled = Vec::from_iter(self.recalled_in_use().unwrap_or_default());
         if let Some(first) = recalled.first() {
@@ -237,8 +233,7 @@ fn dial_failures(network: &NetworkStatus, language: Language) -> Vec<String> {
     tries
 }
 
-/// Returns the name of the problem in the county's own network that makes dials fail, or
-/// `"unknown"`.
+/// Returns the local network problem that makes dials fail, or `"unknown"`.
 fn local_cause(network: &NetworkStatus) -> &'static str {
     let has = |cause: &&str| {
         network

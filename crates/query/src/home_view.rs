@@ -40,7 +40,7 @@ pub struct Thresholds {
     pub peers_min: u64,
     /// How long the node may stay below `peers_min` before a warning.
     pub no_peers_after_seconds: u64,
-    /// Maximum time since this node last compared its catalog versions with a peer.
+    /// Maximum time since the last sync with a peer.
     pub lag_max_seconds: u64,
     /// Minimum free disk space.
     pub disk_free_min: Size,

@@ -28,10 +28,9 @@ use kreisnetz_replica::files::{Sighting, unconfirmed};
 pub const READ_IDS_KEY: &str = "inbox_read_1";
 /// Maximum number of messages. The most urgent are kept.
 const ITEMS_MAX: usize = 1_000;
-/// Length of a message id, in hex digits. It must be long enough that no member can craft a message
-/// with the same id as a recall.
+/// Length of a message id, in hex digits. A shorter id would allow crafted collisions.
 const ID_DIGITS: usize = 16;
-/// Number of months after which the inbox reminds the county to reconfirm an adoption. The
+/// Number of months after which the inbox asks the county to reconfirm an adoption. The
 /// confirmation expires one month later.
 const REMIND_MONTHS: i32 = 11;
 /// Maximum number of reminders to reconfirm third-party products. Products that were imported
@@ -78,8 +77,7 @@ impl QueryView {
             .count() as u64)
     }
 
-    /// Returns the ids of all messages that count as read once the message `id` has been read. The
-    /// id `all` marks every message as read. Ids of messages that no longer exist are dropped.
+    /// Returns the ids of the read messages, with `id` added. The id `all` adds every message.
     ///
     /// # Errors
     ///
@@ -102,8 +100,7 @@ impl QueryView {
             .collect())
     }
 
-    /// Returns the messages to show, sorted by urgency, and the number of messages that have been
-    /// read.
+    /// Returns the messages to show, sorted by urgency, and the number of read messages.
     pub(super) fn messages(&self, lang: &str) -> Result<(Vec<InboxItem>, u64), Failure> {
         let all = self.all_messages(lang)?;
         let read_count = all.iter().filter(|item| item.read).count() as u64;
@@ -119,7 +116,7 @@ impl QueryView {
         Ok((items, read_count))
     }
 
-    /// Returns all messages, sorted by urgency and then newest first. Includes the read ones.
+    /// Returns all messages, read and unread, sorted by urgency.
     ///
     /// # Errors
     ///
@@ -163,8 +160,7 @@ impl QueryView {
             .unwrap_or_default())
     }
 
-    /// Returns a warning that some files may have been published with a stolen key. Returns `None`
-    /// if this county has neither fetched nor adopted the files.
+    /// Returns a warning if files that we use may have been published with a stolen key.
     fn unconfirmed_files_message(
         &self,
         sighting: Sighting,
@@ -197,8 +193,7 @@ impl QueryView {
         Ok((sighting.is_fetched || item.about.is_some()).then_some(item))
     }
 
-    /// Adds the messages that concern one adoption: new versions, withdrawals, and reminders to
-    /// reconfirm.
+    /// Adds the messages about one adoption, such as a new version.
     fn add_adoption_messages(
         &self,
         subject: &Subject,
@@ -241,8 +236,7 @@ impl QueryView {
         Ok(())
     }
 
-    /// Returns a reminder if we have not confirmed for nearly a year that we still operate
-    /// `subject`.
+    /// Returns a reminder to reconfirm our adoption of `subject`, if one is due.
     pub(super) fn confirmation_message(
         &self,
         subject: &Subject,
@@ -263,8 +257,7 @@ impl QueryView {
         })
     }
 
-    /// Adds messages about our own entries: adoptions, validation errors, and matching support
-    /// offers or requests.
+    /// Adds the messages about our own entries, such as new adoptions.
     fn add_own_entry_messages(
         &self,
         own: &KnownPublisher,
@@ -338,8 +331,7 @@ impl QueryView {
         Ok(())
     }
 
-    /// Adds a message for each judgement of one of our entries, and for each evaluation or pilot of
-    /// an entry that we adopted.
+    /// Adds messages about reviews of the entries that we publish or use.
     fn add_judgement_messages(
         &self,
         lang: &str,

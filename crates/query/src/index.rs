@@ -25,10 +25,10 @@ impl QueryView {
         index.search(&query).map_err(|error| search_failure(&error))
     }
 
-    /// Returns the blocked and erased entries that may still be in the index.
+    /// Returns the blocked and erased entries that a search must exclude.
     ///
-    /// The search itself must exclude them. If only the hits were filtered, words from these
-    /// entries would still appear in corrections, suggestions and facets.
+    /// Filtering the hits is not enough. Words from these entries would still appear in
+    /// corrections, suggestions and facets.
     fn excluded_entries(&self) -> Result<Vec<(PublisherKey, String)>, Failure> {
         let mut excluded = Vec::from_iter(self.membership.blocked_entries(&self.derived));
         if let Some(visible) = self.index.visible() {

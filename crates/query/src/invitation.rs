@@ -12,7 +12,7 @@ use kreisnetz_replica::address_book::{AddressBook, NODE_SLUG};
 use super::{Context, Query, QueryView};
 
 /// Maximum number of members considered for an invitation. Limits the signature checks that an
-/// anonymous visitor of the public page can trigger.
+/// anonymous visitor can trigger.
 const CANDIDATES_MAX: usize = 64;
 
 impl Query for InvitationRequest {
@@ -22,10 +22,7 @@ impl Query for InvitationRequest {
 }
 
 impl QueryView {
-    /// Returns an invitation with member addresses from `node` entries and the charter.
-    ///
-    /// Our own node comes first. Active members come before silent ones, and within each group
-    /// trustees come first.
+    /// Builds an invitation with the addresses of member nodes, starting with our own.
     ///
     /// # Errors
     ///
@@ -58,8 +55,7 @@ impl QueryView {
         })
     }
 
-    /// Returns a member's contacts: first those in its `node` entry, then those in the charter.
-    /// Ignores an unreadable `node` entry.
+    /// Returns the network addresses of a member's nodes.
     fn member_contacts(&self, id: &PublisherId) -> Vec<Contact> {
         let charter = &self.membership.charter;
         let slug = NODE_SLUG.parse().ok();

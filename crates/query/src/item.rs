@@ -59,8 +59,7 @@ fn text_language(language: &str) -> Language {
 }
 
 impl QueryView {
-    /// Returns the title to display for an entry. An adoption is titled after the adopted entry or
-    /// product.
+    /// Returns the title to display for an entry.
     pub(super) fn title(&self, found: &ResolvedEntry<'_>, language: &str) -> UntrustedText {
         if found.entry.county().is_some() {
             // Use the publisher's name, since the title of a `county` entry is self-declared and
@@ -74,8 +73,7 @@ impl QueryView {
             .unwrap_or_else(|| title(&found.entry, language))
     }
 
-    /// Formats the localised message `key` with the names of the adopter, the provider and the
-    /// adopted entry. Returns `None` if `found` does not adopt an entry.
+    /// Formats the localised message `key` for an adoption. Returns `None` for other entries.
     fn adoption_text(
         &self,
         found: &ResolvedEntry<'_>,
@@ -161,10 +159,10 @@ impl QueryView {
         }
     }
 
-    /// Returns the third-party product that the adoption `found` names.
+    /// Returns the third-party product that `found` adopts.
     ///
-    /// If the other adopters do not confirm the product's URL, the result lists the URLs of all
-    /// adopters. This keeps a single member from choosing the URL that everybody sees.
+    /// If the product's URL is unconfirmed, the result lists the URLs of all adopters. This keeps a
+    /// single member from choosing the URL that everybody sees.
     fn product(&self, found: &ResolvedEntry<'_>) -> Option<Product> {
         let product = found.entry.adoption()?.product()?;
         let groups = (self.derived.solutions).unconfirmed_addresses(&found.subject());
@@ -208,9 +206,9 @@ impl QueryView {
         }
     }
 
-    /// Adds a warning that this node's data is stale, if it is. Set `reports_silence` if the
-    /// response calls a publisher inactive, since that may only be due to this node having been
-    /// offline.
+    /// Adds a warning if this node's data is stale.
+    ///
+    /// `reports_silence` says whether the response marks a publisher as inactive.
     pub(super) fn warn_if_out_of_touch<T: Document>(
         &self,
         response: ApiResponse<T>,
@@ -228,9 +226,7 @@ impl QueryView {
         count_classes(counted.into_iter().map(|(.., class)| class))
     }
 
-    /// Returns the version that an adopter publicly says it uses. The adoption either names the
-    /// version or references a stored revision of the entry. See [`Self::own_version`] for the
-    /// version that we record privately.
+    /// Returns the version in use, as published by the adopter.
     pub(super) fn version_in_use(
         &self,
         adoption: &Adoption,

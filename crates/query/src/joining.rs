@@ -17,29 +17,27 @@ use kreisnetz_net::peer_address::Contact;
 
 use super::{HomeView, QueryView};
 
-/// Maximum number of vouch requests in the inbox. Anyone can create identities, so an attacker
-/// could otherwise flood the inbox.
+/// Maximum number of vouch requests in the inbox. Prevents flooding with fake identities.
 const REQUESTS_MAX: usize = 5;
 
-/// A member to ask for a vouch.
+/// A member that could vouch for us.
 #[derive(Clone, Debug)]
 pub struct Voucher {
     pub member: AskedMember,
     pub nodes: Vec<Contact>,
 }
 
-/// A member county that a newcomer could ask for a vouch.
+/// A member county that could vouch for a newcomer.
 #[derive(Clone, Copy, Debug)]
 struct Candidate {
     id: PublisherId,
     county: &'static County,
-    /// Whether the county should be asked last. That applies if it is inactive, its identity is
-    /// disputed, or it cannot give any more vouches.
+    /// Whether the county should be asked last, for example because it is inactive.
     is_last_resort: bool,
 }
 
 impl QueryView {
-    /// Returns the members that we should ask for a vouch, or `None` if we are already a member.
+    /// Returns the members that could vouch for us, or `None` if we are already a member.
     pub(super) fn vouchers_to_ask(&self) -> Result<Option<Vec<Voucher>>, Failure> {
         let (own, admission) = (&self.own()?.identity, &self.membership.admission);
         if admission.membership(&own.publisher()).is_member() {
@@ -108,10 +106,8 @@ impl QueryView {
         Ok((items, omitted))
     }
 
-    /// Returns a message for each newcomer that asks this county for a vouch.
-    ///
-    /// Newcomers that already have more vouches come first, because an attacker cannot fake
-    /// vouches. On a tie, a newcomer comes first if no other identity claims its name.
+    /// Returns a message for each newcomer that asks us to vouch for it. Newcomers with more
+    /// vouches come first, because an attacker cannot fake vouches.
     pub(super) fn requests(&self, mut pending: Vec<PendingItem>) -> Vec<InboxItem> {
         pending.retain(|item| item.standing == PendingStatus::Pending);
         if pending.is_empty() {
@@ -139,10 +135,8 @@ impl QueryView {
     }
 }
 
-/// Selects the counties that `newcomer` should ask for a vouch, nearest first. The first [`QUORUM`]
-/// counties are chosen from enough different federal states to admit the newcomer.
-///
-/// If the newcomer has no location, the order of the counties is derived from its id.
+/// Selects the counties that should vouch for `newcomer`, nearest first. The first [`QUORUM`]
+/// counties come from enough different federal states to admit it.
 fn select(newcomer: &Identity, candidates: &[Candidate]) -> Vec<Candidate> {
     let (id, ags) = (newcomer.publisher(), newcomer.ags());
     let mut rest = candidates.to_vec();

@@ -26,8 +26,7 @@ impl QueryView {
         voices.len() as u64
     }
 
-    /// Returns members' judgements of an entry, newest first. Replies are nested under their
-    /// judgement.
+    /// Returns the members' reviews of an entry, newest first.
     pub(super) fn judgements(
         &self,
         subject: &Subject,
@@ -37,8 +36,8 @@ impl QueryView {
         self.judgement_infos(subject, counted, lang)
     }
 
-    /// Loads the details of the judgements in `counted`, newest first. The number of judgements per
-    /// county is limited.
+    /// Loads the details of the given reviews, newest first. The number of reviews per county is
+    /// limited.
     fn judgement_infos(
         &self,
         subject: &Subject,
@@ -67,8 +66,8 @@ impl QueryView {
         Ok(infos)
     }
 
-    /// Returns the judgements of services that use `asset`. A service counts only if its publisher
-    /// also published or adopted `asset`. Judgements already in `direct` are skipped.
+    /// Returns the reviews of services that run on `asset`, except those in `direct`. A service
+    /// counts only if its publisher has also published or adopted `asset`.
     pub(super) fn service_judgements(
         &self,
         asset: &Subject,
@@ -159,8 +158,7 @@ impl QueryView {
         })
     }
 
-    /// Returns the replies to `judgement` from the publishers whose entries it judges. Only the
-    /// newest reply of each publisher is included.
+    /// Returns the newest reply to a review from each reviewed publisher.
     fn replies(&self, judgement: &Judgement, lang: &str) -> Result<Vec<ReplyInfo>, Failure> {
         let mut replies = Vec::new();
         let mut counted = self
@@ -226,12 +224,12 @@ impl QueryView {
     }
 }
 
-/// Returns the lower median, so that the result is always a value that was actually reported.
+/// Returns the lower median of `sorted`.
 fn lower_median(sorted: &[u64]) -> Option<u64> {
     sorted.get(sorted.len().checked_sub(1)? / 2).copied()
 }
 
-/// Returns the evaluations among the judgements, in short form.
+/// Summarises the evaluations in `infos`.
 pub(super) fn evaluations(infos: &[JudgementInfo]) -> Vec<EvaluationInfo> {
     let is_evaluation = |info: &&JudgementInfo| info.kind == Kind::Evaluation.name();
     let short = |info: &JudgementInfo| EvaluationInfo {

@@ -154,7 +154,7 @@ impl QueryView {
         publishers
     }
 
-    /// Whether this node only reads catalogs and has no publisher of its own.
+    /// Whether this is a read-only node.
     #[must_use]
     pub fn is_reader(&self) -> bool {
         self.membership.is_reader()

@@ -20,14 +20,15 @@ const CLOSEST_MAX: usize = 3;
 /// The member counties that are similar to a given county.
 pub(super) struct Peers<'a> {
     county: String,
-    /// The similar members with their populations, the most similar member first.
+    /// The similar members and their populations, most similar first.
     members: Vec<(&'a KnownPublisher, u64)>,
     is_similar: bool,
 }
 
 impl Peers<'_> {
-    /// Returns the slugs of these members, as values for the `adopted_by` filter. The list always
-    /// includes an empty string, because an empty filter would match everything.
+    /// Returns the members' slugs for use as a search filter.
+    ///
+    /// An empty string is always included, because an empty filter matches everything.
     pub(super) fn slugs(&self) -> Vec<String> {
         let slugs = self.members.iter().map(|(known, _)| known.stable_slug());
         slugs.chain([String::new()]).collect()
@@ -44,8 +45,7 @@ impl Peers<'_> {
 }
 
 impl QueryView {
-    /// Selects the members that are similar to the county `name` and have published at least one
-    /// adoption.
+    /// Selects the members that are similar to the county `name` and have adopted something.
     pub(super) fn similar_members(&self, name: &str) -> Result<Peers<'_>, Failure> {
         let (county, ags, profile) = self.compared_county(name)?;
         let mut ranked = Vec::new();
@@ -73,8 +73,7 @@ impl QueryView {
         })
     }
 
-    /// Returns the full name, municipality code and profile of the county `name`. Looks among the
-    /// members first, and then in the official list of counties.
+    /// Looks up the full name, municipality code and profile of the county `name`.
     fn compared_county(
         &self,
         name: &str,
@@ -90,8 +89,8 @@ impl QueryView {
         }
     }
 
-    /// Returns a publisher's profile. For a county, the profile comes from official figures, so
-    /// that the county cannot make itself look similar to another one.
+    /// Returns a publisher's profile. For a county, it uses official figures only. This keeps a
+    /// county from making itself look similar to another one.
     fn trusted_profile(&self, known: &KnownPublisher) -> Result<Option<Profile>, Failure> {
         let is_county = known.identity.class() == Class::County;
         match known.county().filter(|_| is_county) {
@@ -100,8 +99,7 @@ impl QueryView {
         }
     }
 
-    /// Returns a ranking weight for each solution that `peers` use. The weight is the number of
-    /// peers that use the solution.
+    /// Returns each solution that `peers` use, weighted by its number of users.
     pub(super) fn peer_weights(&self, peers: &Peers<'_>) -> Vec<(PublisherKey, String, u32)> {
         let mut users: BTreeMap<&Subject, Vec<PublisherId>> = BTreeMap::new();
         for (known, _) in &peers.members {
@@ -126,7 +124,7 @@ impl QueryView {
         weights.collect()
     }
 
-    /// Returns the stage, provider and costs of each peer that uses the solution of `subject`.
+    /// Describes how each of the similar counties uses `subject`.
     pub(super) fn peer_uses(
         &self,
         subject: &Subject,

@@ -16,13 +16,13 @@ use super::QueryView;
 use super::needs::{german_title, unfiltered};
 use super::resolve::ResolvedEntry;
 
-/// Maximum number of candidates that are read from each group of entries, such as open offers.
+/// Maximum number of candidates per category, such as open offers.
 const CANDIDATES_MAX: usize = 30;
 /// Maximum number of matches of one kind.
 const PER_KIND_MAX: usize = 10;
 /// Maximum number of matches from one county.
 const PER_COUNTY_MAX: usize = 3;
-/// The default topic of a request. It is too general to count as a shared topic.
+/// The default topic of a request. It is ignored when topics are compared.
 const ANY_TOPIC: &str = "cross-cutting";
 
 pub(super) struct Match<'a> {
@@ -33,8 +33,7 @@ pub(super) struct Match<'a> {
 }
 
 impl QueryView {
-    /// Lists the entries that match `found`, for display by `show`. Omits requests from counties
-    /// that are already listed in `need`.
+    /// Lists the entries that match `found`, for the `show` response.
     pub(super) fn match_list(
         &self,
         found: &ResolvedEntry<'_>,
@@ -64,8 +63,7 @@ impl QueryView {
         Ok(matches.into_iter().map(describe).collect())
     }
 
-    /// Returns the entries of other publishers that match the open request or offer `found`. They
-    /// are sorted by kind, and then by how well they match.
+    /// Returns other publishers' entries that match a support request or offer.
     pub(super) fn matches(
         &self,
         found: &ResolvedEntry<'_>,
@@ -105,8 +103,8 @@ impl QueryView {
         Ok(matches)
     }
 
-    /// Returns a match if the candidate `other` fits `found`. `terms` are the key terms of `found`,
-    /// and `about` are the entries that `found` refers to.
+    /// Compares two entries and returns a match if they fit. `terms` are the key terms of `found`.
+    /// `about` are the entries that `found` refers to.
     fn compare_with<'a>(
         &self,
         found: &ResolvedEntry<'_>,
@@ -153,8 +151,7 @@ impl QueryView {
         })
     }
 
-    /// Drops the matches that exceed the limit per kind or per county. Also drops repeated matches
-    /// of the same product.
+    /// Drops duplicate matches and applies the limits per kind and per county.
     fn limit_matches(&self, matches: &mut Vec<Match<'_>>) {
         let (mut kinds, mut counties) = (BTreeMap::new(), BTreeMap::new());
         let mut solutions = BTreeSet::new();
@@ -194,8 +191,7 @@ fn fit(terms: &KeyTerms, entry: &Entry) -> Option<Fit> {
     })
 }
 
-/// Finds the planned or running measure of `strategy` that fits `request` best. Returns how well it
-/// fits, and its title.
+/// Finds the pending measure of `strategy` that fits `request` best.
 fn best_measure<'a>(
     terms: &KeyTerms,
     strategy: &'a Entry,
@@ -222,8 +218,7 @@ fn shares_topic(one: &Entry, other: &Entry) -> bool {
     (one.topics()).any(|topic| topic != ANY_TOPIC && other.topics().any(|theirs| theirs == topic))
 }
 
-/// Whether `offer` provides a form of support that `request` asks for, and is available in the
-/// requester's federal state.
+/// Whether `offer` covers the requested form of support and the requester's federal state.
 fn serves(offer: &ResolvedEntry<'_>, request: &ResolvedEntry<'_>) -> bool {
     let laender = terms_of(&offer.entry, "laender");
     let ags = request.known.identity.ags();

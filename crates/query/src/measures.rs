@@ -73,8 +73,7 @@ impl QueryView {
         })
     }
 
-    /// Describes a referenced entry. If it is withdrawn or missing, only the reference is filled
-    /// in.
+    /// Describes a referenced entry.
     pub(super) fn ref_info(&self, subject: &Subject, lang: &str) -> Result<RefInfo, Failure> {
         let live = self.live_entry(subject)?;
         let entry = live.as_ref().map(|live| &live.entry);
@@ -86,8 +85,7 @@ impl QueryView {
         })
     }
 
-    /// Returns `(measure id, pilot)` for each pilot that references one of the strategy's measures.
-    /// Only considers pilots in the same catalog as the strategy.
+    /// Returns the pilots of a strategy's measures, as `(measure id, pilot)` pairs.
     fn measure_pilots(&self, found: &ResolvedEntry<'_>) -> Result<Vec<(String, Subject)>, Failure> {
         let (publisher, slug) = found.subject();
         let mut pilots = Vec::new();

@@ -18,11 +18,11 @@ use super::resolve::ResolvedEntry;
 
 /// Maximum number of entries to load when looking for references to a request or an offer.
 const REFERRERS_MAX: usize = 1_000;
-/// Maximum number of requests that are examined to build the list of the newest requests.
+/// Maximum number of support requests examined for the list of newest requests.
 const NEWEST_MAX: usize = 40;
 
 impl QueryView {
-    /// Returns up to `limit` open support requests, newest first, with at most one per county.
+    /// Returns up to `limit` open support requests, newest first and one per county.
     ///
     /// A request does not move up when another county joins it. Otherwise any member could control
     /// the list.
@@ -44,8 +44,8 @@ impl QueryView {
         Ok(listed)
     }
 
-    /// Describes the open support request `found`. If `found` has joined another request, describes
-    /// that request instead. Returns `None` if `found` is not an open request.
+    /// Describes an open support request. Returns `None` for other entries. If `found` has joined
+    /// another request, that request is described instead.
     pub(super) fn need(
         &self,
         found: &ResolvedEntry<'_>,
@@ -76,8 +76,7 @@ impl QueryView {
         })
     }
 
-    /// Returns the requests by which other counties have joined `request`, with at most one per
-    /// county.
+    /// Returns the requests of the other counties that have joined `request`.
     pub(super) fn joiners(
         &self,
         request: &ResolvedEntry<'_>,
@@ -97,8 +96,8 @@ impl QueryView {
         Ok(joiners)
     }
 
-    /// Returns the open request that `request` has joined. Returns `None` if other counties have in
-    /// turn joined `request`.
+    /// Returns the open request that `request` has joined, if any. Returns `None` if other counties
+    /// have in turn joined `request`.
     fn original(&self, request: &ResolvedEntry<'_>) -> Result<Option<ResolvedEntry<'_>>, Failure> {
         match self.joined(request)? {
             Some(joined) if self.joiners(request)?.is_empty() => Ok(Some(joined)),
@@ -122,8 +121,7 @@ impl QueryView {
         self.current_pool(found) == Some(needs::REQUESTS)
     }
 
-    /// Returns the group in which an entry can be matched (see [`needs::pool`]). Returns `None` if
-    /// the entry is expired, recalled, invalid or replaced.
+    /// Returns the entry's category for matching, or `None` if the entry is not current.
     pub(super) fn current_pool(&self, found: &ResolvedEntry<'_>) -> Option<&'static str> {
         needs::pool(&found.entry).filter(|_| {
             (found.entry.expiry_date()).is_none_or(|last| last >= self.today())
@@ -133,8 +131,7 @@ impl QueryView {
         })
     }
 
-    /// Returns the entries that refer to `found` or to the entry that it continues. `key` turns a
-    /// slug into the index key to look up.
+    /// Returns the entries that refer to `found` or to its predecessor.
     pub(super) fn referrers(
         &self,
         found: &ResolvedEntry<'_>,
@@ -146,8 +143,7 @@ impl QueryView {
         self.candidates(&KeyTerms::default(), &pools)?.collect()
     }
 
-    /// Returns the members' entries in `pools` that may fit `terms`. The iterator loads each entry
-    /// from the store on demand.
+    /// Lazily loads the entries from `pools` that may match `terms`.
     pub(super) fn candidates<'a>(
         &'a self,
         terms: &KeyTerms,
@@ -172,8 +168,7 @@ pub(super) const fn unfiltered(link: String, limit: usize) -> Pool {
     }
 }
 
-/// Whether the request `original` still has the subject that it had when `joiner` joined it. `to`
-/// is the joiner's reference to `original`.
+/// Whether the request `original` has kept its subject since `joiner` joined it.
 fn agrees(joiner: &ResolvedEntry<'_>, to: &EntryRef, original: &ResolvedEntry<'_>) -> bool {
     let (title, current) = (german_title(joiner), german_title(original));
     // As keywords, the joiner's title must contain every term. The author cannot add any.

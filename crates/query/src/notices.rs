@@ -22,7 +22,7 @@ const WARNING_DAYS: i32 = 180;
 /// Maximum number of entries listed in a health check.
 const LISTED_MAX: usize = 10;
 
-/// Returns the last day on which an asset is maintained, if the asset states that day.
+/// Returns the last day of an asset's maintenance, if stated.
 pub(super) fn maintained_until(entry: &Entry) -> Option<Date> {
     entry.asset()?.maintenance()?.1
 }
@@ -111,8 +111,7 @@ impl QueryView {
         })
     }
 
-    /// Returns a notice if the entry disappeared because its publisher lost membership or was
-    /// replaced.
+    /// Returns a notice if the entry's publisher is no longer a member or was replaced.
     fn unavailable_notice(
         &self,
         subject: &Subject,
@@ -152,8 +151,7 @@ impl QueryView {
         }))
     }
 
-    /// Returns the reasons why an entry is losing support. Each tuple holds the kind of notice, the
-    /// time of the notice, and the date that the notice mentions.
+    /// Returns the reasons why an entry is losing support, such as the end of its maintenance.
     fn support_losses(
         &self,
         live: &ResolvedEntry<'_>,

@@ -14,8 +14,7 @@ use super::QueryView;
 use super::item::count_classes;
 
 impl QueryView {
-    /// Returns this county's entries with their adopters and judgements. The `proposals` field of
-    /// the result is empty, because proposals are not in the store.
+    /// Returns this county's entries with their adopters and reviews. Leaves `proposals` empty.
     pub(super) fn own_entries(&self, lang: &str) -> Result<OwnEntries, Failure> {
         let known = self.own()?;
         let (id, own) = (self.membership.own, self.membership.publisher(known));

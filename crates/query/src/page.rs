@@ -98,9 +98,7 @@ impl PageRequest {
     }
 
     /// Extracts this page from `all`, which must be sorted by id. Skips items for which `render`
-    /// returns `None`.
-    ///
-    /// A cursor remains valid even if its item has since been removed.
+    /// returns `None`. A cursor stays valid after its item is removed.
     pub fn paginate<'a, T, U>(
         &self,
         all: &'a [T],
@@ -171,7 +169,7 @@ pub fn parameters(query: Option<&str>) -> impl Iterator<Item = (Cow<'_, str>, Co
     form_urlencoded::parse(query.unwrap_or_default().as_bytes())
 }
 
-/// Rejects any query parameter. For endpoints that take none.
+/// Fails if the query string has any parameters.
 pub fn reject_parameters(query: Option<&str>) -> Result<(), Failure> {
     parameters(query)
         .next()
@@ -213,7 +211,7 @@ fn parse_time(name: &str, value: &str) -> Result<Moment, Failure> {
 mod tests {
     use super::*;
 
-    /// Paginates the letters `a` to `e`, with `d` hidden.
+    /// Returns one page of the letters `a` to `e`, without `d`.
     fn letters(query: &str) -> (String, Option<String>, Option<String>) {
         let render = |letter: &&'static str| (*letter != "d").then_some(*letter);
         let page = PageRequest::parse(Some(query)).unwrap().paginate(

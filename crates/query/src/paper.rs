@@ -15,16 +15,14 @@ use super::{Context, Query, QueryView};
 
 /// Allowed number of solutions in one council paper.
 const ENTRY_COUNT: std::ops::RangeInclusive<usize> = 1..=4;
-/// A paper advises renegotiating maintenance if it ends within this many months.
+/// Number of months before the end of maintenance at which a paper advises renegotiating.
 const MAINTAINED_MONTHS: i32 = 24;
 
 impl QueryView {
-    /// Collects the facts on 1 to 4 solutions.
+    /// Collects the data for a council paper on 1 to 4 solutions.
     ///
-    /// Some references are redirected:
-    ///
-    /// - An adoption, pilot, evaluation or feedback stands for the solution that it is about.
-    /// - A service without adopters stands for the software that it runs on.
+    /// A reference to an adoption or a review selects the solution that it is about. A service
+    /// without adopters selects the software that it runs on.
     ///
     /// # Errors
     ///
@@ -90,8 +88,7 @@ impl QueryView {
         Some(self.target_name(&about))
     }
 
-    /// For a service that has no adopters, returns the software it runs on. Only the software entry
-    /// states costs, licence and maintenance.
+    /// Returns the software that a service runs on, if the service has no adopters.
     fn underlying_software(&self, found: &ResolvedEntry<'_>) -> Option<EntryRef> {
         let [used] = <[EntryRef; 1]>::try_from(found.entry.service()?.uses()).ok()?;
         let asset = self.find(&self.target_name(&used)).ok()?;

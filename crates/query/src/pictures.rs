@@ -29,8 +29,7 @@ pub enum PictureRole {
 /// The pictures that an entry declares.
 #[derive(Clone, Debug)]
 pub struct PictureSource {
-    /// A cache key for the pictures. It changes when the files or their roles change, but not when
-    /// the entry's texts do.
+    /// Cache key for the pictures. It changes with the files and their roles.
     pub key: Digest,
     pub files: AssetFiles,
     /// The role and path of each picture file or folder, in the author's order.
@@ -43,7 +42,7 @@ impl QueryView {
         self.blobs.join("pictures")
     }
 
-    /// Returns the pictures that a member's entries declare. This reads every asset of the member
+    /// Returns the pictures that a member's entries declare. This reads all of the member's assets
     /// from the store.
     ///
     /// # Errors
@@ -58,8 +57,7 @@ impl QueryView {
             .collect()
     }
 
-    /// Returns the pictures that an entry declares. Returns `None` if there are none, or if the
-    /// entry is withdrawn, invalid, blocked, recalled or not from a member.
+    /// Returns the pictures that an entry declares, if the entry may be shown.
     fn picture_source(&self, subject: &Subject) -> Result<Option<PictureSource>, Failure> {
         let found = self.live_entry(subject)?;
         let found = found.filter(|found| found.status.is_readable() && !self.is_recalled(found));
@@ -82,8 +80,7 @@ impl QueryView {
         }))
     }
 
-    /// Returns the picture folder of an entry and the list of pictures in it. `publisher` is a
-    /// publisher id.
+    /// Returns an entry's picture folder and its list of pictures.
     fn stored_gallery(&self, publisher: &str, slug: &str) -> Option<(PathBuf, Gallery)> {
         let subject = (publisher.parse().ok()?, slug.parse().ok()?);
         let source = self.picture_source(&subject).ok()??;
@@ -102,8 +99,8 @@ impl QueryView {
         stored.map(|(_, gallery)| gallery).unwrap_or_default()
     }
 
-    /// Returns the path of the re-encoded picture `name`, or `None` if the entry may no longer show
-    /// it. `publisher` is a publisher id.
+    /// Returns the path of an entry's picture, if the picture may be shown. `publisher` is a
+    /// publisher id.
     #[must_use]
     pub fn picture(&self, publisher: &str, slug: &str, name: &str) -> Option<PathBuf> {
         let (folder, gallery) = self.stored_gallery(publisher, slug)?;

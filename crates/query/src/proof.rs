@@ -17,7 +17,7 @@ impl Query for ProofRequest {
 }
 
 impl QueryView {
-    /// Returns the publisher of the entry that the reference `text` names.
+    /// Returns the publisher of the referenced entry.
     ///
     /// # Errors
     ///
@@ -26,8 +26,7 @@ impl QueryView {
         Ok(self.subject(text)?.0)
     }
 
-    /// Builds the proof file for the reference `text`. If the reference names no version, the file
-    /// can also prove that the entry is absent or withdrawn.
+    /// Builds a file that proves the presence, withdrawal or absence of the referenced entry.
     ///
     /// # Errors
     ///

@@ -178,7 +178,7 @@ fn publisher(proven: &ProvenPublisher) -> ProofPublisher {
     }
 }
 
-/// Maps a verification error to an API error code and the part of the proof that failed.
+/// Converts a proof verification error to its API form.
 #[must_use]
 pub fn rejection(error: &ProofError) -> ProofRejection {
     let (slug, part) = match error {

@@ -24,7 +24,8 @@ use kreisnetz_web::{PublicSource, Source};
 
 use super::QueryView;
 
-/// The warnings that the public page may show. Other warnings could reveal details about this node.
+/// The warnings that are safe to show on the public page. Other warnings could reveal details about
+/// this node.
 const WARNINGS: [&str; 9] = [
     "continued",
     "entry_broken",
@@ -39,12 +40,10 @@ const WARNINGS: [&str; 9] = [
 
 type State = (Arc<Derived>, Arc<MembershipView>);
 
-/// A factory for public views. It caches the membership computed for the public page until the
-/// node's state changes.
+/// Creates and caches public views.
 #[derive(Debug, Default)]
 pub struct PublicViews {
-    /// The cached values: the node's state, the public state computed from it, and the number of
-    /// listed entries.
+    /// The cached local state, public state and number of listed entries.
     latest: Mutex<Option<(State, State, u64)>>,
 }
 
@@ -59,8 +58,7 @@ pub struct PublicView {
 }
 
 impl PublicViews {
-    /// Creates a public view from `local` by removing the data that is private to this node. May
-    /// block.
+    /// Creates a public view from `local` by removing private data. May block.
     ///
     /// # Errors
     ///
@@ -106,8 +104,7 @@ fn listed_leaves(view: &QueryView, publisher: PublisherId) -> Result<Vec<Leaf>, 
     Ok(leaves)
 }
 
-/// Recomputes membership for the public page. Ignores the local allowlist, but keeps the locally
-/// configured blocks and quorum.
+/// Recomputes the membership without the local allowlist. The local blocks and quorum still apply.
 fn public_state(derived: &Derived, local: &MembershipView) -> State {
     let blocked = local.register.referenced_publishers().into_iter();
     let policy = Policy::default()
@@ -134,8 +131,9 @@ impl PublicView {
         Some(self.view.derived.publisher(&self.operator)?.full_name())
     }
 
-    /// Resolves an asset that the page's operator has published. Other publishers' files are not
-    /// served, because that would reveal what the operator's staff have downloaded.
+    /// Looks up one of the operator's own assets.
+    ///
+    /// Serving other assets would reveal what the staff have downloaded.
     ///
     /// # Errors
     ///
@@ -149,8 +147,10 @@ impl PublicView {
         self.view.asset(reference, None)
     }
 
-    /// Like [`QueryView::picture`]. Serving pictures reveals nothing about what the staff have
-    /// looked at, because the node stores the pictures of all members.
+    /// Returns the path of an entry's picture. See [`QueryView::picture`].
+    ///
+    /// The node stores the pictures of all members, so this does not reveal what the staff have
+    /// viewed.
     #[must_use]
     pub fn picture(&self, publisher: &str, slug: &str, name: &str) -> Option<std::path::PathBuf> {
         self.view.picture(publisher, slug, name)
@@ -294,8 +294,8 @@ fn redact<T: Document>(result: ApiResult<T>) -> Result<ApiResponse<T>, Failure> 
     Ok(response)
 }
 
-/// Prepares an error for the public page. Turns `not_initialised` into `not_found`, and removes
-/// suggestions because they may name hidden entries.
+/// Removes private details from an error for the public page. Suggestions are removed because they
+/// may name hidden entries.
 fn redact_failure(failure: Failure) -> Failure {
     match failure.code() {
         ErrorCode::NotInitialised => ErrorCode::NotFound.into(),

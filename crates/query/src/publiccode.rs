@@ -17,8 +17,7 @@ use kreisnetz_replica::derived::{AdoptionClass, KnownPublisher};
 const PROFILE: &str = "county";
 /// File role of the imported publiccode.yml.
 const ROLE: &str = "publiccode";
-/// The comment at the top of the publiccode.yml of a recalled version. The format has no field for
-/// recalls.
+/// Warning at the top of the publiccode.yml of a recalled version.
 const RECALLED: &str = "# RECALLED / ZURÜCKGERUFEN: the publisher warns against this version.\n";
 
 impl Query for PubliccodeRequest {
@@ -28,8 +27,7 @@ impl Query for PubliccodeRequest {
 }
 
 impl QueryView {
-    /// Returns an asset's publiccode.yml. A generated file lists the adopters that confirmed their
-    /// use within the last year.
+    /// Returns an asset's publiccode.yml.
     ///
     /// # Errors
     ///
@@ -49,8 +47,7 @@ impl QueryView {
         Ok([RECALLED.as_bytes(), text].concat())
     }
 
-    /// Returns the publiccode.yml from which the entry was imported, if that file is stored locally
-    /// and still matches the entry.
+    /// Returns the imported publiccode.yml, if it still matches the entry.
     fn imported_publiccode(&self, found: &ResolvedEntry<'_>) -> Result<Option<Vec<u8>>, Failure> {
         let Some(asset) = found.entry.asset() else {
             return Ok(None);
@@ -138,8 +135,7 @@ impl QueryView {
             .map(|found| found.entry))
     }
 
-    /// Returns the entry that the asset references as its maintainer, if that entry is stored
-    /// locally.
+    /// Returns the entry of the contractor that maintains an asset.
     fn contractor(&self, entry: &Entry) -> Result<Option<Entry>, Failure> {
         let Some(by) = entry.asset().and_then(|asset| asset.maintainer()) else {
             return Ok(None);

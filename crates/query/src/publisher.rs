@@ -103,8 +103,7 @@ fn head_info(head: &Verified<Head>, before: Option<Digest>, known: &KnownPublish
     }
 }
 
-/// Determines whether a head follows directly on the stored head before it. `prev` is the digest
-/// that the head links to, and `before` is the digest of that stored head.
+/// Classifies the link from a catalog head to its predecessor.
 fn classify_link(prev: Option<Digest>, before: Option<Digest>) -> HeadLink {
     match (prev, before) {
         (None, _) => HeadLink::First,

@@ -29,8 +29,7 @@ const RECALLS_MAX: usize = 5;
 /// Number of days for which a lifted recall is still shown.
 const ALL_CLEAR_DAYS: i32 = 90;
 
-/// A recall of an entry. It comes from a `recall` entry, or from a withdrawal with the reason
-/// "recall".
+/// A recall of an entry.
 struct Found {
     info: RecallInfo,
     author: PublisherId,
@@ -42,14 +41,13 @@ struct Found {
 }
 
 impl QueryView {
-    /// Whether a recall is in force for the version that `found` describes.
+    /// Whether this version of the entry is recalled.
     pub(super) fn is_recalled(&self, found: &ResolvedEntry<'_>) -> bool {
         let mut recalls = self.derived.recalls_of(&found.subject(), &self.membership);
         found.is_recalled() || recalls.any(|recall| recall.affects(found.entry.content_version()))
     }
 
-    /// Whether a recall is in force for `version` of an entry. If `version` is `None`, a recall of
-    /// any version counts.
+    /// Whether `version` of an entry is recalled. `None` matches a recall of any version.
     pub(super) fn is_version_recalled(
         &self,
         subject: &Subject,
@@ -59,11 +57,8 @@ impl QueryView {
         Ok(recalls.iter().any(|recall| recall.affects))
     }
 
-    /// Returns the recalls of an entry. For a service, includes the recalls of the software that
-    /// the service runs.
-    ///
-    /// For a product adoption or a mirror, also includes unverified recalls from other entries that
-    /// claim to be the same product.
+    /// Returns the recalls of an entry, including those of the underlying software or product. For
+    /// a product adoption or a mirror, the result may include unverified recalls.
     pub(super) fn recalls(
         &self,
         found: &ResolvedEntry<'_>,
@@ -83,7 +78,7 @@ impl QueryView {
         Ok(recalls.into_iter().map(|recall| recall.info).collect())
     }
 
-    /// Returns the reason of the newest recall in force.
+    /// Returns the reason for the newest active recall.
     pub(super) fn recall_reason(
         &self,
         subject: &Subject,
@@ -98,8 +93,7 @@ impl QueryView {
         uses.map(|used| self.derived.resolve(&used)).collect()
     }
 
-    /// Returns the recalls of `subject`. Recalls that affect `version` come first, followed by the
-    /// other active recalls and then the recently lifted ones.
+    /// Returns the recalls of `subject`, starting with those that affect `version`.
     fn find_recalls(
         &self,
         subject: &Subject,
@@ -226,8 +220,7 @@ impl QueryView {
         Ok(items)
     }
 
-    /// Returns the references of the entries that we have adopted in a version that is or may be
-    /// recalled.
+    /// Returns the references of our adopted entries that a recall may affect.
     pub(super) fn recalled_in_use(&self) -> Result<BTreeSet<String>, Failure> {
         let items = self.adopter_messages("en")?.into_iter();
         let urgent = items.filter(|item| item.what == InboxKind::Recall);
@@ -239,8 +232,7 @@ impl QueryView {
         adoptions.filter(|(_, adoption)| adoption.stage != "ended")
     }
 
-    /// Whether we neither publish nor use `subject`, and so get no direct message about its
-    /// recalls.
+    /// Whether we neither publish nor use `subject`.
     fn needs_indirect_message(&self, subject: &Subject) -> bool {
         let own = self.membership.own;
         subject.0 != own && in_use(&self.derived, own, subject).is_none()
@@ -275,8 +267,8 @@ impl QueryView {
         Ok(items)
     }
 
-    /// Returns the recalls of other entries that claim to be the same product as `subject`, with at
-    /// most one per county. They are marked as unverified, because anybody can make that claim.
+    /// Returns the unverified recalls of entries that claim to be the same product as `subject`.
+    /// Anybody can make that claim. At most one recall per county is returned.
     fn claimed_recalls(
         &self,
         subject: &Subject,

@@ -12,7 +12,7 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::{Adoption, in_use};
 
-/// Descriptive fields of an entry. Adopters get no message when only these fields change.
+/// Descriptive fields of an entry. Changes to them do not notify adopters.
 const WORDING: [&str; 8] = [
     "modified",
     "title",
@@ -25,9 +25,7 @@ const WORDING: [&str; 8] = [
 ];
 
 impl QueryView {
-    /// Returns the version that we use according to `adoption` or our private records. The version
-    /// may be confidential, so it must not appear on the entry's page, in a paper or on the public
-    /// page.
+    /// Returns the version that we use. It may be confidential and must not be made public.
     pub(super) fn own_version(
         &self,
         adoption: &Adoption,
@@ -45,8 +43,7 @@ impl QueryView {
         Ok(bytes.and_then(|bytes| Entry::parse(&bytes).ok()))
     }
 
-    /// Whether `upstream` offers a different version than the one that we use. If our version is
-    /// unknown, checks whether a version was released after the adoption.
+    /// Whether the publisher offers an update to the version that we use.
     pub(super) fn is_newer(
         &self,
         upstream: &ResolvedEntry<'_>,
@@ -69,7 +66,7 @@ impl QueryView {
         })
     }
 
-    /// Whether the files have changed since we adopted the entry, although its version has not.
+    /// Whether an adopted entry's files have changed without a new version.
     pub(super) fn has_changed_files(&self, found: &ResolvedEntry<'_>) -> Result<bool, Failure> {
         let Some(adoption) = in_use(&self.derived, self.membership.own, &found.subject()) else {
             return Ok(false);
@@ -82,8 +79,7 @@ impl QueryView {
         }))
     }
 
-    /// Returns a message if an adopted entry has changed. A new version, changed files and changed
-    /// fields all count, but reworded descriptions do not.
+    /// Returns a message if an adopted entry has changed in more than its wording.
     pub(super) fn release_message(
         &self,
         live: &ResolvedEntry<'_>,
@@ -135,7 +131,7 @@ impl QueryView {
     }
 }
 
-/// Returns all fields of `entry` except the descriptive ones listed in [`WORDING`].
+/// Returns the fields of `entry` that are not in [`WORDING`].
 fn facts(entry: &Entry) -> TreeMap {
     let fields = entry
         .root()

@@ -42,8 +42,7 @@ impl<'a> ResolvedEntry<'a> {
         format!("{}/{}", self.known.slug(), self.leaf.slug())
     }
 
-    /// Whether the publisher withdrew the entry with a recall. In that case, this value holds the
-    /// version that we adopted.
+    /// Whether the publisher withdrew the entry with a recall.
     pub(super) fn is_recalled(&self) -> bool {
         self.leaf.entry().is_none()
     }
@@ -54,9 +53,9 @@ impl<'a> ResolvedEntry<'a> {
 }
 
 impl QueryView {
-    /// Resolves a publisher by slug, unambiguous slug prefix, AGS, name or id.
+    /// Resolves a publisher by slug, slug prefix, municipality code, name or id.
     ///
-    /// Publishers excluded from search can only be resolved by id.
+    /// Non-members can only be resolved by id.
     pub(super) fn publisher(&self, name: &str) -> Result<&KnownPublisher, Failure> {
         let known = self.any_publisher(name)?;
         let id = known.identity.publisher();
@@ -66,7 +65,7 @@ impl QueryView {
         Err(self.membership.admission_failure(&id, &known.slug()))
     }
 
-    /// Resolves a publisher name, including publishers excluded from search.
+    /// Resolves the name of any publisher, including non-members.
     pub(super) fn any_publisher(&self, name: &str) -> Result<&KnownPublisher, Failure> {
         if name == SELF {
             return self.own();
@@ -122,8 +121,8 @@ impl QueryView {
         Ok((known, reference))
     }
 
-    /// Like [`Self::parse_reference`], but follows the entry if it has moved to a successor or to
-    /// the publisher's new identity. A reference that names a version is not redirected.
+    /// Parses a reference, following the entry if it has moved to another publisher. A reference
+    /// that names a version is not redirected.
     pub(super) fn current_reference(
         &self,
         text: &str,
@@ -154,9 +153,9 @@ impl QueryView {
         suggester.add_suggestions(text, failure)
     }
 
-    /// Resolves a reference to a publisher and a slug. The entry may be withdrawn or missing.
+    /// Resolves a reference to a publisher and a slug. The entry need not exist.
     ///
-    /// Fails if `text` names no county and the slug exists only in other counties' catalogs.
+    /// Fails if `text` names no county and only other counties have the slug.
     pub(super) fn subject(&self, text: &str) -> Result<Subject, Failure> {
         let (known, reference) = self.parse_reference(text)?;
         let subject = (known.identity.publisher(), reference.slug().clone());
@@ -184,10 +183,10 @@ impl QueryView {
         Ok(subject)
     }
 
-    /// Resolves a reference to the current version of an entry. If the entry was recalled and this
-    /// county still uses it, returns the adopted version.
+    /// Resolves a reference to the current version of an entry. A reference without a version
+    /// follows a moved entry to its successor.
     ///
-    /// If the entry has moved to a successor, a reference without a version is redirected there.
+    /// For a recalled entry that we still use, returns the adopted version.
     pub fn find(&self, text: &str) -> Result<ResolvedEntry<'_>, Failure> {
         let (known, reference) = self.current_reference(text)?;
         let name = format!("{}/{}", known.slug(), reference.slug());
@@ -204,8 +203,7 @@ impl QueryView {
         }
     }
 
-    /// Adds the reason for a recall to `failure`, if the entry was withdrawn and a recall is in
-    /// force.
+    /// Adds the reason for the entry's recall to `failure`, if there is one.
     fn with_recall_reason(&self, known: &KnownPublisher, slug: &Slug, failure: Failure) -> Failure {
         let reason = failure.context().get("reason");
         if reason.is_none_or(|reason| is_erasure(reason)) {
@@ -259,8 +257,7 @@ impl QueryView {
         Ok(ResolvedEntry::read(known, head, leaf, entry))
     }
 
-    /// Looks up a live entry. Returns `None` if it is missing, withdrawn or blocked, or its
-    /// publisher is not a member.
+    /// Looks up a member's entry. Returns `None` if it is missing, withdrawn or blocked.
     pub(super) fn live_entry(
         &self,
         subject: &Subject,
@@ -272,7 +269,7 @@ impl QueryView {
         self.stored_entry(known, &subject.1)
     }
 
-    /// Like [`Self::live_entry`], but also for a publisher that is no longer a member.
+    /// Looks up a stored entry, even if its publisher is no longer a member.
     pub(super) fn stored_entry<'a>(
         &'a self,
         known: &'a KnownPublisher,
@@ -292,7 +289,7 @@ impl QueryView {
         }
     }
 
-    /// Returns an entry if it may be exported, i.e. it is live, valid and not recalled.
+    /// Looks up an entry that may be exported: published, valid and not recalled.
     pub(super) fn exportable_entry<'a>(
         &'a self,
         known: &'a KnownPublisher,
@@ -302,7 +299,7 @@ impl QueryView {
         Ok(found.filter(|found| !found.is_recalled() && found.status.is_readable()))
     }
 
-    /// Formats `county/slug`, using the publisher's id if it is unknown.
+    /// Formats an entry's name as `county/slug`.
     pub(super) fn qualified_name(&self, publisher: &PublisherId, slug: &Slug) -> String {
         match self.derived.publisher(publisher) {
             Some(known) => format!("{}/{slug}", known.slug()),
@@ -311,8 +308,7 @@ impl QueryView {
     }
 }
 
-/// Whether `pin` selects the current revision of `found`. A pin can be a version name, or the
-/// sequence number of any head that contains the revision.
+/// Whether `pin` selects the current revision of `found`.
 fn matches_pin(found: &ResolvedEntry<'_>, pin: &Pin) -> bool {
     let is_seq = |seq| (found.leaf.rev()..=found.head.seq).contains(&seq);
     found.entry.content_version() == Some(pin.version()) || pin.seq().is_some_and(is_seq)

@@ -23,7 +23,7 @@ pub trait RunningNode: fmt::Debug + Sync {
     fn status(&self) -> Result<RuntimeStatus, Failure>;
     /// Returns the known peers.
     fn peers(&self) -> Result<Vec<PeerItem>, Failure>;
-    /// Returns the publisher's heads received since startup, with their arrival times.
+    /// Returns the arrival times of a publisher's catalog updates since startup.
     fn head_arrivals(&self, publisher: PublisherId) -> Result<Vec<(Position, Duration)>, Failure>;
     /// Returns an asset's files and how much of each is stored locally.
     fn files(&self, asset: NamedAsset) -> Result<Vec<File>, Failure>;
@@ -34,8 +34,7 @@ pub trait RunningNode: fmt::Debug + Sync {
 pub struct RuntimeStatus {
     pub uptime_seconds: u64,
     pub network: NetworkStatus,
-    /// Number of connected member nodes that have the latest head of our catalog. `None` if the
-    /// peers were not asked.
+    /// Number of connected member nodes that have our latest catalog, if known.
     pub held_by: Option<u64>,
     /// Components that are currently failing, excluding the index.
     pub failed: Vec<Component>,
@@ -63,7 +62,7 @@ pub struct ChangedSettings {
 /// Error queueing or delivering mail.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct MailError {
-    /// A short code for the cause. It selects a variant of the localised message `check-mail`.
+    /// Short code for the cause, used to select the localised message.
     pub cause: &'static str,
     /// The underlying error message. It may contain text from the mail server.
     pub detail: String,
@@ -78,7 +77,7 @@ impl MailError {
     }
 }
 
-/// The details that the `mail` health check reports when it fails.
+/// The state of mail delivery while it is failing.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct MailProblem {
     /// Number of messages in the outbox.

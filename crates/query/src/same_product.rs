@@ -19,8 +19,7 @@ pub fn of_entry(entry: &Entry) -> Option<KnownRequest> {
     })
 }
 
-/// Normalises a product name for comparison. Ignores case, spaces and punctuation, but keeps the
-/// symbols in `C++` and `C#`. Umlauts are spelled out.
+/// Normalises a product name for comparison.
 #[must_use]
 pub fn name_key(name: &str) -> String {
     let name = name.to_lowercase();
@@ -51,8 +50,7 @@ fn shared_keys(a: &KnownRequest, b: &KnownRequest) -> Vec<u64> {
     shared
 }
 
-/// Whether the URLs or the vendors show that `a` and `b` have the same maker. The name of `a` is
-/// ignored.
+/// Whether `a` and `b` have the same maker, judging by URL or vendor.
 #[must_use]
 pub fn has_same_source(a: &KnownRequest, b: &KnownRequest) -> bool {
     let other = keys(b);
@@ -78,8 +76,7 @@ pub fn is_same(a: &KnownRequest, b: &KnownRequest) -> bool {
     }
 }
 
-/// Whether `a` and `b` might describe the same product, such as "Jitsi" and "Jitsi Meet" with the
-/// same URL.
+/// Whether `a` and `b` might be the same product, such as "Jitsi" and "Jitsi Meet".
 #[must_use]
 pub fn is_similar(a: &KnownRequest, b: &KnownRequest) -> bool {
     let (one, other) = (name_key(&a.name), name_key(&b.name));

@@ -121,7 +121,8 @@ impl QueryView {
         })
     }
 
-    /// Groups the publishers by county. Returns only the groups with more than one publisher.
+    /// Groups the publishers that belong to the same county. Counties with a single publisher are
+    /// omitted.
     fn publishers_of_one_county(&self) -> Vec<Vec<PublisherKey>> {
         let mut voices: Vec<_> = self
             .searched()
@@ -135,8 +136,7 @@ impl QueryView {
             .collect()
     }
 
-    /// Returns the entries whose publisher is in `silent`, but which an active member has confirmed
-    /// that it still uses.
+    /// Returns the entries of inactive publishers that active members still use.
     fn still_used(&self, silent: &BTreeSet<PublisherKey>) -> Vec<(PublisherKey, String)> {
         let (ledger, today) = (&self.derived.adoptions, self.today());
         let confirms = |adoption: &Adoption| {
@@ -159,8 +159,8 @@ impl QueryView {
             .collect()
     }
 
-    /// Returns a ranking weight for each adopted entry, in millionths. Each confirmed adopter adds
-    /// to the weight, and adopters that are similar to this county add more.
+    /// Scores each adopted entry by how similar its adopters are to our county. Scores are in
+    /// millionths.
     fn similarity_scores(&self) -> Result<Vec<(PublisherKey, String, u32)>, Failure> {
         let weights = self.similarity_weights()?;
         let (solutions, subjects) = (&self.derived.solutions, self.derived.adoptions.subjects());
@@ -235,8 +235,7 @@ impl crate::Query for SearchRequest {
     }
 }
 
-/// Returns the original spelling of a normalised word. Looks for the word in the titles and
-/// summaries of `items`, and then inside the compound words of `query`.
+/// Restores the original spelling of a normalised word.
 fn display_spelling(word: &str, items: &[SearchHit], query: &str) -> String {
     let mut texts = items
         .iter()

@@ -15,10 +15,7 @@ use crate::{Context, Query};
 use kreisnetz_home::system::clock::moment_of;
 
 impl QueryView {
-    /// Returns an entry with all details.
-    ///
-    /// An invalid entry gets one warning per violated rule. Such entries are stored and relayed,
-    /// but excluded from search.
+    /// Returns an entry with all details. An invalid entry gets one warning per violated rule.
     ///
     /// # Errors
     ///
@@ -33,8 +30,8 @@ impl QueryView {
         Ok(response)
     }
 
-    /// Like `show`, but skips the two expensive steps: suggesting an alternative entry and
-    /// verifying witness signatures.
+    /// Returns an entry's details without suggesting an alternative or verifying witness
+    /// signatures.
     pub(super) fn show_brief(&self, request: &ShowRequest) -> ApiResult<ShowData> {
         let found = self.find(&request.reference)?;
         let entry = self.item(&found, request.lang.as_deref());
@@ -188,8 +185,7 @@ fn links(found: &ResolvedEntry<'_>, lang: &str) -> Vec<Link> {
     found.entry.links().filter_map(link).collect()
 }
 
-/// Returns the entry's version list, which contains only the current version. Nodes do not
-/// generally keep earlier versions.
+/// Returns the entry's version list. It contains only the current version.
 fn versions(found: &ResolvedEntry<'_>) -> Vec<VersionInfo> {
     let seq = found.leaf.rev();
     let version = found.entry.content_version().map(UntrustedText::from);

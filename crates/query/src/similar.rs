@@ -25,8 +25,7 @@ impl QueryView {
         Ok(own.or_else(|| known.county().and_then(Profile::from_county)))
     }
 
-    /// Returns the members at the same administrative level as `county`, most similar first. Ties
-    /// are broken by municipality code.
+    /// Returns the members at the same administrative level as `county`, most similar first.
     pub(super) fn rank_by_similarity(
         &self,
         county: &KnownPublisher,
@@ -64,8 +63,7 @@ impl QueryView {
             .collect()
     }
 
-    /// Returns the population and the population density of `county`. Each is given as an absolute
-    /// value and as a percentage of the value for `other`.
+    /// Compares the population and the population density of `county` with those of `other`.
     pub(super) fn relative_size(
         &self,
         county: &KnownPublisher,
@@ -110,8 +108,8 @@ impl QueryView {
         }
     }
 
-    /// Returns a weight for each publisher that can be compared with our county. Similar publishers
-    /// get weights close to 1. If this node has no county, all weights are 1.
+    /// Returns each publisher's similarity to our county, from 0 to 1. If this node has no county,
+    /// all values are 1.
     pub(super) fn similarity_weights(&self) -> Result<Vec<(PublisherId, f64)>, Failure> {
         if self.is_reader() {
             return Ok(self.searched().map(|(id, _)| (*id, 1.0)).collect());

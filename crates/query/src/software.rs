@@ -85,7 +85,7 @@ impl QueryView {
     }
 
     /// Builds the API item for a piece of software. Returns `None` if no publiccode.yml can be
-    /// loaded or generated for it.
+    /// loaded or generated.
     fn software_item(&self, one: &Software<'_>) -> Option<SoftwareItem> {
         let reference = self.qualified_name(&one.known.identity.publisher(), one.entry.slug());
         let file = |native| {
@@ -111,8 +111,7 @@ impl QueryView {
         })
     }
 
-    /// Returns other URLs of the same software. The entry's `same_as` field lists them, either
-    /// directly or by referring to entries that have a repository.
+    /// Returns the other URLs of the same software.
     fn aliases(&self, one: &Software<'_>) -> Vec<String> {
         let Some(asset) = one.entry.asset() else {
             return Vec::new();
@@ -137,8 +136,7 @@ impl QueryView {
         aliases
     }
 
-    /// Returns one page of publishers, sorted by id. A publisher is listed if any of its software
-    /// has a repository.
+    /// Returns one page of software publishers, sorted by id.
     ///
     /// # Errors
     ///
@@ -149,7 +147,7 @@ impl QueryView {
         Ok(page.paginate(&items, |item| &item.id, |item| Some(item.clone())))
     }
 
-    /// Looks up a software publisher by id or AGS.
+    /// Looks up a software publisher by id or municipality code.
     ///
     /// # Errors
     ///

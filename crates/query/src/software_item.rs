@@ -45,7 +45,7 @@ pub struct PublisherItem {
     pub description: String,
     /// Whether the publisher is a member of the network.
     pub active: bool,
-    /// The AGS, or the publisher id if there is none.
+    /// The municipality code, or the publisher id if there is none.
     pub alternative_id: String,
     /// When the publisher's oldest listed software was first published.
     pub created_at: Moment,
@@ -79,8 +79,7 @@ pub fn publisher_id(publisher: &PublisherId) -> String {
     uuid(&publisher.to_string())
 }
 
-/// Derives a UUID from `name`. It is computed as a version 5 UUID but labelled as version 4,
-/// because the API accepts only version 4.
+/// Derives a stable UUID from `name`. It is marked as version 4, as the API requires.
 fn uuid(name: &str) -> String {
     Builder::from_random_bytes(Uuid::new_v5(&NAMESPACE, name.as_bytes()).into_bytes())
         .into_uuid()

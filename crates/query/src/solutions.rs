@@ -17,12 +17,11 @@ use kreisnetz_replica::derived::{AdoptionClass, Subject};
 
 /// Maximum number of existing solutions that are suggested for one product name.
 const KNOWN_MAX: usize = 3;
-/// Maximum number of entries that are suggested as a new target for one adoption.
+/// Maximum number of replacement entries suggested for one adoption.
 const OFFERS_MAX: usize = 3;
 
-/// Makes a product adoption represent all users of the product, by clearing the fields that
-/// describe only its publisher. The summary is cleared too, so that no single user can describe the
-/// product for everybody. Other entries are left unchanged.
+/// Clears the fields of a product adoption that are specific to one county. The summary is cleared
+/// too, so that no single county can describe the product for everybody.
 pub(super) fn generalise(entry: &mut Entry) {
     if let Some(product) = &mut entry.product {
         product.keywords.clear();
@@ -32,8 +31,7 @@ pub(super) fn generalise(entry: &mut Entry) {
 }
 
 impl QueryView {
-    /// Returns the group of entries that describe the same product as `subject`. Returns `None` if
-    /// `subject` is the only one.
+    /// Returns the group of entries about the same product as `subject`, if there are several.
     pub(super) fn solution(
         &self,
         subject: &Subject,
@@ -77,8 +75,7 @@ impl QueryView {
         Ok(Some(Solution { reference, entries }))
     }
 
-    /// Suggests existing solutions that may be the product with this name, URL and vendor. Exact
-    /// matches come first, followed by the most used solutions.
+    /// Suggests existing solutions that may match a product, best match first.
     ///
     /// # Errors
     ///
@@ -118,9 +115,7 @@ impl QueryView {
         Ok(known)
     }
 
-    /// Returns messages that suggest moving an adoption to a member's original entry. They concern
-    /// software that we adopted as a mirror or as a third-party product, and that a member
-    /// publishes itself.
+    /// Returns messages that suggest adopting a member's original entry instead of a copy.
     pub(super) fn move_offers(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
         let (own, solutions) = (self.membership.own, &self.derived.solutions);
         let ours: Vec<_> = self.derived.adoptions.by_adopter(own).collect();
@@ -157,7 +152,7 @@ impl QueryView {
         Ok(items)
     }
 
-    /// Returns a live entry unless it is invalid or recalled.
+    /// Looks up an entry that is valid and not recalled.
     pub(super) fn valid_entry(
         &self,
         subject: &Subject,

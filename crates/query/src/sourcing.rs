@@ -47,8 +47,7 @@ impl Shares {
 }
 
 impl QueryView {
-    /// Returns the offers to operate the solution `found`, and the reusable documents about it. The
-    /// result is empty if `found` is not a solution.
+    /// Returns the hosting offers and the reusable documents for a solution.
     pub(super) fn sourcing(
         &self,
         found: &ResolvedEntry<'_>,
@@ -123,8 +122,7 @@ impl QueryView {
         ))
     }
 
-    /// Returns the assets that the adopters and evaluators of `subject` have attached as documents.
-    /// Only their own assets count.
+    /// Returns the documents that the adopters and evaluators of `subject` have attached.
     fn attached_assets(
         &self,
         subject: &Subject,
@@ -174,9 +172,8 @@ impl QueryView {
         })
     }
 
-    /// Describes an asset as a source of reusable documents. Returns `None` if it has no files.
-    /// Unless `is_document` is set, at least one file must have a document role, such as
-    /// "contract".
+    /// Describes an asset's reusable documents, if it has any. Unless `is_document` is set, a file
+    /// must have a document role such as "contract".
     fn paper_source(
         &self,
         found: &ResolvedEntry<'_>,
@@ -201,8 +198,7 @@ impl QueryView {
     }
 }
 
-/// Returns the product URL, the repository and the home pages of `entry`. A document can use any of
-/// them to refer to the entry.
+/// Returns the product, repository and home page URLs of `entry`.
 fn addresses(entry: &Entry) -> Vec<&str> {
     let product = entry.adoption().and_then(|view| view.product()?.url());
     let repository = entry.asset().and_then(|asset| asset.repository());

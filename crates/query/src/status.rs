@@ -32,7 +32,7 @@ pub struct StatusContext<'a> {
     /// Backup folder, if configured.
     pub backups: Option<&'a Path>,
     pub thresholds: Thresholds,
-    /// `None` if the node is stopped.
+    /// The status of the running node, or `None` if it is stopped.
     pub node: Option<&'a RuntimeStatus>,
     /// Language of the health check messages.
     pub language: Language,
@@ -209,8 +209,7 @@ const fn traffic(network: &NetworkStatus) -> TrafficStatus {
     }
 }
 
-/// Returns the heads of our catalog that were signed on another machine and that the operator has
-/// not acknowledged yet.
+/// Returns the unacknowledged versions of our catalog that another machine has signed.
 ///
 /// # Errors
 ///

@@ -21,11 +21,9 @@ use kreisnetz_replica::derived::{NOBODY, PrivateVersions, derive};
 use kreisnetz_replica::index::{IndexView, index_in_memory, load_synonyms};
 use kreisnetz_replica::storage::compute_membership;
 
-/// Opens the store of a stopped node for reading. If the node had crashed, the store is repaired
-/// first.
+/// Opens the store of a stopped node for reading, repairing it after a crash.
 ///
-/// The search index is opened on first use. If it is outdated, a new index is built in memory. If a
-/// node starts in the meantime, that build fails with `node_starting`.
+/// The search index is opened on first use, or rebuilt in memory if it is outdated.
 ///
 /// # Errors
 ///

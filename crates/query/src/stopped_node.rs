@@ -59,8 +59,7 @@ impl StoppedNode {
         self.read(|catalogs| catalogs.export(request, ()))
     }
 
-    /// Inspects, proposes or installs a charter. A new charter is applied to the store at the next
-    /// start.
+    /// Inspects, proposes or installs a charter. A new charter takes effect at the next start.
     ///
     /// # Errors
     ///
@@ -75,7 +74,7 @@ impl StoppedNode {
         Ok(response)
     }
 
-    /// Returns the members to ask for a vouch, or `None` if the publisher is a member.
+    /// Returns the members that could vouch for us, or `None` if we are already a member.
     ///
     /// # Errors
     ///

@@ -3,8 +3,7 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ApiResult, ProofContents, ProofPublisher, PublisherData, PublisherRequest};
 
-/// Marks each signature in `contents` whose key has since been replaced. Calls `look_up` to learn
-/// about each signer's current key.
+/// Marks each signature in `contents` whose key has since been replaced.
 ///
 /// # Errors
 ///

@@ -10,14 +10,7 @@ use super::QueryView;
 use super::resolve::ResolvedEntry;
 
 impl QueryView {
-    /// Returns the inbox messages about our support request or offer `own`. There is one message
-    /// for each:
-    ///
-    /// - entry that matches `own`,
-    /// - county that has joined our request,
-    /// - request that has accepted our offer.
-    ///
-    /// Editing an entry later does not produce a new message.
+    /// Returns the inbox messages about one of our support requests or offers.
     pub(super) fn support_messages(
         &self,
         own: &ResolvedEntry<'_>,
@@ -64,7 +57,8 @@ impl QueryView {
         Ok(items)
     }
 
-    /// Builds a message whose id depends only on `kind`, `own` and `identity`.
+    /// Builds an inbox message about a support request or offer. Its id depends only on `kind`,
+    /// `own` and `identity`.
     fn support_message(
         &self,
         kind: InboxKind,

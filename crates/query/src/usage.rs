@@ -12,8 +12,7 @@ use super::resolve::ResolvedEntry;
 use kreisnetz_replica::derived::{AdoptionClass, Effort};
 
 impl QueryView {
-    /// Returns the local publisher's population from its profile, falling back to the official
-    /// list.
+    /// Returns our county's population, if known.
     pub(super) fn population(&self) -> Result<Option<u64>, Failure> {
         let (Ok(own), Ok(slug)) = (self.own(), Kind::County.name().parse()) else {
             return Ok(None);
@@ -28,8 +27,7 @@ impl QueryView {
         Ok(stated.or(listed.map(|county| county.population())))
     }
 
-    /// Summarises an entry's usage. Loads at most one additional entry, regardless of the number of
-    /// adopters.
+    /// Summarises an entry's usage: its costs, its users and its contact.
     pub(super) fn usage(
         &self,
         found: &ResolvedEntry<'_>,

@@ -11,8 +11,7 @@ use kreisnetz_api::{
 use super::{Context, Query, QueryView};
 
 impl Context<'_> {
-    /// Rejects references to entries of non-members. Otherwise anyone could craft a link that shows
-    /// their own text on our county's site.
+    /// Rejects references to entries of non-members. This keeps outsiders' text off our site.
     fn reject_non_members(&self, references: &[impl AsRef<str>]) -> Result<(), Failure> {
         let view = self.catalogs;
         for reference in references {
@@ -93,8 +92,7 @@ impl kreisnetz_web::Source for Context<'_> {
 }
 
 impl QueryView {
-    /// Returns the title of the entry named by `county/slug`. Both parts must match exactly, so
-    /// that ordinary words with a slash are not mistaken for references.
+    /// Returns the title of the entry with the exact reference `county/slug`.
     pub(super) fn title_by_reference(
         &self,
         reference: &str,

@@ -11,8 +11,8 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::KnownPublisher;
 
 impl QueryView {
-    /// Returns the verified statements in which members attest to having seen `head`. Skips
-    /// statements about earlier heads, and statements whose signing key has since been replaced.
+    /// Returns the members' signed confirmations that they have seen `head`. Confirmations signed
+    /// with a replaced key are skipped.
     pub(super) fn witnesses(
         &self,
         head: &Verified<Head>,
@@ -35,8 +35,8 @@ impl QueryView {
             .collect())
     }
 
-    /// Counts the counties that attest to having seen `head`, or a later head signed with the same
-    /// key. The publisher's own county is not counted.
+    /// Counts the other counties that have confirmed seeing `head`. A later head counts too if it
+    /// was signed with the same key.
     pub(super) fn witness_count(
         &self,
         known: &KnownPublisher,
@@ -74,8 +74,7 @@ impl QueryView {
         ))
     }
 
-    /// Verifies a stored witness statement. Returns `None` if it is invalid or not from another
-    /// member.
+    /// Verifies another member's signed confirmation that it has seen a catalog.
     fn verify_witness(&self, bytes: &[u8]) -> Option<(VerifiedWitness, &Identity)> {
         let speaker = Witness::parse(bytes).ok()?.author();
         if speaker == self.membership.own || !self.membership.is_member_or_own(&speaker) {

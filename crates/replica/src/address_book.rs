@@ -22,10 +22,9 @@ use kreisnetz_home::system::clock::Clock;
 
 /// Slug of the entry in which a publisher lists its nodes.
 pub const NODE_SLUG: &str = "node";
-/// Minimum pause between two address updates. Without it, every incoming catalog could trigger an
-/// update.
+/// Minimum pause between two address updates.
 const DEBOUNCE: Duration = Duration::from_millis(250);
-/// Interval at which the nodes of inactive publishers are determined again.
+/// Interval for checking which publishers are inactive.
 const SILENCE_CHECK_INTERVAL: Duration = Duration::from_secs(60);
 
 /// A member's node, as listed in its `node` entry.
@@ -43,11 +42,11 @@ pub struct AddressBook {
     cache: Arc<Mutex<BTreeMap<PublisherId, CachedNodes>>>,
 }
 
-/// The cached nodes of one publisher, and the state from which they were computed.
+/// The cached nodes of one publisher.
 #[derive(Debug)]
 struct CachedNodes {
     rank: Rank,
-    /// Digest of the charter that was in force when the nodes were verified.
+    /// Digest of the charter used to verify the nodes.
     charter: Digest,
     /// Digest of the publisher's `node` entry.
     entry: Option<Digest>,
@@ -63,10 +62,9 @@ impl AddressBook {
         }
     }
 
-    /// Returns the trustees' nodes as listed in the charter.
+    /// Returns the trustees' nodes from the charter.
     ///
-    /// Skips trustees that have replaced their keys with `recover`. The charter may still list
-    /// their old transport key, which may be stolen.
+    /// Skips trustees that have replaced their keys, because the old keys may be stolen.
     pub fn trustee_nodes(&self, membership: &MembershipView) -> Vec<(PublisherId, Contact)> {
         let derived = self.store_view.derived();
         let has_recovered = |id| derived.head(&id).is_some_and(|it| it.epoch != FIRST_EPOCH);
@@ -83,10 +81,10 @@ impl AddressBook {
             .collect()
     }
 
-    /// Returns the trustees' addresses from the charter, for dialling.
+    /// Returns the addresses of all trustees in the charter, for dialling.
     ///
-    /// Trustees that have replaced their keys are included. Dialling them is safe, because a peer
-    /// with a stolen key is treated as a non-member.
+    /// Trustees that have replaced their keys are included. This is safe, because a peer with a
+    /// stolen key is treated as a non-member.
     pub fn charter_contacts(charter: &Chain) -> Vec<Contact> {
         charter.trustees.iter().flat_map(contacts_of).collect()
     }
@@ -108,8 +106,7 @@ impl AddressBook {
             .collect()
     }
 
-    /// Returns a map from each peer to the member that runs it. The map is built from the charter
-    /// and the `node` entries.
+    /// Maps each peer to the member that runs it.
     pub fn owners(&self, membership: &MembershipView) -> NodeOwners<PeerId> {
         let cache = self.refresh(membership);
         let named = cache
@@ -120,8 +117,7 @@ impl AddressBook {
         trustees.chain(named).collect()
     }
 
-    /// Returns the members that run `peers`. Skips our own nodes and peers that belong to no
-    /// member.
+    /// Returns the other members that run any of `peers`.
     pub fn members(&self, peers: &BTreeSet<PeerId>) -> Vec<PublisherId> {
         let membership = self.store_view.membership();
         let owners = self.owners(&membership);
@@ -133,8 +129,7 @@ impl AddressBook {
 
     /// Returns the publishers whose entries this county uses, each with its nodes.
     ///
-    /// This node always syncs with these nodes directly, so that other peers cannot withhold a
-    /// recall.
+    /// We always sync with these nodes directly, so that other peers cannot withhold a recall.
     pub(crate) fn providers(&self) -> BTreeMap<PublisherId, BTreeSet<PeerId>> {
         let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
         let used = derived
@@ -203,11 +198,10 @@ impl AddressBook {
         cache
     }
 
-    /// Returns the nodes in `entry` that provably belong to `publisher`. A node must either have
-    /// signed a proof or be listed in the charter.
+    /// Returns the nodes in `entry` that provably belong to `publisher`. A node must have signed a
+    /// proof or be listed in the charter.
     ///
-    /// Without this check, a member could claim another member's peer id and misdirect the
-    /// connections to that peer.
+    /// This keeps a member from claiming another member's peer id.
     pub fn nodes(publisher: &PublisherId, entry: &Entry, charter: &Chain) -> Vec<MemberNode> {
         let Some(view) = entry.node() else {
             return Vec::new();
@@ -263,7 +257,7 @@ impl AddressBook {
     }
 }
 
-/// Returns a trustee's contacts. Skips addresses that cannot be parsed or must not be dialled.
+/// Returns a trustee's dialable contacts.
 fn contacts_of(trustee: &Trustee) -> Vec<Contact> {
     let addresses = trustee.addresses.iter();
     dialable(&Contact::merged(
@@ -271,8 +265,8 @@ fn contacts_of(trustee: &Trustee) -> Vec<Contact> {
     ))
 }
 
-/// Removes the addresses that must not be dialled. The charter's addresses are filtered like any
-/// others, because a charter may be hostile.
+/// Removes the addresses that must not be dialled. The charter's addresses are filtered too,
+/// because a charter may be hostile.
 fn dialable(contacts: &[Contact]) -> Vec<Contact> {
     let filter = |contact: &Contact| {
         let addresses: Vec<String> = contact
@@ -295,10 +289,8 @@ impl CachedNodes {
     }
 }
 
-/// Keeps the network task informed about changes until `stop` is cancelled. It forwards the
-/// charter, the members' addresses, the owner of each peer, and the peers to follow.
-///
-/// `charter` is the version that the network was started with.
+/// Forwards changes of the charter and the address book to the network task, until `stop` is
+/// cancelled. `charter` is the version that the network was started with.
 pub async fn forward_changes(
     book: AddressBook,
     network: NetworkHandle,
@@ -371,8 +363,7 @@ pub async fn forward_changes(
     }
 }
 
-/// Periodically tells the dialler which nodes belong to inactive publishers. Runs until the network
-/// stops.
+/// Periodically tells the network task which nodes belong to inactive publishers.
 pub async fn forward_silent_peers(book: AddressBook, network: NetworkHandle, clock: Clock) {
     loop {
         let reading = book.clone();

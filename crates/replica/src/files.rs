@@ -18,7 +18,7 @@ use crate::derived::Subject;
 use kreisnetz_home::Home;
 use kreisnetz_home::config::Assets as Settings;
 
-/// The files of an asset, identified by its entry and a summary of its manifest.
+/// Identifies the files of an asset.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct AssetFiles {
     pub subject: Subject,
@@ -47,7 +47,7 @@ impl AssetFiles {
     }
 }
 
-/// An asset's files, together with the reference and version by which users know the asset.
+/// An asset's reference, version and files.
 #[derive(Clone, Debug)]
 pub struct NamedAsset {
     /// Entry reference, as `county/slug`.
@@ -58,7 +58,7 @@ pub struct NamedAsset {
     pub files: Option<AssetFiles>,
     /// The digest of the entry, if a specific revision was requested.
     pub entry: Option<Digest>,
-    /// The publisher's epoch (signing key period) at the time of the lookup.
+    /// The publisher's key epoch at the time of the lookup.
     pub epoch: u64,
 }
 

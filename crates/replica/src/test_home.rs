@@ -7,8 +7,7 @@ use kreisnetz_api::i18n::Language;
 use kreisnetz_home::Home;
 use kreisnetz_home::system::clock::Clock;
 
-/// Initialises a node's home directory in `folder/home`, and writes the key recovery sheet to
-/// `folder/sheet.txt`.
+/// Initialises a node's home directory in `folder/home`.
 pub(crate) fn test_home(folder: &Path, county: &str, network: Option<&Path>) -> Home {
     let request = InitRequest {
         home: folder.join("home"),

@@ -19,25 +19,25 @@ const PER_PUBLISHER_MAX: usize = 5;
 /// A set of documents from which candidates are drawn.
 #[derive(Clone, Debug)]
 pub struct Pool {
-    /// The link that all documents in the pool have. See [`crate::Document::links`].
+    /// The index key that selects the pool's documents. See [`crate::Document::links`].
     pub link: String,
     pub filter: PoolFilter,
-    /// Maximum number of candidates to return. The publishers take turns in filling these places.
+    /// Maximum number of candidates to return.
     pub limit: usize,
 }
 
-/// Specifies in which texts a candidate must contain the search terms. It must contain either the
-/// first term or most of the terms.
+/// The texts in which a candidate must contain the search terms. The first term alone or most of
+/// the terms are enough.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum PoolFilter {
-    /// The terms are ignored, and the newest documents come first.
+    /// No filter. The newest documents come first.
     None,
-    /// Title, keywords or summary.
+    /// The terms must occur in the title, keywords or summary.
     Headline,
     AnyText,
 }
 
-/// A bit set of the search terms that a document contains, and the total score of those terms.
+/// The bit set of the terms found in a document, and their total score.
 type Found = (u16, f32);
 
 const _: () = assert!(TERMS_MAX <= u16::BITS as usize);
@@ -133,8 +133,7 @@ impl Snapshot {
         Ok(TermExpr::Any(exprs))
     }
 
-    /// Returns `documents` with the publisher of each one attached. Drops deleted documents, and
-    /// documents whose publisher fails `is_admitted`.
+    /// Pairs each document with its publisher. Drops deleted and unadmitted documents.
     fn with_publishers(
         &self,
         documents: &[(usize, f32)],

@@ -6,8 +6,7 @@ use tantivy::SegmentReader;
 
 use crate::schema::column;
 
-/// The values by which one document is filtered and ranked. They are decoded from tantivy's fast
-/// fields once per snapshot.
+/// The values by which one document is filtered and ranked.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Row {
     /// Last modification, in Unix seconds.

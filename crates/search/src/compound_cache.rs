@@ -15,15 +15,14 @@ const KEY_OVERHEAD_BYTES: usize = 64;
 /// The indexed compounds that contain a given word.
 #[derive(Debug, Default, Eq, PartialEq)]
 pub(crate) struct Compounds {
-    /// Folded compounds, shortest first. Excludes inflections of the word itself.
+    /// The normalized compounds, shortest first. Inflections of the word itself are excluded.
     pub(crate) words: Vec<String>,
     /// Number of live documents containing any of the compounds.
     pub(crate) live_documents: u64,
-    /// Snapshot-wide numbers of the documents that contain any of the compounds. Includes deleted
+    /// Snapshot-wide numbers of the documents that contain any of the compounds, including deleted
     /// documents.
     pub(crate) documents: Vec<DocId>,
-    /// For each document, the kinds of text (title, summary and so on) that contain one of the
-    /// compounds.
+    /// For each document, the text fields that contain a compound.
     pub(crate) classes: Vec<ClassMask>,
 }
 
@@ -32,7 +31,7 @@ impl Compounds {
         self.words.is_empty()
     }
 
-    /// Whether a folded word is one of the compounds.
+    /// Whether a normalized word is one of the compounds.
     pub(crate) fn contains(&self, surface: &str) -> bool {
         self.words
             .binary_search_by(|word| (word.len(), word.as_str()).cmp(&(surface.len(), surface)))
@@ -40,7 +39,7 @@ impl Compounds {
     }
 }
 
-/// A FIFO cache of the compounds that contain each word. It has a size limit and is valid for one
+/// A bounded FIFO cache that maps words to the compounds containing them. It is valid for one
 /// snapshot.
 #[derive(Debug, Default)]
 pub(crate) struct CompoundCache {

@@ -12,8 +12,7 @@ pub struct Document {
     pub slug: String,
     /// Human-readable name such as `uelzen/kuubu`. Breaks ties in ranking.
     pub reference: String,
-    /// Names of the publisher, Land, topics, licence etc. These match only as complete words and
-    /// have the lowest weight.
+    /// Extra search terms, such as the publisher's name. They match only as whole words.
     pub labels: String,
     /// Links to related documents.
     pub family: Family,
@@ -32,37 +31,32 @@ pub struct Document {
     pub expires: Option<i64>,
     /// Number of counties with confirmed use. Boosts the score.
     pub adopters_confirmed: u64,
-    /// Whether the count of confirmed adopters includes the entry's own author. If so, that adopter
-    /// does not boost the score.
+    /// Whether the entry's author is among the confirmed adopters. The author does not boost the
+    /// score.
     pub is_author_counted: bool,
-    /// Whether an independent evaluation exists. Boosts the score slightly, regardless of its
-    /// verdict.
+    /// Whether the entry has an independent evaluation. Boosts the score slightly.
     pub is_evaluated: bool,
-    /// Whether some county has the solution in operation but has not confirmed this in the past
-    /// year.
+    /// Whether some county's use has been unconfirmed for a year.
     pub has_unconfirmed_use: bool,
 }
 
-/// The relations between a document and other documents, which decide how hits are grouped.
+/// A document's links to related documents, used to group hits.
 ///
-/// Documents refer to each other by numeric IDs called anchors. The caller assigns the anchors, and
-/// must ensure that no publisher can claim another publisher's anchors.
+/// Documents are linked by numeric IDs called anchors. The caller must keep publishers from
+/// claiming each other's anchors.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Family {
     /// IDs by which other documents link to this one.
     pub anchors: Vec<u64>,
-    /// Anchors of possible parent documents. In search results, this document is replaced by the
-    /// first parent that is in the index.
+    /// Anchors of possible parent documents. The first parent in the index replaces this document
+    /// in the results.
     pub part_of: Vec<u64>,
-    /// Anchors of the documents that this document reports on. When this document matches, the
-    /// first of those documents that is in the index is returned as a hit too.
+    /// Anchors of the documents that this document reports on. If this document matches, the first
+    /// of them in the index becomes a hit too.
     pub report_on: Vec<u64>,
 }
 
-/// An entry's texts in one language.
-///
-/// `en` is analyzed as English and everything else as German. That suits `de`, `de-simple` and
-/// `nds`. In other languages, exact word forms still match.
+/// An entry's texts in one language. Every language except English is analyzed as German.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct LocalText {
     /// Language tag, such as `de` or `en`.

@@ -17,8 +17,7 @@ pub(crate) enum Visibility {
     Hidden,
 }
 
-/// Returns whether each document may be searched. A document is excluded if it is deleted, if its
-/// publisher is not allowed, or if it is in `query.excluded`.
+/// Returns, for each document, whether `query` may search it.
 pub(crate) fn admitted(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<bool>> {
     let mut admitted = Vec::with_capacity(snapshot.len());
     for (_, segment) in snapshot.segments() {
@@ -40,8 +39,7 @@ pub(crate) fn admitted(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Ve
     Ok(admitted)
 }
 
-/// Returns each document's visibility, or `None` if it does not match or is older than
-/// `updated_since`.
+/// Returns each document's visibility, or `None` if it does not match the query.
 pub(crate) fn visibilities(
     snapshot: &Snapshot,
     query: &Query,
@@ -60,8 +58,8 @@ pub(crate) fn visibilities(
     Ok(states.collect())
 }
 
-/// Returns whether each document is abandoned. A document is abandoned if `query` lists its
-/// publisher as inactive and does not list the document as still in use.
+/// Returns, for each document, whether it is unused and its publisher is inactive. Both facts come
+/// from `query`.
 pub(crate) fn abandoned(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<bool>> {
     let mut abandoned = Vec::with_capacity(snapshot.len());
     for (_, segment) in snapshot.segments() {

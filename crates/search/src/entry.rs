@@ -114,8 +114,7 @@ fn add_passages(doc: &mut TantivyDocument, text: &LocalText, fields: &Fields) {
     }
 }
 
-/// Analyzes `texts` and adds their words to `doc`. Texts that are analyzed as the same language are
-/// merged.
+/// Analyzes `texts` and adds their words to `doc`.
 fn add_words(
     doc: &mut TantivyDocument,
     texts: &[LocalText],
@@ -146,8 +145,7 @@ fn add_words(
     }
 }
 
-/// Returns the text for a document's vocabulary field, which lists the document's distinct words.
-/// Each German word is repeated so that its term frequency equals its `ClassMask`.
+/// Builds a document's vocabulary field. A German word's repeat count encodes its `ClassMask`.
 fn vocabulary(
     occurrences: &mut [(WordId, ClassMask)],
     language: Language,
@@ -175,8 +173,7 @@ fn stems(words: &[WordId], cache: &WordCache) -> String {
     text
 }
 
-/// Returns the title, keywords, summary or description, selected by its `index` in
-/// [`Fields::classes`].
+/// Returns the title, keywords, summary or description, selected by `index`.
 fn class_text(text: &LocalText, index: usize) -> &str {
     match index {
         0 => &text.title,

@@ -12,12 +12,11 @@ use crate::schema::{FACET_SEPARATOR, column};
 /// Value counts by facet name, most frequent first.
 pub(crate) type FacetCounts = BTreeMap<String, Vec<(String, u64)>>;
 
-/// The facet values of all documents in a snapshot. They are decoded once and take four bytes each.
+/// The facet values of all documents in a snapshot.
 pub(crate) struct FacetTable {
     /// Maps `name U+001F value` to a value ID.
     ids: BTreeMap<String, u32>,
-    /// For each document, the offset at which its values start. A final element marks the end of
-    /// the last document's values.
+    /// Start offset of each document's values, followed by the end offset.
     starts: Vec<u32>,
     values: Vec<u32>,
     /// Number of documents per value ID.
@@ -61,15 +60,11 @@ impl FacetTable {
         })
     }
 
-    /// For each facet value, counts the hits that the query would return if it were filtered by
-    /// that value.
+    /// Counts the hits for each facet value.
     ///
-    /// `visible` are the documents that are shown as hits. `folded` and `represented` are documents
-    /// that were merged into one of those hits. A merged document counts only for the values that
-    /// its hit lacks, because filtering by such a value would show the document instead.
-    ///
-    /// In `represented`, the documents of one hit must be adjacent. Together they count at most
-    /// once per value.
+    /// `folded` and `represented` are documents that were merged into the `visible` hits. A merged
+    /// document counts only for the values that its hit lacks. `represented` must be grouped by
+    /// hit.
     pub(crate) fn count(
         &self,
         visible: &[usize],
@@ -114,9 +109,6 @@ impl FacetTable {
     }
 
     /// Counts the facet values of `documents`, which must be sorted.
-    ///
-    /// If `documents` covers more than half of the snapshot, it is faster to count the other
-    /// documents and subtract from the totals.
     fn count_values(&self, documents: &[usize]) -> Vec<u64> {
         let all = self.starts.len() - 1;
         if documents.len() <= all / 2 {

@@ -10,17 +10,17 @@ use crate::schema::column;
 /// Maximum length of a link chain, such as pilot → service → software.
 const DEPTH_MAX: usize = 3;
 
-/// A document that is grouped under a root document, its *solution*.
+/// A document that is grouped under a root document.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Member {
     pub(crate) document: usize,
     pub(crate) solution: usize,
-    /// Whether the solution replaces this document in the results. If `false`, both appear.
+    /// Whether the root document replaces this document in the results.
     pub(crate) is_folded: bool,
 }
 
-/// Finds the root document of each document that is linked to a parent. `segments` pairs each
-/// segment with the number of its first document.
+/// Finds the root document of each linked document. `segments` pairs each segment with the number
+/// of its first document.
 pub(crate) fn members(segments: &[(usize, &SegmentReader)]) -> tantivy::Result<Vec<Member>> {
     let anchors: HashMap<u64, usize> = values(segments, column::ANCHOR)?.into_iter().collect();
     let mut links = BTreeMap::new();
@@ -49,8 +49,8 @@ pub(crate) fn members(segments: &[(usize, &SegmentReader)]) -> tantivy::Result<V
     Ok(members.collect())
 }
 
-/// Converts the groups in [`crate::Query::solutions`] from anchors to document numbers. Drops
-/// groups that have fewer than two documents in the index.
+/// Converts groups of anchors (see [`crate::Family`]) to groups of document numbers. Drops groups
+/// of fewer than two.
 pub(crate) fn solutions(
     segments: &[(usize, &SegmentReader)],
     groups: &[Vec<u64>],
@@ -70,8 +70,7 @@ pub(crate) fn solutions(
     Ok(resolved.filter(|group| group.len() > 1).collect())
 }
 
-/// Merges each of `groups` into its first document that passes `filter`. Returns the other
-/// documents that pass, group by group.
+/// Merges the documents that pass `filter` into one hit per group. Returns the hidden documents.
 pub(crate) fn fold(groups: &[Vec<usize>], filter: impl Fn(usize) -> bool) -> Vec<Member> {
     let mut members = Vec::new();
     for group in groups {

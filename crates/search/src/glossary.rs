@@ -67,8 +67,7 @@ pub(crate) fn with_german(texts: &[LocalText]) -> Cow<'_, [LocalText]> {
 }
 
 impl Glossary {
-    /// Appends the German translations of `text` to `german`. Translates each word and each pair of
-    /// adjacent words.
+    /// Appends the German translations of the words in `text` to `german`.
     fn translate(&self, text: &str, german: &mut Vec<&'static str>) {
         let mut words = analysis::surfaces(text, Language::English);
         // Short words are mostly articles and prepositions, as in *posta di servizio*.
@@ -81,8 +80,7 @@ impl Glossary {
         }
     }
 
-    /// Returns the translations of `word`. Falls back to its singular, and then to its longest
-    /// prefix in the glossary. The prefix must be longer than `skip` bytes.
+    /// Returns the translations of `word`, or of a known prefix longer than `skip` bytes.
     fn get(&self, word: &str, skip: usize) -> &[&'static str] {
         let singular = || self.words.get(word.strip_suffix('s')?);
         let prefix = || {

@@ -37,10 +37,7 @@ pub enum OpenError {
     Corrupt { reason: String },
 }
 
-/// An open search index.
-///
-/// All its data is derived from the store and can be rebuilt. It spawns no threads and holds no
-/// lock until [`Index::writer`] is called.
+/// An open search index. It holds no lock until [`Index::writer`] is called.
 #[derive(Clone, Debug)]
 pub struct Index {
     inner: tantivy::Index,
@@ -74,10 +71,10 @@ impl Index {
         Self::with_searcher(inner).map_err(|error| open_error(dir, error))
     }
 
-    /// Opens an existing index for searching. Another process may be writing to it.
+    /// Opens an existing index for searching, and verifies its checksums. Searching corrupt files
+    /// could panic.
     ///
-    /// Like [`open_or_create`](Self::open_or_create), this verifies all checksums, since searching
-    /// corrupt files can panic. Later commits become visible only after [`Searcher::reload`].
+    /// Another process may be writing to the index. Call [`Searcher::reload`] to see later commits.
     ///
     /// # Errors
     ///
@@ -114,8 +111,7 @@ impl Index {
         Writer::open(&self.inner, self.searcher.clone(), 1)
     }
 
-    /// Like [`Self::writer`], but with two indexing threads. Large batches are faster, and need
-    /// twice the memory.
+    /// Opens the writer with two indexing threads. This is faster but needs twice the memory.
     ///
     /// # Errors
     ///
@@ -129,8 +125,7 @@ impl Index {
         self.searcher.clone()
     }
 
-    /// Returns the watermark of the last commit on disk. The watermark records how much of the
-    /// store has been indexed.
+    /// Returns the store position up to which the index has been committed.
     ///
     /// # Errors
     ///
@@ -202,8 +197,7 @@ fn verify(index: &tantivy::Index, dir: &Path) -> Result<(), OpenError> {
     }
 }
 
-/// Reads all files with `read` to surface I/O errors. Tantivy uses mmap, so a bad sector would
-/// otherwise kill the process with SIGBUS on every start.
+/// Reads all files to detect I/O errors. With mmap, a bad sector would cause SIGBUS.
 fn probe_files(dir: &Path) -> io::Result<()> {
     for entry in fs::read_dir(dir)? {
         let entry = entry?;

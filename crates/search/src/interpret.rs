@@ -18,8 +18,7 @@ use crate::thesaurus;
 
 /// Expands query words into their inflections, compounds, synonyms and corrections.
 ///
-/// The expansion depends on the snapshot and on the publishers being searched. It ignores the
-/// query's filters, so that adding a filter can never add hits.
+/// The expansion ignores the query's filters, so that adding a filter can never add hits.
 pub(crate) struct Interpreter<'a> {
     pub(crate) snapshot: &'a Snapshot,
     /// For each document, whether it may be searched.
@@ -103,7 +102,7 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Extends `word` so that it also matches related words and, if it is a compound, its parts.
+    /// Extends `word` to also match related words and the parts of a compound.
     pub(crate) fn widen(&self, word: &mut QueryWord) -> tantivy::Result<()> {
         if std::mem::replace(&mut word.is_widened, true) {
             return Ok(());
@@ -175,8 +174,8 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Adds the interpretation `reading` to `word` and updates the word's scores. Does nothing if
-    /// the reading matches no searchable document.
+    /// Adds an interpretation to `word` and updates its scores. Does nothing if the interpretation
+    /// matches no searchable document.
     fn add(&self, word: &mut QueryWord, reading: Reading) -> tantivy::Result<()> {
         let Ok(number) = u8::try_from(word.readings.len()) else {
             return Ok(());
@@ -205,10 +204,7 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Builds the expression that matches `token` literally. For example, *Bürger-Bus* matches
-    /// documents that contain *Bürgerbus*, or both *Bürger* and *Bus*.
-    ///
-    /// A token like *E-Akte* matches only as one word, because *e* alone is a common Italian word.
+    /// Builds the expression that matches `token` literally.
     fn literal_expr(&self, token: &Token) -> tantivy::Result<TermExpr> {
         let parts = token.parts.iter().filter(|_| !token.has_e_prefix());
         let parts = parts.map(|part| self.expand_bilingual(part));
@@ -299,8 +295,7 @@ impl Interpreter<'_> {
         Ok(readings)
     }
 
-    /// Finds words by prefix, so *Strom* matches *Stromsparcheck* even though *Sparcheck* is
-    /// unknown.
+    /// Finds longer words that start with `word`, such as *Stromsparcheck* for *Strom*.
     fn longer_words(&self, word: &Word) -> tantivy::Result<Vec<Word>> {
         if word.stem.len() < PREFIX_LETTERS {
             return Ok(Vec::new());
@@ -328,8 +323,8 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Extends `word` so that it also matches the thesaurus words in `similar`. Compounds of those
-    /// words are expensive to find, so they are searched only if nothing else matches.
+    /// Extends `word` to also match the thesaurus words in `similar`. Their compounds are expensive
+    /// to find and are searched only if nothing else matches.
     fn add_similar(&self, word: &mut QueryWord, similar: &[&str]) -> tantivy::Result<()> {
         let similar = similar
             .iter()
@@ -362,8 +357,8 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Extends `word` with spelling corrections. A word that is in the dictionary is corrected only
-    /// if it is long and the correction sounds the same. This keeps *Flug* from becoming *Flur*.
+    /// Extends `word` with spelling corrections. A dictionary word is corrected only if it is long
+    /// and the correction sounds the same. This keeps *Flug* from becoming *Flur*.
     fn correct(&self, word: &mut QueryWord, form: &QueryForm) -> tantivy::Result<()> {
         let is_listed = !thesaurus::official_words(&form.german).is_empty()
             || !thesaurus::similar_words(&form.german).is_empty();
@@ -402,8 +397,7 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Tries to correct `typed` to a word from our list of everyday words. If that succeeds,
-    /// extends `word` with the correction and its administrative synonyms.
+    /// Tries to correct `typed` to a known everyday word, and extends `word` with the result.
     fn correct_to_everyday_word(&self, word: &mut QueryWord, typed: &Word) -> tantivy::Result<()> {
         let Some(prefix) = typed
             .stem
@@ -437,7 +431,7 @@ impl Interpreter<'_> {
             .try_for_each(|reading| self.add(word, reading))
     }
 
-    /// Splits a compound into indexed words, or into dictionary words if that gives fewer parts.
+    /// Splits a compound into known words.
     fn split(&self, word: &Word) -> Vec<Word> {
         let indexed = compound::parts(&word.surface, self.snapshot);
         if let Some(parts) = indexed.as_ref().filter(|parts| parts.len() == 2) {
@@ -483,13 +477,12 @@ impl Interpreter<'_> {
         Ok(Vec::new())
     }
 
-    /// Extends the compound `word` so that it also matches its `parts`. For example, *Seniorenbus*
-    /// then matches entries that contain both *Senioren* and *Bus*.
+    /// Extends the compound `word` to also match its `parts`.
     ///
-    /// A single part also matches, but with lower certainty. This can mislead (*Winterreifen* is
-    /// not about *Winter*), so a single part never matches a description. If one of the parts is
-    /// not the subject of any entry, a single part matches only titles and keywords. In that case
-    /// it does not match at all if `is_listed` says that the thesaurus knows the compound.
+    /// A single part matches with lower certainty, and never in a description. It can mislead:
+    /// *Winterreifen* is not about *Winter*.
+    ///
+    /// `is_listed` says whether the thesaurus knows the compound.
     fn add_parts(
         &self,
         word: &mut QueryWord,
@@ -553,8 +546,8 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Returns indexed words that share a prefix with `word` and occur in some title, keyword or
-    /// summary.
+    /// Returns indexed words that share a prefix with `word`. Only words from titles, keywords and
+    /// summaries count.
     pub(crate) fn similar_prefix_words(&self, word: &Word) -> tantivy::Result<Vec<String>> {
         let mut found = Vec::new();
         for other in self.snapshot.words_sharing_prefix(word)? {

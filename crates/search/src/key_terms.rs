@@ -15,11 +15,9 @@ use crate::thesaurus;
 
 /// Maximum number of key terms that are extracted from one text.
 pub(crate) const TERMS_MAX: usize = 16;
-/// Minimum number of letters for a term to be specific on its own. A shorter term, such as *Kita*,
-/// usually names a broad field.
+/// Minimum number of letters for a term to count as specific.
 const SPECIFIC_LETTERS_MIN: usize = 8;
-/// Generic compound endings that do not change the subject. For example, a *Wohngeldantrag* is
-/// still about *Wohngeld*.
+/// Generic compound endings that do not change the subject, such as *antrag* (application).
 const CARRIERS: [&str; 12] = [
     "app",
     "software",
@@ -34,8 +32,7 @@ const CARRIERS: [&str; 12] = [
     "antrag",
     "online",
 ];
-/// Minimum number of letters that must remain after a generic ending such as *portal* is removed
-/// from a compound.
+/// Minimum length of a compound without its generic ending.
 const CORE_LETTERS_MIN: usize = 4;
 
 static SYNONYMS: LazyLock<Synonyms> = LazyLock::new(Synonyms::built_in);
@@ -54,8 +51,7 @@ pub struct KeyTerms(pub(crate) Vec<KeyTerm>);
 pub(crate) struct KeyTerm {
     /// The word, followed by its synonyms.
     pub(crate) whole: Vec<Word>,
-    /// For each part of a compound, the part followed by its synonyms. Empty if the word is not a
-    /// compound.
+    /// The parts of a compound, each followed by its synonyms. Empty if the word is not a compound.
     pub(crate) parts: Vec<Vec<Word>>,
 }
 
@@ -67,13 +63,12 @@ pub struct Headline<'a> {
     pub summary: &'a str,
 }
 
-/// How well an entry fits a need, best first.
+/// How well an entry matches a title, best first.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Fit {
-    /// All terms of one title occur in the other entry.
+    /// All key terms of one title occur in the other entry.
     Complete,
-    /// Only the main terms occur in the other entry. This is not enough for a match without further
-    /// evidence.
+    /// Only the main terms of the title occur in the entry. A match needs further evidence.
     Partial,
 }
 
@@ -118,8 +113,7 @@ impl KeyTerms {
             .then_some(Fit::Partial)
     }
 
-    /// Whether these terms describe a special case of `title`. That is the case if `title` contains
-    /// the first of these terms and has no terms of its own.
+    /// Whether these terms describe a special case of `title`.
     fn is_special_case_of(&self, title: &str) -> bool {
         let Self(others) = Self::new(title);
         let is_in = |term: &KeyTerm, list: &[KeyTerm]| list.iter().any(|one| one.is_same(term));
@@ -129,8 +123,7 @@ impl KeyTerms {
 }
 
 impl KeyTerm {
-    /// Creates the key term for `token`. Returns `None` if the word is too generic to name a
-    /// subject.
+    /// Creates the key term for `token`, or `None` if the word is too generic.
     fn from_token(token: &Token) -> Option<Self> {
         let all: Vec<&Word> = token.parts.iter().map(|part| &part.german).collect();
         let mut parts = all.clone();
@@ -180,8 +173,7 @@ impl KeyTerm {
                 && pairs.all(|(ours, theirs)| overlap(ours, theirs))
     }
 
-    /// Whether `text` contains this term, or all parts of this term. An occurrence inside a
-    /// compound counts.
+    /// Whether `text` contains this term or all of its parts.
     fn occurs_in(&self, text: &[Word]) -> bool {
         let has_any = |words: &Vec<Word>| words.iter().any(|word| contains(text, word));
         has_any(&self.whole) || !self.parts.is_empty() && self.parts.iter().all(has_any)
@@ -198,8 +190,7 @@ fn contains(text: &[Word], word: &Word) -> bool {
     })
 }
 
-/// Returns a predicate that tells whether a string is a known word that can be a part of
-/// `compound`.
+/// Returns a predicate that accepts the known words that may be parts of `compound`.
 fn lexicon(compound: &str) -> impl Fn(&str) -> bool + use<> {
     let (listed, letters) = (thesaurus::words_in(compound), compound.len());
     // The first condition excludes inflections of the compound itself.
@@ -243,7 +234,7 @@ mod tests {
     use super::Fit::{Complete, Partial};
     use super::*;
 
-    /// A need, and the title and summary of another entry.
+    /// Test cases: a request, an entry's title and summary, and the expected fit.
     #[rustfmt::skip]
     const CASES: &[(&str, &str, &str, Option<Fit>)] = &[
         ("Abfallkalender als App", "Abfallkalender als App", "", Some(Complete)),

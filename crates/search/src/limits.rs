@@ -15,10 +15,11 @@ pub const HITS_MAX: usize = 1_000;
 /// Maximum `offset`. To reach later hits, narrow the query.
 pub const OFFSET_MAX: usize = 10_000;
 
-/// Number of consecutive hits to which [`PUBLISHER_HITS_PER_BLOCK`] applies.
+/// Number of consecutive hits that form a block. See [`PUBLISHER_HITS_PER_BLOCK`].
 pub const BLOCK_HITS: usize = 10;
 
-/// Maximum number of hits of one publisher per block, as long as other publishers have hits left.
+/// Maximum number of hits per publisher in each block of results. It applies only while other
+/// publishers have hits left.
 pub const PUBLISHER_HITS_PER_BLOCK: usize = 3;
 
 /// Maximum number of values returned per facet. The most frequent are kept.
@@ -27,10 +28,10 @@ pub const FACET_VALUES_MAX: usize = 512;
 /// Maximum word length in bytes. Longer tokens are not real words and are not indexed.
 pub const WORD_BYTES_MAX: usize = 80;
 
-/// A hyphenated word with up to this many parts is also treated as a single word.
+/// Maximum number of parts for a hyphenated word to also count as one word.
 pub const HYPHENATED_PARTS_MAX: usize = 5;
 
-/// A query word needs at least this many letters to be corrected by edit distance.
+/// Minimum length of a query word for correction by edit distance, in letters.
 pub const TYPO_LETTERS_MIN: usize = 5;
 
 /// Maximum number of corrections searched per misspelled word.
@@ -48,26 +49,25 @@ pub const SUGGESTIONS_MAX: usize = 5;
 /// Minimum length of a word that is matched inside compounds.
 pub const COMPOUND_BASE_LETTERS_MIN: usize = 3;
 
-/// Maximum number of compounds per query word. The shortest are kept, regardless of frequency.
+/// Maximum number of compounds per query word. The shortest are kept.
 pub const COMPOUNDS_MAX: usize = 1_024;
 
-/// Capacity of the compound cache in bytes. At 5 bytes per matching document, it fits several
-/// hundred common words for an index of 100,000 entries.
+/// Capacity of the compound cache, in bytes. It fits several hundred common words for an index of
+/// 100,000 entries.
 pub const COMPOUND_CACHE_BYTES: usize = 32 * 1024 * 1024;
 
-/// Maximum bytes of a description stored for snippets. Text beyond this is searchable but never
-/// shown.
+/// Maximum number of bytes of a description that are stored for snippets. The rest is still
+/// searchable.
 pub const SNIPPET_SOURCE_BYTES_MAX: usize = 2_048;
 
 /// Maximum snippet length in characters, excluding ellipses.
 pub const SNIPPET_CHARS_MAX: usize = 160;
 
-/// Number of bytes that each indexing thread buffers before it flushes a segment. Each segment has
-/// its own term dictionary, so few large segments are much faster to build than many small ones.
+/// Buffer size of each indexing thread, in bytes. A full buffer is flushed as a segment. A few
+/// large segments are much faster to build than many small ones.
 pub const WRITER_BUFFER_BYTES: usize = 32_000_000;
 
-/// Number of decompressed blocks of the document store that are cached per segment. Each block has
-/// 16 KiB.
+/// Number of 16 KiB document store blocks cached per segment.
 pub const STORE_CACHE_BLOCKS: usize = 2;
 
 const _: () = assert!(
@@ -76,5 +76,6 @@ const _: () = assert!(
 );
 const _: () = assert!(COMPOUND_BASE_LETTERS_MIN < TYPO_LETTERS_MIN);
 
-/// Maximum length in bytes of a link, or of a facet name plus value. Longer ones are not indexed.
+/// Maximum length of an indexed link or facet value, in bytes. Includes the facet's name. Longer
+/// values are not indexed.
 pub const FACET_VALUE_BYTES_MAX: usize = 512;

@@ -23,31 +23,29 @@ const GENERIC_FACTOR: f32 = 0.4;
 /// Score multiplier for lowercase words in a query that has nouns.
 const NON_NOUN_FACTOR: f32 = 0.6;
 
-/// Minimum score for a document that contains only a few of the query words, as a fraction of the
-/// best score.
+/// Minimum score of a weak match, as a fraction of the best score.
 const WEAK_MATCH_SHARE: f32 = 0.4;
-/// Replaces `WEAK_MATCH_SHARE` if some document contains all query words.
+/// Minimum relative score of a weak match when a complete match exists.
 const WEAK_MATCH_SHARE_BESIDE_COMPLETE: f32 = 0.6;
 
-/// Minimum score at which a word counts as prominent in a document, as a fraction of the word's
-/// best score in any document.
+/// Fraction of a word's best score at which the word counts as prominent.
 const PROMINENT_SHARE: f32 = 0.4;
 
 /// Score multiplier for a document whose title consists of exactly the query words.
 const EXACT_TITLE_FACTOR: f32 = 2.0;
 
-/// Score multiplier that is applied when a document's match is passed on to its parent document.
+/// Score multiplier for a match that a parent document inherits.
 const INHERITED_FACTOR: f32 = 0.9;
 
-/// How well a document matches a query. Matches are compared by tier first.
+/// How well a document matches a query.
 #[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
 pub(crate) struct Match {
     pub(crate) tier: Tier,
     /// Whether a significant query word is missing or matches only vaguely.
     pub(crate) is_partial: bool,
     pub(crate) score: f32,
-    /// Number of the document that contains the query words. It is either the hit itself or a
-    /// document that is grouped under the hit.
+    /// Number of the document that contains the query words. It is the hit itself or a document
+    /// grouped under the hit.
     pub(crate) source: u32,
 }
 
@@ -58,7 +56,7 @@ pub(crate) enum Tier {
     Approximate,
     /// All words match literally or through a synonym.
     Literal,
-    /// The query consists of exactly the document's publisher and its slug or title.
+    /// The query is exactly the document's name: its publisher plus its slug or title.
     Named,
 }
 
@@ -99,8 +97,7 @@ impl Matches {
         Ok(matches)
     }
 
-    /// Passes the matches of grouped documents on to their root documents, with a slightly lower
-    /// score. Skips root documents that are not `admitted`.
+    /// Lets root documents inherit the matches of the documents grouped under them.
     pub(crate) fn inherit(&mut self, members: &[Member], admitted: &[bool]) {
         for member in members.iter().filter(|member| admitted[member.solution]) {
             let Some(found) = self.by_document[member.document] else {
@@ -150,11 +147,10 @@ impl Matches {
         Ok(())
     }
 
-    /// Records a match for each document that contains all query words. Returns the number of
-    /// strong matches, capped at [`WIDEN_BELOW_HITS`].
+    /// Finds the documents that contain all query words. If `is_sentence` is set, generic words are
+    /// optional.
     ///
-    /// If the query is a sentence, generic words are optional. In a keyword query they are
-    /// required.
+    /// Returns the number of strong matches, capped at [`WIDEN_BELOW_HITS`].
     fn find_complete(&mut self, is_sentence: bool) -> usize {
         let mut confident = 0;
         let is_required = |word: &QueryWord| !(is_sentence && word.is_generic);
@@ -195,22 +191,15 @@ impl Matches {
         confident
     }
 
-    /// Whether every significant query word is prominent in `document`, rather than just mentioned
-    /// in passing.
+    /// Whether every significant query word is prominent in `document`.
     fn is_prominent(&self, document: usize) -> bool {
         let mut words = self.words.iter().filter(|word| !word.is_generic);
         words.all(|word| word.scores[document] >= PROMINENT_SHARE * word.best_score)
     }
 
-    /// Records matches for documents that contain only some of the significant query words, or
-    /// related words.
+    /// Finds the documents that contain only some of the query words.
     ///
-    /// A document matches well if it contains half of the words. If the query is a sentence, one of
-    /// its nouns is also enough. If none of the nouns is in the index, more than half of the words
-    /// are needed.
-    ///
-    /// Any other document matches only if its score is close to the best one. Unless `is_lenient`
-    /// is set, that score requirement applies to all partial matches.
+    /// `is_lenient` lowers the bar for a match.
     fn find_partial(&mut self, is_sentence: bool, is_lenient: bool) {
         let is_noun =
             |word: &QueryWord| !word.is_generic && word.token.text.starts_with(char::is_uppercase);
@@ -301,8 +290,7 @@ impl Matches {
         }
     }
 
-    /// Multiplies the score by [`EXACT_TITLE_FACTOR`] for each document whose title consists of
-    /// exactly the words in `text`.
+    /// Boosts the documents whose title consists of exactly the words in `text`.
     fn boost_exact_titles(
         &mut self,
         text: &str,
@@ -316,8 +304,7 @@ impl Matches {
         Ok(())
     }
 
-    /// Returns the documents that match at least `min_words` words, with any certainty. Only the
-    /// words selected by `is_counted` count.
+    /// Returns the documents that match at least `min_words` of the counted words.
     fn candidates(&self, is_counted: impl Fn(&QueryWord) -> bool, min_words: usize) -> Vec<usize> {
         let mut present = vec![0_u8; self.by_document.len()];
         for word in self.words.iter().filter(|word| is_counted(word)) {

@@ -7,8 +7,7 @@ use crate::document::Document;
 /// Optional prefixes of county names, which are ignored.
 const COUNTY_PREFIXES: [&str; 4] = ["kreis", "landkreis", "lk", "stadt"];
 
-/// Returns the hashes by which a document can be looked up by name. There is one for its reference,
-/// and one for each title combined with the publisher.
+/// Returns the hashes by which a document can be looked up by name.
 pub(crate) fn document_terms(document: &Document) -> Vec<u64> {
     let publisher = document.reference.split('/').next().unwrap_or_default();
     let titles = document.texts.iter().filter(|text| !text.title.is_empty());
@@ -16,16 +15,12 @@ pub(crate) fn document_terms(document: &Document) -> Vec<u64> {
     titles.chain([term('r', &document.reference)]).collect()
 }
 
-/// Returns the two hashes under which the query `text` is looked up as a name: first as a
-/// reference, then as a publisher and title.
+/// Hashes the query `text` for a lookup by reference and for a lookup by title.
 pub(crate) fn query_terms(text: &str) -> [u64; 2] {
     [term('r', text), term('t', text)]
 }
 
-/// Hashes the words of `text` into an index term, ignoring their order and repetitions.
-///
-/// The hash is cryptographic, so that no publisher can produce the term of another publisher's
-/// entry.
+/// Hashes the set of words in `text`. The hash is cryptographic to prevent forged matches.
 fn term(class: char, text: &str) -> u64 {
     let folded = fold(text, Language::German);
     let mut words: Vec<&str> = folded

@@ -1,8 +1,6 @@
 //! Branchless selection from per-document arrays.
 
-/// Returns the indices of the `items` that satisfy `predicate`, in ascending order.
-///
-/// The loop is branchless, because scattered matches would cause many branch mispredictions.
+/// Returns the indices of the `items` that satisfy `predicate`, using a branchless loop.
 pub(crate) fn positions<T>(items: &[T], predicate: impl Fn(&T) -> bool) -> Vec<usize> {
     let mut positions = vec![0; items.iter().filter(|item| predicate(item)).count() + 1];
     let mut count = 0;

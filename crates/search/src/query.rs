@@ -11,12 +11,11 @@ use crate::limits::{FILTER_VALUES_MAX, OFFSET_MAX, QUERY_BYTES_MAX, QUERY_WORDS_
 
 /// The sort order of hits. Ties are broken by relevance, then by reference.
 ///
-/// Among hits that are ordered by relevance, one publisher can take only a limited share of each
-/// page. See [`crate::limits::PUBLISHER_HITS_PER_BLOCK`].
+/// In relevance order, each publisher gets only a limited share of a page. See
+/// [`crate::limits::PUBLISHER_HITS_PER_BLOCK`].
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub enum Sort {
-    /// Best match first, boosted by confirmed adopters, independent evaluation and recency. For
-    /// blank queries, the boosts alone determine the order.
+    /// Best match first, boosted by adopters, evaluation and recency.
     #[default]
     Relevance,
     /// Most recently updated first.
@@ -40,8 +39,7 @@ pub struct Query {
     pub updated_since: Option<i64>,
     /// Publishers to search, or `None` for all.
     pub allowed_publishers: Option<BTreeSet<PublisherKey>>,
-    /// Groups of publishers that are treated as one publisher when the number of hits per publisher
-    /// is limited.
+    /// Groups of publishers that share one limit on hits per page.
     pub allied_publishers: Vec<Vec<PublisherKey>>,
     /// Entries to ignore entirely, including for corrections, suggestions and counts.
     pub excluded: Vec<(PublisherKey, String)>,
@@ -55,17 +53,17 @@ pub struct Query {
     pub offset: usize,
     /// Inactive publishers. Their documents rank lower.
     pub silent_publishers: BTreeSet<PublisherKey>,
-    /// Documents that keep their rank although their publisher is inactive, as `(publisher, slug)`.
+    /// Entries of inactive publishers that are still in use, as `(publisher, slug)`. They keep
+    /// their rank.
     pub still_used: Vec<(PublisherKey, String)>,
     /// Whether to omit expired documents and count them in [`SearchResults::hidden_expired`].
     pub hide_expired: bool,
-    /// Whether to collapse documents into the solution they are part of. See [`crate::Family`].
+    /// Whether to merge related documents into one hit. See [`crate::Family`].
     pub collapse: bool,
-    /// Groups of documents that describe the same solution and are shown as one hit. Each group
-    /// lists the documents' anchors in order of precedence. The first document that passes the
-    /// filters is shown.
+    /// Groups of documents to show as one hit, each as a list of anchors (see [`crate::Family`]).
+    /// The first document that passes the filters is shown.
     ///
-    /// Reuse the same `Arc` across queries, since the lookup of the groups is cached by pointer.
+    /// Reuse the same `Arc` across queries, because lookups are cached by pointer.
     pub solutions: Arc<Vec<Vec<u64>>>,
     /// Current time in Unix seconds. If `None`, there is no recency boost and nothing counts as
     /// expired.
@@ -81,8 +79,8 @@ pub struct SearchResults {
     pub terms: Vec<String>,
     /// The query words that were searched, as typed, plus their synonyms.
     pub words: Vec<String>,
-    /// Words that were searched in place of query words that had no matches. They are normalized;
-    /// see [`crate::original_spelling`].
+    /// Normalized words that were searched instead of unmatched query words. See
+    /// [`crate::original_spelling`].
     pub substituted_words: Vec<String>,
     /// Query words that match no entry in any form, regardless of filters.
     pub unknown: Vec<String>,
@@ -92,10 +90,8 @@ pub struct SearchResults {
     pub total: u64,
     /// Number of matches hidden because they have expired.
     pub hidden_expired: u64,
-    /// Value counts by facet name, sorted by descending count, then by value.
-    ///
-    /// Each count is the `total` that the query would have if this facet were filtered by that
-    /// value alone.
+    /// Number of hits for each value of each facet, most frequent first. Each facet ignores its own
+    /// filter.
     pub facets: BTreeMap<String, Vec<(String, u64)>>,
     /// The requested page of hits.
     pub hits: Vec<Hit>,
@@ -112,12 +108,11 @@ pub struct Hit {
     pub score: f64,
     /// Excerpt showing the match.
     pub snippet: Snippet,
-    /// The query words that did not match literally, each with the words that matched instead.
+    /// The replacements for query words that did not match literally.
     pub substitutes: Vec<Substitute>,
     /// Query words that did not match.
     pub missing: Vec<String>,
-    /// Publisher and slug of the related document that actually matched. `None` if the hit itself
-    /// matched.
+    /// Publisher and slug of the related document that matched, if this hit did not match itself.
     pub found_in: Option<(PublisherKey, String)>,
     /// Number of other matching documents collapsed into this hit.
     pub collapsed: u64,
@@ -128,13 +123,12 @@ pub struct Hit {
 pub struct Substitute {
     /// The original query word.
     pub original: String,
-    /// The words that matched instead. They may be in normalized spelling; see
-    /// [`crate::original_spelling`].
+    /// The words that matched instead, possibly normalized. See [`crate::original_spelling`].
     pub found: Vec<String>,
     pub relation: Relation,
 }
 
-/// How a substitute relates to the query word.
+/// How a replacement word relates to the query word.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Relation {
     /// A listed synonym.

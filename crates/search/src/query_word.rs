@@ -9,16 +9,15 @@ use crate::term_expr::TermExpr;
 #[derive(Clone)]
 pub(crate) struct Reading {
     pub(crate) expr: TermExpr,
-    /// How this reading relates to the query word. `None` if it is the word itself.
+    /// How this interpretation relates to the query word. `None` for the word itself.
     pub(crate) relation: Option<Relation>,
-    /// The words that were searched for. They have their original spelling if it is known, and are
-    /// folded otherwise.
+    /// The words that were searched for.
     pub(crate) words: Vec<String>,
     pub(crate) certainty: Certainty,
     pub(crate) scope: Scope,
 }
 
-/// Confidence that a reading reflects the user's intent.
+/// Confidence that an interpretation of a query word is correct.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) enum Certainty {
     /// A thesaurus word or a single part of a compound. Counts as half a matched word.
@@ -57,12 +56,12 @@ pub(crate) struct QueryWord {
     pub(crate) scores: Vec<f32>,
     /// The highest of the scores.
     pub(crate) best_score: f32,
-    /// For each matching document, the index of the most certain interpretation that matches it.
+    /// Index of the best interpretation for each matching document.
     pub(crate) best_reading: Vec<u8>,
 }
 
 impl QueryWord {
-    /// Whether `word` is already matched by one of this query word's interpretations.
+    /// Whether this query word already matches `word`.
     pub(crate) fn covers(&self, word: &Word) -> bool {
         let mut searched = self
             .readings
@@ -77,7 +76,7 @@ impl QueryWord {
         })
     }
 
-    /// Returns the most certain reading that matches `document`.
+    /// Returns the most certain interpretation that matches `document`.
     pub(crate) fn reading(&self, document: usize) -> Option<&Reading> {
         (self.scores[document] > 0.0)
             .then(|| &self.readings[usize::from(self.best_reading[document])])

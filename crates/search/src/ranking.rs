@@ -11,9 +11,8 @@ use crate::schema::column;
 use crate::share;
 use crate::snapshot::Snapshot;
 
-/// The boost for each doubling of the number of confirmed adopters, up to `ADOPTER_BOOST_MAX`.
-///
-/// With this value, a keyword match with two adopters outranks a title match without adopters.
+/// Score boost for each doubling of the number of confirmed adopters. With this value, a keyword
+/// match with two adopters outranks a title match without adopters.
 const BOOST_PER_DOUBLING: f64 = 0.8;
 const ADOPTER_BOOST_MAX: f64 = 2.0;
 
@@ -27,12 +26,10 @@ const EVALUATION_BOOST: f64 = 0.1;
 const RECENCY_BOOST: f64 = 0.1;
 const RECENCY_WINDOW_SECONDS: f64 = 365.0 * 86_400.0;
 
-/// Score multiplier for an abandoned entry: its publisher is inactive and nobody has confirmed
-/// using it. The entry still outranks entries that merely mention the query words.
+/// Score multiplier for an unused entry whose publisher is inactive.
 const ABANDONED_FACTOR: f64 = 0.8;
 
-/// Scores are rounded to multiples of `1 / SCORE_STEPS`, so floating-point noise cannot affect the
-/// order.
+/// Number of rounding steps per score point. Rounding hides floating-point noise.
 const SCORE_STEPS: f64 = 1_000.0;
 
 /// Sort key of a hit. Greater is better.
@@ -45,15 +42,13 @@ struct SortKey {
     score: i64,
 }
 
-/// A hit as `(sort key, reference, document)`, which sorts best first. The reference `R` is a
-/// string, or its ordinal within a segment.
+/// A hit as `(sort key, reference, document)`. The best hit sorts first.
 type Ranked<R> = (Reverse<SortKey>, R, usize);
 
 /// Reorders the hits of a query so that no publisher takes too large a share of a page.
 struct Dealer<'a> {
     rows: &'a [Row],
-    /// Maps each publisher's number to the number under which its hits are counted. Allied
-    /// publishers map to the same number.
+    /// Maps each publisher to its group of allied publishers.
     counted_as: Vec<u32>,
     /// Number of hits up to the end of the page.
     keep: usize,
@@ -82,8 +77,8 @@ impl<'a> Dealer<'a> {
         self.counted_as[self.rows[document].publisher as usize]
     }
 
-    /// Sorts `hits` and limits each publisher's share of them. Hits that are ordered by a weight, a
-    /// date or an adopter count are not moved, so that order is preserved.
+    /// Sorts `hits` and limits each publisher's share of them. Hits ordered by weight, date or
+    /// adopter count are exempt from the limit.
     fn deal<R: Ord>(&self, mut hits: Vec<Ranked<R>>) -> share::Dealt<Ranked<R>> {
         hits.sort_unstable();
         share::deal(hits, self.keep, |(Reverse(key), _, document)| {
@@ -92,17 +87,13 @@ impl<'a> Dealer<'a> {
     }
 }
 
-/// Collects the hits of one segment that are good enough to reach the requested page.
-///
-/// A hit that misses the page within its segment can be dropped, because the hits of other segments
-/// can only push it further back.
+/// Collects the hits of one segment that may reach the requested page.
 struct Collector<'a> {
     dealer: &'a Dealer<'a>,
     hits: Vec<Ranked<u32>>,
-    /// Hits that rank below this hit cannot reach the page.
+    /// The rank below which hits cannot reach the page.
     cutoff: Option<Ranked<u32>>,
-    /// For each publisher, the hit below which its other hits cannot reach the page. Indexed by
-    /// publisher number.
+    /// For each publisher, the rank below which its hits cannot reach the page.
     publisher_cutoffs: Vec<Option<Ranked<u32>>>,
 }
 
@@ -133,8 +124,7 @@ impl Collector<'_> {
     }
 }
 
-/// Returns the requested page as `(document, score)` pairs. Ties are broken by reference. `hits`
-/// must be sorted in ascending order.
+/// Returns the requested page as `(document, score)` pairs. `hits` must be in ascending order.
 pub(crate) fn page(
     snapshot: &Snapshot,
     query: &Query,
@@ -210,8 +200,7 @@ pub(crate) fn page(
         .collect())
 }
 
-/// Returns the weight from [`Query::weights`] for each document. Documents beyond the end of the
-/// vector have weight 0.
+/// Returns each document's weight from [`Query::weights`]. Missing weights are 0.
 fn weights(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<u32>> {
     let mut weights = Vec::new();
     for (publisher, slug, weight) in &query.weights {

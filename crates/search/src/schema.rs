@@ -18,7 +18,7 @@ pub(crate) const FACET_SEPARATOR: char = '\u{1f}';
 /// Text is analyzed before indexing, so tantivy only needs to split at whitespace.
 const TOKENIZER: &str = "whitespace";
 
-/// A class of text, such as title or summary, with its per-language fields and scoring parameters.
+/// The index fields and scoring parameters for one kind of text, such as titles.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct TextClass {
     pub(crate) german: Field,
@@ -39,10 +39,7 @@ impl TextClass {
     }
 }
 
-/// A bit set of the kinds of text (title, summary and so on) in which a word occurs. The title has
-/// the highest bit.
-///
-/// The index stores the mask as the word's term frequency in the German vocabulary field.
+/// A bit set of the kinds of text in which a word occurs, such as title or summary.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub(crate) struct ClassMask(u8);
 
@@ -98,8 +95,8 @@ pub(crate) struct Fields {
     pub(crate) reference: Field,
     /// The facet values. Each is one term of the form `name U+001F value`.
     pub(crate) facet: Field,
-    /// The document's links. They are not stored as a facet, because the many unique values would
-    /// slow down every search.
+    /// The document's link keys, for exact lookups. As a facet, their many unique values would slow
+    /// down every search.
     pub(crate) link: Field,
     pub(crate) updated: Field,
     pub(crate) expires: Field,
@@ -108,17 +105,18 @@ pub(crate) struct Fields {
     pub(crate) was_in_use: Field,
     pub(crate) author_counted: Field,
     /// Stems of the document's labels. Labels are not matched inside compounds, so *Wald* does not
-    /// find every entry of the county of Waldeck.
+    /// find the county of Waldeck.
     pub(crate) labels: Field,
-    /// Hashes of the publisher combined with the slug or a title, for lookups by name.
+    /// Hashes for looking up the document by name.
     pub(crate) name: Field,
     pub(crate) anchor: Field,
     pub(crate) part_of: Field,
     pub(crate) report_on: Field,
     /// Source text for snippets, one `language\ntext` value per passage.
     pub(crate) passage: Field,
-    /// Folded, unstemmed words, used to look up compounds and corrections. The term frequency of a
-    /// German word encodes its [`ClassMask`].
+    /// Normalized German words, for finding compounds and corrections.
+    ///
+    /// A word's term frequency encodes its [`ClassMask`].
     pub(crate) vocabulary_german: Field,
     pub(crate) vocabulary_english: Field,
     /// The fields for the four kinds of text, in this order: title, keywords, summary, description.

@@ -16,10 +16,10 @@ use crate::term_expr::{Expansion, TermExpr};
 /// Score multiplier for a match inside a compound.
 const COMPOUND_FACTOR: f32 = 0.9;
 
-/// Weight of additional matches of the same word, relative to the best match.
+/// Weight of a word's additional matches, relative to its best match.
 const TIE_BREAKER: f32 = 0.2;
 
-/// Weight of a label match. Lower than that of any text class.
+/// Weight of a match in a document's labels.
 const LABEL_WEIGHT: f32 = 0.5;
 
 /// The fields to search.
@@ -39,8 +39,8 @@ pub(crate) fn combine_scores(one: f32, other: f32) -> f32 {
 }
 
 impl Snapshot {
-    /// Calls `on_match` with the document number and positive score of each match. Documents may
-    /// repeat, and deleted ones are included.
+    /// Calls `on_match` with the document and score of each match. Includes repeated and deleted
+    /// documents.
     pub(crate) fn for_each_match(
         &self,
         expr: &TermExpr,
@@ -137,8 +137,7 @@ impl Snapshot {
         Ok(())
     }
 
-    /// Calls `on_match` with each document that contains `stem`, and its score. Returns the stem's
-    /// document frequency.
+    /// Calls `on_match` for each document that contains `stem`. Returns the document frequency.
     fn stem_matches(
         &self,
         language: Language,
@@ -166,10 +165,9 @@ impl Snapshot {
         Ok(frequency)
     }
 
-    /// Calls `on_match` with each document that contains one of `compounds`, and its score.
-    ///
-    /// The compounds are scored as a single term. Otherwise each of them would be rarer than the
-    /// query word and would outrank it.
+    /// Calls `on_match` for each document that contains one of `compounds`, scoring them as one
+    /// term. Scored separately, each compound would be rarer than the query word and would outrank
+    /// it.
     fn compound_matches(
         &self,
         compounds: &Compounds,

@@ -23,11 +23,9 @@ struct Search<'a> {
     snapshot: &'a Snapshot,
     query: &'a Query,
     matches: Matches,
-    /// The visibility of each document. It is `None` if the document does not match or is older
-    /// than the query allows.
+    /// The visibility of each document, or `None` if it does not match.
     visibility: Vec<Option<Visibility>>,
-    /// The documents that are grouped under another document. Empty unless the query collapses
-    /// hits.
+    /// The documents that are grouped under another document.
     members: &'a [Member],
     solutions: &'a [Vec<usize>],
 }
@@ -36,7 +34,7 @@ struct Search<'a> {
 struct Selection {
     visible: Vec<usize>,
     collapsed: Vec<Member>,
-    /// Documents that are not shown because another document of the same solution is.
+    /// Documents that were merged into another hit about the same product.
     represented: Vec<Member>,
     hidden_expired: u64,
 }
@@ -150,8 +148,7 @@ impl Search<'_> {
             .filter(|(_, values)| !values.is_empty())
     }
 
-    /// Counts facet values. Each facet ignores its own filter, so that alternative values remain
-    /// visible with their hit counts.
+    /// Counts the hits per facet value. Each facet ignores its own filter.
     fn facets(&self, selection: &Selection) -> tantivy::Result<FacetCounts> {
         let table = self.snapshot.facet_table()?;
         let mut facets = table.count(
@@ -180,8 +177,7 @@ impl Search<'_> {
         Ok(facets)
     }
 
-    /// Returns a `SearchResults` in which only the lists of searched, substituted and unknown words
-    /// are filled in.
+    /// Returns empty results that list the searched, substituted and unknown words.
     fn describe_words(&self) -> SearchResults {
         let mut results = SearchResults::default();
         for word in &self.matches.words {

@@ -88,11 +88,9 @@ impl Searcher {
         search::execute(&self.snapshot(), &self.synonyms, query)
     }
 
-    /// Returns the publisher and slug of up to `limit` entries that have `link`, in no particular
-    /// order.
+    /// Returns the publisher and slug of up to `limit` entries that have `link`, in any order.
     ///
-    /// `is_admitted` filters by publisher. The cost depends on the number of matches rather than the
-    /// index size.
+    /// `is_admitted` filters by publisher.
     ///
     /// # Errors
     ///
@@ -147,8 +145,8 @@ impl Searcher {
         Ok(found)
     }
 
-    /// Returns the publisher and slug of the entries that may fit `terms`, pool by pool. Skips
-    /// entries that expired before `now`, in Unix seconds.
+    /// Returns the publisher and slug of the unexpired entries that may match `terms`. `now` is in
+    /// Unix seconds.
     ///
     /// # Errors
     ///
@@ -163,8 +161,9 @@ impl Searcher {
         Ok(self.snapshot().candidates(terms, pools, now, is_admitted)?)
     }
 
-    /// Returns the slugs of a publisher's documents that are still on disk. This includes documents
-    /// that were removed but not purged. If `slug` is given, looks for that entry only.
+    /// Returns the slugs of a publisher's documents on disk, including removed ones.
+    ///
+    /// `slug` restricts the lookup to one entry.
     ///
     /// # Errors
     ///

@@ -11,8 +11,8 @@ use crate::analysis::ending_filter::EndingFilter;
 use crate::analysis::hashes::{WordHashes, hash, prefix_hash};
 use crate::schema::Fields;
 
-/// Minimum length for an indexed word to count as a compound part. Shorter words must be in the
-/// built-in list.
+/// Minimum length for an indexed word to count as a compound part. Shorter words count only if they
+/// are in the built-in list.
 pub(crate) const UNLISTED_PART_LETTERS_MIN: usize = 5;
 
 const _: () = assert!(
@@ -24,8 +24,7 @@ const _: () = assert!(
 pub(crate) struct SegmentWords {
     german: String,
     english: String,
-    /// Hashes of the German words that can be parts of compounds. They rule out unknown words
-    /// without reading the index.
+    /// Hashes of the German words that can be parts of compounds.
     pub(crate) parts: WordHashes,
     pub(crate) prefixes: WordHashes,
     /// Endings of the German words that can be compound parts.
@@ -93,8 +92,7 @@ impl SegmentWords {
     }
 }
 
-/// Calls `on_line` with the byte range of each line that contains one of `bases`. The shortest of
-/// `bases` must come first.
+/// Calls `on_line` for each line that contains one of `bases`. The shortest base must come first.
 pub(crate) fn for_each_line_with(
     lines: &str,
     bases: &[String],

@@ -8,20 +8,18 @@ use std::collections::BTreeMap;
 
 use crate::limits::{BLOCK_HITS, PUBLISHER_HITS_PER_BLOCK};
 
-/// Hits in display order, divided into those needed for the requested page and the rest.
+/// Hits in display order, with a limited share per publisher.
 pub(crate) struct Dealt<T> {
-    /// The leading hits, up to the end of the block that contains the last requested hit.
+    /// The hits up to the end of the requested page, rounded up to a whole block.
     pub(crate) kept: Vec<T>,
     pub(crate) rest: Vec<T>,
-    /// Whether all kept blocks are full, so that no lower-ranked hit could enter them.
+    /// Whether lower-ranked hits can no longer change the result.
     pub(crate) is_full: bool,
 }
 
-/// Distributes the `ranked` hits into fixed-size blocks, with a limit on the hits per publisher in
-/// each block. Keeps the first blocks, which hold at least `keep` hits.
+/// Reorders `ranked` to limit each publisher's hits per block. Keeps enough blocks for `keep` hits.
 ///
-/// `publisher` returns `None` for a hit that is exempt from the limit. Exempt hits must come first
-/// in `ranked`.
+/// Hits for which `publisher` returns `None` are exempt and must come first.
 pub(crate) fn deal<T>(
     ranked: Vec<T>,
     keep: usize,

@@ -19,7 +19,7 @@ use crate::segment_words::SegmentWords;
 /// Vocabulary by segment. Segments are immutable, so each is read only once.
 pub(crate) type WordsBySegment = BTreeMap<SegmentId, Arc<SegmentWords>>;
 
-/// A shared list of groups. The elements of a group are either anchors or document numbers.
+/// A shared list of groups of documents.
 pub(crate) type Groups<T> = Arc<Vec<Vec<T>>>;
 
 /// The index as of one commit. Documents are numbered consecutively across all segments.
@@ -31,8 +31,7 @@ pub(crate) struct Snapshot {
     endings: OnceLock<EndingFilter>,
     previous_words: WordsBySegment,
     members: OnceLock<Vec<Member>>,
-    /// A cache of recent `Query::solutions` values, each with its groups resolved to document
-    /// numbers.
+    /// Cache of recently resolved document groups.
     solutions: Mutex<Vec<(Groups<u64>, Groups<usize>)>>,
     facet_table: OnceLock<FacetTable>,
     table: OnceLock<Table>,
@@ -61,8 +60,7 @@ impl Snapshot {
         }
     }
 
-    /// Returns the vocabulary of each segment. Loaded on first use, to save memory on nodes that
-    /// are never searched.
+    /// Returns the vocabulary of each segment, loading it on first use.
     pub(crate) fn words(&self) -> tantivy::Result<&WordsBySegment> {
         if let Some(words) = self.words.get() {
             return Ok(words);
@@ -110,10 +108,8 @@ impl Snapshot {
             .sum()
     }
 
-    /// Returns a stem's highest document frequency across all text classes.
-    ///
-    /// Using the maximum keeps a common word from scoring high in a class where it happens to be
-    /// rare.
+    /// Returns a stem's highest document frequency in any text field. This keeps a common word from
+    /// scoring high in a field where it happens to be rare.
     pub(crate) fn frequency(&self, language: Language, stem: &str) -> tantivy::Result<u64> {
         self.fields.classes.iter().try_fold(0, |max: u64, class| {
             Ok(max.max(self.doc_freq(&Term::from_field_text(class.field(language), stem))?))
@@ -169,8 +165,8 @@ impl Snapshot {
         .map(Vec::as_slice)
     }
 
-    /// Resolves `groups` from anchors to document numbers. The last two results are cached, because
-    /// the staff pages and the public page use different groups.
+    /// Converts groups of anchors (see [`crate::Family`]) to groups of document numbers. The last
+    /// two results are cached, because the staff pages and the public page use different groups.
     pub(crate) fn solutions(&self, groups: &Groups<u64>) -> tantivy::Result<Groups<usize>> {
         if groups.is_empty() {
             return Ok(Arc::default());

@@ -8,13 +8,13 @@ use crate::limits::SNIPPET_CHARS_MAX;
 use crate::query::Snippet;
 use crate::term_expr::HighlightTerms;
 
-/// Number of characters that are shown before the first match when a passage is truncated.
+/// Number of characters shown before the first match.
 const CHARS_BEFORE_MATCH: usize = 40;
 
-/// Builds a snippet from stored `language\ntext` passages.
+/// Builds a snippet from the first matching passage. Each passage has the form `language\ntext`.
 ///
-/// Passages are tried in the preferred language first, then in German. The first passage with a
-/// match is used. If no passage matches, the first passage is used.
+/// The preferred language is tried first, then German. If nothing matches, the first passage is
+/// used.
 pub(crate) fn build(
     passages: &[&str],
     highlights: &HighlightTerms,
@@ -37,8 +37,7 @@ pub(crate) fn build(
     }
 }
 
-/// Collapses whitespace. Markdown characters such as `*` and `>` are kept, since they may be
-/// literal text.
+/// Collapses runs of whitespace.
 fn collapse_whitespace(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }

@@ -2,10 +2,9 @@
 
 use crate::analysis::{Language, fold, groups, stem};
 
-/// Searches `text` for any inflection of the normalized `word`, and returns the match as it is
-/// written in `text`. For example, *burgerbus* finds *Bürgerbusse*.
+/// Finds the normalized `word` in `text` and returns it as written there.
 ///
-/// Use this to display [`crate::SearchResults::substituted_words`].
+/// For example, *burgerbus* finds *Bürgerbusse*.
 #[must_use]
 pub fn original_spelling<'a>(word: &str, text: &'a str) -> Option<&'a str> {
     let is_same = |written: &str| {
@@ -25,8 +24,7 @@ pub fn original_spelling<'a>(word: &str, text: &'a str) -> Option<&'a str> {
         .find(|written| is_same(written))
 }
 
-/// Restores the spelling of a folded compound part and capitalizes it. For example, *borse* in
-/// *Ehrenamtsbörse* becomes *Börse*.
+/// Restores the spelling of a compound's part: *borse* in *Ehrenamtsbörse* becomes *Börse*.
 #[must_use]
 pub fn part_spelling(part: &str, compound: &str) -> String {
     let folded = |text| fold::fold(text, Language::German);

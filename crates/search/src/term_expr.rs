@@ -47,7 +47,7 @@ impl HighlightTerms {
         self.stems.is_empty() && self.compounds.is_empty()
     }
 
-    /// Whether a folded word matches.
+    /// Whether a normalized word should be highlighted.
     pub(crate) fn contains(&self, language: Language, surface: String) -> bool {
         if language == Language::German
             && self

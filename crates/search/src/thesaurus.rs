@@ -32,7 +32,7 @@ static WORD_OFFSETS: LazyLock<Vec<Vec<u32>>> = LazyLock::new(|| {
 });
 const BUCKETS: usize = 2_039;
 
-/// Pairs of an inflected suffix and the corresponding dictionary-form suffix.
+/// Inflected word endings, each with its dictionary ending.
 const INFLECTIONS: [(&str, &str); 11] = [
     ("", ""),
     ("n", ""),
@@ -83,14 +83,12 @@ pub(crate) fn everyday_with_prefix(prefix: &str) -> impl Iterator<Item = &'stati
         .take_while(move |stem| stem.starts_with(prefix))
 }
 
-/// Whether `text` is the stem of a listed everyday word. Stems under four letters are excluded,
-/// since they are mostly abbreviations that occur in other words by chance.
+/// Whether `text` is the stem of a known everyday word of at least four letters.
 pub(crate) fn is_everyday(text: &str) -> bool {
     text.len() >= 4 && OFFICIAL.contains_key(text)
 }
 
-/// Returns the folded words that share a thesaurus group with `word`. Smaller groups come first,
-/// since their words are more closely related.
+/// Returns the thesaurus words related to `word`, closest first.
 pub(crate) fn similar_words(word: &Word) -> Vec<&'static str> {
     let listed = INFLECTIONS.iter().filter_map(|(ending, listed)| {
         let base = word.surface.strip_suffix(ending)?;
@@ -105,8 +103,7 @@ pub(crate) fn similar_words(word: &Word) -> Vec<&'static str> {
     words.filter(|word| seen.insert(word)).collect()
 }
 
-/// Returns the thesaurus words that are substrings of the folded `text`. Words with fewer than four
-/// letters are ignored.
+/// Returns the thesaurus words of at least four letters that occur in `text`.
 pub(crate) fn words_in(text: &str) -> BTreeSet<&'static str> {
     let mut words = BTreeSet::new();
     for prefix in (0..text.len()).filter_map(|at| text.get(at..at + 4)) {
@@ -116,8 +113,7 @@ pub(crate) fn words_in(text: &str) -> BTreeSet<&'static str> {
     words
 }
 
-/// Returns the offsets of the words that start with `text`, which must be at least three bytes
-/// long.
+/// Returns the offsets of the words that start with `text`. `text` must have at least three bytes.
 fn offsets_with_prefix(text: &str) -> impl Iterator<Item = usize> {
     let positions = WORD_OFFSETS[bucket(text)].iter().map(|at| *at as usize);
     positions.filter(move |at| GROUPS[*at..].starts_with(text))

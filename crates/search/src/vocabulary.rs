@@ -13,8 +13,7 @@ use crate::segment_words::{SegmentWords, UNLISTED_PART_LETTERS_MIN};
 use crate::snapshot::Snapshot;
 
 impl Snapshot {
-    /// Returns the indexed German words that share the longest prefix with `word`. The prefix must
-    /// have at least [`PREFIX_LETTERS`] letters.
+    /// Returns the indexed German words that share the longest prefix with `word`.
     pub(crate) fn words_sharing_prefix(&self, word: &Word) -> tantivy::Result<Vec<Word>> {
         let typed = word.surface.as_str();
         let mut candidates = BTreeSet::new();
@@ -40,8 +39,7 @@ impl Snapshot {
         Ok(distinct_stems(best.collect(), Language::German))
     }
 
-    /// Returns the shortest German words in the index that start with `stem` and are at least three
-    /// bytes longer.
+    /// Returns the shortest indexed German words that extend `stem` by at least three bytes.
     pub(crate) fn words_with_prefix(&self, stem: &str) -> tantivy::Result<Vec<Word>> {
         let mut found = BTreeSet::new();
         for words in self.words()?.values() {
@@ -57,8 +55,7 @@ impl Snapshot {
         Ok(distinct_stems(shortest.collect(), Language::German))
     }
 
-    /// Returns spelling corrections from the index and, for German, from the list of compound
-    /// parts.
+    /// Returns spelling corrections for a word.
     pub(crate) fn corrections_of(
         &self,
         word: &Word,
@@ -96,8 +93,7 @@ impl Snapshot {
         ))
     }
 
-    /// Corrects a typo in a long word by comparing it with the beginnings of indexed compounds. For
-    /// example, *Bildbearbeitng* is corrected with the help of *Bildbearbeitungsprogramm*.
+    /// Corrects a typo by comparing the word with the beginnings of indexed compounds.
     fn corrected_first_part(&self, typed: &str) -> tantivy::Result<Option<String>> {
         let is_long = typed.len() >= 2 * PREFIX_LETTERS;
         let Some(prefix) = typed.get(..PREFIX_LETTERS).filter(|_| is_long) else {
@@ -113,15 +109,15 @@ impl Snapshot {
         Ok(close.min().map(str::to_owned))
     }
 
-    /// Whether any segment has `hash` in the set selected by `select`. Read errors are ignored here,
-    /// since the search itself reports them.
+    /// Whether the selected word set of any segment contains `hash`. Read errors are ignored,
+    /// because the search itself reports them.
     fn any_segment_has(&self, hash: u64, select: impl Fn(&SegmentWords) -> &WordHashes) -> bool {
         self.words()
             .is_ok_and(|words| words.values().any(|words| select(words).contains(&hash)))
     }
 
-    /// Whether a live document contains `word`. Read errors are ignored here, since the search
-    /// itself reports them.
+    /// Whether a live document contains `word`. Read errors are ignored, because the search itself
+    /// reports them.
     fn is_live_word(&self, word: &str, language: Language) -> bool {
         self.is_alive(&Term::from_field_text(
             self.fields.vocabulary(language),
@@ -160,8 +156,7 @@ fn distinct_stems(surfaces: Vec<String>, language: Language) -> Vec<Word> {
     words
 }
 
-/// Whether two words sound alike or are one edit apart. Long words are also compared without their
-/// inflection.
+/// Whether two words sound alike or are one edit apart.
 fn is_likely_typo(word: &str, typed: &str) -> bool {
     if word.as_bytes().first() != typed.as_bytes().first() || word.len().abs_diff(typed.len()) > 4 {
         return false;

@@ -151,8 +151,7 @@ impl Writer {
         Ok(())
     }
 
-    /// Requests that removed documents also be erased from disk. The next commit persists the
-    /// request.
+    /// Requests that removed documents be erased from disk. The next commit persists the request.
     pub fn request_purge(&mut self) {
         self.needs_purge = true;
     }
@@ -162,9 +161,7 @@ impl Writer {
         self.needs_purge
     }
 
-    /// Commits, then rewrites all segments with deletions to erase the removed documents from disk.
-    ///
-    /// Blocks for about as long as it takes to copy those segments.
+    /// Commits, then erases the removed documents from disk. Blocks while segments are rewritten.
     ///
     /// # Errors
     ///

@@ -17,51 +17,44 @@ use crate::rows::{blocked_slugs, decode_leaf, mask_blocked, read_leaves, stored_
 use crate::tables::{BLOCKED, Id, LEAVES, LOST, META, META_ALARM, OWN_HEADS, TRUSTED};
 use crate::{ReadError, Reader, StorageError, entries, record};
 
-/// Maximum number of catalog heads from another machine that the alarm lists. Further heads are
-/// only counted.
+/// Maximum number of catalog heads that the alarm lists.
 const LISTED_MAX: usize = 32;
-/// Maximum number of changed slugs, and of discarded slugs, that the alarm lists for one catalog
-/// head.
+/// Maximum number of slugs in each of the alarm's lists.
 const SLUGS_MAX: usize = 100;
-/// Maximum number of discarded entries that are kept during one alarm, to be saved as drafts. The
-/// limit prevents an attacker with a stolen key from filling the disk.
+/// Maximum number of discarded entries kept during one alarm. The limit stops an attacker with a
+/// stolen key from filling the disk.
 const LOST_MAX: usize = 1_000;
 const ALARM_BYTES_MAX: usize = LISTED_MAX * (2 * SLUGS_MAX * 66 + 256) + 64;
 
-/// The catalog heads that another machine signed with this node's key and that the operator has not
-/// acknowledged yet.
+/// Unacknowledged catalog heads that another machine signed with this node's key.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 pub struct ForeignHeads {
     /// Number of heads that another machine signed, or 0 if there is no alarm. Once `listed` is
-    /// full, a further head is counted only when its catalog is merged.
+    /// full, a further head counts only when its catalog is merged.
     pub count: u64,
-    /// The first 16 and the last 16 heads that another machine signed, oldest first.
+    /// The first 16 and the last 16 heads, oldest first.
     pub listed: Vec<ForeignHead>,
 }
 
 /// A catalog head that another machine signed with this node's key.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct ForeignHead {
-    /// Up to 100 slugs for which a change was discarded when this head's catalog was merged with
-    /// the local one. The discarded entries are saved as drafts.
+    /// Slugs of up to 100 changes that the merge discarded.
     pub lost: Vec<Slug>,
     pub rank: Rank,
     /// When this node first saw the head.
     pub seen: Timestamp,
     /// Time at which the head was signed, according to the head itself.
     pub issued: Timestamp,
-    /// The first 100 slugs that changed in the local catalog when this head's catalog was merged
-    /// into it.
+    /// The first 100 slugs that the merge changed.
     pub changed: Vec<Slug>,
-    /// Number of heads between the local catalog's head and this one. This node never received
-    /// those heads.
+    /// Number of preceding heads that this node never received.
     pub skipped: u64,
-    /// Whether this head's catalog has been received and merged into the local one. Until then, the
-    /// changes that it contains are unknown.
+    /// Whether this head's changes have been merged into the local catalog.
     pub is_merged: bool,
-    /// Number of changes that were discarded in the merge. It can exceed the length of `lost`.
+    /// Number of changes that the merge discarded.
     pub lost_count: u64,
-    /// Number of slugs that the merge changed. It can exceed the length of `changed`.
+    /// Number of slugs that the merge changed.
     pub changed_count: u64,
 }
 
@@ -70,24 +63,22 @@ struct Alarm {
     /// Number of changes that merges have discarded during this alarm.
     lost: usize,
     heads: ForeignHeads,
-    /// Whether the [`TRUSTED`] table contains a copy of the local catalog. It is false if there was
-    /// no catalog to copy when the alarm was raised.
+    /// Whether the [`TRUSTED`] table holds a copy of the local catalog.
     has_trusted: bool,
 }
 
 /// The result of merging the local catalog with a version that another machine signed.
 pub(crate) struct MergeOutcome<'a> {
     pub(crate) changed: Vec<Slug>,
-    /// Entries and withdrawals that the merge discarded, from either of the two catalogs.
+    /// Entries and withdrawals that the merge discarded.
     pub(crate) lost: Vec<Leaf>,
-    /// The encoded entries that were received with the other machine's catalog, by digest.
+    /// The encoded entries received from the other machine, by digest.
     pub(crate) entries: &'a BTreeMap<Digest, Vec<u8>>,
 }
 
-/// Adds a catalog head that another machine signed to the alarm. Returns whether anything was
-/// written.
+/// Records a catalog head that another machine signed. Returns whether anything was written.
 ///
-/// Call this before the head's changes are applied to the stored catalog.
+/// Call this before applying the head's changes.
 pub(crate) fn record(
     transaction: &WriteTransaction,
     head: &Verified<Head>,
@@ -155,8 +146,7 @@ pub(crate) fn record(
     Ok(true)
 }
 
-/// Applies locally published changes to the recovery copy of the catalog. That copy exists only
-/// while the alarm about another signing machine is active.
+/// Applies published changes to the recovery copy of the catalog, if there is one.
 pub(crate) fn apply_published(
     transaction: &WriteTransaction,
     own: &PublisherId,
@@ -168,10 +158,9 @@ pub(crate) fn apply_published(
     Ok(())
 }
 
-/// Clears the alarm about catalog heads that another machine signed, and returns whether it was
-/// cleared.
+/// Clears the alarm and returns whether it did.
 ///
-/// If `count` is given and differs from the number of these heads, nothing changes.
+/// If `count` is given and differs from the number of recorded heads, nothing changes.
 pub(crate) fn clear(
     transaction: &WriteTransaction,
     count: Option<u64>,
@@ -221,8 +210,8 @@ fn retain_lost(
     entries::retain(transaction, &added, merged.entries)
 }
 
-/// Adds `leaves` to the recovery copy of the catalog, which excludes changes by other machines. The
-/// entry of each leaf must be either stored or blocked.
+/// Adds `leaves` to the recovery copy of the catalog. The entry of each leaf must be either stored
+/// or blocked.
 fn add_trusted(
     transaction: &WriteTransaction,
     own: &PublisherId,
@@ -247,8 +236,9 @@ fn add_trusted(
     entries::release(transaction, &replaced)
 }
 
-/// Marks the entries with the given slugs as unavailable in the recovery copy of the catalog, and
-/// returns their leaves. The caller must decrement the reference counts of these entries.
+/// Omits the given entries from the recovery copy, and returns their leaves.
+///
+/// The caller must decrement their reference counts.
 pub(crate) fn omit_trusted(
     transaction: &WriteTransaction,
     slugs: &BTreeSet<Slug>,
@@ -262,8 +252,7 @@ pub(crate) fn omit_trusted(
     Ok(leaves)
 }
 
-/// Deletes the entries with the given slugs from the list of entries that a merge discarded. This
-/// prevents them from being saved as drafts.
+/// Removes the given slugs from the list of discarded entries.
 pub(crate) fn drop_lost(
     transaction: &WriteTransaction,
     slugs: &BTreeSet<Slug>,
@@ -273,8 +262,7 @@ pub(crate) fn drop_lost(
     release_lost(transaction, &lost)
 }
 
-/// Returns each leaf in the recovery copy of the catalog, and whether the leaf counts as a
-/// reference to its entry.
+/// Returns the leaves of the recovery copy, each with whether its entry is retained.
 fn trusted_rows(
     table: &impl ReadableTable<&'static str, (&'static [u8], bool)>,
 ) -> Result<Vec<(Leaf, bool)>, StorageError> {
@@ -307,16 +295,14 @@ fn lost_leaves(table: &impl ReadableTable<Id, &'static [u8]>) -> Result<Vec<Leaf
         .collect()
 }
 
-/// Returns the leaves whose entries must stay stored because of the alarm. These are the leaves in
-/// the recovery copy of the catalog, and the leaves that a merge discarded.
+/// Returns the leaves whose entries the alarm keeps stored.
 pub(crate) fn retained(transaction: &ReadTransaction) -> Result<Vec<Leaf>, StorageError> {
     let trusted = retained_leaves(trusted_rows(&transaction.open_table(TRUSTED)?)?);
     Ok([trusted, lost_leaves(&transaction.open_table(LOST)?)?].concat())
 }
 
 impl Reader {
-    /// Returns the catalog heads that another machine signed with this node's key and that the
-    /// operator has not acknowledged yet.
+    /// Returns the unacknowledged catalog heads that another machine signed with this node's key.
     ///
     /// # Errors
     ///
@@ -325,12 +311,10 @@ impl Reader {
         Ok(read(&self.begin()?.open_table(META)?)?.heads)
     }
 
-    /// Returns the leaves of the local catalog without the changes that another machine signed,
-    /// sorted by slug. Returns `None` if the alarm about such changes is not active.
+    /// Returns the local catalog without the changes that another machine signed.
     ///
-    /// The result is the catalog from before the other machine's first change, plus everything that
-    /// this machine has published since. The entries of these leaves remain stored. Erased entries
-    /// are available only until their [quarantine](Self::quarantined) ends.
+    /// Returns `None` if no alarm is active. The leaves are sorted by slug. Their entries remain
+    /// stored, but erased ones only until their [quarantine](Self::quarantined) ends.
     ///
     /// # Errors
     ///
@@ -344,9 +328,9 @@ impl Reader {
         Ok(Some(rows.into_iter().map(|(leaf, _)| leaf).collect()))
     }
 
-    /// Returns the leaves of the entries that were discarded in a merge with another machine's
-    /// catalog. The entries stay stored until [`Store::release_lost`](crate::Store::release_lost)
-    /// is called.
+    /// Returns the entries that a merge discarded.
+    ///
+    /// They stay stored until [`Store::release_lost`](crate::Store::release_lost) is called.
     ///
     /// # Errors
     ///
@@ -355,8 +339,7 @@ impl Reader {
         Ok(lost_leaves(&self.begin()?.open_table(LOST)?)?)
     }
 
-    /// Whether the local catalog already incorporates the given `head`, because this machine signed
-    /// or merged it.
+    /// Whether this machine has already signed or merged `head`.
     pub(crate) fn is_merged(&self, head: &Digest) -> Result<bool, ReadError> {
         let own_heads = self.begin()?.open_table(OWN_HEADS)?;
         Ok(own_heads

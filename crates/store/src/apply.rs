@@ -30,8 +30,7 @@ pub enum ApplyOutcome {
         sequence: u64,
         /// Number of changed or removed leaves.
         changed: usize,
-        /// Whether the update forks from the previously stored catalog. If so, a copy of the
-        /// previous catalog was kept, so that its publisher can merge the two.
+        /// Whether the previous catalog lost a fork and was kept as a copy.
         has_loser: bool,
     },
     /// This head was already stored. Nothing was written.
@@ -41,14 +40,13 @@ pub enum ApplyOutcome {
 /// Reason for rejecting an update. Nothing was written.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum Rejection {
-    /// The store already has a version of this catalog that takes precedence over the update.
+    /// The store already has a newer version of this catalog.
     #[error("superseded by the stored head (epoch {}, seq {})", .current.epoch, .current.seq)]
     Superseded {
         /// Epoch and sequence number of the stored catalog.
         current: Position,
     },
-    /// An entry that the update relies on was deleted after the update was verified. The caller
-    /// should request the catalog again.
+    /// An entry that the update needs has been deleted. The catalog should be requested again.
     #[error("entry {0} is no longer stored")]
     EntryMissing(Slug),
     /// The publisher's identity is not stored.
@@ -56,7 +54,7 @@ pub enum Rejection {
     IdentityMissing,
 }
 
-/// What to do with the stored catalog if an update forks from it instead of continuing it.
+/// What to do with the stored catalog if an update forks from it.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum OnFork {
     KeepLoser,
@@ -64,9 +62,6 @@ pub(crate) enum OnFork {
 }
 
 /// Writes an update, or returns the reason for rejecting it.
-///
-/// If `base` matches the stored catalog, only the changes that the update lists are written.
-/// Otherwise the update is compared with the whole stored catalog.
 pub(crate) fn apply(
     transaction: &WriteTransaction,
     update: &VerifiedUpdate,
@@ -167,8 +162,7 @@ fn keep_if_forked(
     Ok(is_loser)
 }
 
-/// Returns the slug of a new or changed entry whose bytes are in neither the update nor the store,
-/// if there is one.
+/// Returns the slug of an entry that is missing from both the update and the store.
 fn find_missing_entry(
     transaction: &WriteTransaction,
     update: &VerifiedUpdate,
@@ -187,8 +181,7 @@ fn find_missing_entry(
     Ok(None)
 }
 
-/// Writes the leaves of a publisher's first catalog. Uses a cursor, which is several times faster
-/// than individual inserts.
+/// Writes the leaves of a publisher's first catalog.
 fn append_leaves(
     transaction: &WriteTransaction,
     update: &VerifiedUpdate,

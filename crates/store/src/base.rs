@@ -3,11 +3,9 @@
 use kreisnetz_catalog::{Leaf, LeafTree};
 use kreisnetz_identity::Digest;
 
-/// Identifies the stored version of a catalog that an update was verified against. Obtain it from
-/// the [`StoredCatalog`] that was used for the verification.
+/// The stored catalog version that an update was verified against.
 ///
-/// If that version is still the current one, the store writes only the changes that the update
-/// lists. Otherwise the store has to compare the two catalogs in full, which is slower.
+/// Obtain it from [`StoredCatalog`]. A current base lets the store skip a full comparison.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Base(State);
 
@@ -19,13 +17,12 @@ enum State {
 }
 
 impl Base {
-    /// A base for callers that do not know the version. It makes the store compare the catalogs in
-    /// full.
+    /// An unknown base, which forces a full comparison.
     pub const UNKNOWN: Self = Self(State::Unknown);
     /// The base of an update for a publisher that had no stored catalog.
     pub(crate) const EMPTY: Self = Self(State::Empty);
 
-    /// Creates the base that identifies the catalog version with the given encoded `head`.
+    /// Creates the base for an encoded catalog `head`.
     pub(crate) fn from_head(head: &[u8]) -> Self {
         Self(State::Head(Digest::of(head)))
     }

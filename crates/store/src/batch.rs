@@ -43,9 +43,7 @@ impl<'store> WriteBatch<'store> {
 
     /// Stores a verified catalog, or returns the reason for rejecting it.
     ///
-    /// `base` is the stored version that the update was verified against. If that version is still
-    /// current, the time taken is proportional to the size of the change. An outdated `base` makes
-    /// the call slower, but the result is the same.
+    /// An outdated `base` only makes the call slower.
     ///
     /// # Errors
     ///
@@ -58,8 +56,7 @@ impl<'store> WriteBatch<'store> {
         self.apply(update, base, OnFork::KeepLoser)
     }
 
-    /// Stores a version of this node's own catalog that already incorporates the stored version. No
-    /// copy of the stored version is kept, even if the update forks from it.
+    /// Stores a merged version of this node's own catalog.
     pub(crate) fn put_merged(
         &mut self,
         update: &VerifiedUpdate,
@@ -82,8 +79,7 @@ impl<'store> WriteBatch<'store> {
         Ok(applied)
     }
 
-    /// Returns the write transaction, and marks the batch as changed so that
-    /// [`commit`](Self::commit) writes it to disk.
+    /// Returns the write transaction and marks the batch as changed.
     pub(crate) const fn transaction(&mut self) -> &WriteTransaction {
         self.is_changed = true;
         &self.transaction

@@ -13,8 +13,8 @@ use crate::difference::Difference;
 use crate::tables::{CHANGES, LoggedChange, META, META_SEQUENCE};
 use crate::{StorageError, record};
 
-/// Minimum number of recent changes that the change log keeps. A search index that is further
-/// behind must be rebuilt.
+/// Minimum number of recent changes that the log keeps. A search index that is further behind must
+/// be rebuilt.
 pub const CHANGES_MAX: u64 = 65_536;
 /// Maximum number of changes per row. At about 100 bytes each, a row stays well below 1 MB.
 const CHANGES_PER_ROW: usize = 1_000;
@@ -28,8 +28,8 @@ pub struct ChangeRecord {
     pub slug: Slug,
     /// Time at which the publisher signed the catalog version that contains the change.
     pub issued: Timestamp,
-    /// Revision number of the new entry or withdrawal. It is `None` if the slug was removed from
-    /// the catalog or if its content is unchanged.
+    /// Revision number of the new entry or withdrawal. `None` if the slug was removed or its
+    /// content is unchanged.
     pub rev: Option<u64>,
     /// Whether a live entry with this slug was stored before.
     pub replaces: bool,
@@ -40,11 +40,9 @@ pub struct ChangeRecord {
 /// Result of reading the change log after a given sequence number.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Changes {
-    /// The changes after the given sequence number, oldest first. The list is empty if the caller
-    /// is up to date.
+    /// The changes after the given sequence number, oldest first.
     Since(Vec<ChangeRecord>),
-    /// The given sequence number is too old or comes from another store. The caller must rebuild
-    /// its index.
+    /// The sequence number is too old or unknown, so the caller must rebuild its index.
     Rebuild,
 }
 

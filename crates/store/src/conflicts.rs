@@ -8,11 +8,7 @@ use crate::rows::verified_head;
 use crate::tables::{CONFLICTS, HEAD_HISTORY, HEADS, IDENTITIES, Id};
 use crate::{ReadError, Reader, StorageError, identities};
 
-/// Stores evidence that a publisher signed two catalog heads with the same sequence number. Returns
-/// whether the evidence was stored.
-///
-/// It is stored only if it concerns the publisher's current signing key and supersedes any conflict
-/// that is already stored.
+/// Stores a conflict, unless it is outdated. Returns whether it was stored.
 pub(crate) fn insert(
     transaction: &WriteTransaction,
     conflict: &Conflict,
@@ -45,8 +41,7 @@ fn read(
 }
 
 impl Reader {
-    /// Reads and verifies the evidence that a publisher signed two catalog heads with the same
-    /// sequence number.
+    /// Reads and verifies the evidence that a publisher signed conflicting catalog versions.
     ///
     /// # Errors
     ///
@@ -55,8 +50,7 @@ impl Reader {
         Ok(read(&self.begin()?.open_table(CONFLICTS)?, identity)?)
     }
 
-    /// Reads and verifies all stored conflicts. A conflict is a pair of catalog heads that one
-    /// publisher signed with the same sequence number.
+    /// Reads and verifies all stored conflicts.
     ///
     /// # Errors
     ///
@@ -71,8 +65,7 @@ impl Reader {
         Ok(conflicts)
     }
 
-    /// Returns a conflict if a stored head has the same publisher, epoch and sequence number as
-    /// `head`, but different content.
+    /// Returns the conflict between `head` and a stored head, if any.
     ///
     /// # Errors
     ///

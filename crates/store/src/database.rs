@@ -16,8 +16,8 @@ use crate::{OpenError, StorageError};
 /// Size of the page cache. Kept small because hundreds of nodes may share a machine.
 const CACHE_BYTES: usize = 8 * 1024 * 1024;
 
-/// Shared handle to the database. Dropping the last clone closes the file, which makes any ongoing
-/// reads fail.
+/// Shared handle to the database. Dropping the last clone closes the file. Any ongoing reads then
+/// fail.
 pub(crate) type DatabaseHandle = Arc<dyn ReadableDatabase + Send + Sync>;
 
 fn builder() -> Builder {
@@ -28,8 +28,9 @@ fn builder() -> Builder {
     builder
 }
 
-/// Creates a database with mode 0600 under a temporary name, initializes it with `init`, then moves
-/// it to `path`. Fails if `path` exists.
+/// Atomically creates a database with mode 0600 at `path` and initializes it with `init`.
+///
+/// Fails if `path` exists.
 pub(crate) fn create(
     path: &Path,
     init: impl FnOnce(&Database) -> Result<(), OpenError>,
@@ -95,8 +96,7 @@ pub(crate) fn open_backend(backend: impl StorageBackend) -> Result<Database, Ope
     Ok(builder().create_with_backend(backend)?)
 }
 
-/// Opens a database read-only. redb skips the integrity check and repair in this mode, but digests
-/// and signatures are still verified on each read.
+/// Opens a database read-only, without an integrity check or repair.
 pub(crate) fn open_read_only(path: &Path) -> Result<ReadOnlyDatabase, OpenError> {
     require_file(path)?;
     Ok(builder().open_read_only(path)?)

@@ -53,18 +53,12 @@ impl Store {
         Ok(added)
     }
 
-    /// Blocks the given entries of a former member and deletes all their versions. The blocks last
-    /// until that member's catalog is deleted.
+    /// Blocks and deletes entries in the catalog of a county's former identity.
     ///
-    /// Use this when a county has switched to a new identity and has had entries erased or blocked
-    /// there. It removes the entries with the same slugs from the county's old catalog.
+    /// The blocks last until that catalog is deleted.
     ///
-    /// `erased` determines when the data is removed from the database file:
-    ///
-    /// - For an erasure, pass the time of the erasure. The data is removed when its quarantine
-    ///   period ends.
-    /// - For a block, pass `None`. The store then [needs a rewrite](Reader::needs_rewrite)
-    ///   immediately.
+    /// If `erased` gives an erasure time, the data stays in the file until its quarantine ends.
+    /// Otherwise the store [needs a rewrite](Reader::needs_rewrite) immediately.
     ///
     /// # Errors
     ///
@@ -100,11 +94,9 @@ impl Store {
         Ok(transaction.commit()?)
     }
 
-    /// Deletes all data of a publisher except its identity, and returns the slugs of the deleted
-    /// catalog.
+    /// Deletes a publisher's catalog and returns its slugs. The identity is kept.
     ///
-    /// Returns `None` and deletes nothing if the publisher has no stored catalog or is this node's
-    /// own publisher.
+    /// Returns `None` for a missing catalog and for this node's own catalog.
     ///
     /// # Errors
     ///
@@ -173,8 +165,7 @@ impl Reader {
         Ok(table.get((publisher.as_bytes(), slug.as_str()))?.is_some())
     }
 
-    /// Returns each publisher whose entries `Store::inherit_blocks` has deleted, together with the
-    /// digest of its catalog head at that time.
+    /// Returns the publishers with inherited blocks, each with its head digest at the time.
     ///
     /// # Errors
     ///
@@ -193,8 +184,7 @@ impl Reader {
         Ok(heads)
     }
 
-    /// Returns the former members that still have a stored catalog, each with the time at which its
-    /// membership ended.
+    /// Returns the former members with a stored catalog, and when each membership ended.
     ///
     /// # Errors
     ///

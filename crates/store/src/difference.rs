@@ -20,8 +20,7 @@ pub(crate) struct Difference<'a> {
     pub(crate) removed: Vec<Slug>,
     /// Slugs whose live entry is replaced or removed.
     pub(crate) replaced: BTreeSet<Slug>,
-    /// Slugs whose revision number changes although their content stays the same. This happens, for
-    /// example, when the publisher starts using a new signing key.
+    /// Slugs with a new revision number but unchanged content.
     pub(crate) renumbered: BTreeSet<Slug>,
     /// Change in the reference count of each entry.
     pub(crate) refcount_deltas: BTreeMap<Digest, i64>,
@@ -40,9 +39,9 @@ impl<'a> Difference<'a> {
         }
     }
 
-    /// Computes the difference from the changes that `update` lists, without reading the whole
-    /// catalog. The result is correct only if the update was verified against the currently stored
-    /// catalog.
+    /// Computes the difference from the changes listed in `update`.
+    ///
+    /// The update must have been verified against the current catalog.
     pub(crate) fn from_update(
         transaction: &WriteTransaction,
         update: &'a VerifiedUpdate,
@@ -71,8 +70,7 @@ impl<'a> Difference<'a> {
         })
     }
 
-    /// Computes the difference by comparing all leaves of the update with the stored leaves. Use
-    /// this if the stored catalog has changed since the update was verified.
+    /// Computes the difference by comparing all leaves with the stored ones.
     pub(crate) fn by_comparison(
         transaction: &WriteTransaction,
         update: &'a VerifiedUpdate,

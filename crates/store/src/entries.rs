@@ -10,11 +10,9 @@ use redb::{ReadableTable, WriteTransaction};
 use crate::tables::{ENTRIES, ENTRY_PLACES, Id, META, META_REFERENCES};
 use crate::{StorageError, record};
 
-/// Applies changes to the reference counts of entries. Inserts new entries from `received`, and
-/// deletes entries whose count drops to zero.
+/// Updates the reference counts of entries, inserting and deleting entries as needed.
 ///
-/// New entries are written in the order of `leaf_order`, so that a catalog can later be read
-/// sequentially.
+/// New entries come from `received` and are written in `leaf_order`.
 pub(crate) fn update_refcounts<'a>(
     transaction: &WriteTransaction,
     leaf_order: impl IntoIterator<Item = &'a Leaf>,
@@ -86,8 +84,7 @@ pub(crate) fn update_refcounts<'a>(
     Ok(())
 }
 
-/// Returns the sum of the reference counts of all entries. Reads the sum from `meta` if it is
-/// stored there, and otherwise computes it from `index`.
+/// Returns the sum of the reference counts of all entries.
 pub(crate) fn total_references(
     meta: &impl ReadableTable<&'static str, &'static [u8]>,
     index: &impl ReadableTable<Id, (u64, u64)>,
@@ -98,8 +95,7 @@ pub(crate) fn total_references(
     }
 }
 
-/// Increments the reference count of each entry that `leaves` point to. `received` must contain the
-/// bytes of any entry that is not stored yet.
+/// Increments the reference counts of the entries in `leaves`. New entries come from `received`.
 pub(crate) fn retain(
     transaction: &WriteTransaction,
     leaves: &[Leaf],
@@ -113,8 +109,7 @@ pub(crate) fn release(transaction: &WriteTransaction, leaves: &[Leaf]) -> Result
     update_refcounts(transaction, [], &BTreeMap::new(), &references(leaves, -1))
 }
 
-/// Returns the change in reference count for each entry. Every leaf that points to an entry
-/// contributes `delta`.
+/// Returns the change in each entry's reference count, at `delta` per leaf.
 fn references(leaves: &[Leaf], delta: i64) -> BTreeMap<Digest, i64> {
     let mut references = BTreeMap::new();
     for (digest, _) in leaves.iter().filter_map(Leaf::entry) {

@@ -23,23 +23,19 @@ use crate::{
 };
 
 const DAY: u64 = 24 * 60 * 60;
-/// Time for which an erased entry is kept in quarantine before its data is destroyed (30 days).
+/// How long an erased entry stays in quarantine before it is destroyed.
 pub const QUARANTINE_SECONDS: u64 = 30 * DAY;
-/// Time by which the quarantine of an erased entry may end early. This lets the store destroy
-/// several entries at once, so that erasures cause at most four file rewrites per day.
+/// How much earlier a quarantine may end, so that file rewrites can be batched.
 pub const QUARANTINE_SLACK_SECONDS: u64 = DAY / 4;
-/// Maximum number of snapshots kept per publisher. A snapshot is a copy of the catalog from before
-/// an erasure, and at most one is taken per day.
+/// Maximum number of pre-erasure catalog snapshots per publisher.
 ///
-/// Once the limit is reached, no new snapshots are taken. This prevents an attacker with a stolen
-/// key from displacing the older ones.
+/// New snapshots never displace old ones, because an attacker could trigger them.
 pub const SNAPSHOTS_MAX: usize = 8;
 /// Earliest plausible Unix time (2020-01-01). An earlier time means that the system clock was not
 /// set.
 const TIME_MIN: u64 = 1_577_836_800;
 
-/// Moves the entries that an update erases into quarantine. Call this before the update replaces
-/// the stored catalog. `previous` is the head of that stored catalog.
+/// Moves the entries that an update erases into quarantine. Call this before storing the update.
 pub(crate) fn erase(
     transaction: &WriteTransaction,
     previous: &Signed<Head>,
@@ -65,11 +61,9 @@ pub(crate) fn erase(
     entries::release(transaction, &recoverable)
 }
 
-/// Removes the entries with the given slugs from all pinned versions and older copies of a
-/// publisher's catalog. The current catalog is not changed.
+/// Removes the given slugs from all old copies of a publisher's catalog.
 ///
-/// Returns the leaves that were removed from the copies kept for recovery. The caller must
-/// decrement the reference counts of their entries.
+/// Returns the leaves whose reference counts the caller must decrement.
 pub(crate) fn detach(
     transaction: &WriteTransaction,
     publisher: &PublisherId,
@@ -142,8 +136,9 @@ fn quarantine(
     Ok(())
 }
 
-/// Deletes the erased entries whose quarantine period is over. Returns whether anything was
-/// written, and the time at which the next quarantine ends.
+/// Deletes the entries whose quarantine is over.
+///
+/// Returns whether anything changed, and when the next quarantine ends.
 pub(crate) fn expire(
     transaction: &WriteTransaction,
     now: Timestamp,
@@ -223,8 +218,7 @@ impl Reader {
         Ok(ends.into_iter().min())
     }
 
-    /// Returns the bytes of an erased entry that is still in quarantine. Use this only to recover
-    /// from a stolen key.
+    /// Returns an erased entry that is still in quarantine. Use this only for recovery.
     ///
     /// # Errors
     ///
@@ -237,8 +231,7 @@ impl Reader {
         read_quarantined(&self.begin()?.open_table(QUARANTINE)?, publisher, leaf)
     }
 
-    /// Lists the copies of a publisher's catalog that were saved before entries were erased, oldest
-    /// first. Returns the time and the head digest of each copy.
+    /// Returns the time and head digest of a publisher's pre-erasure snapshots, oldest first.
     ///
     /// # Errors
     ///

@@ -29,7 +29,7 @@ pub(crate) fn contains(
         .is_some())
 }
 
-/// Stores an identity, and returns whether it was not stored before.
+/// Stores an identity and returns whether it is new.
 pub(crate) fn insert(
     transaction: &WriteTransaction,
     identity: &Identity,

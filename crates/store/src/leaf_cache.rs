@@ -9,15 +9,13 @@ use kreisnetz_identity::PublisherId;
 
 use crate::base::{Base, StoredCatalog};
 
-/// Minimum number of leaves that a catalog must have to be cached. Reading a smaller catalog is
-/// fast enough.
+/// Minimum number of leaves for a catalog to be cached.
 const LEAVES_MIN: usize = 256;
 
-/// A cache for the leaves of recently stored catalogs. It holds up to [`LEAVES_MAX`] leaves (about
-/// 5 MiB), and clones share the same cache.
+/// A shared cache for the leaves of recently stored catalogs.
 ///
-/// Each catalog is cached under the digest of its signed head. A lookup therefore never returns the
-/// wrong version, even if a transaction was not committed.
+/// It holds up to [`LEAVES_MAX`] leaves (about 5 MiB). Catalogs are keyed by head digest, so an
+/// aborted transaction cannot cause a wrong result.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct LeafCache(Arc<Mutex<Catalogs>>);
 

@@ -8,16 +8,14 @@ use crate::rows::verified_head;
 use crate::tables::LOSERS;
 use crate::{DeltaStream, ReadError, Reader, StorageError, superseded};
 
-/// Time for which a catalog version is kept after a forked version has replaced it (30 days).
+/// How long a catalog version is kept after losing a fork.
 pub const LOSER_RETENTION_SECONDS: u64 = 30 * 24 * 60 * 60;
-/// Maximum number of catalog versions per publisher that are kept after a forked version has
-/// replaced them. The oldest is dropped first.
+/// Maximum number of losing fork versions kept per publisher.
 pub const LOSERS_MAX: usize = 4;
 
-/// Deletes the catalog versions that were replaced by a fork and whose retention period is over.
-/// Starts the retention period of versions that do not have one yet.
+/// Deletes the expired catalog versions that lost a fork.
 ///
-/// Returns the number of periods started and the number of versions deleted.
+/// Returns the number of retention periods started and of versions deleted.
 pub(crate) fn expire(
     transaction: &WriteTransaction,
     now: Timestamp,
@@ -42,8 +40,7 @@ pub(crate) fn expire(
 }
 
 impl Reader {
-    /// Returns the heads of all catalog versions that are kept because a forked version replaced
-    /// them.
+    /// Returns the heads of the catalog versions that lost a fork.
     ///
     /// # Errors
     ///
@@ -58,8 +55,7 @@ impl Reader {
         Ok(heads)
     }
 
-    /// Returns a catalog version that a forked version has replaced. `head` is the digest of its
-    /// signed head. Blocked and erased entries are omitted.
+    /// Returns a catalog version that lost a fork, without its blocked and erased entries.
     ///
     /// # Errors
     ///

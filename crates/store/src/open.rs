@@ -15,7 +15,7 @@ pub enum OpenError {
     #[error("another process has the file open")]
     AlreadyOpen,
     /// The store was not closed cleanly. To repair it, open it for writing while holding the home
-    /// lock, then retry.
+    /// lock.
     #[error("the file was not closed cleanly and needs repair")]
     NeedsRepair,
     /// The store was written by a newer version of the program.
@@ -26,8 +26,7 @@ pub enum OpenError {
         /// Newest supported layout version.
         known: u64,
     },
-    /// The store has an older layout. Either migration was disabled, or no migration exists for
-    /// this layout.
+    /// The store has an older layout and was not migrated.
     #[error("the file has layout {found} and must be migrated to {known} first")]
     MigrationNeeded {
         /// Layout version of the file.

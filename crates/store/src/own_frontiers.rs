@@ -15,18 +15,15 @@ use crate::tables::{
 };
 use crate::{ReadError, Reader, StorageError, rows};
 
-/// Maximum encoded size of a `FrontierItem`, which consists of up to three 34-byte digests and two
-/// 9-byte integers.
+/// Maximum encoded size of a `FrontierItem`.
 const ITEM_BYTES_MAX: usize = 128;
 /// Lowest and highest possible publisher IDs.
 const BOUNDS: [[u8; 32]; 2] = [[0; 32], [0xff; 32]];
 
-/// The catalog heads of one other publisher that this node has seen over time. Each is paired with
-/// the `(epoch, seq)` that this node's own catalog had at the time.
+/// One publisher's catalog heads, each with our own `(epoch, seq)` when we saw it.
 type ItemHistory = Vec<((u64, u64), FrontierItem)>;
 
-/// A version vector. It maps each publisher id to the encoded description of the newest catalog
-/// head seen from that publisher.
+/// A version vector: the newest known catalog head of each publisher.
 type Frontier = BTreeMap<[u8; 32], Vec<u8>>;
 
 /// Creates the tables so that readers can open them.
@@ -37,8 +34,7 @@ pub(crate) fn create_tables(transaction: &WriteTransaction) -> Result<(), Storag
     Ok(())
 }
 
-/// Stores the version vector (`items`) that belongs to a catalog head that this node has just
-/// signed. Deletes the oldest version vector if too many are stored.
+/// Stores the version vector of a newly signed catalog head.
 pub(crate) fn insert(
     transaction: &WriteTransaction,
     head: &Verified<Head>,
@@ -99,8 +95,7 @@ fn write_changes(
     Ok(())
 }
 
-/// Folds the version vector changes of one of this node's heads into the base version vector. Call
-/// this when that head becomes the oldest one that is kept.
+/// Merges one head's changes into the base version vector.
 fn merge_into_base(
     transaction: &WriteTransaction,
     (epoch, seq): (u64, u64),
@@ -125,7 +120,7 @@ fn merge_into_base(
     Ok(())
 }
 
-/// Reconstructs the version vector of one of this node's catalog heads from the stored differences.
+/// Reconstructs the version vector of one of this node's catalog heads.
 fn frontier_at(
     base: &impl ReadableTable<Id, &'static [u8]>,
     changes: &impl ReadableTable<(u64, u64, Id), &'static [u8]>,
@@ -149,9 +144,7 @@ fn frontier_at(
 }
 
 impl Reader {
-    /// Returns the version vector of this node's catalog version `head`, or `None` if it is not
-    /// stored. It lists the newest catalog heads that the node had seen at the time, sorted by
-    /// publisher.
+    /// Returns the version vector of this node's catalog version `head`, if it is stored.
     ///
     /// # Errors
     ///
@@ -164,9 +157,7 @@ impl Reader {
         Ok(Some(self.read_frontier(&transaction, key)?.1))
     }
 
-    /// Returns this node's signed statement that it has seen the catalog of `publisher`. The
-    /// statement is about the newest version seen. If there are several statements about that
-    /// version, the latest one is returned.
+    /// Returns this node's newest signed statement that it has seen the catalog of `publisher`.
     ///
     /// # Errors
     ///
@@ -182,8 +173,8 @@ impl Reader {
         self.witness_at(&transaction, newest, publisher)
     }
 
-    /// Returns this node's earliest stored statement that it has seen the catalog version `head` of
-    /// `publisher`. A statement about a later version with the same signing key also counts.
+    /// Returns this node's earliest statement that it has seen `head` or a later version. A later
+    /// version counts only if it has the same signing key.
     ///
     /// # Errors
     ///
@@ -216,8 +207,7 @@ impl Reader {
         Ok(VerifiedWitness::from_frontier(head, &frontier, publisher))
     }
 
-    /// Reads and verifies one of this node's catalog heads and the version vector that belongs to
-    /// it.
+    /// Reads and verifies one of this node's heads and its version vector.
     fn read_frontier(
         &self,
         transaction: &ReadTransaction,
@@ -245,8 +235,7 @@ impl Reader {
     }
 }
 
-/// Returns which catalog head of `publisher` this node had seen each time it signed its own
-/// catalog, oldest first.
+/// Returns the catalog heads of `publisher` that this node has seen, oldest first.
 fn item_history(
     transaction: &ReadTransaction,
     publisher: &PublisherId,

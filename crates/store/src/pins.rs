@@ -33,8 +33,7 @@ pub(crate) fn versions(
     table.iter()?.map(|row| decode(row?.0.value())).collect()
 }
 
-/// Replaces the set of pinned entry versions with the first [`PINNED_MAX`] versions in `wanted`.
-/// Versions that are not stored are skipped. Returns whether anything changed.
+/// Replaces the pinned entry versions with `wanted`. Returns whether anything changed.
 pub(crate) fn replace(
     transaction: &WriteTransaction,
     wanted: &BTreeSet<PinnedVersion>,
@@ -57,7 +56,7 @@ pub(crate) fn replace(
     Ok(!changes.is_empty())
 }
 
-/// Unpins all versions of those entries of `publisher` whose slugs satisfy `is_affected`.
+/// Unpins the entries of `publisher` that match `is_affected`.
 pub(crate) fn release(
     transaction: &WriteTransaction,
     publisher: &PublisherId,
@@ -76,8 +75,7 @@ pub(crate) fn release(
     entries::update_refcounts(transaction, [], &BTreeMap::new(), &changes)
 }
 
-/// Whether an entry version can be pinned. It must be stored, and must be neither erased nor
-/// blocked.
+/// Whether an entry version is stored and neither erased nor blocked.
 fn can_pin(transaction: &WriteTransaction, version: &PinnedVersion) -> Result<bool, StorageError> {
     let entry = (version.0.as_bytes(), version.1.as_str());
     let leaves = transaction.open_table(LEAVES)?;

@@ -19,26 +19,25 @@ use crate::{
 /// The data for a new version of this node's catalog.
 #[derive(Debug)]
 pub struct Publication {
-    /// The changes to the entries. The list is empty if the catalog is signed again only to show
-    /// that the publisher is active.
+    /// The changes to the entries. Empty if the catalog is signed again only to show that the
+    /// publisher is active.
     pub changes: Vec<Change>,
     /// The current time.
     pub issued: Timestamp,
-    /// The newest catalog head that this node has seen from each other publisher. The new signed
-    /// head includes a hash of this list.
+    /// The newest catalog head seen from each other publisher.
     pub seen: Vec<FrontierItem>,
 }
 
 /// Error changing this node's catalog.
 ///
-/// After a [`Storage`](Self::Storage) error, it is unknown whether the change was stored until the
-/// store is reopened. After any other error, nothing was stored.
+/// After a [`Storage`](Self::Storage) error, the change may or may not be stored. Other errors
+/// store nothing.
 #[derive(Debug, thiserror::Error)]
 pub enum PublishError {
     /// The stored catalog was signed with a different signing key.
     #[error("the catalog is signed with another key, in epoch {epoch}")]
     DelegationChanged {
-        /// Signing key period (epoch) of the stored catalog.
+        /// Epoch of the stored catalog.
         epoch: u64,
     },
     /// The network's charter blocks this slug. The entry can be withdrawn, but not published.
@@ -106,8 +105,7 @@ pub fn publish(
     Ok(own.update)
 }
 
-/// Replaces this node's catalog with one that consists of `leaves` and is signed with a new key.
-/// Also clears the alarm about catalog heads that another machine signed.
+/// Replaces this node's catalog with `leaves`, signed with a new key. Clears any alarm.
 ///
 /// `entries` must contain the encoded entries that are not stored yet.
 ///
@@ -197,11 +195,9 @@ fn mark_own(batch: &mut WriteBatch<'_>, signer: &Signer) -> Result<(), StorageEr
     record::write(&mut meta, META_OWN, signer.publisher().as_bytes())
 }
 
-/// Returns the revision number up to which tombstones are removed from the catalog. This is the
-/// revision of the newest tombstone that is old enough to be removed.
+/// Returns the revision up to which old tombstones are purged.
 ///
-/// The number is kept as low as possible, because a later merge may drop live entries that have
-/// this revision or a lower one.
+/// The value is kept as low as possible. A later merge may drop live entries up to this revision.
 fn purge_floor(
     reader: &Reader,
     prev: &Head,

@@ -25,15 +25,13 @@ use crate::{
     database, entries, identities, pins, record,
 };
 
-/// Read handle to the store. Each method call sees a consistent snapshot, but separate calls may
-/// see different ones.
+/// Read handle to the store. Each method call sees its own consistent snapshot.
 #[derive(Clone)]
 pub struct Reader {
     /// The shared database handle. It is replaced when the database file is rewritten.
     database: Arc<RwLock<DatabaseHandle>>,
     network: NetworkId,
-    /// Blocked data that reads must hide because it has not been deleted yet. See
-    /// [`Self::with_hidden`].
+    /// Blocked data to hide from reads. See [`Self::with_hidden`].
     hidden: Arc<Hidden>,
     pub(crate) leaf_cache: LeafCache,
 }
@@ -41,8 +39,7 @@ pub struct Reader {
 #[derive(Default)]
 struct Hidden {
     entries: BTreeSet<(PublisherId, Slug)>,
-    /// Digests of the pinned entry versions that are blocked. Lookups by digest must not return
-    /// these versions.
+    /// Digests of the blocked entry versions.
     versions: BTreeSet<Digest>,
 }
 
@@ -70,11 +67,8 @@ impl Reader {
         })
     }
 
-    /// Returns a reader that hides the blocked `entries` and the pinned entry versions of blocked
-    /// publishers.
-    ///
-    /// Use this to read the store of a stopped node, which may not have deleted the blocked data
-    /// yet.
+    /// Returns a reader that hides blocked data that has not been deleted yet. Use this to read the
+    /// store of a stopped node.
     ///
     /// # Errors
     ///
@@ -219,11 +213,10 @@ impl Reader {
             .collect()
     }
 
-    /// Returns the sequence number of a publisher's last catalog head that is at least `age`
-    /// seconds old.
+    /// Returns the sequence number of the last catalog head that is at least `age` seconds old.
     ///
-    /// The search covers the heads from sequence number `from` up to `newest`, within the epoch of
-    /// `newest`. It stops at the first head that is too young.
+    /// Only the heads between `from` and `newest` are searched. The search stays within the epoch
+    /// of `newest` and stops at the first head that is too young.
     pub(crate) fn last_issued_before(
         &self,
         newest: &Head,
@@ -256,8 +249,7 @@ impl Reader {
         self.leaves_matching(publisher, |_| true)
     }
 
-    /// Returns a publisher's leaves whose slug matches `is_wanted`, sorted by slug. Other leaves
-    /// are not decoded.
+    /// Returns a publisher's leaves whose slug matches `is_wanted`, sorted by slug.
     ///
     /// # Errors
     ///
@@ -282,8 +274,7 @@ impl Reader {
         Ok(leaves)
     }
 
-    /// Returns a publisher's catalog as it was signed, without replacing blocked entries by
-    /// tombstones. Use the result to verify updates.
+    /// Returns a publisher's catalog exactly as signed, including the leaves of blocked entries.
     ///
     /// # Errors
     ///
@@ -318,8 +309,7 @@ impl Reader {
         Ok(Some(mask_blocked(decode_leaf(bytes.value())?, &blocked)))
     }
 
-    /// Returns the slugs of a publisher's blocked entries. The contents of these entries are never
-    /// stored.
+    /// Returns the slugs of a publisher's blocked entries.
     ///
     /// # Errors
     ///
@@ -356,8 +346,7 @@ impl Reader {
         )
     }
 
-    /// Returns the digests of the stored entries that satisfy `predicate`. Reads all entries
-    /// sequentially, which is much faster than calling [`Self::entry`] for each.
+    /// Returns the digests of the stored entries that satisfy `predicate`.
     ///
     /// `predicate` sees unverified bytes, including those of erased entries.
     ///
@@ -392,9 +381,6 @@ impl Reader {
 
     /// Returns the changes to a publisher's catalog since the version `since`.
     ///
-    /// The head and the leaves are loaded immediately, and the entries are read on demand. All of
-    /// them come from the same database snapshot.
-    ///
     /// # Errors
     ///
     /// [`ReadError`].
@@ -409,8 +395,8 @@ impl Reader {
         }
     }
 
-    /// Like [`delta`](Self::delta), but takes an identity that is already verified. This saves the
-    /// time of verifying the identity again.
+    /// Returns the changes to a catalog like [`delta`](Self::delta), for an already verified
+    /// identity.
     ///
     /// # Errors
     ///
@@ -440,8 +426,8 @@ impl Reader {
         DeltaStream::new(&transaction, database, head, leaves, blocked).map(Some)
     }
 
-    /// Returns up to `limit` changes after `watermark`, the last sequence number the caller has
-    /// seen. Pass 0 to start at the beginning.
+    /// Returns up to `limit` changes after the sequence number `watermark`. Pass 0 to start at the
+    /// beginning.
     ///
     /// # Errors
     ///
@@ -479,8 +465,7 @@ impl Reader {
         Ok(self.begin_with_handle()?.0)
     }
 
-    /// Begins a read transaction, and returns it with a handle to the database. While the handle is
-    /// alive, the transaction stays valid even if the database file is rewritten.
+    /// Begins a read transaction, and returns it with a handle that keeps the file open.
     pub(crate) fn begin_with_handle(
         &self,
     ) -> Result<(ReadTransaction, DatabaseHandle), StorageError> {

@@ -14,17 +14,14 @@ use crate::alarm::{self, MergeOutcome};
 use crate::publish::OwnUpdate;
 use crate::{ApplyOutcome, Base, PublishError, Rejection, Store};
 
-/// Result of [`repair`]. The updates in the variants describe the changes from the previously
-/// stored catalog.
+/// Result of [`repair`].
 #[derive(Debug)]
 pub enum RepairOutcome {
     /// The stored catalog is unchanged.
     Unchanged,
-    /// The received catalog replaced the stored one without a merge. Either a merge would have
-    /// added nothing, or the received catalog has a newer signing key.
+    /// The received catalog replaced the stored one.
     Adopted(VerifiedUpdate),
-    /// The two catalogs were merged, and the result was signed. The caller should announce it to
-    /// peers.
+    /// The catalogs were merged and signed. The caller should announce the result.
     Signed(VerifiedUpdate),
     /// The received data does not match its signed catalog head.
     Invalid(CatalogError),
@@ -33,16 +30,15 @@ pub enum RepairOutcome {
 /// Result of [`inspect_head`].
 #[derive(Debug)]
 pub struct HeadInspection {
-    /// The conflict between the inspected head and a stored head with the same sequence number, if
-    /// any. The caller is responsible for storing the conflict.
+    /// The conflict with a stored head, if any. The caller must store it.
     pub conflict: Option<Conflict>,
-    /// Whether another machine signed the head with this node's key, and the head's catalog has not
-    /// been merged yet.
+    /// Whether the head is an unmerged version of our own catalog from another machine.
     pub is_unmerged: bool,
 }
 
-/// Compares a received catalog head with the stored heads of its publisher. Raises an alarm for the
-/// operator if another machine signed the head with this node's key.
+/// Checks a received catalog head for conflicts with the stored heads.
+///
+/// Raises an alarm if another machine signed the head with this node's key.
 ///
 /// # Errors
 ///
@@ -73,14 +69,10 @@ pub fn inspect_head(
     })
 }
 
-/// Processes a version of this node's own catalog that was received from a peer.
+/// Verifies a peer's copy of this node's catalog and merges it with the stored one.
 ///
-/// The received version is verified first. If it was signed with the key of `signer`, it is merged
-/// with the stored catalog. It is ignored if it was signed with an older key, or if this machine
-/// has already signed or merged it.
-///
-/// No merge takes place if the result would be too large or the sequence number would overflow. In
-/// that case, the version with the higher sequence number is kept.
+/// Known versions and those signed with an older key are ignored. If a merge would exceed a limit,
+/// the newer version wins.
 ///
 /// # Errors
 ///
@@ -178,10 +170,9 @@ fn delegation_changed(stored: Option<&Verified<Head>>, signer: &Signer) -> bool 
     })
 }
 
-/// Stores a version of this node's catalog that was signed with a new key, without merging.
+/// Stores a version of this node's catalog that has a new key, and clears the alarm.
 ///
-/// Also clears the alarm about another signing machine. That is safe because only the owner of the
-/// root keys can authorise a new key.
+/// Clearing it is safe, because only the owner of the root keys can authorise a new key.
 fn adopt_new_delegation(
     store: &mut Store,
     update: VerifiedUpdate,
@@ -205,8 +196,7 @@ fn find<'a>(leaves: &'a [Leaf], slug: &Slug) -> Option<&'a Leaf> {
     leaves.get(leaves.binary_search_by_key(&slug, Leaf::slug).ok()?)
 }
 
-/// Returns the sorted slugs whose content differs between `before` and `after`. The removal of an
-/// old tombstone does not count as a difference.
+/// Returns the sorted slugs whose content differs between `before` and `after`.
 fn changed_slugs(before: &[Leaf], after: &[Leaf]) -> Vec<Slug> {
     let put = after
         .iter()
@@ -219,8 +209,7 @@ fn changed_slugs(before: &[Leaf], after: &[Leaf]) -> Vec<Slug> {
     slugs
 }
 
-/// Returns the leaves from both `sides` of a merge that the merged `result` discarded. Blocked and
-/// erased entries are left out, because they must not be saved as drafts.
+/// Returns the leaves that a merge discarded, except blocked and erased ones.
 fn lost_leaves(sides: [&[Leaf]; 2], result: &[Leaf], omitted: &BTreeSet<Slug>) -> Vec<Leaf> {
     let is_lost = |leaf: &&Leaf| {
         let winner = find(result, leaf.slug());

@@ -15,8 +15,7 @@ use redb::{
 use crate::tables::{self, META, META_REWRITE};
 use crate::{OpenError, ReadError, Reader, StorageError, Store, database};
 
-/// A finished copy of the database file that contains no deleted data and is ready to replace the
-/// original. The store cannot be modified while this value exists.
+/// A copy of the database file without deleted data, ready to replace the original.
 #[derive(Debug)]
 pub struct PendingRewrite<'store> {
     store: &'store mut Store,
@@ -24,17 +23,14 @@ pub struct PendingRewrite<'store> {
     path: PathBuf,
 }
 
-/// Handle to the old database file after a rewrite has replaced it. Keep the handle alive until
-/// ongoing reads have finished. This is not necessary for a [`DeltaStream`](crate::DeltaStream),
-/// which has its own handle.
+/// Handle to the replaced database file. Keep it alive until ongoing reads have finished.
 #[derive(Debug)]
 pub struct ReplacedFile {
     _database: Arc<Database>,
 }
 
 impl Reader {
-    /// Returns whether the database file must be [rewritten](Store::rewrite), because it may still
-    /// contain the data of blocked or erased entries.
+    /// Returns whether the file must be [rewritten](Store::rewrite) to destroy deleted data.
     ///
     /// # Errors
     ///
@@ -45,8 +41,7 @@ impl Reader {
 }
 
 impl Store {
-    /// Returns the total size of all allocated pages, as an estimate of the file size after a
-    /// rewrite. Reads every page.
+    /// Estimates the file size after a rewrite. Reads every page.
     ///
     /// # Errors
     ///
@@ -56,8 +51,7 @@ impl Store {
         Ok(stats.allocated_pages() * stats.page_size() as u64)
     }
 
-    /// Copies the store's rows to a new file next to the current one. `path` must be the path of
-    /// the current file.
+    /// Copies the store's rows to a new file next to `path`, the current file.
     ///
     /// # Errors
     ///
@@ -82,8 +76,7 @@ impl Store {
 }
 
 impl PendingRewrite<'_> {
-    /// Replaces the old database file with the copy, and switches the store and all its readers to
-    /// the copy.
+    /// Replaces the old database file with the copy.
     ///
     /// # Errors
     ///

@@ -11,8 +11,7 @@ use redb::{ReadableTable, WriteTransaction};
 use crate::tables::{HEADS, Id};
 use crate::{ReadError, StorageError};
 
-/// Maximum encoded size of a leaf. It allows 64 bytes for the slug, 32 for the kind and 32 for the
-/// withdrawal reason, plus the digest and the integers.
+/// Maximum encoded size of a leaf.
 const LEAF_BYTES_MAX: usize = 256;
 
 /// A string that sorts after every slug, used as the upper end of key ranges.
@@ -30,8 +29,7 @@ pub(crate) fn version_range(
     (publisher.as_bytes(), "", &[0; 32])..=(publisher.as_bytes(), SLUG_UPPER_BOUND, &[0; 32])
 }
 
-/// Returns the range of keys that belong to `publisher`, for tables whose key is a publisher
-/// followed by an ID or digest.
+/// Returns the range of `(publisher, id)` keys for one publisher.
 pub(crate) fn id_range(publisher: &PublisherId) -> RangeInclusive<(&[u8; 32], &'static [u8; 32])> {
     (publisher.as_bytes(), &[0; 32])..=(publisher.as_bytes(), &[u8::MAX; 32])
 }
@@ -49,8 +47,7 @@ pub(crate) fn blocked_slugs(
     rows.map(|row| decode_slug(row?.0.value().1)).collect()
 }
 
-/// Returns a tombstone in place of `leaf` if its entry is blocked. Otherwise returns the leaf
-/// unchanged.
+/// Replaces `leaf` with a tombstone if its entry is blocked.
 pub(crate) fn mask_blocked(leaf: Leaf, blocked: &BTreeSet<Slug>) -> Leaf {
     if leaf.entry().is_none() || !blocked.contains(leaf.slug()) {
         return leaf;

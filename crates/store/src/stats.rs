@@ -56,8 +56,7 @@ impl Reader {
     }
 }
 
-/// Counts the live entries in the current catalogs. Identical entries in different catalogs are
-/// counted separately.
+/// Counts the live entries in the current catalogs.
 fn count_entries(transaction: &ReadTransaction) -> Result<u64, ReadError> {
     let retained = [
         superseded::retained(transaction, LOSERS)?,

@@ -22,9 +22,8 @@ use crate::{
 
 /// Write handle to the store. Only one can exist per file.
 ///
-/// Writes are durable when the method returns. After a [`StorageError`], drop the store and all its
-/// readers, then reopen it. The failed write will have been applied either completely or not at
-/// all.
+/// Writes are atomic and durable. After a [`StorageError`], drop the store and all its readers,
+/// then reopen it.
 #[derive(Debug)]
 pub struct Store {
     database: Arc<Database>,
@@ -66,8 +65,7 @@ impl Store {
         Self::from_database(database)
     }
 
-    /// Opens a store, repairing it after a crash, checking every page and migrating an older
-    /// layout.
+    /// Opens and checks a store, repairing and migrating it if needed.
     ///
     /// # Errors
     ///
@@ -113,18 +111,17 @@ impl Store {
         })
     }
 
-    /// Tells the store the current time. The store uses it as the start of the quarantine period
-    /// for newly erased entries.
+    /// Sets the current time, from which the quarantine of newly erased entries is counted.
     ///
-    /// If this method is never called, that period starts at the next call to
+    /// If no time is set, the quarantine starts at the next call to
     /// [`expire_erasures`](Self::expire_erasures).
     pub const fn set_time(&mut self, now: Timestamp) {
         self.now = now;
     }
 
-    /// Deletes the erased entries whose quarantine period is over, and returns the time at which
-    /// the next quarantine ends. After a deletion, the store [needs a
-    /// rewrite](Reader::needs_rewrite).
+    /// Deletes the entries whose quarantine is over. Returns when the next quarantine ends.
+    ///
+    /// After a deletion, the store [needs a rewrite](Reader::needs_rewrite).
     ///
     /// # Errors
     ///
@@ -150,7 +147,7 @@ impl Store {
         self.put_with_base(update, Base::UNKNOWN)
     }
 
-    /// Like [`put`](Self::put), but takes the stored version that the update was verified against.
+    /// Stores a catalog like [`put`](Self::put), but faster if `base` is current.
     ///
     /// # Errors
     ///
@@ -166,12 +163,11 @@ impl Store {
         Ok(applied)
     }
 
-    /// Stores a witness, which is another county's signed statement that it has seen a publisher's
-    /// catalog head.
+    /// Stores another county's signed statement that it has seen a catalog.
     ///
-    /// The store keeps one witness per county and publisher. It prefers the witness for the newest
-    /// head, and then the one that was signed first. The witnessing county's identity must already
-    /// be stored, see [`put_identity`](Self::put_identity).
+    /// That county's identity must already be stored, see [`put_identity`](Self::put_identity).
+    ///
+    /// The store keeps one statement per county and publisher.
     ///
     /// # Errors
     ///
@@ -188,11 +184,10 @@ impl Store {
         Ok(outcome)
     }
 
-    /// Replaces the set of pinned entry versions, and returns whether anything changed. A pinned
-    /// version stays stored even after its publisher replaces or withdraws it.
+    /// Sets the entry versions to keep even after they are replaced or withdrawn.
     ///
-    /// At most [`PINNED_MAX`](crate::PINNED_MAX) versions are pinned. Versions that are erased,
-    /// blocked or not currently stored are skipped.
+    /// Returns whether anything changed. At most [`PINNED_MAX`](crate::PINNED_MAX) versions are
+    /// pinned, and unavailable ones are skipped.
     ///
     /// # Errors
     ///
@@ -265,11 +260,9 @@ impl Store {
         Ok(is_removed)
     }
 
-    /// Stores evidence that a publisher signed two catalog heads with the same sequence number.
-    /// Returns whether the evidence was stored.
+    /// Stores evidence that a publisher signed conflicting catalog versions.
     ///
-    /// It is stored only if it concerns the signing key of the stored catalog and
-    /// [supersedes](Conflict::supersedes) any conflict that is already stored.
+    /// Returns `false` if the evidence is outdated, see [`Conflict::supersedes`].
     ///
     /// # Errors
     ///
@@ -283,11 +276,10 @@ impl Store {
         Ok(is_stored)
     }
 
-    /// Deletes the catalog versions that were replaced by a fork and have expired. Returns whether
-    /// any were deleted.
+    /// Deletes the expired catalog versions that lost a fork. Returns whether any were deleted.
     ///
-    /// A replaced version expires [`LOSER_RETENTION_SECONDS`](crate::LOSER_RETENTION_SECONDS) after
-    /// the first call to this method that finds it.
+    /// A version expires [`LOSER_RETENTION_SECONDS`](crate::LOSER_RETENTION_SECONDS) after this
+    /// method first finds it.
     ///
     /// # Errors
     ///
@@ -301,11 +293,11 @@ impl Store {
         Ok(removed > 0)
     }
 
-    /// Clears the alarm about catalog heads that another machine signed with this node's key. Also
-    /// deletes the copy of the catalog that was kept for recovery.
+    /// Clears the alarm about another machine using this node's key. Also deletes the recovery copy
+    /// of the catalog.
     ///
-    /// `count` is the number of these heads that the operator has reviewed. If the actual number
-    /// differs, nothing changes and the method returns `false`.
+    /// `count` is the number of heads that the operator has reviewed. If it differs from the number
+    /// of recorded heads, the alarm stays and the result is `false`.
     ///
     /// # Errors
     ///
@@ -319,8 +311,7 @@ impl Store {
         Ok(is_cleared)
     }
 
-    /// Stops keeping the given [entries that a merge discarded](Reader::lost_entries). Call this
-    /// after saving them as drafts.
+    /// Releases [discarded entries](Reader::lost_entries) after they have been saved as drafts.
     ///
     /// # Errors
     ///
@@ -331,8 +322,7 @@ impl Store {
         Ok(transaction.commit()?)
     }
 
-    /// Sets the ID of this node's own publisher. Call this once, when the node's identity is
-    /// created. The store keeps all past catalog heads of this publisher.
+    /// Sets the ID of this node's own publisher. Call this once.
     ///
     /// # Errors
     ///
@@ -369,8 +359,7 @@ impl Store {
         &self.database
     }
 
-    /// Returns a reader, which can be cloned. The file stays open and locked until the last clone
-    /// is dropped.
+    /// Returns a cloneable reader. The file stays locked until the last clone is dropped.
     #[must_use]
     pub const fn reader(&self) -> &Reader {
         &self.reader

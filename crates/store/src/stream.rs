@@ -12,11 +12,9 @@ use crate::rows::verify_entry;
 use crate::tables::{ENTRIES, ENTRY_PLACES, Id};
 use crate::{ReadError, StorageError};
 
-/// A catalog, or the changes to a catalog, being read from the store. It consists of the signed
-/// head, the leaves and an iterator over the entries.
+/// A stream of a catalog's head, leaves and entries, read from the store.
 ///
-/// This value keeps a database snapshot open, which prevents pages from being freed. Callers should
-/// therefore set a deadline for slow consumers.
+/// It keeps a database snapshot open, so callers should time out slow consumers.
 pub struct DeltaStream {
     head: Verified<Head>,
     leaves: Vec<Leaf>,
@@ -25,27 +23,23 @@ pub struct DeltaStream {
     scan: Scan,
     next: usize,
     omitted: BTreeSet<Slug>,
-    /// Erased entries from the quarantine. The iterator yields them after all other entries.
+    /// Erased entries from the quarantine, yielded last.
     pub(crate) quarantined: Vec<Vec<u8>>,
     /// Keeps the file open if the store is rewritten meanwhile.
     _database: DatabaseHandle,
 }
 
 /// A sequential scan over the entries table, which avoids one lookup per entry.
-///
-/// The scan usually finds the next entry, because the entries of one catalog update are stored in
-/// order. An entry that the scan does not find is looked up by its digest.
 #[derive(Default)]
 struct Scan {
     rest: Option<Range<'static, u64, &'static [u8]>>,
     /// The next entry, if already read ahead.
     lookahead: Option<(Digest, Vec<u8>)>,
-    /// Number of consecutive times that the scan's next entry was not the requested one.
+    /// Number of consecutive entries that the scan did not find.
     misses: u32,
 }
 
-/// Number of consecutive mismatches after which the sequential scan moves to a new position. The
-/// scan continues after the entry that was last looked up by digest.
+/// Number of consecutive misses after which the scan moves to a new position.
 const MISSES_MAX: u32 = 2;
 
 impl Scan {
@@ -95,8 +89,7 @@ impl DeltaStream {
         })
     }
 
-    /// Returns whether the stream contains all of the catalog's requested entries. It does not if
-    /// some of them are blocked or erased.
+    /// Returns whether the stream contains all requested entries.
     #[must_use]
     pub fn is_complete(&self) -> bool {
         let mut live = self.leaves.iter().filter(|leaf| leaf.entry().is_some());
@@ -141,8 +134,7 @@ impl DeltaStream {
     }
 }
 
-/// Yields the entries in leaf order, each verified against its digest. Skips tombstones and blocked
-/// or erased entries.
+/// Yields the verified entries in leaf order, skipping withdrawn, blocked and erased ones.
 impl Iterator for DeltaStream {
     type Item = Result<Vec<u8>, ReadError>;
 

@@ -11,8 +11,7 @@ use crate::rows::{blocked_slugs, decode_leaf, decode_slug, id_range};
 use crate::tables::{BLOCKED, Id, SupersededRow};
 use crate::{StorageError, entries};
 
-/// A table of replaced catalog versions that are kept for a limited time. It is either `LOSERS` or
-/// `SNAPSHOTS`.
+/// A table of replaced catalog versions that are kept for a limited time.
 pub(crate) type SupersededTable = TableDefinition<'static, (Id, Id), SupersededRow<'static>>;
 
 /// Key of a replaced catalog version: its publisher and the digest of its head.
@@ -23,8 +22,7 @@ pub(crate) struct SupersededCatalog {
     pub(crate) since: Option<u64>,
     pub(crate) head: Vec<u8>,
     pub(crate) leaves: Vec<Leaf>,
-    /// Slugs of the entries that are not kept with this catalog, because they are blocked or
-    /// erased.
+    /// Slugs of the blocked or erased entries.
     pub(crate) omitted: BTreeSet<Slug>,
 }
 
@@ -39,8 +37,7 @@ impl SupersededCatalog {
         })
     }
 
-    /// Returns the leaves whose entries this catalog keeps stored. These are all leaves that are
-    /// neither blocked nor erased.
+    /// Returns the leaves that are neither blocked nor erased.
     fn retained(&self) -> Vec<Leaf> {
         let leaves = self.leaves.iter();
         let retained = leaves.filter(|leaf| !self.omitted.contains(leaf.slug()));
@@ -75,8 +72,8 @@ pub(crate) fn read(
         .transpose()
 }
 
-/// Saves a replaced catalog version in `table`, and increments the reference counts of its entries.
-/// The entries must still be stored.
+/// Saves a replaced catalog version in `table` and retains its entries. The entries must still be
+/// stored.
 pub(crate) fn insert(
     transaction: &WriteTransaction,
     table: SupersededTable,
@@ -94,8 +91,7 @@ pub(crate) fn insert(
     catalog.write(transaction, table, key)
 }
 
-/// Lists the saved catalog versions of one publisher, or of all publishers. Returns the key of each
-/// version and the start of its retention period.
+/// Returns the key and retention start of each saved catalog version.
 pub(crate) fn list(
     table: &impl ReadableTable<(Id, Id), SupersededRow<'static>>,
     publisher: Option<&PublisherId>,
@@ -130,9 +126,9 @@ pub(crate) fn set_since(
     catalog.write(transaction, table, key)
 }
 
-/// Marks the entries with the given slugs as unavailable in all saved catalog versions of a
-/// publisher, and returns their leaves. The caller must decrement the reference counts of these
-/// entries.
+/// Omits the given entries from a publisher's saved catalogs, and returns their leaves.
+///
+/// The caller must decrement their reference counts.
 pub(crate) fn omit(
     transaction: &WriteTransaction,
     table: SupersededTable,
@@ -189,7 +185,7 @@ pub(crate) fn trim(
         .try_for_each(|(key, _)| remove(transaction, table, *key))
 }
 
-/// Returns the leaves of all entries that the catalog versions in the table keep stored.
+/// Returns the leaves whose entries this table keeps stored.
 pub(crate) fn retained(
     transaction: &ReadTransaction,
     table: SupersededTable,

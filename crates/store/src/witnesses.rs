@@ -12,18 +12,14 @@ use crate::{ReadError, Reader, StorageError, identities};
 /// Lowest and highest possible IDs of a witnessing county.
 const BOUNDS: [[u8; 32]; 2] = [[0; 32], [0xff; 32]];
 
-/// Outcome of storing a witness, which is a county's signed statement that it has seen a catalog
-/// head.
+/// Outcome of storing a witness statement.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum WitnessOutcome {
     /// The witness was stored, replacing any previous one from the same county.
     Stored,
-    /// The witness was not stored, because the store has a better one from the same county. A
-    /// witness is better if it is about a newer catalog head, or about the same head but signed
-    /// earlier.
+    /// The store already has a better statement from the same county.
     NotPreferred,
-    /// The witness was not stored, because the publisher already has the maximum number of
-    /// witnesses and none of them is about an older catalog head.
+    /// The publisher already has the maximum number of statements.
     Full,
     /// The witnessing county's identity is not stored.
     IdentityMissing,
@@ -64,12 +60,10 @@ pub(crate) fn insert(
     Ok(WitnessOutcome::Stored)
 }
 
-/// Whether the witness `new` should replace `existing`. The criteria are, in order:
+/// Whether the statement `new` should replace `existing`.
 ///
-/// 1. Prefer the witness that was signed with the newer key, because an older key may have been
-///    stolen.
-/// 2. Prefer the witness about the newer catalog head.
-/// 3. Prefer the witness that was signed earlier.
+/// A newer key wins, then a newer catalog head, then an earlier signature. The key comes first,
+/// because an older key may have been stolen.
 fn is_better(new: &VerifiedWitness, existing: &Witness) -> bool {
     (new.head().epoch, new.item().rank, Reverse(new.issued()))
         > (
@@ -79,8 +73,7 @@ fn is_better(new: &VerifiedWitness, existing: &Witness) -> bool {
         )
 }
 
-/// Returns whether there is room to store `witness`. If the publisher already has the maximum
-/// number of witnesses, tries to make room by deleting one that is about an older catalog head.
+/// Evicts an older statement if the table is full. Returns whether `witness` fits.
 fn evict_if_full(
     table: &mut Table<'_, (Id, Id), &'static [u8]>,
     witness: &VerifiedWitness,
@@ -104,8 +97,9 @@ fn evict_if_full(
 }
 
 impl Reader {
-    /// Returns other counties' signed statements that they have seen the catalog of `publisher`.
-    /// The statements are encoded and sorted by county. The caller must verify them.
+    /// Returns other counties' statements that they have seen the catalog of `publisher`.
+    ///
+    /// The caller must verify them.
     ///
     /// # Errors
     ///

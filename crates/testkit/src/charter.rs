@@ -14,8 +14,7 @@ pub fn trustee(identity: &Arc<Identity>) -> Trustee {
     }
 }
 
-/// Returns the first charter of a network in which all `founders` are members. The first `trustees`
-/// founders are also trustees.
+/// Returns the first charter of a network. `trustees` is the number of founders that are trustees.
 #[must_use]
 pub fn charter(name: &str, founders: &[Arc<Identity>], trustees: usize) -> Chain {
     let (trustees, others) = founders.split_at(trustees);
@@ -28,8 +27,8 @@ pub fn charter(name: &str, founders: &[Arc<Identity>], trustees: usize) -> Chain
     Chain::found(founders[0].network(), terms).expect("valid charter")
 }
 
-/// Returns an unsigned version 1 charter with the network and terms of `chain`, after applying
-/// `edit` to the terms.
+/// Returns a new first charter with an edited copy of the terms of `chain`. The charter is
+/// unsigned.
 #[must_use]
 pub fn refounded(chain: &Chain, edit: impl FnOnce(&mut Terms)) -> Chain {
     let mut terms = chain.terms().clone();

@@ -15,8 +15,8 @@ use kreisnetz_identity::{
 use super::{START, network};
 use crate::keys::{identity, key, numbered_key, signer};
 
-/// A test publisher with its keys and its catalog. Cloning it simulates a second machine that has
-/// the same keys.
+/// A test publisher with its keys and its catalog. A clone simulates a second machine with the same
+/// keys.
 #[derive(Clone, Debug)]
 pub struct County {
     root: Arc<SecretKey>,
@@ -28,7 +28,7 @@ pub struct County {
     pub entries: BTreeMap<Digest, Vec<u8>>,
 }
 
-/// Returns the county of Uelzen, which the golden files and the examples in docs/protocol.md use.
+/// Returns Uelzen, the example county of the golden files and the documentation.
 #[must_use]
 pub fn uelzen() -> County {
     County::with_keys(network(), "03360", "Landkreis Uelzen", key(1), key(7))
@@ -84,8 +84,7 @@ impl County {
         }
     }
 
-    /// Returns a copy of this publisher that has an empty catalog and signs with the key for
-    /// `epoch`.
+    /// Returns a copy of this publisher with a new signing key and an empty catalog.
     #[must_use]
     pub fn in_epoch(&self, epoch: u64) -> Self {
         if epoch == self.signer.epoch() {
@@ -140,9 +139,8 @@ impl County {
         self.sign(self.revise(changes, 0), issued, seen_root(&[]))
     }
 
-    /// Applies `changes`, signs the new head, and returns the delta from the previous head.
-    ///
-    /// The head's timestamp is [`START`] plus one second per sequence number.
+    /// Publishes `changes` and returns them as a delta. The head's timestamp is [`START`] plus one
+    /// second per sequence number.
     pub fn publish_delta(&mut self, changes: Vec<Change>, purge_floor: u64) -> Delta {
         let (seq, revision) = (self.seq(), self.revise(changes, purge_floor));
         self.sign(revision, START.plus(seq + 1), seen_root(&[]));
@@ -173,15 +171,14 @@ impl County {
         update.head().clone()
     }
 
-    /// Signs the current catalog again with a new `key` and `epoch`, as the `recover` command does.
+    /// Signs the current catalog again with a new `key`.
     pub fn recover(&mut self, epoch: u64, key: SecretKey) {
         self.signer = Arc::new(signer(self.identity(), &self.root, key, epoch));
         let revision = Revision::first_of_epoch(&self.leaves, Vec::new());
         self.sign(revision.expect("valid leaves"), START, seen_root(&[]));
     }
 
-    /// Applies `edit` to a copy of the latest head and signs the result without validating it. If
-    /// nothing was published yet, the head of an empty catalog is used.
+    /// Returns an edited copy of the latest head, signed but not validated.
     pub fn forge(&self, edit: impl FnOnce(&mut Head)) -> Vec<u8> {
         let mut head = match &self.update {
             Some(update) => Head::clone(update.head()),

@@ -10,8 +10,8 @@ pub fn slug(text: &str) -> Slug {
     text.parse().expect("valid slug")
 }
 
-/// Encodes a minimal asset entry that has only a title. The entry is valid in a catalog, but does
-/// not pass schema validation.
+/// Encodes a minimal asset entry that has only a title. It is valid in a catalog, but fails schema
+/// validation.
 #[must_use]
 pub fn entry(slug: &str, title: &str) -> Vec<u8> {
     #[derive(serde::Serialize)]

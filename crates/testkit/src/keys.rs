@@ -18,16 +18,15 @@ pub fn prefixed_key(prefix: &[u8], fill: u8) -> SecretKey {
     SecretKey::from_seed(&seed)
 }
 
-/// Returns the signing key that publisher `number` uses in `epoch`. Epoch 0 gives the publisher's
-/// root key.
+/// Returns a deterministic key for publisher `number`. Epoch 0 gives its root key.
 #[must_use]
 pub fn numbered_key(number: usize, epoch: u64) -> SecretKey {
     let prefix = [number as u64, epoch].map(u64::to_be_bytes);
     prefixed_key(prefix.as_flattened(), 0)
 }
 
-/// Creates an identity with one root key. `ags` is the official code of a county or municipality,
-/// or empty for a partner organisation.
+/// Creates an identity with one root key. `ags` is a municipality code, or empty for a partner
+/// organisation.
 #[must_use]
 pub fn identity(network: NetworkId, ags: &str, name: &str, root: &SecretKey) -> Arc<Identity> {
     let ags: Option<Ags> = (!ags.is_empty()).then(|| ags.parse().expect("valid AGS"));
@@ -39,7 +38,7 @@ pub fn identity(network: NetworkId, ags: &str, name: &str, root: &SecretKey) -> 
     Arc::new(Identity::create(network, class, ags, name, &[root], 1).expect("valid inception"))
 }
 
-/// Creates a signer in which `root` authorises `key` to sign during `epoch`.
+/// Creates a signer for `key`, authorised by `root`.
 #[must_use]
 pub fn signer(identity: &Arc<Identity>, root: &SecretKey, key: SecretKey, epoch: u64) -> Signer {
     Signer::delegate(Arc::clone(identity), &[root], key, epoch).expect("valid delegation")

@@ -7,10 +7,9 @@ use kreisnetz_api::{Moment, Operation, Problem, Publisher, TableImportData, Warn
 use kreisnetz_entries::entry::Entry;
 use serde::{Deserialize, Serialize};
 
-/// The untrusted values of a form, keyed by input name.
+/// The untrusted values of a form, keyed by input name, such as `costs[0].eur`.
 ///
-/// An input is named after its field, such as `title.de` or `costs[0].eur` (see [`Problem::key`]).
-/// Stored values are trimmed, use `\n` for line breaks and are never empty.
+/// Stored values are trimmed and never empty.
 pub type Values = BTreeMap<String, String>;
 
 /// Returns the top-level field that an input belongs to, such as `costs` for `costs[0].eur`.
@@ -25,21 +24,21 @@ pub fn field_of(name: &str) -> &str {
 /// block.
 pub trait Desk {
     fn user(&self) -> &User;
-    /// Creates a new proposal without saving it. If the entry is already published, the proposal
-    /// starts with the entry's values.
+    /// Creates an unsaved proposal, prefilled from the published entry if there is one.
     fn start(&self, action: &Action) -> Result<Proposal, Failure>;
     /// Returns a proposal, merged with the current version of its entry.
     fn load(&self, id: &str) -> Result<Proposal, Failure>;
-    /// Durably stores a posted form and its uploads, without validating them. Creates the proposal
-    /// if `edit.id` is unknown. If anything changed, the state becomes [`State::InProgress`].
+    /// Durably stores a posted form and its uploads as a proposal, without validating them. An
+    /// unknown `edit.id` creates a new proposal. Any change sets the state to
+    /// [`State::InProgress`].
     fn save(&self, edit: &Edit) -> Result<Proposal, Failure>;
-    /// Validates a proposal and computes what it would change. Invalid input is reported in the
+    /// Validates a proposal and returns its problems and changes. Invalid input is reported in the
     /// preview, not as an error.
     fn preview(&self, id: &str) -> Result<Preview, Failure>;
     /// Hands a valid proposal to the approvers.
     fn submit(&self, id: &str) -> Result<(), Failure>;
-    /// Signs and publishes a proposal, and then deletes it. Returns the references (`county/slug`)
-    /// of the changed entries.
+    /// Signs and publishes a proposal, and then deletes it. Returns the changed entries as
+    /// `county/slug`.
     ///
     /// Fails with `expectation_failed` if `digest` differs from the current [`Preview::digest`].
     fn approve(&self, id: &str, digest: &str) -> Result<Vec<String>, Failure>;
@@ -63,39 +62,38 @@ pub struct User {
     /// The login name.
     pub name: String,
     pub is_approver: bool,
-    /// Whether the user is barred from approving proposals that they changed.
+    /// Whether the user needs a second person to approve their own changes.
     pub four_eyes: bool,
 }
 
-/// What a proposal does. Each variant documents the form values that it uses.
+/// What a proposal does.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case", tag = "type")]
 pub enum Action {
     /// Creates an entry from the form's fields. The slug is derived from the title.
     New { kind: String },
-    /// Changes one of our entries, or releases a new version of it. Uses the entry's fields from
-    /// the form.
+    /// Changes one of our entries, or releases a new version of it.
     Change { slug: String },
     /// Creates or changes our adoption of the entry `reference`.
     ///
-    /// Uses the fields of an adoption, and the checkboxes `update` (we use the current version) and
-    /// `despite_recall`. The node fills in `about`, `confirmed_on` and, if it is missing, the date
+    /// The form has the adoption's fields, plus the checkboxes `update` (we use the current
+    /// version) and `despite_recall`. The node fills in `about`, `confirmed_on` and a missing date
     /// of the current stage.
     Use { reference: String },
     /// Confirms that one of our entries is still correct.
     Confirm { slug: String },
-    /// Recalls versions of one of our entries. Uses the values `reason` and `versions`. The
-    /// versions are separated by commas, and an empty list means all versions.
+    /// Recalls versions of one of our entries. The form fields are `reason` and `versions`
+    /// (comma-separated, or empty for all).
     Recall { slug: String },
-    /// Lifts a recall. Uses the values `all_clear` and `versions`.
+    /// Lifts a recall. The form fields are `all_clear` and `versions`.
     AllClear { slug: String },
-    /// Withdraws one of our entries. Uses the value `reason`, which must be a term of
+    /// Withdraws one of our entries. The only form field is `reason`. It must be a term of
     /// `WITHDRAW_REASON`.
     Withdraw { slug: String },
-    /// Vouches for another publisher. Uses the values `county`, `check_digits` and `method[N]`.
+    /// Vouches for another publisher. The form fields are `county`, `check_digits` and `method[N]`.
     /// Each method must be a term of `VOUCH_METHOD`.
     Vouch,
-    /// Imports an uploaded software inventory. The value `table` is the name of the uploaded file.
+    /// Imports an uploaded software inventory. The form field `table` names the file.
     Table,
 }
 
@@ -116,13 +114,13 @@ pub struct Summary {
     pub action: Action,
     /// Kind of the affected entry. Empty if the proposal imports an inventory.
     pub kind: String,
-    /// Title of the affected entry, or the name of the product, county or table. Untrusted.
+    /// The proposal's title. Untrusted.
     pub title: String,
     /// Login names of everybody who changed the proposal. The first one is its author.
     pub editors: Vec<String>,
     pub state: State,
     pub changed: Moment,
-    /// The approver's comment from the last time that the proposal was sent back.
+    /// The approver's latest comment, if the proposal was sent back.
     pub comment: Option<Comment>,
 }
 
@@ -140,13 +138,13 @@ pub struct Proposal {
     /// Slug of the entry, if it is already published.
     pub slug: Option<String>,
     pub values: Values,
-    /// A fingerprint of the values and conflicts. The form posts it back as [`Edit::seen`], which
-    /// reveals concurrent edits.
+    /// A fingerprint of the proposal's content, used to detect concurrent edits. The form posts it
+    /// back as [`Edit::seen`].
     pub seen: String,
-    /// The files that the form can refer to: the uploads, and the files of the published entry.
+    /// The uploaded and the already published files.
     pub files: Vec<ProposalFile>,
-    /// The fields that two people changed in different ways. Each conflict holds the version that
-    /// is not in `values`. Saving a form that showed a conflict resolves it.
+    /// The fields that two people changed in different ways. Saving a form that showed a conflict
+    /// resolves that conflict.
     pub conflicts: Vec<Conflict>,
 }
 
@@ -154,15 +152,14 @@ pub struct Proposal {
 pub struct ProposalFile {
     pub path: String,
     pub size_bytes: u64,
-    /// Whether the file was uploaded with this proposal. The node serves uploads at
-    /// `/edit/proposals/ID/files/PATH`.
+    /// Whether the file was uploaded with this proposal.
     pub is_upload: bool,
 }
 
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Conflict {
     pub field: String,
-    /// The field's values as the other person entered them. Empty if they cleared the field.
+    /// The values that the other editor entered for the field. Empty if they cleared the field.
     pub theirs: Values,
 }
 
@@ -170,14 +167,13 @@ pub struct Conflict {
 #[derive(Clone, Debug)]
 pub struct Edit {
     pub id: String,
-    /// The action for a new proposal. It is ignored if the proposal already exists.
+    /// The action to use if the proposal is new.
     pub action: Action,
     /// [`Proposal::seen`] at the time the form was rendered.
     pub seen: String,
-    /// The top-level fields that the form has inputs for. Other fields keep their values.
+    /// The top-level fields that the form contains. Other fields keep their values.
     pub fields: BTreeSet<String>,
-    /// The posted values. An uploaded file is deleted unless the value `table` or a value
-    /// `files[N].path` names it.
+    /// The posted values. Uploads that no value refers to are deleted.
     pub values: Values,
 }
 
@@ -204,22 +200,20 @@ pub struct Upload {
 /// The result of validating a proposal, and the changes that it would publish.
 #[derive(Clone, Debug, Default)]
 pub struct Preview {
-    /// Errors and warnings. [`Problem::key`] is an input name or a prefix of one.
+    /// Validation errors and warnings. [`Problem::key`] is an input name or a prefix of one.
     pub problems: Vec<Problem>,
-    /// An error other than a validation [`Problem`]. It is paired with the name of the input that
-    /// caused it, if that is known.
+    /// An error unrelated to validation, with the name of the responsible input if known.
     pub failure: Option<(Option<String>, Failure)>,
     pub warnings: Vec<Warning>,
     /// The changes to entries. Empty if the proposal changes nothing.
     pub changes: Vec<EntryChange>,
-    /// The version that will be privately recorded as being in use.
+    /// The adopted version to record privately.
     pub version_in_use: Option<String>,
     /// Members that would lose their membership.
     pub lapsing: Vec<Publisher>,
     /// The outcome for each row, if the proposal imports an inventory.
     pub table: Option<TableImportData>,
-    /// A hash that identifies the changes. `None` if there are errors or conflicts, or if nothing
-    /// changes.
+    /// A hash of the changes. `None` if there is nothing valid to publish.
     pub digest: Option<String>,
     /// Whether this user has the right to approve the proposal.
     pub may_approve: bool,
@@ -283,7 +277,7 @@ pub enum Rejection {
     Login,
     /// The user is neither an editor nor an approver.
     Role,
-    /// The owner's sign-in link was already used or has expired, or the session has ended.
+    /// The sign-in link or the session is no longer valid.
     Link,
     /// The host name is not configured.
     Host,

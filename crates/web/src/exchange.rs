@@ -15,8 +15,7 @@ use kreisnetz_present::sheet::{self, Sheet};
 pub struct Gallery {
     pub logo: Option<Picture>,
     pub screenshots: Vec<Picture>,
-    /// Paths of the first few files that could not be converted to pictures. The paths are
-    /// untrusted.
+    /// Untrusted paths of the first few picture files that could not be converted.
     pub skipped: Vec<String>,
     /// Whether the entry has screenshots that have not been converted yet.
     #[serde(skip)]
@@ -27,7 +26,7 @@ pub struct Gallery {
 #[derive(Clone, Debug, serde::Deserialize, serde::Serialize)]
 pub struct Picture {
     pub name: String,
-    /// The file or folder in the entry's `files` that the picture comes from.
+    /// Path of the original file or folder, as declared in the entry.
     pub declared_path: String,
     pub width: u32,
     pub height: u32,
@@ -72,8 +71,8 @@ impl TextFile {
     }
 }
 
-/// Data source for rendering one page from a single snapshot. Returns the same errors as the
-/// control API.
+/// The data source for rendering one page. It reads from a single snapshot and returns the same
+/// errors as the control API.
 pub trait Source {
     /// Returns the members and the news, which every page needs.
     fn overview(&self, request: &OverviewRequest) -> Result<ApiResponse<OverviewData>, Failure>;
@@ -81,7 +80,7 @@ pub trait Source {
     fn search(&self, request: &SearchRequest) -> Result<ApiResponse<SearchData>, Failure>;
     /// Equivalent to `kreisnetz show`.
     fn show(&self, request: &ShowRequest) -> Result<ApiResponse<ShowData>, Failure>;
-    /// Like `show`, but faster. It does not suggest an alternative entry or verify witness
+    /// Returns an entry's details without suggesting an alternative or verifying witness
     /// signatures.
     fn show_brief(&self, request: &ShowRequest) -> Result<ApiResponse<ShowData>, Failure>;
     /// Equivalent to `kreisnetz compare`.
@@ -104,7 +103,7 @@ pub trait Source {
     fn title(&self, reference: &str, language: Language) -> Option<UntrustedText>;
 }
 
-/// Data source for the public page. It returns no data that is private to this node or its county.
+/// The data source for the public page. It returns no private data.
 pub trait PublicSource: Source {
     /// Returns the references of a member's listed entries.
     fn references(&self, publisher: &str) -> Result<Vec<String>, Failure>;
@@ -115,8 +114,7 @@ pub trait PublicSource: Source {
 /// Settings of the public page.
 #[derive(Clone, Debug, Default)]
 pub struct PublicSettings {
-    /// Scheme, host and port used to build absolute URLs. The `Host` header is never trusted for
-    /// this.
+    /// Scheme, host and port for absolute URLs. The `Host` header is never trusted for this.
     pub origin: String,
     /// Name of the member that operates the page.
     pub operator: String,
@@ -129,11 +127,11 @@ pub struct PublicSettings {
 /// Settings of the web interface.
 #[derive(Clone, Debug, Default)]
 pub struct Settings {
-    /// Language used unless the URL specifies one. `None` follows the browser's preference.
+    /// The default language. `None` follows the browser's preference.
     pub language: Option<Language>,
-    /// Email address for feedback. If empty, the one in the county's profile is used.
+    /// Email address for feedback. If empty, the county's contact address is used.
     pub feedback: String,
-    /// Licence notices for third-party data that other crates bundle.
+    /// Licence notices for bundled third-party data.
     pub notices: &'static str,
     /// Prefix of all links, without a trailing slash. Request paths do not include it.
     pub base_path: String,

@@ -24,8 +24,7 @@ pub(crate) struct Shape {
 }
 
 impl Geometry {
-    /// Returns the outline of the county with the code `ags`. For a municipality's code, returns
-    /// the outline of its county.
+    /// Returns the outline of the county that the municipality code `ags` belongs to.
     pub(crate) fn shape(&self, ags: &str) -> Option<&'static Shape> {
         let index = self
             .shapes

@@ -55,8 +55,8 @@ pub(crate) fn external_host(url: &str) -> Option<&str> {
     (is_plain && !host.is_empty() && !kreisnetz_api::terminal::is_altered(url)).then_some(host)
 }
 
-/// Builds a `mailto:` link, encoded so that `address` cannot inject recipients or a body (RFC 6068,
-/// section 2).
+/// Builds a `mailto:` link (RFC 6068, section 2). The encoding keeps `address` from injecting
+/// recipients or a body.
 pub(crate) fn mailto(address: &str) -> String {
     let (name, domain) = address.rsplit_once('@').unwrap_or((address, ""));
     format!("mailto:{}@{}", encode_path(name), encode_path(domain))

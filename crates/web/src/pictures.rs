@@ -36,7 +36,7 @@ impl Image {
 #[template(path = "pictures/logo.html")]
 pub(crate) struct Logo {
     image: Option<Image>,
-    /// The letter to show if the entry has no logo, so that the items of a list line up.
+    /// The letter to show if the entry has no logo.
     initial: Option<char>,
 }
 
@@ -49,8 +49,7 @@ impl Logo {
         }
     }
 
-    /// Returns one logo per entry. If only some entries have a logo, the rest get their initial
-    /// letter instead.
+    /// Returns one logo or placeholder per entry.
     pub(crate) fn list<'e>(ui: &Ui<'_>, entries: impl Iterator<Item = &'e Entry>) -> Vec<Self> {
         let logo = |entry| (entry, Self::new(ui, entry, &gallery(ui, entry)));
         let logos: Vec<_> = entries.map(logo).collect();

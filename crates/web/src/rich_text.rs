@@ -99,8 +99,7 @@ fn paragraphs(markdown: &str) -> Vec<(Kind, String)> {
     paragraphs
 }
 
-/// Splits a line into spans. The Markdown parser only locates bold text and links; all text is
-/// copied from the source.
+/// Splits a line into plain, bold and link spans.
 fn spans(text: &str) -> Vec<Span> {
     let (mut spans, mut consumed) = (Vec::new(), 0);
     for (event, range) in Parser::new(text).into_offset_iter() {
@@ -119,7 +118,7 @@ fn spans(text: &str) -> Vec<Span> {
     spans
 }
 
-/// Whether no letter or digit occurs in `chars` before the first whitespace.
+/// Whether `chars` has no letter or digit before its first whitespace.
 fn is_outside_word(mut chars: impl Iterator<Item = char>) -> bool {
     chars
         .find(|c| c.is_whitespace() || c.is_alphanumeric())

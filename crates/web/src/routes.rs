@@ -26,7 +26,7 @@ pub fn respond(
     route(&ui).or_else(|failure| error_response(&ui, &failure))
 }
 
-/// Like [`respond`], but for the public page. `settings.public` must be set.
+/// Renders a response for the public site. `settings.public` must be set.
 ///
 /// # Errors
 ///
@@ -86,7 +86,7 @@ fn split_path(path: &str) -> (Vec<&str>, &str) {
 }
 
 /// Renders the page at or below `/entries/{county}/{slug}/files`. The caller must fetch the file
-/// list beforehand, because that may require contacting peers.
+/// list first, because that may require contacting peers.
 ///
 /// # Errors
 ///

@@ -6,7 +6,7 @@ use kreisnetz_present::wording::text::line;
 use crate::links::{label, mailto};
 use crate::rich_text::Span;
 
-/// A table whose first column contains row headers. On narrow screens, rows are shown as cards.
+/// A table whose first column contains row headers.
 #[derive(Default)]
 pub(crate) struct Table {
     pub(crate) caption: String,
@@ -34,7 +34,7 @@ pub(crate) struct Cell {
     pub(crate) badge: String,
     /// A small chart that illustrates the row.
     pub(crate) bars: Vec<Bar>,
-    /// Whether the column is numeric. Only used if this cell is a heading.
+    /// Whether this heading cell belongs to a numeric column.
     pub(crate) is_numeric: bool,
 }
 

@@ -19,8 +19,7 @@ pub(crate) struct Teaser {
     /// Excerpt with the matched words; empty if it would repeat the summary.
     pub(crate) passage: Vec<Span>,
     pub(crate) why: String,
-    /// Additional lines about the solution, such as its other entries and its use in similar
-    /// counties.
+    /// Additional notes about the solution.
     pub(crate) notes: Vec<String>,
     pub(crate) facts: Vec<Span>,
     pub(crate) is_comparable: bool,

@@ -80,12 +80,12 @@ impl<'a> Ui<'a> {
         self.text(key, &Args::default())
     }
 
-    /// Returns the message `key`, or the message `neutral` if this node has no county of its own.
+    /// Returns the localised message `key`, or `neutral` if this node has no county.
     pub(crate) fn say_ours(&self, key: &str, neutral: &str) -> String {
         self.say(if self.has_county() { key } else { neutral })
     }
 
-    /// Returns a message whose only argument is `$value`.
+    /// Returns the localised message `key` with `value` filled in.
     pub(crate) fn fill(&self, key: &str, value: impl Into<Value>) -> String {
         self.text(key, &args!["value" => value])
     }
@@ -128,7 +128,7 @@ impl<'a> Ui<'a> {
         self.href(path, [])
     }
 
-    /// Prepends the base path to `path`. Unlike [`Self::to`], adds no `lang` parameter.
+    /// Prepends the base path to `path`. Unlike [`Self::to`], this adds no `lang` parameter.
     pub(crate) fn path_below_base(&self, path: &str) -> String {
         format!("{}{path}", self.settings.base_path)
     }
@@ -164,7 +164,7 @@ impl<'a> Ui<'a> {
         )
     }
 
-    /// Returns a link to the first page of the same list, with one parameter changed or removed.
+    /// Returns a link to the first page of the current list, with one parameter changed or removed.
     pub(crate) fn with_parameter(&self, name: &str, value: &str) -> String {
         let others = self
             .pairs()
@@ -181,8 +181,7 @@ impl<'a> Ui<'a> {
         self.to(&format!("/entries/{}", encode_segments(reference)))
     }
 
-    /// Returns the members, with only one per municipality code. If several members claim the same
-    /// code, prefers our own publisher and otherwise picks the first one.
+    /// Returns one member per municipality code, preferring our own publisher.
     pub(crate) fn distinct_members(&self) -> Vec<&Publisher> {
         let members = &self.overview.members;
         let is_chosen = |member: &&Publisher| {
@@ -207,8 +206,7 @@ impl<'a> Ui<'a> {
         Some(Link::new(line(&title), self.entry_href(reference)))
     }
 
-    /// Returns the URL of an editing form. If editing is disabled, returns the URL of a page that
-    /// says whom to contact instead.
+    /// Returns the URL of an editing form, or of a contact page if editing is disabled.
     pub(crate) fn form_href(&self, path: &str, parameter: (&str, &str)) -> String {
         if self.can_edit() {
             self.href(path, [parameter])
@@ -217,8 +215,7 @@ impl<'a> Ui<'a> {
         }
     }
 
-    /// Returns the references and titles of the entries that are selected for a comparison. The
-    /// selection is carried in the URL.
+    /// Returns the references and titles of the entries selected for comparison.
     pub(crate) fn picked(&self) -> Vec<(String, String)> {
         let references = self.all("ref").into_iter();
         references
@@ -226,8 +223,7 @@ impl<'a> Ui<'a> {
             .collect()
     }
 
-    /// Returns the link "We need this too" for a support request. Returns `None` if this county
-    /// cannot join the request or has already joined it.
+    /// Returns the link for joining a support request, if this county can join it.
     pub(crate) fn join_link(&self, need: &Need) -> Option<Link> {
         let href = self.form_href("/edit/new/support-request", ("ref", &need.reference));
         let own = self.overview.own.as_ref();
@@ -361,7 +357,7 @@ impl Ui<'_> {
         ]
     }
 
-    /// Returns a link to this page in the other language, with the language tag as its note.
+    /// Returns a link to this page in the other language.
     pub(crate) fn translation(&self) -> Link {
         let other = match self.language {
             Language::German => Language::English,
@@ -428,8 +424,7 @@ fn build_href<'p>(
         .to_owned()
 }
 
-/// Picks the supported language with the highest `Accept-Language` weight. Ties go to the first one
-/// listed, and the default is German.
+/// Picks the best supported language from `Accept-Language`. The default is German.
 fn negotiate_language(accept_language: &str) -> Language {
     let weighted = accept_language.rsplit(',').filter_map(|range| {
         let (tag, weight) = range.split_once(';').unwrap_or((range, "q=1"));

@@ -15,8 +15,7 @@ use super::fetch::{FileSelection, distinct_bytes};
 use kreisnetz_replica::files::{NamedAsset, checksum_mismatch, write_failure};
 
 impl Assets {
-    /// Downloads the selected files of an asset. With `dry_run`, only reports what would be
-    /// downloaded.
+    /// Downloads the selected files of an asset, or only plans the download in a dry run.
     pub(crate) async fn handle_fetch(
         &self,
         asset: NamedAsset,
@@ -96,8 +95,7 @@ impl Assets {
         })
     }
 
-    /// Lists an asset's files and the number of bytes stored for each. The list is empty if the
-    /// asset's manifest is not stored.
+    /// Lists an asset's files with their download progress. Empty if the manifest is not stored.
     pub(crate) async fn known_files(
         &self,
         asset: NamedAsset,
@@ -125,7 +123,7 @@ impl Assets {
         Ok(opened)
     }
 
-    /// Like [`Self::open_file`], but does not record that a user has obtained the file.
+    /// Opens a stored file without recording the access.
     pub(crate) async fn open_stored(
         &self,
         asset: &NamedAsset,
@@ -147,8 +145,8 @@ impl Assets {
             .map_err(Failure::internal)?
     }
 
-    /// Opens a file after verifying its checksums. If the SHA-256 does not match, marks `manifest`
-    /// as invalid. This function blocks.
+    /// Opens a file after verifying its checksums. A SHA-256 mismatch marks `manifest` as invalid.
+    /// Blocking.
     pub(super) fn read_verified(
         &self,
         manifest: &Manifest,

@@ -23,7 +23,7 @@ pub(crate) struct Archive {
 }
 
 impl Assets {
-    /// Prepares a zip archive of the asset's files. Fails with `files_incomplete` unless all files
+    /// Prepares a zip archive of an asset's files. Fails with `files_incomplete` unless all files
     /// are stored.
     pub(crate) async fn archive(&self, asset: &NamedAsset) -> Result<Archive, Failure> {
         let archive = Archive {
@@ -40,7 +40,7 @@ impl Assets {
         archive.ok_or_else(|| Failure::new(ErrorCode::FilesIncomplete).detail("not_held"))
     }
 
-    /// Like [`Self::archive`], but records that a user has fetched the files.
+    /// Prepares a zip archive of an asset's files, and records the access.
     pub(crate) async fn open_archive(&self, asset: NamedAsset) -> Result<Archive, Failure> {
         let archive = self.archive(&asset).await?;
         self.sightings.record_fetch(&asset).await?;
@@ -49,8 +49,7 @@ impl Assets {
 }
 
 impl Archive {
-    /// Verifies the files and writes them to `output` as a zip archive. After an error, the output
-    /// is not a valid archive. This function blocks.
+    /// Verifies the files and writes them to `output` as a zip archive. Blocking.
     pub(crate) fn write(&self, output: impl Write) -> Result<(), Failure> {
         let has_failed = Cell::new(false);
         let mut zip = ZipWriter::new_stream(Fused(output, &has_failed));
@@ -82,8 +81,7 @@ impl Archive {
     }
 }
 
-/// A writer that discards all data after the first error. The shared flag records the error, and
-/// can also be set from outside.
+/// A writer that discards all data once its error flag is set.
 struct Fused<'a, W>(W, &'a Cell<bool>);
 
 impl<W: Write> Write for Fused<'_, W> {
@@ -102,10 +100,9 @@ impl<W: Write> Write for Fused<'_, W> {
     }
 }
 
-/// Converts `path` to a name that is valid on Windows and not yet in `taken`.
+/// Converts `path` to a unique name that is valid and safe on Windows.
 ///
-/// A trailing dot or space is followed by `_`. Windows would otherwise strip it, which turns `.. `
-/// into `..`.
+/// A trailing dot or space gets a `_` after it. Windows would otherwise turn `.. ` into `..`.
 fn portable_name(path: &str, taken: &mut BTreeSet<String>) -> String {
     let parts = path.split('/').map(|part| {
         let end = if part.ends_with(['.', ' ']) { "_" } else { "" };

@@ -39,39 +39,37 @@ use kreisnetz_replica::storage::{StorageHandle, throttle};
 
 /// Initial delay, to let the node connect and catch up.
 const INITIAL_DELAY: Duration = Duration::from_secs(15);
-/// Minimum pause between two rounds of checking other nodes' copies.
+/// Minimum pause between two audit rounds.
 const ROUND_PAUSE_MIN: Duration = Duration::from_secs(3);
-/// Maximum pause between two rounds of checking other nodes' copies.
+/// Maximum pause between two audit rounds.
 const ROUND_PAUSE_MAX: Duration = Duration::from_secs(60);
-/// Minimum interval between rounds that check assets for which this node is not responsible.
+/// Minimum interval between audits of assets that this node is not responsible for.
 const UNWATCHED_AUDIT_INTERVAL: Duration = Duration::from_secs(5 * 60);
-/// Maximum number of nodes whose copies are checked concurrently.
+/// Maximum number of nodes audited concurrently.
 const CONCURRENT_MAX: usize = 8;
-/// Maximum number of counties using an asset whose copies are checked in one round.
+/// Maximum number of an asset's adopters audited per round.
 const ADOPTERS_MAX: usize = 8;
-/// Time that one peer has to prove all of its copies in a round. The same timeout applies to
-/// fetching a manifest.
+/// Timeout for auditing one peer or fetching one manifest.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(30);
-/// Interval for checking the copies of an asset for which this node is not responsible, in seconds.
+/// Age in seconds at which a low-priority audit is repeated.
 const UNWATCHED_RENEW_SECONDS: u64 = 21 * RENEW_SECONDS;
 
-/// The assets whose copies are checked in one round. The two vectors are parallel.
+/// The assets to audit in one round. The two vectors are parallel.
 #[derive(Debug, Default)]
 struct Round {
     assets: Vec<AssetFiles>,
     due: Vec<DueAudit>,
 }
 
-/// The state of the task that checks whether other nodes still have their copies of assets.
+/// The task that checks whether other nodes still have their copies of assets.
 #[derive(Debug, Default)]
 struct Auditor {
     known: AssetCache,
     audits: BTreeMap<PublisherId, Audits>,
-    /// The publishers for whose assets there are check results that have not been saved yet.
+    /// The publishers with unsaved audit results.
     unsaved: BTreeSet<PublisherId>,
     schedule: Schedule,
-    /// Whether the last round replaced a node that should keep a replica. If so, the next round
-    /// starts promptly to check the replacement.
+    /// Whether the last round replaced a replica holder.
     has_substitutes: bool,
     unwatched_audited_at: Option<Instant>,
 }
@@ -106,8 +104,7 @@ pub(super) async fn run(assets: Assets) {
 }
 
 impl Auditor {
-    /// Returns the checks that are due in the next round. Also replaces the replica holders that
-    /// keep failing their checks. This function blocks.
+    /// Plans the next audit round and replaces failing replica holders. Blocking.
     fn plan(&mut self, assets: &Assets) -> Round {
         assets.refresh_cache(&mut self.known);
         self.forget_removed(assets);
@@ -160,8 +157,7 @@ impl Auditor {
         }
     }
 
-    /// Loads the saved check results, and drops the results for assets that are no longer
-    /// published.
+    /// Drops the saved audit results of assets that are no longer published.
     fn forget_removed(&mut self, assets: &Assets) {
         for (id, _) in self.known.iter().filter(|(_, (_, live))| !live.is_empty()) {
             let stored = || copies::read(&assets.store_view.reader, id);
@@ -261,8 +257,7 @@ impl Assets {
         }
     }
 
-    /// Asks the members in `round` to prove that they have their copies. Returns the results for
-    /// each asset.
+    /// Asks the members in `round` to prove that they have their copies.
     async fn challenge_all(&self, round: &Round) -> Vec<ChallengeResults> {
         let mut outcomes = vec![ChallengeResults::new(); round.due.len()];
         if round.due.is_empty() {
@@ -320,8 +315,8 @@ impl Assets {
         tokio::task::spawn_blocking(check).await.unwrap_or(false)
     }
 
-    /// Asks one node to prove that it has a copy of each asset in `challenges`. Returns each
-    /// asset's index with the outcome, or an empty list if the node is unreachable.
+    /// Asks one node to prove that it has the given assets. Returns each asset's index and result.
+    /// The list is empty if the node is unreachable.
     async fn challenge_node(
         &self,
         node: &Contact,
@@ -346,12 +341,12 @@ impl Assets {
     }
 }
 
-/// A randomly chosen chunk of an asset. A node proves that it has a copy by sending this chunk.
+/// A random chunk of an asset, which a node must send to prove that it has a copy.
 #[derive(Clone, Debug)]
 pub(super) struct Sample {
     digest: Digest,
-    /// Number of files in the asset. `None` if the manifest is unavailable, in which case no node
-    /// can pass the check.
+    /// Number of files in the asset. `None` if the manifest is unavailable. No node can pass the
+    /// check in that case.
     files: Option<u64>,
     /// The file and the chunk group to request. `None` if the manifest is unavailable or all files
     /// are empty.
@@ -384,8 +379,7 @@ fn random_group(manifest: &Manifest, random: u64) -> Option<(Blob, Groups)> {
     Some((blob, std::iter::once(group..group + 1).collect()))
 }
 
-/// Asks the peer on `stream` to prove that it has an asset's files. Returns whether it did, or
-/// `None` if the stream is unusable.
+/// Returns whether the peer can prove that it has an asset's files, or `None` if the stream fails.
 pub(super) async fn challenge(stream: &mut SyncStream, sample: &Sample) -> Option<bool> {
     let digest = sample.digest;
     let TransferResponse::Have(have) =

@@ -24,8 +24,7 @@ use kreisnetz_replica::storage::throttle;
 /// Minimum time between two checks for erased entries.
 const PAUSE_MIN: Duration = Duration::from_millis(50);
 
-/// Watches for catalog entries that get erased or blocked, and immediately stops serving their
-/// files.
+/// Stops serving an entry's files as soon as the entry is erased or blocked.
 pub(super) async fn withhold_removed(assets: Assets) {
     let mut changes = assets.store_view.changes();
     let mut memberships = assets.store_view.membership_changes();
@@ -76,8 +75,8 @@ impl Assets {
         }
     }
 
-    /// Returns whether the publisher has erased the catalog entry that references the manifest
-    /// `digest`. An erasure is saved in the store, because a new entry may later reuse the slug.
+    /// Returns whether the manifest's entry has been erased, and saves any erasure in the store.
+    /// The record is needed because a new entry may later reuse the slug.
     fn record_erasure(&self, digest: &Digest, record: &RetainedAsset) -> bool {
         if record.is_erased {
             return true;
@@ -91,11 +90,11 @@ impl Assets {
         is_erased
     }
 
-    /// Decides for each manifest in `kept` whether to keep it, schedule its deletion or delete it
-    /// now. Returns whether garbage collection is needed. This function blocks.
+    /// Deletes the unneeded manifests in `kept`, now or later. Returns whether garbage collection
+    /// is needed. Blocking.
     ///
-    /// - `referenced`: the assets that are currently published or that this county uses.
-    /// - `needed`: all manifests that must be kept, even if no entry references them.
+    /// `referenced` contains the assets that are published or that this county uses. `needed`
+    /// contains all manifests that must be kept, even if no entry references them.
     pub(super) fn reconcile<'a>(
         &self,
         kept: &BTreeMap<Digest, RetainedAsset>,
@@ -142,8 +141,10 @@ impl Assets {
         self.store.reinstate(digest)
     }
 
-    /// Deletes the manifest of a blocked entry. Also deletes the same publisher's outdated
-    /// manifests that share a file with it, because they may contain the blocked content.
+    /// Deletes the manifest of a blocked entry.
+    ///
+    /// Also deletes the same publisher's outdated manifests that share a file with it. They may
+    /// contain the blocked content.
     fn discard_blocked(&self, digest: &Digest, kept: &RetainedAsset) -> Result<bool, WriteError> {
         let files_of = |digest: &Digest| -> Result<BTreeSet<Blob>, WriteError> {
             let manifest = self.store.manifest(digest)?;
@@ -162,8 +163,8 @@ impl Assets {
         Ok(true)
     }
 
-    /// Schedules the deletion of a manifest that no entry references, or deletes it if its grace
-    /// period is over. Returns whether it was deleted.
+    /// Schedules the deletion of an unreferenced manifest, or deletes it if its grace period is
+    /// over. Returns whether it was deleted.
     fn retire(&self, digest: &Digest, record: &RetainedAsset) -> Result<bool, WriteError> {
         let now = self.clock.now().as_seconds();
         let is_expired = |record: &RetainedAsset| {
@@ -187,8 +188,7 @@ impl Assets {
         Ok(false)
     }
 
-    /// Whether the manifest's publisher is no longer a member, but its stored catalog still
-    /// references the manifest.
+    /// Whether a former member's stored catalog still references the manifest.
     fn is_in_former_catalog(&self, digest: &Digest, record: &RetainedAsset) -> bool {
         let entry = entry_of(record).and_then(|(publisher, slug)| {
             let reader = &self.store_view.reader;

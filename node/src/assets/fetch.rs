@@ -23,14 +23,13 @@ use super::holders::Holder;
 use super::session::{Session, SessionEvent, SessionReport, SessionRequest};
 use kreisnetz_replica::files::{AssetFiles, keep_failure, write_failure};
 
-/// Capacity of the queue through which the streams of one download report their events.
+/// Capacity of a download's event queue.
 const EVENTS_MAX: usize = 256;
-/// Interval for looking for new sources during a download, and for asking idle sources whether they
-/// have new data.
+/// Interval for refreshing the sources of a download.
 const REFRESH_INTERVAL: Duration = Duration::from_secs(5);
 /// A fetch fails after this long without a usable source.
 const STALL_TIMEOUT: Duration = Duration::from_secs(20);
-/// A partial file is flushed to disk each time this many bytes have been received.
+/// Number of received bytes after which a partial file is flushed to disk.
 const FLUSH_BYTES: u64 = 64 * 1024 * 1024;
 /// Completed files are synced once their total size reaches this many bytes.
 const SYNC_BYTES: u64 = 64 * 1024 * 1024;
@@ -105,8 +104,7 @@ impl Assets {
         })
     }
 
-    /// Downloads, verifies and syncs the missing parts of an asset. Data received before a failure
-    /// is kept, so a retry resumes.
+    /// Downloads and verifies the missing parts of an asset. A retry resumes the download.
     pub(crate) async fn fetch(
         &self,
         asset: &AssetFiles,
@@ -167,8 +165,8 @@ impl Assets {
         })
     }
 
-    /// Checks the SHA-256 of the downloaded files. The transfer itself verifies only BLAKE3. This
-    /// function blocks.
+    /// Verifies the SHA-256 checksums of the downloaded files. Blocking. The transfer itself
+    /// verifies only BLAKE3.
     fn verify_checksums(
         &self,
         manifest: &Manifest,
@@ -193,10 +191,10 @@ impl Assets {
     }
 }
 
-/// Returns the size and the missing chunk groups of every file in the manifest. Nothing is reported
-/// as missing for duplicates or for files outside `selection`.
+/// Returns the size and the missing chunk groups of each file in the manifest.
 ///
-/// If `mark_complete` is true, also marks fully stored files as complete.
+/// `mark_complete` also marks fully stored files as complete. Duplicates and files outside
+/// `selection` never count as missing.
 fn missing(
     store: &BlobStore,
     manifest: &Manifest,
@@ -255,7 +253,7 @@ struct Transfer<'a> {
     blobs: Vec<Blob>,
     download: Download<PeerId>,
     holders: BTreeMap<PeerId, Holder>,
-    /// Number of sources that were added as a last resort and may not have the files.
+    /// Number of fallback sources added so far.
     fallbacks: usize,
     sessions: BTreeMap<PeerId, Session>,
     events: (mpsc::Sender<SessionReport>, mpsc::Receiver<SessionReport>),
@@ -264,10 +262,9 @@ struct Transfer<'a> {
     /// Completed files that are not yet synced.
     complete: Vec<Blob>,
     sync_tasks: JoinSet<Result<(), Failure>>,
-    /// The most recently requested large file, and the bytes received since its last flush.
+    /// The current large file, and the bytes received since its last flush.
     large_file: Option<(Blob, u64)>,
-    /// Whether a flush to disk is running. Only one runs at a time, so that flushes do not pile up
-    /// on a slow disk.
+    /// Whether a flush to disk is running.
     is_flushing: Arc<AtomicBool>,
     contributors: BTreeSet<PublisherId>,
     /// Peers that sent data that failed verification.
@@ -361,8 +358,7 @@ impl<'a> Transfer<'a> {
         Ok(())
     }
 
-    /// If the download has no usable source, adds further nodes that might have the files. Returns
-    /// whether any were added.
+    /// Adds fallback sources if the download has no usable source. Returns whether any were added.
     async fn add_fallbacks(&mut self) -> bool {
         if !self.download.is_starved() {
             return false;
@@ -491,7 +487,7 @@ impl<'a> Transfer<'a> {
         self.sessions.entry(peer).or_insert_with(spawn).send(ask);
     }
 
-    /// Flushes a large file in the background during its download, so that the final sync is short.
+    /// Flushes a large file to disk in the background.
     fn flush(&mut self, received: u64) {
         let Some((blob, bytes)) = &mut self.large_file else {
             return;

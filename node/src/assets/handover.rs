@@ -21,20 +21,19 @@ use tokio::time::timeout;
 use super::copies::{Sample, challenge};
 use super::{Assets, session};
 
-/// Maximum number of assets whose upload progress is checked in one round. This keeps the requests
-/// within the rate limit of peers.
+/// Maximum number of uploads checked per round. This keeps the requests within the rate limit of
+/// peers.
 const ROUND_ASSETS_MAX: usize = 16;
-/// Time that one node has to report its progress on all assets in a round.
+/// Timeout for one node's progress report.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
-/// Maximum age of the proof that another member has a copy of our files, in seconds. After that,
-/// the copy is checked again.
+/// How long a confirmation of another member's copy stays valid, in seconds.
 const CONFIRMED_SECONDS_MAX: u64 = 7 * 24 * 60 * 60;
 
-/// Our own assets that still have to be copied to the members that keep their replicas.
+/// Our own assets that still have to be replicated.
 #[derive(Debug)]
 pub(crate) struct Uploads {
     assets: Vec<Upload>,
-    /// Index at which the next round starts, so that every asset gets its turn.
+    /// Index of the asset at which the next round starts.
     next: usize,
 }
 
@@ -56,8 +55,7 @@ struct Probe {
 }
 
 impl Assets {
-    /// Returns our own assets that still need a replica. These are the assets for which no other
-    /// member has recently proved that it has a copy.
+    /// Returns our own assets that have no recently confirmed replica.
     pub(crate) async fn uploads(&self) -> Result<Uploads, Failure> {
         let this = self.clone();
         let list = move || {
@@ -88,8 +86,7 @@ impl Assets {
         Ok(Uploads { assets, next: 0 })
     }
 
-    /// Connects to the members that should keep replicas of our files, which makes them download
-    /// the files. Returns the progress of each asset.
+    /// Prompts the replica holders to download our files. Returns the progress of each asset.
     pub(crate) async fn hand_over(
         &self,
         uploads: &mut Uploads,
@@ -147,8 +144,7 @@ impl Assets {
         Ok(uploads.assets.iter().map(report).collect())
     }
 
-    /// Asks a node how much of each asset it has stored. If the node claims to have a complete
-    /// copy, verifies that by requesting a random chunk.
+    /// Asks a node how much of each asset it has stored, and spot-checks complete copies.
     async fn probe(
         &self,
         member: PublisherId,
@@ -198,8 +194,8 @@ impl Assets {
     }
 }
 
-/// Returns how many bytes of an asset a peer has stored, according to its `Have` response. The
-/// result never exceeds the size of the asset.
+/// Returns the number of bytes of an asset that a peer claims to have stored. The result never
+/// exceeds the size of the asset.
 fn stored_bytes(manifest: &Manifest, have: &Have) -> u64 {
     let files = (0_u64..).zip(manifest.files());
     files

@@ -15,12 +15,11 @@ use kreisnetz_replica::address_book::MemberNode;
 use kreisnetz_replica::derived::copies;
 use kreisnetz_replica::files::AssetFiles;
 
-/// Storage space in GiB that a member is assumed to offer for replicas if it has not published a
-/// figure.
+/// Default storage space that a member offers for replicas, in GiB.
 const DEFAULT_PLEDGE_GIB: u64 = 1;
 
-/// Time after startup during which a member is assumed to be able to keep replicas, even if its
-/// catalog has not arrived yet.
+/// Time after startup during which a member counts as able to keep replicas, even if its catalog
+/// has not arrived yet.
 const WARM_UP: Duration = Duration::from_secs(600);
 
 /// A node that may hold files.
@@ -31,8 +30,7 @@ pub(super) struct Holder {
 }
 
 impl Assets {
-    /// Returns the nodes that probably have an asset's files. These belong to the publisher, to
-    /// members that use the asset, and to members that keep a replica.
+    /// Returns the nodes that probably have an asset's files.
     pub(super) async fn likely_holders(&self, asset: &AssetFiles) -> Vec<Holder> {
         let (publisher, digest) = asset.key();
         let (derived, now) = (self.store_view.derived(), self.clock.now());
@@ -46,8 +44,7 @@ impl Assets {
         self.reachable_nodes(likely, false).await
     }
 
-    /// Returns further nodes to ask for an asset's files if the likely sources fail. These belong
-    /// to connected members, and to members that are or were next in line to keep a replica.
+    /// Returns further nodes to ask for an asset's files if the likely sources fail.
     pub(super) async fn fallbacks(&self, asset: &AssetFiles) -> Vec<Holder> {
         let ((publisher, digest), candidates) = (asset.key(), self.candidates());
         let as_live = candidates.iter().map(|candidate| Candidate {
@@ -115,8 +112,7 @@ impl Assets {
         self.stewardship().set_candidates(candidates);
     }
 
-    /// Returns all members, with the data needed to choose which of them keep replicas. The list is
-    /// sorted by publisher ID.
+    /// Returns the candidates for keeping replicas, sorted by publisher ID.
     fn candidates(&self) -> Vec<Candidate> {
         let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
         let (nodes, now) = (self.nodes(), self.clock.now());
@@ -153,8 +149,7 @@ impl Assets {
         members.into_iter().filter_map(candidate).collect()
     }
 
-    /// Returns the nodes of all members, as published in their catalogs. If a trustee has not
-    /// published an address, its address in the charter is used.
+    /// Returns the nodes of all members.
     pub(super) fn nodes(&self) -> BTreeMap<PublisherId, Vec<MemberNode>> {
         let mut nodes = self.book.member_nodes();
         for (publisher, contact) in &self.book.trustee_nodes(&self.store_view.membership()) {

@@ -41,23 +41,20 @@ use kreisnetz_replica::storage::throttle;
 const ROUND_INTERVAL_MIN: Duration = Duration::from_secs(3);
 /// Maximum interval between rounds, so that failed fetches are retried.
 const ROUND_INTERVAL_MAX: Duration = Duration::from_secs(120);
-/// Maximum number of failed downloads to retry in one round if nothing has changed since the
-/// previous round.
+/// Maximum number of failed downloads retried in an idle round.
 const IDLE_RETRIES_MAX: usize = 12;
-/// Maximum number of rounds between two retries of failed downloads while nothing changes.
+/// Maximum number of idle rounds between two retries.
 const IDLE_BACKOFF_MAX: u64 = 8;
 /// Maximum number of rounds between two garbage collections.
 const GC_EVERY_ROUNDS: u64 = 30;
-/// Maximum time spent on one publisher in a round, so that a slow publisher cannot hold up the
-/// others.
+/// Maximum time spent on one publisher per round.
 const PUBLISHER_TIMEOUT: Duration = Duration::from_secs(120);
 
-/// Caches each member's assets that have files, together with the catalog version that they were
-/// read from.
+/// Cache of each member's assets, with the catalog version that they were read from.
 pub(super) type AssetCache = BTreeMap<PublisherId, (Rank, Vec<AssetFiles>)>;
 
-/// The members that have dialled this node, each with the version of its catalog. Their files are
-/// fetched first, because these members may not accept inbound connections.
+/// The members that have dialled this node, each with its catalog version. Their files are fetched
+/// first, because they may not accept inbound connections.
 type Callers = BTreeMap<PublisherId, Option<Rank>>;
 
 /// State kept across housekeeping rounds.
@@ -71,8 +68,7 @@ pub(super) struct State {
 /// Limits the retries of failed fetches while nothing changes.
 #[derive(Debug, Default)]
 struct Retries {
-    /// Whether the current round was started by the timer, because nothing happened since the
-    /// previous round.
+    /// Whether nothing has changed since the previous round.
     is_idle: bool,
     idle_rounds: u64,
     /// Number of missing assets in the last round.
@@ -81,9 +77,7 @@ struct Retries {
 }
 
 impl Retries {
-    /// Returns the part of `missing` to download in this round. If something has changed, that is
-    /// all of it. Otherwise it is at most one batch, and the batches become less frequent over
-    /// time.
+    /// Returns the part of `missing` to download in this round.
     fn due<'a, T>(&mut self, missing: &'a [T]) -> &'a [T] {
         let before = std::mem::replace(&mut self.missing, missing.len());
         if !std::mem::take(&mut self.is_idle) || missing.len() != before {
@@ -175,8 +169,7 @@ fn has_new_epoch(before: &Derived, now: &Derived) -> bool {
     })
 }
 
-/// Waits until a peer connects to us. If that peer cannot be dialled, the connection may be our
-/// only chance to fetch its files.
+/// Waits until a peer connects to us.
 async fn inbound_connection(events: &mut broadcast::Receiver<NetworkEvent>) {
     loop {
         match events.recv().await {
@@ -191,8 +184,7 @@ async fn inbound_connection(events: &mut broadcast::Receiver<NetworkEvent>) {
 }
 
 impl Assets {
-    /// Deletes the files that are no longer needed, such as those of blocked entries. Downloads
-    /// nothing.
+    /// Deletes the files that are no longer needed.
     pub(crate) async fn tidy(&self, is_steward: bool) {
         let assets = self.clone();
         let round = tokio::task::spawn_blocking(move || {
@@ -205,8 +197,7 @@ impl Assets {
         }
     }
 
-    /// Updates the reasons for keeping each manifest, and deletes files that are no longer needed.
-    /// Returns the assets to fetch, each with its reason.
+    /// Deletes unneeded files and returns the assets to fetch.
     fn plan_round(
         &self,
         state: &mut State,
@@ -349,9 +340,8 @@ impl Assets {
         missing
     }
 
-    /// Returns the manifests in the last trusted version of our catalog, if another machine has
-    /// since signed a version in our name. Returns `None` if that has not happened or the operator
-    /// has acknowledged it.
+    /// Returns the manifests of our last trusted catalog if another machine has signed with our
+    /// key. Returns `None` if that has not happened or the operator has acknowledged it.
     fn trusted_manifests(&self) -> Result<Option<BTreeSet<Digest>>, Failure> {
         let reader = &self.store_view.reader;
         let Some(leaves) = reader.trusted_leaves().map_err(read_failure)? else {
@@ -365,9 +355,9 @@ impl Assets {
         Ok(Some(manifests.collect()))
     }
 
-    /// Records, for each manifest that this county uses, the publisher's signing key period (epoch)
-    /// in which it was seen. If the key turns out to be stolen, this identifies the suspect files.
-    /// This function blocks.
+    /// Records the publisher's key epoch for each manifest that we use. Blocking.
+    ///
+    /// If a key turns out to be stolen, this record identifies the suspect files.
     fn record_sightings(
         &self,
         known: &AssetCache,
@@ -457,8 +447,7 @@ impl Assets {
         Some(assets.collect())
     }
 
-    /// Returns the assets that this county currently uses, each in the adopted version. The flag
-    /// tells whether the county has made public which version it uses.
+    /// Returns our adopted assets. The flag says whether the adopted version is public.
     fn adopted_assets(&self) -> Vec<(AssetFiles, bool)> {
         let (derived, own) = (self.store_view.derived(), self.store_view.membership().own);
         let live = derived
@@ -474,8 +463,8 @@ impl Assets {
         files.collect()
     }
 
-    /// Adds and removes the reasons for keeping each manifest so that they match `wanted`. Reasons
-    /// that come from a user's request are not affected. Returns whether any reason was removed.
+    /// Updates each manifest's retention reasons to match `wanted`. Returns whether any was
+    /// removed. Reasons that come from a user's request are not affected.
     fn update_reasons(&self, wanted: &BTreeMap<Digest, BTreeSet<RetentionReason>>) -> bool {
         let mut is_released = false;
         for (digest, kept) in self.store.retained() {
@@ -537,10 +526,7 @@ impl Assets {
         members.into_iter().map(with_rank).collect()
     }
 
-    /// Downloads the missing assets, one publisher at a time.
-    ///
-    /// Returns `false` if work remains. That happens if a publisher times out, or if the round ends
-    /// early to serve a member that has just connected or published.
+    /// Downloads the missing assets, one publisher at a time. Returns `false` if work remains.
     async fn fetch_all(
         &self,
         missing: &[(AssetFiles, RetentionReason)],

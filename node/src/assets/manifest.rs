@@ -18,7 +18,8 @@ use kreisnetz_replica::files::{AssetFiles, checksum_mismatch, write_failure};
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 /// How long to wait for a peer's response before also asking the next peer.
 const HEDGE_DELAY: Duration = Duration::from_secs(1);
-/// Maximum number of concurrent requests. Each response can be up to [`MANIFEST_BYTES_MAX`] long.
+/// Maximum number of concurrent manifest requests. Each response can be up to
+/// [`MANIFEST_BYTES_MAX`] long.
 const IN_FLIGHT_MAX: usize = 8;
 
 impl Assets {
@@ -41,11 +42,10 @@ impl Assets {
         Ok((manifest, holders))
     }
 
-    /// Returns an asset's manifest, and the node that sent it. The node is `None` if the manifest
-    /// was stored locally.
+    /// Loads an asset's manifest from the store or from one of `holders`. Also returns the sender,
+    /// if any.
     ///
-    /// The `holders` are asked in order. The next one is asked as soon as the previous one fails or
-    /// is slow. A received manifest is verified against the catalog entry.
+    /// A received manifest is verified against the catalog entry.
     pub(super) async fn manifest(
         &self,
         asset: &AssetFiles,

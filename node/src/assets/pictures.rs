@@ -33,16 +33,16 @@ use crate::pictures::{Role, convert};
 const SCREENSHOTS_MAX: usize = 6;
 /// Maximum number of unusable picture files that are listed for one entry.
 const SKIPPED_MAX: usize = 3;
-/// Disk space for the pictures of one other publisher. The limit is checked before an entry is
-/// converted, so it can be exceeded slightly.
+/// Approximate disk quota for the pictures of each other publisher.
 const PUBLISHER_BYTES_MAX: u64 = 32 << 20;
 const TOTAL_BYTES_MAX: u64 = 1 << 30;
-/// Minimum number of bytes that an entry counts against the storage and download limits. This
-/// bounds the number of entries and download attempts.
+/// Minimum size that an entry's pictures count for in the quotas. This bounds the number of entries
+/// and download attempts.
 const CHARGE_BYTES_MIN: u64 = 64 << 10;
-/// Maximum average rate for downloading one publisher's pictures, after an initial burst of
-/// [`PUBLISHER_BYTES_MAX`]. Without this limit, a member could keep every node busy by changing its
-/// pictures.
+/// Maximum average download rate for one publisher's pictures.
+///
+/// It applies after an initial burst of [`PUBLISHER_BYTES_MAX`]. Without it, a member could keep
+/// every node busy by changing its pictures.
 const BYTES_PER_SECOND: u64 = 1024;
 /// Approximate size of one file's record in a manifest.
 const MANIFEST_RECORD_BYTES: u64 = 200;
@@ -51,13 +51,13 @@ const MANIFEST_RECORD_BYTES: u64 = 200;
 const HOLDERS_MAX: usize = 8;
 const FILE_TIMEOUT: Duration = Duration::from_secs(20);
 const ENTRY_TIMEOUT: Duration = Duration::from_secs(120);
-/// Maximum delay before a failed download is retried. The delay starts at one second and doubles.
+/// Maximum delay before a failed download is retried.
 const RETRY_MAX: Duration = Duration::from_secs(600);
 /// Minimum interval between two scans of the changed catalogs.
 const SCAN_INTERVAL_MIN: Duration = Duration::from_millis(200);
 
-/// Keeps the stored pictures in line with the catalogs. Outdated pictures are always deleted, but
-/// missing ones are downloaded only once [`Assets::fetch_pictures`] has been called.
+/// Keeps the stored pictures in sync with the catalogs. Downloads start after
+/// [`Assets::fetch_pictures`].
 pub(crate) async fn run(assets: Assets) {
     let keeper = Keeper {
         assets,
@@ -78,27 +78,23 @@ struct Keeper {
 
 #[derive(Default)]
 struct State {
-    /// The stored picture folders, each with the size that it counts against the limits. `None`
-    /// until the disk has been read.
+    /// The size of each stored picture folder. `None` until the disk has been read.
     stored: Option<BTreeMap<Digest, u64>>,
     queues: BTreeMap<PublisherId, Queue>,
 }
 
 /// The download state for the pictures of one member.
 struct Queue {
-    /// The versions of the member's catalog and of the charter at the time when the list of
-    /// pictures was read.
+    /// The catalog and charter versions at the last scan.
     read_at: Option<(Rank, Digest)>,
     sources: Vec<PictureSource>,
     /// Time of the next attempt. `None` while a worker is busy with this member.
     due: Option<Instant>,
     /// Consecutive failures.
     failures: u32,
-    /// Counter that selects the next entry to download. It advances after a failure, so that one
-    /// failing entry does not block the others.
+    /// Counter that selects the next entry to download.
     turn: usize,
-    /// The time at which the downloads so far would have finished if they had run at
-    /// [`BYTES_PER_SECOND`].
+    /// The time up to which past downloads have used up the rate limit.
     paid_until: Instant,
 }
 
@@ -191,7 +187,7 @@ impl Queue {
         }
     }
 
-    /// Returns how long the next download must wait in order to stay within [`BYTES_PER_SECOND`].
+    /// Returns how long the rate limit delays the next download.
     fn rate_delay(&self, now: Instant) -> Duration {
         let burst = Duration::from_secs(PUBLISHER_BYTES_MAX / BYTES_PER_SECOND);
         self.paid_until.duration_since(now).saturating_sub(burst)
@@ -249,8 +245,7 @@ impl State {
         stored.retain(|key, _| needed.contains(key) || !remove(&folder.join(key.to_string())));
     }
 
-    /// Returns the next entry whose pictures should be downloaded, from the member that has waited
-    /// longest. If none is due, returns the time at which to call this again.
+    /// Returns the next entry whose pictures are due for download, or else the time to try again.
     fn take_next(&mut self, own: PublisherId, is_own: bool) -> Result<PictureSource, Instant> {
         let now = Instant::now();
         let idle = now + RETRY_MAX;
@@ -305,8 +300,7 @@ impl State {
     }
 }
 
-/// Returns the size of each complete picture folder in `parent`, as counted against the limits.
-/// Deletes incomplete folders.
+/// Returns the size of each picture folder in `parent`. Deletes incomplete folders.
 fn read_folders(parent: &Path) -> BTreeMap<Digest, u64> {
     let list = |folder: &Path| fs::read_dir(folder).into_iter().flatten().flatten();
     let read = |folder: PathBuf| {
@@ -397,8 +391,8 @@ impl Assets {
         Ok(Converted(gallery, files))
     }
 
-    /// Reads a file from the local store, or else downloads it from one of `holders`. Moves the
-    /// node that sent the file to the front of `holders`.
+    /// Reads a file from the local store, or downloads it from one of `holders`. Moves the node
+    /// that sent the file to the front of `holders`.
     async fn small_file(
         &self,
         file: &ManifestFile,

@@ -56,8 +56,8 @@ impl FileServer {
         }
     }
 
-    /// Returns the channel that tells the server which files it must not serve. The server serves
-    /// no files until the first value has been sent.
+    /// Returns the channel for the set of files not to serve. Nothing is served before the first
+    /// value.
     pub(crate) fn withheld(&self) -> withheld::WithheldSender {
         self.withheld.clone()
     }
@@ -101,8 +101,7 @@ struct Response {
     body: Vec<u8>,
 }
 
-/// A response that is ready to be sent. It counts against the limit on concurrent responses until
-/// it is dropped.
+/// A response that is ready to be sent, with its concurrency permit.
 struct PreparedResponse {
     response: Response,
     _slot: Option<Slot>,
@@ -115,8 +114,7 @@ struct Slots {
     for_guests: Arc<Semaphore>,
 }
 
-/// The permits for one response. A response to a non-member needs the second permit in addition to
-/// the first.
+/// The permits for one response. The second is only needed for non-members.
 type Slot = (OwnedSemaphorePermit, Option<OwnedSemaphorePermit>);
 
 impl Slots {

@@ -24,7 +24,7 @@ use tokio::sync::mpsc;
 use tokio::task::JoinHandle;
 use tokio::time::{Instant, sleep, timeout_at};
 
-/// Capacity of the request queue. It fits the maximum number of outstanding requests to one peer.
+/// Capacity of the request queue.
 const REQUESTS_MAX: usize = REQUESTS_PER_HOLDER + 4;
 /// Read buffer size. Equals yamux's initial window, so that one read can drain it.
 const READ_BUFFER_BYTES: usize = 256 * 1024;
@@ -34,8 +34,8 @@ const CHUNKS_MAX: usize = 4;
 const REPORT_EVERY_GROUPS: u64 = 16;
 /// Timeout for dialling a peer and opening a stream.
 const DIAL_TIMEOUT: Duration = Duration::from_secs(8);
-/// Interval for dialling a peer again while waiting for a connection. If both sides dial
-/// simultaneously, both attempts may be dropped.
+/// Interval for redialling a peer while waiting for a connection. If both sides dial at once, both
+/// attempts may be dropped.
 const REDIAL_INTERVAL: Duration = Duration::from_secs(2);
 /// Interval for polling the connection while dialling.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
@@ -53,7 +53,7 @@ pub(super) enum SessionRequest {
     },
 }
 
-/// An event that the stream to one peer reports to the download.
+/// An event from one peer's download stream.
 #[derive(Debug)]
 pub(super) enum SessionEvent {
     Input(DownloadInput<PeerId>),
@@ -61,8 +61,8 @@ pub(super) enum SessionEvent {
     WriteFailed(WriteError),
 }
 
-/// An event, with the peer and the number of the session that reported it. The number lets the
-/// receiver ignore events from closed sessions.
+/// An event, with its peer and session number. The number lets the receiver ignore events from
+/// closed sessions.
 pub(super) type SessionReport = (PeerId, u64, SessionEvent);
 
 /// A stream to a peer, open or being opened. Dropping it closes the stream.
@@ -97,8 +97,8 @@ impl Session {
         }
     }
 
-    /// Queues a request. If the queue is full, the request is dropped, and the download later
-    /// treats it as timed out.
+    /// Queues a request. Drops it if the queue is full. The download later treats a dropped request
+    /// as timed out.
     pub(super) fn send(&self, next: SessionRequest) {
         if self.requests.try_send(next).is_err() {
             tracing::debug!("file request queue is full; dropping request");

@@ -8,21 +8,19 @@ use kreisnetz_blobs::{BlobStore, RetainError, RetentionReason, WriteError};
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_identity::{Digest, PublisherId};
 
-/// The replicas that this node is no longer required to keep, in the order in which they are
-/// deleted to free space. Clones share the list.
+/// The replicas that may be deleted to free space, in deletion order.
 #[derive(Clone, Debug, Default)]
 pub(super) struct SpareCopies(Arc<Mutex<Vec<Digest>>>);
 
 impl SpareCopies {
-    /// Replaces the list of replicas that may be deleted. The flag of each manifest is `true` if
-    /// its publisher is inactive. Such replicas are deleted last.
+    /// Sets the replicas that may be deleted. The flag is `true` if the replica's publisher is
+    /// inactive. Such replicas are deleted last.
     pub(super) fn set(&self, mut copies: Vec<(bool, Digest)>) {
         copies.sort_unstable();
         *self.lock() = copies.into_iter().map(|(_, digest)| digest).collect();
     }
 
-    /// Like [`BlobStore::retain`], but deletes unneeded replicas if that frees enough quota for
-    /// `manifest`.
+    /// Stores `manifest`, deleting spare replicas if the quota requires it.
     pub(super) fn keep(
         &self,
         store: &BlobStore,
@@ -47,8 +45,7 @@ impl SpareCopies {
         }
     }
 
-    /// Like [`BlobStore::require_free_space`], but deletes unneeded replicas until there is enough
-    /// free space.
+    /// Deletes spare replicas until there is room for `bytes` bytes.
     pub(super) fn make_space(&self, store: &BlobStore, bytes: u64) -> Result<(), WriteError> {
         loop {
             match store.require_free_space(bytes) {
@@ -61,8 +58,7 @@ impl SpareCopies {
         }
     }
 
-    /// Returns the replicas that may be deleted, with their sizes. If `owner` is given, returns
-    /// only that publisher's replicas.
+    /// Returns the replicas that may be deleted, with their sizes. `owner` filters by publisher.
     fn evictable(&self, store: &BlobStore, owner: Option<PublisherId>) -> Vec<(Digest, u64)> {
         let kept = store.retained();
         let victim = |digest: &Digest| {

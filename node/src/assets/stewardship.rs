@@ -7,16 +7,14 @@ use kreisnetz_identity::{Digest, PublisherId};
 
 use kreisnetz_replica::files::AssetFiles;
 
-/// Maximum number of assets for which the list of candidate replica holders is cached. Above this
-/// number, the cache is cleared.
+/// Maximum number of assets in the cache of replica holders.
 const CACHED_MAX: usize = 1 << 18;
 
 #[derive(Debug, Default)]
 pub(super) struct Stewardship {
     /// The members that may be chosen to keep replicas, sorted by publisher ID.
     candidates: Vec<Candidate>,
-    /// For each asset, the members that are first in line to keep a replica, as indices into
-    /// `candidates`. This is a cache.
+    /// Each asset's preferred replica holders, as indices into `candidates`.
     shortlists: BTreeMap<(PublisherId, Digest), Vec<usize>>,
     excluded: BTreeMap<(PublisherId, Digest), BTreeSet<PublisherId>>,
 }
@@ -46,8 +44,8 @@ impl Stewardship {
         members.cloned().unwrap_or_default()
     }
 
-    /// Sets the members that are not chosen to keep a replica of `asset`, because they have failed
-    /// their checks. Returns whether the set changed.
+    /// Excludes members from keeping a replica of `asset`. Returns whether the excluded set
+    /// changed.
     pub(super) fn set_excluded(
         &mut self,
         asset: &AssetFiles,

@@ -9,8 +9,7 @@ use kreisnetz_identity::Digest;
 use kreisnetz_protocol::TransferRequest;
 use tokio::sync::watch;
 
-/// A channel with the set of files that must not be served. The value is `None` until the catalogs
-/// have been read after startup.
+/// Channel for the set of files that must not be served. `None` until startup is complete.
 pub(crate) type WithheldSender = watch::Sender<Option<Arc<Withheld>>>;
 
 #[derive(Debug)]
@@ -20,8 +19,7 @@ pub(crate) struct Withheld {
 }
 
 impl Withheld {
-    /// Creates the set of files that must not be served, from the given `manifests`. A file is left
-    /// out if a stored manifest that may be served also lists it.
+    /// Collects the files of `manifests`, except those shared with a servable manifest.
     pub(super) fn new(store: &BlobStore, manifests: BTreeSet<Digest>) -> Self {
         let files_of = |digest: &Digest| -> Vec<Blob> {
             let manifest = store.manifest(digest).ok().flatten();

@@ -18,13 +18,12 @@ use kreisnetz_home::policy;
 use kreisnetz_replica::derived::MembershipView;
 use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
-/// Delay between a change and the recomputation of membership, so that changes in quick succession
-/// are handled together.
+/// Delay between a change and the recomputation of membership.
 const DEBOUNCE: Duration = Duration::from_secs(1);
 /// Interval for rereading the policy file.
 const POLICY_POLL_INTERVAL: Duration = Duration::from_secs(60);
 
-/// The local policy as last read, and the settings that determine its path.
+/// The local policy file and its last valid content.
 #[derive(Clone, Debug)]
 pub(super) struct PolicyFile {
     pub(super) home: Home,
@@ -33,8 +32,8 @@ pub(super) struct PolicyFile {
 }
 
 impl PolicyFile {
-    /// Reads the policy file again and returns the policy. If the file is invalid, the previous
-    /// policy stays in force, so that a typo cannot unblock anyone.
+    /// Rereads the policy file. Keeps the previous policy if the file is invalid. This way, a typo
+    /// cannot unblock anyone.
     fn reread(&mut self) -> Policy {
         match policy::read(&policy::path(
             &self.home,
@@ -49,8 +48,7 @@ impl PolicyFile {
     }
 }
 
-/// Recomputes which publishers are members whenever that may have changed. Runs until `stop` is
-/// cancelled.
+/// Recomputes the membership after each change, until `stop` is cancelled.
 pub(super) async fn run(
     (store_view, storage, net, lookups): (StoreView, StorageHandle, NetworkHandle, Lookups),
     mut policy: PolicyFile,

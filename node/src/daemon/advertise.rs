@@ -20,21 +20,20 @@ use kreisnetz_home::config::Config;
 
 /// Interval for polling the listen addresses.
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
-/// Minimum interval between two catalog updates that only change this node's addresses. This keeps
-/// a flapping address from flooding the network.
+/// Minimum interval between two publications of this node's addresses. This keeps a flapping
+/// address from flooding the network.
 const SIGN_INTERVAL_MIN: Duration = Duration::from_secs(10 * 60);
-/// Interval for checking the published addresses while another machine appears to be signing in our
-/// name.
+/// Interval for checking the published addresses while another machine uses our key.
 const RECHECK_INTERVAL: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 
 /// The configured addresses at which others can reach this node.
 #[derive(Clone, Debug)]
 pub(super) struct AddressConfig {
     peer_id: String,
-    /// A signature by the transport key, which proves that the peer id belongs to this publisher.
+    /// Proof that the peer id belongs to this publisher.
     proof: Signature,
-    /// Addresses from `network.external`. If any of them is an IP address, the listen addresses are
-    /// not published.
+    /// Addresses from the `network.external` setting. If any of them is an IP address, the listen
+    /// addresses are not published.
     external: Vec<Multiaddr>,
     /// Rules that decide which of the `external` addresses peers can dial.
     rules: DialRules,
@@ -69,11 +68,10 @@ impl AddressConfig {
         })
     }
 
-    /// Returns the peer id and addresses to publish for this node, given the addresses that it is
-    /// listening on.
+    /// Returns this node's peer id and the addresses to publish.
     ///
-    /// A private address is included only if it is listed in `network.external` and allowed by
-    /// `network.private_ranges`.
+    /// A private address is included only if `network.external` lists it and
+    /// `network.private_ranges` allows it.
     pub(super) fn this_node(&self, listening: &[Multiaddr]) -> LocalNode {
         let public = DialRules::default();
         let configured = self.external.iter().filter(|address| {
@@ -134,8 +132,8 @@ struct Schedule {
 impl Schedule {
     /// Whether the published addresses should be checked now.
     ///
-    /// `has_alarm` means that another machine has signed in our name. Checks are then rare, because
-    /// the two machines would otherwise keep overwriting each other's addresses.
+    /// `has_alarm` means that another machine uses our key, which makes checks rare. The two
+    /// machines would otherwise keep overwriting each other's addresses.
     fn is_due(&self, now: Instant, has_alarm: bool) -> bool {
         let has_passed = |at: Option<Instant>, span| at.is_none_or(|at| now - at >= span);
         has_passed(self.signed, SIGN_INTERVAL_MIN)

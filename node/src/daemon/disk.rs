@@ -15,8 +15,7 @@ use kreisnetz_replica::storage::StorageHandle;
 
 /// Interval between checks.
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
-/// The storage thread counts as failed if it does not respond within this time. No transaction
-/// takes this long.
+/// Time after which an unresponsive storage thread counts as failed.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Monitors free space until `stop` is cancelled.

@@ -28,13 +28,12 @@ pub struct Embedded {
     thread: Option<JoinHandle<Result<(), Failure>>>,
 }
 
-/// The parameters and channels that an [`Embedded`] passes to the thread that runs the node.
+/// The parameters and channels for the thread of an [`Embedded`] node.
 pub(super) struct Link {
     pub(super) stop: CancellationToken,
     pub(super) contacts: Vec<Contact>,
     pub(super) has_web: bool,
-    /// Channel on which the node reports that it has started. The value is the address of its web
-    /// pages, if it serves any.
+    /// Channel that reports the node's start, with its web address if it has one.
     pub(super) ready: mpsc::Sender<Option<SocketAddr>>,
 }
 
@@ -48,7 +47,7 @@ impl Embedded {
         Self::spawn(loaded, extra_contacts, false).map(|(node, _)| node)
     }
 
-    /// Like [`Self::start`], and serves the staff pages on `web.listen`. Returns their address.
+    /// Starts a node that also serves the staff pages. Returns the node and the pages' address.
     ///
     /// # Errors
     ///
@@ -59,8 +58,7 @@ impl Embedded {
         Ok((node, address))
     }
 
-    /// Stops the node, and waits until it has committed the search index and unlocked the home
-    /// folder.
+    /// Stops the node and waits until it has shut down.
     ///
     /// # Errors
     ///
@@ -132,7 +130,7 @@ fn run(loaded: LoadedConfig, link: Link) -> Result<(), Failure> {
     block_on(serve(loaded, home, proxy, role, notifier, starting))
 }
 
-/// Turns off all listeners. If `has_web` is set, the listener for the staff pages stays on.
+/// Turns off all listeners, except the web listener if `has_web` is set.
 pub(super) fn close_listeners(config: &mut Config, has_web: bool) {
     config.network.inbound = false;
     config.metrics.enabled = false;

@@ -15,8 +15,7 @@ use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
 const RETRY_AFTER: Duration = Duration::from_secs(60);
 
-/// Keeps the network task informed of the stored catalog versions that were displaced by a
-/// conflicting version. Never returns.
+/// Tells the network task about catalog versions that lost a conflict. Never returns.
 pub(super) async fn offer_losers(store_view: StoreView, net: NetworkHandle) {
     let mut changes = store_view.fork_changes();
     loop {
@@ -35,8 +34,7 @@ pub(super) async fn offer_losers(store_view: StoreView, net: NetworkHandle) {
     }
 }
 
-/// Saves our own entries as drafts if they were overwritten when two diverging versions of our
-/// catalog were merged. Runs at startup and after each merge, and never returns.
+/// Saves our entries that were overwritten in a merge as drafts. Never returns.
 pub(super) async fn save_lost_entries(home: Home, store_view: StoreView, storage: StorageHandle) {
     let mut changes = store_view.fork_changes();
     loop {
@@ -59,7 +57,7 @@ async fn save(home: Home, store_view: &StoreView, storage: &StorageHandle) -> Re
     storage.forget_lost(saved).await
 }
 
-/// Waits for the next change. After a failure, waits no longer than the retry interval.
+/// Waits for the next change, or for the retry interval after a failure.
 async fn wait(changes: &mut watch::Receiver<()>, has_failed: bool) {
     let changed = async {
         if changes.changed().await.is_err() {

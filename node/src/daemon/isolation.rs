@@ -36,8 +36,7 @@ pub(super) struct IsolationMonitor {
 }
 
 impl IsolationMonitor {
-    /// While no member is connected, periodically asks other nodes whether someone else has signed
-    /// our catalog. Never returns.
+    /// Checks for misuse of our signing key while no member is connected. Never returns.
     pub(super) async fn run(self) {
         let mut interval = INITIAL_DELAY;
         loop {
@@ -86,8 +85,7 @@ impl IsolationMonitor {
         peers
     }
 
-    /// Asks `peer` for the signed head of our own catalog, and returns it if the signature is
-    /// valid. Does not download the entries.
+    /// Requests and verifies the head of our own catalog from `peer`.
     async fn request_head(&self, peer: &PeerReport) -> Option<Verified<Head>> {
         let mut client = Client::connect(&self.rules, &peer.addresses).await.ok()?;
         let request = Request::Delta {

@@ -55,14 +55,13 @@ impl Notifier {
         self.socket.is_some()
     }
 
-    /// Returns the watchdog timeout, if enabled. systemd kills the node unless [`Self::alive`] is
-    /// called within this time.
+    /// Returns systemd's watchdog timeout, if enabled. systemd kills the node unless
+    /// [`Self::alive`] is called within this time.
     pub(super) const fn watchdog(&self) -> Option<Duration> {
         self.watchdog
     }
 
-    /// Keeps extending systemd's startup timeout until the returned guard is dropped. The timeout
-    /// is extended only while the main thread uses CPU time, so a hung startup still times out.
+    /// Extends systemd's startup timeout while startup makes progress, until the guard is dropped.
     pub(super) fn starting(&self) -> StartupGuard {
         let (sender, started) = mpsc::channel();
         let notifier = self.clone();
@@ -94,7 +93,7 @@ impl Notifier {
         self.send(&format!("RELOADING=1\nMONOTONIC_USEC={}", now.as_micros()));
     }
 
-    /// Signals shutdown and clears the status line, which systemd would otherwise keep showing.
+    /// Signals shutdown and clears the status line.
     pub(super) fn stopping(&self) {
         self.send("STOPPING=1\nSTATUS=");
     }

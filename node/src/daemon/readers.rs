@@ -27,8 +27,7 @@ pub(super) fn retry_while_in_use<T>(open: impl Fn() -> Result<T, Failure>) -> Re
     }
 }
 
-/// Locks the home folder. If a command is running a temporary node there, waits without a timeout
-/// until that node has stopped.
+/// Locks the home folder, waiting for any temporary node to stop. The wait has no timeout.
 pub(super) fn lock_after_commands(home: &Home) -> Result<HomeLock, Failure> {
     let mut is_logged = false;
     loop {
@@ -48,10 +47,9 @@ pub(super) fn lock_after_commands(home: &Home) -> Result<HomeLock, Failure> {
     }
 }
 
-/// Opens the store once all readers have closed it, with no timeout. Returns `None` if shutdown is
-/// requested first.
+/// Opens the store once all readers have closed it. Returns `None` on shutdown.
 ///
-/// The caller must hold the home lock, which keeps new readers out.
+/// The caller must hold the home lock. The lock keeps new readers out. The wait has no timeout.
 pub(super) fn open_after_readers<T>(
     home: &Home,
     stop: &CancellationToken,

@@ -14,15 +14,13 @@ const CHECK_INTERVAL: Duration = Duration::from_secs(60);
 
 /// Tracks how long ago our catalog was last signed.
 ///
-/// For the version found at startup, the signed timestamp is used. Later versions are dated by the
-/// local clock when they are first seen. Otherwise two copies of a node with different clocks could
-/// keep re-signing each other's version.
+/// After startup, only the local clock is used. Two copies of a node could otherwise keep
+/// re-signing each other's version.
 #[derive(Debug, Default)]
 struct HeadAge(Option<(Rank, Timestamp)>);
 
 impl HeadAge {
-    /// Returns the age in seconds of the catalog version `rank`. A date in the future also counts
-    /// as old, so that it cannot prevent re-signing.
+    /// Returns the age of a catalog version in seconds. A future date counts as old.
     fn observe(&mut self, rank: Rank, issued: Timestamp, now: Timestamp) -> u64 {
         let since = match self.0 {
             None => issued,
@@ -34,8 +32,8 @@ impl HeadAge {
     }
 }
 
-/// Signs our catalog again whenever its signature is older than [`RENEW_AFTER`]. Starts only after
-/// the node has synced with a peer.
+/// Re-signs our catalog whenever its signature is older than [`RENEW_AFTER`]. Starts only after the
+/// node has synced with a peer.
 pub(super) async fn run(node: Node, net: NetworkHandle, stop: CancellationToken) {
     let renewing = async {
         if net.caught_up().await.is_err() {

@@ -10,14 +10,12 @@ use super::notify::Notifier;
 use crate::service::Node;
 use crate::service::SharedSettings;
 
-/// Initial update interval after startup or a reload, when the status changes quickly. Doubles
-/// after each update.
+/// Initial update interval. Doubles after each update.
 const UPDATE_MIN: Duration = Duration::from_secs(1);
 /// Maximum update interval.
 const UPDATE_MAX: Duration = Duration::from_secs(60);
 
-/// Periodically updates the status line that `systemctl status` shows. The language is `ui.lang`,
-/// or English by default. Never returns.
+/// Periodically updates the status line that `systemctl status` shows. Never returns.
 pub(super) async fn run(notifier: Notifier, node: Node, settings: SharedSettings) {
     let (mut reloads, mut wait) = (settings.subscribe(), UPDATE_MIN);
     let language = settings.borrow().loaded.config.ui.lang.parse();
@@ -35,8 +33,7 @@ pub(super) async fn run(notifier: Notifier, node: Node, settings: SharedSettings
     }
 }
 
-/// Formats the status line from the node's state, a few statistics and the most severe failing
-/// health check.
+/// Formats the node's status as one line.
 fn line(status: &StatusData, language: Language) -> String {
     let state = language.say(match status.state {
         NodeState::Ready => "status-state-ready",

@@ -23,20 +23,18 @@ use tokio::time::{Instant, sleep_until};
 use kreisnetz_home::charter_file::Update;
 use kreisnetz_replica::storage::{StorageHandle, StorageStopped, StoreView, WriteGroup};
 
-/// Maximum number of response frames that are read from the store before the peer is ready to
-/// receive them.
+/// Maximum number of response frames read ahead from the store.
 const FRAMES_AHEAD: usize = 1;
 
 /// Maximum number of store jobs in flight. The engine limits their total size.
 const JOBS_IN_FLIGHT_MAX: usize = 64;
 
-/// Delay before trying again to store a publisher's identity after the disk was full.
+/// Delay before storing an identity is retried after a full disk.
 const IDENTITY_RETRY_DELAY: Duration = Duration::from_secs(5);
 
 /// Forwards jobs from the network to the storage thread until the channel closes.
 ///
-/// Queued jobs are batched, and large catalogs are verified in parallel. A job that stores an
-/// identity always reaches the storage thread before any later job.
+/// A job that stores an identity always reaches the storage thread before any later job.
 pub async fn run(mut jobs: mpsc::Receiver<StoreJob>, storage: StorageHandle) {
     let mut tasks = JoinSet::new();
     // The network requests each identity only once. If the disk is too full to store an identity,
@@ -129,8 +127,7 @@ fn is_small_write(job: &StoreJob) -> bool {
     }
 }
 
-/// Waits until `identity` has been stored. If that failed because the disk was full, returns the
-/// identity so that the caller can retry.
+/// Waits until `identity` is stored. Returns it for a retry if the disk was full.
 async fn store_identity(
     identity: Arc<Identity>,
     response: oneshot::Receiver<Result<bool, Failure>>,
@@ -242,8 +239,7 @@ impl CatalogServer {
         }
     }
 
-    /// Returns our earliest signed statement that we have seen the latest version of `publisher`'s
-    /// catalog. The earliest statement is the best proof of that version's age.
+    /// Returns our earliest signed confirmation of having seen the publisher's latest catalog.
     fn earliest_witness(
         &self,
         publisher: &PublisherId,
@@ -264,8 +260,8 @@ impl CatalogServer {
         }
     }
 
-    /// Reads the changes to a catalog since `since`, for inclusion in a batch response. Returns
-    /// `None` if the changes are unreadable, are too large or contain a blocked entry.
+    /// Reads a catalog's changes since `since` for a batch response. Returns `None` if they are
+    /// unreadable, are too large or contain a blocked entry.
     fn read_small(&self, publisher: &PublisherId, since: Since) -> Option<SmallDelta> {
         let identity = self.identity(publisher)?;
         let mut delta = self

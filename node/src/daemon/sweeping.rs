@@ -8,17 +8,14 @@ use tokio::time::{Instant, timeout};
 use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
 const SWEEP_INTERVAL: Duration = Duration::from_secs(5);
-/// How long membership must stay unchanged before the catalogs of former members are deleted. Until
-/// then, an endorsement that restores a membership may still arrive.
-///
-/// The timer starts after the node has synced with a peer.
+/// How long membership must be stable before former members' catalogs are deleted. A vouch that
+/// restores a membership may still arrive. The timer starts after the node has synced with a peer.
 const SETTLE_TIME: Duration = Duration::from_secs(20);
 /// Maximum time to wait for membership to become stable. Without this limit, a member could delay
-/// deletions forever by constantly changing whom it vouches for.
+/// deletions forever by constantly changing its vouches.
 const SETTLE_TIME_MAX: Duration = Duration::from_secs(10 * 60);
 
-/// Asks the storage thread to delete obsolete catalogs, both periodically and after each membership
-/// change.
+/// Triggers the deletion of obsolete catalogs, periodically and after membership changes.
 pub(super) async fn run(storage: StorageHandle, store_view: StoreView, net: NetworkHandle) {
     let mut memberships = store_view.membership_changes();
     let (mut caught_up, mut changed) = (None, Instant::now());

@@ -21,13 +21,12 @@ use kreisnetz_home::system::threads::cpu_time;
 use kreisnetz_replica::index::IndexView;
 use kreisnetz_replica::storage::StorageHandle;
 
-/// Number of times that the node's components are probed within one watchdog timeout.
+/// Number of probe rounds per watchdog timeout.
 const ROUNDS: u32 = 6;
-/// Number of watchdog timeouts after which a component counts as stuck if it uses CPU time but
-/// never responds.
+/// Number of watchdog timeouts after which a busy but unresponsive component counts as stuck.
 const BUSY_TIMEOUTS_MAX: u32 = 30;
 
-/// Checks whether one component of the node, such as the network task, is still making progress.
+/// Checks whether one component of the node is making progress.
 pub(super) struct Probe {
     part: &'static str,
     /// Name prefixes of the threads that run the component.
@@ -70,8 +69,7 @@ pub(super) fn probes(
     ]
 }
 
-/// Sends keep-alive messages to systemd's watchdog as long as all `probes` pass. `limit` is the
-/// watchdog timeout. Never returns.
+/// Feeds systemd's watchdog as long as all `probes` pass. `limit` is the watchdog timeout.
 pub(super) async fn feed(notifier: Notifier, limit: Duration, mut probes: Vec<Probe>) {
     loop {
         let round = sleep(limit / ROUNDS);
@@ -103,8 +101,7 @@ impl Probe {
         }
     }
 
-    /// Waits until the component responds or uses CPU time. If it appears to be stuck, logs an
-    /// error before systemd kills the node.
+    /// Waits until the component responds or uses CPU time. Logs an error if it is stuck.
     async fn wait_for_progress(&mut self, limit: Duration) {
         let (response, sent_at) = self
             .pending

@@ -50,8 +50,7 @@ pub fn report(loaded: &LoadedConfig, data: &DoctorData, language: Language) -> S
     without_addresses(&text).into_owned()
 }
 
-/// Returns the non-default settings as text, together with the confidential strings that must be
-/// removed from the report.
+/// Returns the non-default settings as text, and the confidential strings to redact.
 fn settings(loaded: &LoadedConfig) -> (String, Vec<String>) {
     let mut text = String::new();
     let mut names = vec![loaded.home().display().to_string()];

@@ -19,7 +19,7 @@ use tokio::time::timeout;
 
 use super::{PORT_HTTPS, Target};
 
-/// Maximum number of addresses that are probed for each way of connecting, such as TCP or HTTPS.
+/// Maximum number of addresses probed per transport, such as TCP or HTTPS.
 const PROBES_PER_ROUTE_MAX: usize = 4;
 
 /// Timeout for requests that should complete immediately.
@@ -48,7 +48,7 @@ impl Route {
         Self::Https,
     ];
 
-    /// Returns the id of the diagnostic check for this way of connecting.
+    /// Returns the id of this route's diagnostic check.
     pub(super) const fn as_str(self) -> &'static str {
         match self {
             Self::Tcp => "tcp",
@@ -101,8 +101,7 @@ pub(super) struct DialResult {
 pub(super) struct WebResult {
     pub(super) address: String,
     pub(super) greeting: io::Result<Visit>,
-    /// Results of the upload test and the long-poll test. `None` unless a node responded to the
-    /// first request.
+    /// Results of the upload and long-poll tests. `None` if no node responded.
     pub(super) follow_up: Option<[io::Result<Visit>; 2]>,
 }
 
@@ -213,8 +212,7 @@ async fn test_proxy(
     (!results.is_empty()).then(|| results.swap_remove(best.unwrap_or_default()))
 }
 
-/// Sends a simple request to each web server. Then tests uploads and long polls against the first
-/// server at which a node responded.
+/// Probes the web addresses, then tests uploads and long polls on the first that responds.
 async fn probe_web(probe: &Probe, addresses: &[&Multiaddr]) -> Option<WebResult> {
     let with_timeout = async |limit, address: &Multiaddr, test| {
         let visit = timeout(limit, probe.visit(address, test)).await;

@@ -23,13 +23,12 @@ const SKEW_TOLERANCE_SECONDS: u64 = 60;
 /// Collects the checks.
 struct CheckBuilder {
     language: Language,
-    /// Whether the node has not been set up yet. The wording of some hints depends on this.
+    /// Whether the node has not been set up yet.
     is_uninitialised: bool,
     checks: Vec<Check>,
 }
 
-/// Converts the probe results into diagnostic checks, in the order of the steps needed to establish
-/// a connection.
+/// Converts the probe results into diagnostic checks.
 pub(super) fn checks(
     results: &ProbeResults,
     is_uninitialised: bool,
@@ -77,8 +76,8 @@ pub(super) fn checks(
     builder.checks
 }
 
-/// Builds the check of whether this node is reachable from outside. `expects_inbound` is true if an
-/// external address is configured.
+/// Reports whether this node is reachable from outside. `expects_inbound` is true if an external
+/// address is configured.
 pub(super) fn reachability_check(
     data: &ReachData,
     expects_inbound: bool,
@@ -332,8 +331,7 @@ impl CheckBuilder {
     }
 }
 
-/// Returns the most likely cause of a failed dial, taking other probes of the same address into
-/// account. The cause selects the hint that is shown.
+/// Returns the most likely cause of a failed dial.
 fn cause(failure: DialFailure, address: &str, results: &ProbeResults) -> &'static str {
     let web = results.web.as_ref().filter(|web| web.address == address);
     if let Some(Err(error)) = web.map(|web| &web.greeting)

@@ -11,9 +11,9 @@ use crate::http::reply::{Reply, octet_stream};
 
 const BUFFER_BYTES: usize = 64 * 1024;
 
-/// Responds with a file of `size` bytes as an attachment, honouring `Range: bytes=N-`.
+/// Responds with a file as an attachment. Supports `Range: bytes=N-`.
 ///
-/// `permit` is held until the last byte is queued or the client stops reading.
+/// `permit` is held for the duration of the transfer.
 pub(crate) fn reply(
     mut file: File,
     size: u64,
@@ -40,8 +40,7 @@ pub(crate) fn reply(
     reply
 }
 
-/// Responds with an attachment whose content the function `write` produces on a blocking thread. If
-/// `write` fails, the body ends early.
+/// Streams the output of `write` as an attachment. `write` runs on a blocking thread.
 pub(crate) fn stream(
     permit: impl Send + 'static,
     write: impl FnOnce(&mut ChunkWriter) -> Result<(), Failure> + Send + 'static,
@@ -67,7 +66,7 @@ pub(crate) fn stream(
     reply
 }
 
-/// Like [`io::copy`], but distinguishes a damaged file from a client that stopped reading.
+/// Copies `file` to `client`, distinguishing read errors from write errors.
 fn copy(mut file: impl Read, client: &mut impl Write) -> Result<(), Failure> {
     let write_failure = |error| chunks::into_failure(error, "sending a file");
     let mut buffer = vec![0; BUFFER_BYTES];

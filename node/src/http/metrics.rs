@@ -57,10 +57,8 @@ pub(crate) async fn serve(
     http::serve(listener, router, CONNECTIONS_MAX, stop).await;
 }
 
-/// Middleware that rejects requests for unknown host names, to prevent DNS rebinding.
-///
-/// Requests without a `Host` header are allowed. Browsers always send that header, but simple
-/// HTTP/1.0 monitors do not.
+/// Middleware that rejects unknown host names to prevent DNS rebinding. A missing `Host` is
+/// allowed. Browsers always send that header, but simple HTTP/1.0 monitors do not.
 async fn check_host(State(hosts): State<Arc<Hosts>>, request: Request, next: Next) -> Response {
     match request
         .headers()
@@ -109,8 +107,7 @@ async fn live() -> StatusCode {
     StatusCode::OK
 }
 
-/// Handles `/health/ready`. Returns the node's state and health checks in the language given by
-/// `?lang=`. A degraded node counts as ready.
+/// Handles `/health/ready`. A degraded node counts as ready.
 async fn ready(State(shared): SharedState, uri: Uri) -> Response {
     let request = match StatusRequest::from_uri(&[], uri.query().unwrap_or_default()) {
         Ok(request) => request,

@@ -40,13 +40,12 @@ use crate::service::Node;
 
 /// Maximum number of concurrent connections. Further ones wait.
 const CONNECTIONS_MAX: usize = 256;
-/// Maximum number of concurrent requests from data portals that harvest the catalog. Further
-/// requests get `node_busy`.
+/// Maximum number of concurrent requests from open-data portals.
 const HARVESTS_MAX: usize = 16;
 /// Maximum number of concurrent file downloads by data portals. Each download occupies a thread.
 const DOWNLOADS_MAX: usize = 4;
-/// Path prefix of the routes that imitate the software catalog API of Developers Italia, including
-/// its error format.
+/// Path prefix of the software catalog API. It imitates the API of Developers Italia, including its
+/// error format.
 const API_PREFIX: &str = "/api/";
 const DCAT_PREFIX: &str = "/dcat/";
 /// State shared by all routes.
@@ -108,8 +107,7 @@ fn routes(shared: Arc<Shared>) -> Router {
         .with_state(shared)
 }
 
-/// Middleware that checks the host name, the client's address and the method. It also limits
-/// concurrent requests from data portals.
+/// Middleware that checks the host name, client address, method and concurrency limit.
 async fn guard(State(shared): SharedState, request: Request, next: Next) -> Response {
     let host = access::host(&request);
     let is_staff_page = !is_for_harvesters(request.uri());

@@ -10,8 +10,7 @@ use kreisnetz_replica::bundle::chunks::Chunk;
 use serde::Serialize;
 use tokio::sync::mpsc;
 
-/// Header of RDF responses that gives the number of files that were omitted because they cannot be
-/// downloaded.
+/// Response header with the number of files omitted from an RDF export.
 pub const LEFT_OUT_HEADER: HeaderName = HeaderName::from_static("kreisnetz-left-out");
 pub(crate) const JSON_LINES: &str = "application/jsonl";
 const JSON: &str = "application/json";
@@ -24,8 +23,7 @@ pub(crate) type Reply = Response<Body>;
 pub(crate) trait IntoReply: Sized {
     fn into_reply(self) -> Reply;
 
-    /// Converts the value to a response in JSON Lines format, if the type supports that. `command`
-    /// is the name of the command that produced the value.
+    /// Converts the value to a JSON Lines response, if the type supports that.
     fn into_lines(self, _command: &str) -> Reply {
         self.into_reply()
     }
@@ -95,9 +93,7 @@ pub(crate) fn json<T: Serialize>(result: Result<T, Failure>) -> Reply {
         .into_reply()
 }
 
-/// Returns a JSON error response with the status for the error code.
-///
-/// The `Failure` is attached as an extension, so that middleware can reformat it.
+/// Returns a JSON error response, with `failure` attached as an extension.
 pub(crate) fn error(failure: &Failure) -> Reply {
     let status =
         StatusCode::from_u16(failure.http_status()).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);

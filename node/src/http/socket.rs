@@ -23,8 +23,7 @@ const CHECK_INTERVAL: Duration = Duration::from_secs(1);
 /// Back-off after `accept` fails, for example because of too many open files.
 const ACCEPT_BACKOFF: Duration = Duration::from_secs(1);
 
-/// Listens on the Unix socket `path`. `key` is the name of the setting that contains the path, for
-/// use in error messages.
+/// Listens on the Unix socket `path`. `key` names the setting in error messages.
 ///
 /// If the directory is setgid, the socket file inherits the directory's group.
 pub(crate) async fn open(path: PathBuf, key: &str, mode: u32) -> Result<SocketListener, Failure> {

@@ -28,8 +28,7 @@ pub(super) struct Composer {
     pub(super) language: Language,
     /// The current Unix time, in seconds.
     pub(super) now: u64,
-    /// The node's name, which appears in the subject line because one mailbox may serve several
-    /// counties.
+    /// The node's name, for the subject line.
     node: String,
     /// URL of the staff page, without a trailing slash.
     page: Option<String>,
@@ -234,8 +233,8 @@ fn wrap(text: &str) -> Vec<String> {
     lines
 }
 
-/// Puts brackets into URLs, host names and network paths, as in `https[:]//example[.]org`, so that
-/// mail clients do not turn them into links. Email addresses are not changed.
+/// Makes URLs and host names unclickable, as in `https[:]//example[.]org`. E-mail addresses are not
+/// changed.
 fn defang(text: &str) -> String {
     let defang_word = |word: &str| {
         if is_email(word.trim_end_matches([',', '.'])) {

@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use kreisnetz_home::config::Config;
 use serde::{Deserialize, Serialize};
 
-/// Maximum number of queued messages for each group of recipients (staff or admins).
+/// Maximum number of queued messages per audience.
 pub(super) const MESSAGES_MAX: usize = 100;
 
-/// The group that receives a message. Its addresses are looked up at delivery, so that changed
+/// The group of recipients of a message. Its addresses are looked up at delivery, so changed
 /// settings also apply to queued messages.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub(super) enum Audience {
@@ -45,14 +45,14 @@ pub(super) struct Message {
 #[derive(Clone, Debug, Default, Deserialize, Serialize)]
 pub(super) struct Section {
     pub(super) heading: String,
-    /// The paragraphs of the section. They may contain untrusted text from other publishers.
+    /// The section's paragraphs. They may contain untrusted text.
     pub(super) details: Vec<String>,
     /// The suggested next step: either a link to our staff pages or a command to run.
     pub(super) next: Option<String>,
     pub(super) origin: Option<Origin>,
 }
 
-/// The item from which a section quotes another publisher's text.
+/// The source of the text that a section quotes.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 pub(super) enum Origin {
     /// The id of an inbox item.
@@ -76,8 +76,8 @@ impl Outbox {
 
     /// Queues a message. Returns `false` if the outbox is full.
     ///
-    /// To make room, a message that has already reached at least one of its recipients may be
-    /// dropped. This keeps one broken mailbox from blocking all mail.
+    /// A partly delivered message may be dropped to make room. This keeps one broken mailbox from
+    /// blocking all mail.
     pub(super) fn push(&mut self, message: Message) -> bool {
         let is_rival = |other: &Message| other.audience == message.audience;
         if self.0.iter().filter(|it| is_rival(it)).count() >= MESSAGES_MAX {
@@ -116,8 +116,8 @@ impl Outbox {
             .retain(|it| !it.audience.mailboxes(config).is_subset(&it.delivered_to));
     }
 
-    /// Replaces the text of a queued section with `note` if the item that it quotes no longer
-    /// exists. This keeps erased and blocked text out of delayed messages.
+    /// Replaces quoted text with `note` if its source no longer exists. This keeps erased and
+    /// blocked text out of delayed messages.
     pub(super) fn redact(&mut self, note: &str, exists: impl Fn(&Origin) -> bool) {
         for section in self.0.iter_mut().flat_map(|message| &mut message.sections) {
             if section.origin.take_if(|origin| !exists(origin)).is_some() {

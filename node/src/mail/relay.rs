@@ -31,11 +31,10 @@ const IMPLICIT_TLS_PORT: u16 = 465;
 const QUIT_TIMEOUT: Duration = Duration::from_secs(2);
 const EXIT_POLL_INTERVAL: Duration = Duration::from_millis(20);
 
-/// Limits the number of threads that send mail, including threads whose delivery has timed out.
+/// Limits the number of threads that send mail. Threads whose delivery has timed out count too.
 static THREADS: Semaphore = Semaphore::const_new(8);
 
-/// Whether the relay refused this particular message or recipient, so that other deliveries may
-/// still succeed.
+/// Whether the relay refused only this message or recipient.
 pub(super) fn is_refusal(error: &MailError) -> bool {
     error.cause == "refused"
 }
@@ -80,8 +79,7 @@ impl Relay {
         Ok(Self { from, transport })
     }
 
-    /// Sends `message` to `mailbox`. Fails if the relay has not accepted the message within
-    /// `limit`.
+    /// Sends `message` to `mailbox`, with the timeout `limit`.
     pub(super) async fn send(
         &self,
         message: &Message,
@@ -155,8 +153,8 @@ impl Smtp {
         })
     }
 
-    /// Sends `email` over SMTP, and reports the result to `done` before closing the connection.
-    /// `timeout` applies to each read and write.
+    /// Sends `email` over SMTP and reports the result to `done`. `timeout` applies to each read and
+    /// write.
     fn send(
         &self,
         from: &Address,
@@ -208,8 +206,7 @@ fn read_login(path: &Path) -> Result<Credentials, MailError> {
     Ok(Credentials::new(name.to_owned(), password.to_owned()))
 }
 
-/// Passes `email` to the sendmail `program`, and kills the program if it is still running at
-/// `deadline`.
+/// Passes `email` to the sendmail `program`. Kills the program at `deadline`.
 fn sendmail(
     program: &Path,
     from: &Address,

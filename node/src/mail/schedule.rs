@@ -14,13 +14,11 @@ use super::outbox::{Outbox, Section};
 
 const HOUR: u64 = 60 * 60;
 const DAY: u64 = 24 * HOUR;
-/// Time of day at which the digest is sent, in seconds after midnight UTC. That is 6:00 or 7:00 in
-/// Germany.
+/// Time of day for the summary mail, in seconds after midnight UTC.
 const DIGEST_TIME: u64 = 5 * HOUR;
-/// Number of urgent messages about one county that are sent without delay each day.
+/// Number of urgent messages per county and day that are sent without delay.
 pub(super) const ALERT_BURST: usize = 5;
-/// Minimum interval between urgent messages about a county that has used up its daily allowance, in
-/// seconds.
+/// Minimum interval between throttled urgent messages about one county, in seconds.
 const ALERT_INTERVAL: u64 = 6 * HOUR;
 /// Maximum number of inbox items in one message.
 const ITEMS_MAX: usize = 60;
@@ -29,10 +27,9 @@ const ITEMS_PER_VOICE: usize = 10;
 /// Maximum number of hits per saved search in a digest.
 const HITS_MAX: usize = 10;
 const HITS_PER_VOICE: usize = 3;
-/// How long a health check must keep its result before the result counts as stable, in seconds.
+/// Time after which a health check's result counts as stable, in seconds.
 const SETTLE_TIME: u64 = 15 * 60;
-/// Health checks that fail briefly in normal operation. They are only reported if the failure
-/// lasts.
+/// Health checks that may fail briefly in normal operation.
 const TRANSIENT: [CheckId; 7] = [
     CheckId::IndexRebuilding,
     CheckId::ReloadNeeded,
@@ -42,8 +39,7 @@ const TRANSIENT: [CheckId; 7] = [
     CheckId::Lag,
     CheckId::Mail,
 ];
-/// Health checks that get no message of their own, because another message already reports their
-/// cause.
+/// Health checks whose failures other messages already report.
 const COVERED: [CheckId; 4] = [
     CheckId::ForeignHead,
     CheckId::Recalled,
@@ -54,11 +50,11 @@ const COVERED: [CheckId; 4] = [
 /// The result of a saved search.
 pub(super) struct Hits {
     pub(super) entries: Vec<Entry>,
-    /// If the search had too many results to list, the update time of the oldest listed result.
+    /// Update time of the oldest listed hit, if the list was truncated.
     pub(super) horizon: Option<Moment>,
 }
 
-/// The results that a saved search had when the last digest was sent.
+/// The hits of a saved search at the time of the last summary mail.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 struct KnownHits {
     references: BTreeSet<String>,
@@ -79,37 +75,35 @@ struct CheckState {
     mailed_at: Option<u64>,
     /// Whether the current failure has been reported.
     is_reported: bool,
-    /// Whether the check is failing, and since when it has had that result. This is not saved, so
-    /// that time while the node is stopped does not count.
+    /// Whether the check is failing, and since when. Not persisted.
     #[serde(skip)]
     observed: Option<(bool, u64)>,
 }
 
-/// The persistent mail state: the events that were already reported, and the unsent messages. Times
-/// are Unix seconds.
+/// The persistent mail state: reported events and unsent messages. Times are Unix seconds.
 #[derive(Clone, Debug, Default, Deserialize, Serialize)]
 pub(super) struct Schedule {
     pub(super) outbox: Outbox,
-    /// When the last digest was due. `None` until the mail task has run for the first time.
+    /// When the last summary mail was due. `None` before the first run.
     last_digest: Option<u64>,
     /// Ids of the urgent inbox items that were reported.
     alerted: BTreeSet<String>,
-    /// Ids of the items that were in the inbox when the last digest was sent.
+    /// Ids of the inbox items at the time of the last summary mail.
     digested: BTreeSet<String>,
-    /// For each county, the times of the urgent messages about it in the last 24 hours.
+    /// Times of the urgent messages in the last 24 hours, by county.
     alert_times: BTreeMap<String, Vec<u64>>,
     checks: BTreeMap<String, CheckState>,
-    /// Hash of the catalog version that was last reported as signed in our name by another machine.
+    /// Identifies the last reported misuse of our signing key.
     alarm: Option<String>,
     searches: BTreeMap<String, KnownHits>,
 }
 
 impl Schedule {
-    /// Queues a message about the health checks that have begun to fail. Each check is reported at
-    /// most once a day.
+    /// Queues a message about newly failing health checks. Each check is reported at most once a
+    /// day.
     ///
-    /// `alarm` identifies a version of our catalog that another machine has signed, if there is
-    /// one. Each new alarm is reported immediately.
+    /// `alarm` identifies a suspected misuse of our signing key. Each new alarm is reported
+    /// immediately.
     pub(super) fn report_health(
         &mut self,
         composer: &Composer,
@@ -154,8 +148,8 @@ impl Schedule {
         }
     }
 
-    /// Queues messages about the urgent inbox items that are new, one message per county. On the
-    /// very first call, only recalls count as new.
+    /// Queues one message per county about new urgent inbox items. On the very first call, only
+    /// recalls count as new.
     pub(super) fn alert(&mut self, composer: &Composer, items: &[InboxItem]) {
         let now = composer.now;
         if self.last_digest.is_none() {
@@ -196,7 +190,7 @@ impl Schedule {
             .is_some_and(|last| period(last) != period(now))
     }
 
-    /// Queues a digest unless it would be empty. `items` must be sorted by urgency.
+    /// Queues a summary mail unless it would be empty. `items` must be sorted by urgency.
     pub(super) fn digest(
         &mut self,
         composer: &Composer,
@@ -242,8 +236,7 @@ impl Schedule {
         self.searches.contains_key(words)
     }
 
-    /// Records the current results of newly saved searches, so that the digest reports only later
-    /// results.
+    /// Marks the current hits of newly saved searches as already known.
     pub(super) fn start_searches(&mut self, searches: &BTreeMap<String, Hits>) {
         for (words, hits) in searches {
             (self.searches.entry(words.clone())).or_insert_with(|| hits.into());
@@ -255,7 +248,7 @@ impl Schedule {
     }
 }
 
-/// Whether inbox items of this kind are mailed immediately instead of in the digest.
+/// Whether inbox items of this kind are mailed immediately.
 const fn is_urgent(kind: InboxKind) -> bool {
     matches!(
         kind,
@@ -276,8 +269,7 @@ fn ids<'a>(items: impl Iterator<Item = &'a InboxItem>) -> BTreeSet<String> {
     items.map(|item| item.id.clone()).collect()
 }
 
-/// Selects up to `total` items in order, and at most `per_voice` from any one county. `voice`
-/// returns the county of an item. Also returns the number of omitted items.
+/// Selects up to `total` items, at most `per_voice` per county. Also returns the number omitted.
 fn fair_share<'a, T: 'a>(
     items: impl Iterator<Item = &'a T>,
     voice: impl Fn(&'a T) -> &'a str,

@@ -60,7 +60,7 @@ fn check(id: &str, is_failing: bool) -> [Check; 1] {
     }]
 }
 
-/// Delivers all messages and returns their bodies. Also simulates a restart if any were queued.
+/// Delivers all messages, simulates a restart and returns the message bodies.
 fn drain(schedule: &mut Schedule) -> Vec<String> {
     let mut bodies = Vec::new();
     for (id, mailbox) in schedule.outbox.pending(&config()) {

@@ -18,19 +18,17 @@ use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::derived::copies;
 use kreisnetz_replica::storage::{PublishedHead, StoreView};
 
-/// Capacity of the queue of catalog updates that are waiting to be announced.
+/// Capacity of the announcement queue.
 const HEADS_MAX: usize = 64;
-/// Delay between announcing a catalog update and first checking which peers have received it.
+/// Delay before the first check of which peers have received an update.
 const CHECK_DELAY_MIN: Duration = Duration::from_secs(5);
-/// Maximum delay between two checks of which peers have our latest catalog version. The delay
-/// doubles after each check, and the checks stop when it exceeds this value.
+/// Maximum delay between two checks of which peers have received an update. The delay doubles after
+/// each check. The checks stop when it exceeds this value.
 const CHECK_DELAY_MAX: Duration = Duration::from_secs(80);
-/// Interval for asking all peers whether they have our latest catalog version, while a caller is
-/// waiting for that.
+/// Interval for polling peers while a caller waits for an update to spread.
 const RECONCILE_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Announces new versions of our catalog to the network, and tracks which peers have received the
-/// latest one.
+/// Announces our catalog updates and tracks which peers have received them.
 #[derive(Clone, Debug)]
 pub(crate) struct Announcer {
     heads: mpsc::Sender<Command>,
@@ -47,7 +45,7 @@ enum Command {
     Reconcile,
 }
 
-/// The connected peers that have confirmed that they have the latest version of our catalog.
+/// The connected peers that have our latest catalog version.
 #[derive(Debug, Default)]
 struct Holders {
     peers: BTreeSet<PeerId>,

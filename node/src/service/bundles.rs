@@ -75,7 +75,7 @@ impl Node {
     }
 }
 
-/// Durably stores a batch of catalogs from a bundle, and then tells the network task about them.
+/// Stores a batch of catalogs from a bundle and notifies the network task.
 async fn store_batch(
     storage: &StorageHandle,
     net: &NetworkHandle,

@@ -12,8 +12,7 @@ use kreisnetz_protocol::DialBackResult;
 
 /// Maximum number of peers asked to dial back.
 const PEERS_MAX: usize = 4;
-/// Dial failures that are caused by the peer that tried to dial us. They say nothing about our
-/// reachability.
+/// Dial failures that are the dialling peer's fault.
 const PEER_SIDE_FAILURES: [DialFailure; 8] = [
     DialFailure::ProxyPassword,
     DialFailure::ProxyRefused,
@@ -25,8 +24,8 @@ const PEER_SIDE_FAILURES: [DialFailure; 8] = [
     DialFailure::Unreachable,
 ];
 
-/// Asks a few peers to dial this node and returns the result for each address. An address counts as
-/// untested if all failures were on the peers' side.
+/// Asks a few peers to dial this node, and returns the result for each address. An address counts
+/// as untested if all failures were on the peers' side.
 pub(super) async fn test_reachability(net: &NetworkHandle) -> Result<ReachData, NetworkStopped> {
     let mut peers = net.peers().await?;
     peers.retain(|peer| matches!(peer.link, Link::Connected { .. }));

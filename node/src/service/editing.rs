@@ -12,14 +12,13 @@ use tokio_util::sync::CancellationToken;
 
 use super::Node;
 
-/// Maximum number of concurrent editing requests. It is one, so that a proposal cannot change while
-/// its page is rendered.
+/// Maximum number of concurrent editing requests. Must be 1 to keep proposals consistent.
 const RENDERING_MAX: usize = 1;
 
 pub(super) struct Editing {
     proposals: Proposals,
     slots: Semaphore,
-    /// The token that ends the operator's current editing session when it is cancelled.
+    /// Token that cancels the operator's current editing session.
     session: Mutex<CancellationToken>,
 }
 
@@ -38,8 +37,7 @@ impl Node {
         &self.editing.proposals
     }
 
-    /// Renders a page or handles a form. A form is handled to the end even if the client
-    /// disconnects.
+    /// Renders a page or handles a form. A client disconnect does not cancel the form.
     pub(crate) async fn edit(
         &self,
         request: Request,
@@ -84,9 +82,10 @@ impl Node {
         .await
     }
 
-    /// Starts a new editing session for the operator and ends the previous one. Returns a handle
-    /// that renders pages below `base_path`, and a token that is cancelled when the next session
-    /// starts.
+    /// Starts a new editing session and ends the previous one.
+    ///
+    /// Returns a handle that renders pages below `base_path`, and a token. The token is cancelled
+    /// when the next session starts.
     pub(crate) fn start_session(
         &self,
         base_path: &str,

@@ -21,8 +21,8 @@ impl Handler for ManifestRequest {
 }
 
 impl Node {
-    /// Downloads an asset's files and reports to `progress`. For a dry run, only reports what would
-    /// be downloaded.
+    /// Downloads an asset's files and reports to `progress`. A dry run only reports what would be
+    /// downloaded.
     pub(crate) async fn fetch(
         &self,
         request: FetchRequest,
@@ -63,8 +63,7 @@ impl Node {
         self.assets.open_archive(asset).await
     }
 
-    /// Looks up the asset that `reference` names. If `entry` is given, it is the digest of the
-    /// revision to use.
+    /// Looks up the asset `reference`. `entry` optionally selects a revision by digest.
     async fn asset(&self, reference: String, entry: Option<String>) -> Result<NamedAsset, Failure> {
         let digest = entry
             .map(|digest| {

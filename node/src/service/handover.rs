@@ -17,16 +17,14 @@ use tokio::time::{Instant, timeout_at};
 use super::{Handler, Node, RENEW_AFTER, stopping};
 use crate::assets::Uploads;
 
-/// How long to wait for peers to report whether they have our latest catalog version.
+/// Timeout for asking peers whether they have our latest catalog.
 const COMPARE_TIMEOUT: Duration = Duration::from_secs(5);
-/// How long to wait for further peers once one has confirmed that it has our latest catalog
-/// version.
+/// How long to wait for further peers after the first confirmation.
 const COMPARE_GRACE: Duration = Duration::from_millis(300);
-/// Minimum interval between two prompts to peers to download our catalog. A peer accepts ten such
-/// prompts per minute.
+/// Minimum interval between prompts to download our catalog. Peers accept ten per minute.
 const GREET_INTERVAL: Duration = Duration::from_secs(15);
 
-/// The progress of copying one version of our catalog, and its files, to other members.
+/// The progress of copying our catalog and its files to other members.
 #[derive(Debug)]
 pub(super) struct Handover {
     rank: Rank,
@@ -70,8 +68,7 @@ impl Handler for HandoverRequest {
 }
 
 impl Node {
-    /// Publishes this node's peer id and addresses if they have changed, and re-signs the catalog
-    /// if its signature is a week old. A long-running node does both in the background.
+    /// Publishes changed addresses, and re-signs the catalog if it is a week old.
     async fn sign_automatic_heads(&self) -> Result<(), Failure> {
         self.update_node_entry().await?;
         if let Some(head) = self.own_head()
@@ -82,8 +79,7 @@ impl Node {
         Ok(())
     }
 
-    /// Asks the peers whether they have our latest catalog version. If none has it, prompts them to
-    /// download it.
+    /// Prompts the peers to download our latest catalog, unless one already has it.
     async fn offer_head(&self, handover: &mut Handover) -> Result<(), NetworkStopped> {
         // Until the engine has the new head, a confirmation would refer to the previous one.
         let own = self.store_view.membership().own;

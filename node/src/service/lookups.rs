@@ -7,8 +7,7 @@ use tokio::sync::watch;
 
 const LOOKUPS_MAX: usize = 16;
 
-/// The IDs of unknown publishers that local users have asked for. Their identity documents are
-/// requested from peers.
+/// The IDs of the unknown publishers that local users have asked for.
 #[derive(Clone, Debug)]
 pub(crate) struct Lookups(pub(crate) watch::Sender<VecDeque<PublisherId>>);
 

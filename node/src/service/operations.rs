@@ -17,7 +17,7 @@ use crate::network_memory;
 
 /// Maximum duration of a long poll in seconds, as documented on `EventsRequest::wait`.
 const EVENTS_WAIT_MAX: u64 = 60;
-/// Timeout for collecting the peers' statements that they have seen a catalog.
+/// Timeout for collecting the peers' confirmations of a catalog.
 const WITNESSES_TIMEOUT: Duration = Duration::from_secs(5);
 
 impl Handler for VersionRequest {
@@ -65,11 +65,8 @@ impl Handler for EventsRequest {
 }
 
 impl Handler for ProofRequest {
-    /// Builds the proof for an entry. First asks the peers for signed statements that they have
-    /// seen the publisher's catalog.
-    ///
-    /// If the peers do not respond in time, the proof uses only the statements that are already
-    /// stored.
+    /// Builds the proof for an entry, after asking the peers to confirm its catalog. If they do not
+    /// respond in time, the proof uses only the stored confirmations.
     async fn handle(self, node: &Node) -> Result<Cbor, Failure> {
         let reference = self.reference.clone();
         let publisher = node

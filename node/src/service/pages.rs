@@ -102,8 +102,8 @@ impl Node {
         self.assets.archive(&asset.await?).await
     }
 
-    /// Runs `read` on a blocking thread, with a view that contains only public data. The call does
-    /// not count against the limit on concurrent queries.
+    /// Runs `read` on a blocking thread, with access to public data only. The call does not count
+    /// against the limit on concurrent queries.
     pub(crate) async fn read_in_public<T: Send + 'static>(
         &self,
         views: &Arc<PublicViews>,

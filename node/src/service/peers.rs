@@ -97,8 +97,7 @@ const fn transport(carrier: Carrier) -> PeerTransport {
     }
 }
 
-/// Converts a peer's reputation, which is zero or negative, into the positive number of penalty
-/// points that the API reports.
+/// Converts a peer's negative reputation to a positive number of penalty points.
 fn points(standing: f64) -> u64 {
     let lost = (-standing).max(0.0).round();
     // Standing is bounded, so this is at most 100.

@@ -18,16 +18,12 @@ use kreisnetz_home::{FOLDER_MODE, create_folder};
 use kreisnetz_replica::files::AssetFiles;
 use kreisnetz_replica::storage::StoreView;
 
-/// How long to keep retrying the download of files that we take over from a former member. Peers
-/// serve these files only after they have received our updated catalog.
+/// How long to retry downloading the files taken over from a former member. Peers serve these files
+/// only after they have received our updated catalog.
 const RETRY_TIMEOUT: Duration = Duration::from_secs(20);
 const RETRY_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Downloads the files of the entries that `publish --from` has taken over, and writes their
-/// drafts.
-///
-/// The entries are already published, so failures are returned as warnings. Running the command
-/// again resumes the work.
+/// Downloads the files and writes the drafts for `publish --from`. Returns failures as warnings.
 pub(super) async fn complete(
     entries: Vec<Entry>,
     assets: &Assets,

@@ -29,15 +29,14 @@ use super::{Handler, Node, stopping};
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
 /// Interval for repeating requests while there is no progress.
 const RETRY_INTERVAL: Duration = Duration::from_secs(2);
-/// Maximum time to wait for further peers to respond once all known catalogs are stored.
+/// Maximum time to wait for further peers once all known catalogs are stored.
 const PATIENCE_MAX: Duration = Duration::from_secs(1);
-/// Time without progress after which a sync fails. It exceeds the timeouts of dials and requests,
-/// so that another peer can take over from a stalled one.
+/// Time without progress after which a sync fails. It exceeds the dial and request timeouts, so
+/// that another peer can take over from a stalled one.
 const STALL_TIMEOUT: Duration = Duration::from_secs(30);
 /// Maximum duration, so that peers cannot prolong a sync forever.
 const TOTAL_TIMEOUT: Duration = Duration::from_mins(30);
-/// Minimum number of peers that must have nothing new before a sync can end despite a peer that
-/// failed to deliver.
+/// Number of peers with nothing new that are needed to ignore a failing peer.
 const QUORUM: usize = 2;
 /// Interval between syncs on a long-running read-only node.
 const READER_INTERVAL: Duration = Duration::from_mins(15);
@@ -53,15 +52,14 @@ pub(super) struct SyncState {
 struct Progress {
     /// The version of each stored catalog before the sync started.
     baseline: BTreeMap<PublisherId, Rank>,
-    /// Whether `baseline` was recorded at startup, so that the next sync must not overwrite it.
+    /// Whether the next sync must keep the baseline recorded at startup.
     has_preset_baseline: bool,
     is_embedded: bool,
     peers: usize,
     missing: usize,
 }
 
-/// Guard for the running sync. On drop, it tells the engine to end the sync, and then lets the next
-/// sync start.
+/// Guard that ends the running sync when dropped.
 struct Turn {
     net: NetworkHandle,
     guard: Option<OwnedMutexGuard<()>>,
@@ -92,8 +90,7 @@ struct Tally {
 }
 
 impl Tally {
-    /// Summarises `offers`. The catalog of a non-member is counted only if `is_awaited` returns
-    /// `true` for its publisher.
+    /// Summarises `offers`. `is_awaited` selects the non-members whose catalogs count.
     fn new(offers: &[PeerOffer], is_awaited: impl Fn(&PublisherId) -> bool) -> Self {
         let (mut tally, mut missing) = (Self::default(), BTreeSet::<&PublisherId>::new());
         for offer in offers {
@@ -112,8 +109,8 @@ impl Tally {
         tally
     }
 
-    /// Whether the sync is complete. A peer may offer a catalog that does not exist, so failed
-    /// downloads are ignored if most peers have nothing new.
+    /// Whether the sync is complete. Failed downloads are ignored if most peers have nothing new. A
+    /// peer may offer a catalog that does not exist.
     fn is_complete(&self) -> bool {
         let needed = match self.failed {
             0 => 1,
@@ -139,11 +136,10 @@ impl Handler for SyncProgressRequest {
 }
 
 impl Node {
-    /// Marks the node as temporary, which means that it runs for only one command. This has two
-    /// effects:
+    /// Marks the node as running for only one command.
     ///
-    /// - The first sync also counts the catalogs that arrived before it was requested.
-    /// - Every sync also deletes the files that are no longer needed.
+    /// The first sync then also counts the catalogs that arrived before it was requested. Every
+    /// sync also deletes the files that are no longer needed.
     pub(crate) fn mark_embedded(&self) {
         *self.progress() = Progress {
             baseline: ranks(&self.store_view.derived()),
@@ -157,7 +153,7 @@ impl Node {
         self.progress().is_embedded
     }
 
-    /// Syncs a read-only node periodically, so that its last-sync time stays recent. Never returns.
+    /// Syncs a read-only node periodically. Never returns.
     pub(crate) async fn keep_synced(self) {
         loop {
             if let Err(failure) = self.sync().await {
@@ -210,7 +206,7 @@ impl Node {
         Ok(response)
     }
 
-    /// Asks the peers which newer catalogs they have, and waits until those catalogs are stored.
+    /// Fetches the newer catalogs that peers offer, and waits until they are stored.
     async fn fetch_offered(&self) -> Result<Tally, Failure> {
         let start = Instant::now();
         let mut command = Some(SyncCommand::Start);
@@ -288,8 +284,7 @@ impl Node {
         Err(timeout_failure(&self.progress(), &network))
     }
 
-    /// Passes the current charter, peer addresses and members to the network task immediately,
-    /// instead of waiting for the background tasks to do so.
+    /// Sends the current charter, addresses and members to the network task.
     async fn forward(&self, membership: Arc<MembershipView>) -> Result<(), Failure> {
         let (book, view) = (self.book.clone(), Arc::clone(&membership));
         let read = spawn_blocking(move || (book.contacts(), book.owners(&view))).await;

@@ -10,8 +10,7 @@ use crate::quota::Taken;
 use crate::{Announcement, MessageError, Notice, Output, Reason, SmallDelta, Verdict};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Validates a gossip message and reports the verdict. If the message announces a newer
-    /// catalog, that catalog is fetched.
+    /// Validates a gossip message and fetches the catalog that it announces.
     pub(super) fn head_gossip(&mut self, peer: P, token: u64, bytes: &[u8]) {
         let digest = Digest::of(bytes);
         let verdict = if bytes.len() > GOSSIP_RECEIVED_BYTES_MAX {
@@ -134,7 +133,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.advance(head);
     }
 
-    /// Announces the head of an imported catalog, which peers may not have yet.
+    /// Announces the head of an imported catalog.
     pub(super) fn imported(&mut self, head: Verified<Head>) {
         let (publisher, rank, seq) = (head.publisher, head.rank(), head.seq);
         if !self.advance(head.clone()) {
@@ -154,8 +153,8 @@ impl<P: Clone + Ord> Engine<P> {
         });
     }
 
-    /// Records a newly stored catalog head, and answers the requests that were waiting for that
-    /// catalog. Returns whether the head is newer than the previous one.
+    /// Records a newly stored head and serves the requests waiting for it. Returns whether the head
+    /// is new.
     pub(super) fn advance(&mut self, head: Verified<Head>) -> bool {
         let (publisher, rank): (PublisherId, _) = (head.publisher, head.rank());
         if self

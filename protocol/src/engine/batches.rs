@@ -21,15 +21,13 @@ use crate::{
 };
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Records that the node has stored its first catalog from `publisher`. Returns whether to
-    /// announce that catalog to peers now.
+    /// Records that a publisher's first catalog was stored. Returns whether to announce it now.
     pub(super) fn first_catalog_stored(&mut self, publisher: PublisherId) -> bool {
         let is_behind = self.catch_up.is_active() || self.missing_catalogs() > CATCH_UP_AFTER;
         !is_behind || self.catch_up.stored(publisher, self.now.millis)
     }
 
-    /// Starts a reconciliation with a random peer if the node is catching up and the next
-    /// reconciliation is due.
+    /// Schedules the next reconciliation while the node is catching up.
     pub(super) fn plan_catch_up(&mut self) {
         if self.missing_catalogs() == 0 {
             self.catch_up.end();
@@ -56,8 +54,8 @@ impl<P: Clone + Ord> Engine<P> {
             .saturating_sub(self.knowledge.frontier.len())
     }
 
-    /// Sends a batch request that combines `start` with other catalogs queued for the same peer.
-    /// Returns `None` if batching would not help.
+    /// Requests several catalogs from one peer in a batch. Returns `None` if batching would not
+    /// help.
     pub(super) fn start_batch(&mut self, start: &Start<P>) -> Option<Sent<P>> {
         let batch = self.fetches.gather(start, self.now.millis)?;
         let with_held = |publisher: &PublisherId| (*publisher, self.held(publisher));
@@ -100,8 +98,7 @@ impl<P: Clone + Ord> Engine<P> {
         Ok(Flow::Close)
     }
 
-    /// Processes the identity and catalog of one publisher from a batch response. Returns an error
-    /// if the peer has misbehaved.
+    /// Processes one publisher's part of a batch response.
     fn handle_batch_part(
         &mut self,
         peer: &P,

@@ -16,10 +16,7 @@ use crate::relays::Relay;
 use crate::{Announcement, Output, Reason, SmallDelta, StoreOutcome, Verdict};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Validates a catalog change that arrived in a gossip message of `bytes` bytes.
-    ///
-    /// Returns the verdict, or `None` if the verdict has to wait until the store has verified the
-    /// change.
+    /// Validates a gossiped catalog change. Returns `None` if the store must verify it first.
     pub(super) fn change_gossip(
         &mut self,
         peer: &P,
@@ -76,10 +73,9 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Announces this node's new catalog head by gossip. The message includes `change` if it is
-    /// small and applies to the previous head.
+    /// Announces this node's new catalog head, together with `change` if that is small.
     ///
-    /// Call this before the engine records the new head.
+    /// Call this before recording the new head.
     pub(super) fn announce_own(&mut self, head: &Verified<Head>, change: Option<SmallDelta>) {
         let message = change
             .filter(|change| self.is_member(&head.publisher) && self.follows_held(head, change))
@@ -100,8 +96,7 @@ impl<P: Clone + Ord> Engine<P> {
         })
     }
 
-    /// Schedules the relaying of a gossiped change once the store has processed it. If the store
-    /// did not accept the change, only its signed head will be relayed.
+    /// Schedules the relaying of a gossiped change that the store has processed.
     pub(super) fn schedule_relay(&mut self, publisher: &PublisherId, outcome: &StoreOutcome) {
         let Some(relay) = self.relays.storing(publisher) else {
             return;
@@ -113,8 +108,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Relays the gossiped changes whose delay has passed. For a change that could not be stored,
-    /// only the signed catalog head is relayed.
+    /// Relays the gossiped changes that are due. If a change could not be stored, only its signed
+    /// head is relayed.
     pub(super) fn relay_due(&mut self) {
         for relay in self.relays.take_due(self.now.millis) {
             self.report_verdict(relay);

@@ -15,8 +15,7 @@ use crate::limits::{
 use crate::requests::{Pool, Purpose};
 use crate::{Hello, Output, Reason, Request, Response};
 
-/// Index of the request queue for members' nodes. Other peers have a separate queue, so that they
-/// cannot delay members.
+/// Index of the request queue for members. Non-members have a separate queue.
 const MEMBERS: usize = 0;
 const GUESTS: usize = 1;
 
@@ -24,13 +23,13 @@ const GUESTS: usize = 1;
 #[derive(Debug)]
 pub(super) struct Charters<P> {
     chain: Option<Arc<Chain>>,
-    /// Connected peers that still need a handshake to learn which charter version we have.
+    /// Peers that have not been told our charter version yet.
     pub(super) to_greet: BTreeSet<P>,
     queues: [Queue<P>; 2],
 }
 
-/// A queue of peers to ask for newer charter versions. Only one peer is asked at a time, because
-/// verifying a response is expensive.
+/// A queue of peers to ask for newer charter versions, one at a time. Verifying a response is
+/// expensive.
 #[derive(Debug)]
 struct Queue<P> {
     waiting: VecDeque<P>,
@@ -54,8 +53,7 @@ impl<P: Ord> Charters<P> {
         self.chain.as_deref()
     }
 
-    /// Returns the first 8 bytes of the current charter's digest. Peers compare this value in the
-    /// handshake.
+    /// Returns the first 8 bytes of the current charter's digest.
     pub(super) fn prefix(&self) -> Option<u64> {
         prefix_of(self.chain.as_ref()?.digest())
     }
@@ -66,8 +64,7 @@ impl<P: Ord> Charters<P> {
         digests.any(|digest| prefix_of(digest) == Some(prefix))
     }
 
-    /// Builds the response to a charter request. `held` lists the versions that the peer has. The
-    /// response contains as many of the missing versions as fit in one frame.
+    /// Builds a response with the charter versions that are missing from `held`.
     pub(super) fn response(&self, held: &[Digest]) -> Response {
         // The list and each version take up to five bytes of framing.
         let mut size = 5;
@@ -87,7 +84,7 @@ impl<P: Ord> Charters<P> {
         }
     }
 
-    /// Pauses a request queue after a peer has sent charter versions that we could not use.
+    /// Pauses a queue of charter requests.
     pub(super) fn pause(&mut self, queue: usize, now: u64) {
         let pause = [CHARTER_MEMBER_PAUSE_MS, CHARTER_GUEST_PAUSE_MS][queue];
         self.queues[queue].paused_until = now + pause;
@@ -112,8 +109,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Schedules a charter request if the peer's handshake shows a different charter version than
-    /// ours.
+    /// Schedules a charter request if the peer's charter differs from ours.
     pub(super) fn compare_charter(&mut self, peer: &P, hello: &Hello) {
         self.record_greeting(peer, hello.charter);
         let charters = hello.charter.zip(self.charters.prefix());
@@ -134,8 +130,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Returns the time at which the queue `index` may send its next charter request. Returns
-    /// `None` if the queue is empty or has a request in flight.
+    /// Returns when a queue may send its next charter request, or `None` if it is empty or busy.
     fn next_charter_request(&self, index: usize) -> Option<u64> {
         let queue = &self.charters.queues[index];
         let can_send = !queue.waiting.is_empty() && self.requests.is_idle(Pool::Charter(index));
@@ -180,11 +175,10 @@ impl<P: Clone + Ord> Engine<P> {
         Ok(Flow::Close)
     }
 
-    /// Adds the charter versions from a peer to our chain and asks the caller to store the result.
-    /// Returns `false` if the peer sent new versions but none was usable.
+    /// Adds a peer's charter versions to our chain. Returns `false` if they were unusable.
     ///
-    /// A version that lacks signatures does not count against the peer, because its administrator
-    /// may have installed that version manually.
+    /// A version that lacks signatures does not count against the peer. Its operator may have
+    /// installed it manually.
     fn extend_charter(&mut self, peer: &P, mut versions: Vec<Vec<u8>>) -> bool {
         let Some(mut chain) = self.charters.chain().cloned() else {
             return false;

@@ -8,8 +8,7 @@ use crate::requests::{Purpose, Sent};
 use crate::{NodeOwners, Reason, Request, Response};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Updates which publishers each peer belongs to, and schedules a clock request for each peer
-    /// that has not been asked yet.
+    /// Updates the mapping from peers to publishers, and schedules missing clock requests.
     pub(super) fn owners_changed(&mut self, owners: NodeOwners<P>) {
         self.owners = owners;
         for peer in self.sessions.peers() {
@@ -24,7 +23,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.own() != Some(*publisher) && self.is_member(publisher)
     }
 
-    /// Sends the scheduled clock requests. Peers that do not belong to a member are skipped.
+    /// Sends the scheduled clock requests to members.
     pub(super) fn start_clocks(&mut self) {
         let has_slot = |peer: &P| self.requests.has_small_slot(peer);
         for peer in self.clocks.take_due(has_slot) {

@@ -13,8 +13,7 @@ use crate::limits::{
 };
 use crate::reconcile::ReconcileStep;
 
-/// A timer for a catalog that has not arrived yet. When it expires, the catalog is requested from
-/// members instead.
+/// A timer after which an overdue catalog is requested from members.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Fallback {
     due: u64,
@@ -23,19 +22,14 @@ pub(super) struct Fallback {
 }
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Whether to prefer other peers over `peer`. This is the case if all of these hold:
-    ///
-    /// - `peer` is not a member's node.
-    /// - Some member's node is connected.
-    /// - This node is not in catch-up mode.
+    /// Whether `peer` is a non-member that should be asked only after the connected members.
     pub(super) fn is_deprioritised(&self, peer: &P) -> bool {
         !self.catch_up.is_active()
             && !self.is_members_node(peer)
             && self.sessions.peers().any(|peer| self.is_members_node(peer))
     }
 
-    /// Requests a catalog from `peer` instead of its current source, if `peer` belongs to a member
-    /// and the current source does not.
+    /// Moves a catalog download from a non-member to `peer`, if `peer` is a member.
     pub(super) fn prefer_member(&mut self, publisher: PublisherId, peer: &P) {
         let active_source = self.fetches.active_source(&publisher);
         if active_source.is_some_and(|other| self.is_deprioritised(other))
@@ -45,11 +39,10 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Starts a timer if the source of an announced catalog might stall. When the timer expires,
-    /// the catalog is requested from members instead.
+    /// Starts a timer after which a catalog is requested from members.
     ///
-    /// Any non-member might stall. If the publisher has just changed its signing key, no source is
-    /// trusted, because a thief with the old key could pose as a member.
+    /// The timer guards against untrusted sources that stall. After a publisher's key change, no
+    /// source is trusted. A thief with the old key could pose as a member.
     pub(super) fn plan_fallback(&mut self, publisher: PublisherId, peer: &P, not_before: u64) {
         let has_guest = self
             .fetches
@@ -74,7 +67,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Handles the expired fallback timers by requesting the overdue catalogs from members.
+    /// Requests the overdue catalogs from members.
     pub(super) fn run_fallbacks(&mut self) {
         let now = self.now.millis;
         let due = self
@@ -109,9 +102,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Reconciles with all peers that do not appear to belong to a member.
-    ///
-    /// A member that has replaced its keys may be among them, because its node has a new peer ID.
+    /// Reconciles with all non-member peers. A member that has changed its keys may be among them.
     fn compare_with_guests(&mut self) {
         let guests = self
             .sessions
@@ -122,11 +113,9 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Reconciles with a member to find out whether an announced catalog really exists. This is
-    /// needed if the announcement cannot be verified yet.
+    /// Reconciles with a member to check whether an announced catalog really exists.
     ///
-    /// It runs at most once per [`LATE_MS`], because anyone can trigger it with a forged
-    /// announcement.
+    /// This is rate-limited, because anyone can forge an announcement.
     fn compare_with_member(&mut self, publisher: PublisherId) {
         if self.now.millis >= self.next_fallback_comparison {
             self.next_fallback_comparison = self.now.millis + LATE_MS;
@@ -141,10 +130,9 @@ impl<P: Clone + Ord> Engine<P> {
         due.min().unwrap_or(u64::MAX)
     }
 
-    /// Requests a catalog from its publisher's node and from random members.
+    /// Requests a catalog from its publisher and from random members.
     ///
-    /// Does nothing unless the catalog's announcement has been verified. Forged announcements could
-    /// otherwise use up our request quota at those members.
+    /// Unverified announcements are ignored, because they may be forged.
     pub(super) fn fetch_from_members(&mut self, publisher: PublisherId, except: Option<&P>) {
         if !self.announced.contains_key(&publisher) || self.catch_up.is_active() {
             return;

@@ -67,8 +67,7 @@ impl<P: Clone + Ord> Engine<P> {
         Ok(Flow::Close)
     }
 
-    /// Handles one frame of a response to a catalog request. The more bytes the frame has, the
-    /// further the request's deadline is extended.
+    /// Handles one frame of a response to a catalog request.
     pub(super) fn delta_response(
         &mut self,
         sent: &Sent<P>,
@@ -106,8 +105,7 @@ impl<P: Clone + Ord> Engine<P> {
         ))
     }
 
-    /// Schedules a retry if the peer answered a request with `Absent` or `Busy`. Any other response
-    /// is an error.
+    /// Schedules a retry after a peer has responded with `Absent` or `Busy`.
     fn fetch_declined(&mut self, peer: &P, publisher: PublisherId, response: &Response) -> Handled {
         let now = self.now.millis;
         match response {
@@ -122,8 +120,7 @@ impl<P: Clone + Ord> Engine<P> {
         Ok(Flow::Ended)
     }
 
-    /// Handles a catalog response whose signed head was rejected for `reason`. The peer is
-    /// penalised only if no honest peer would have sent that head.
+    /// Handles a catalog response whose signed head was rejected.
     fn pulled_head_rejected(&mut self, publisher: PublisherId, reason: Reason) -> Handled {
         use Reason::{Known, NeedIdentity, Old, Rate, Unadmitted};
         if !matches!(reason, NeedIdentity | Old | Known | Unadmitted | Rate) {
@@ -136,8 +133,7 @@ impl<P: Clone + Ord> Engine<P> {
         Ok(Flow::Close)
     }
 
-    /// Validates the start of a catalog response: the signed head, and the sequence number `since`
-    /// that the changes are relative to.
+    /// Validates the first frame of a catalog response.
     pub(super) fn check_pulled(
         &mut self,
         publisher: PublisherId,
@@ -179,8 +175,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Passes a catalog update from gossip or from a batch to the store. Returns `false` if the
-    /// update is not needed, downloads are paused, or the publisher's quota is used up.
+    /// Passes a small catalog update to the store. Returns `false` if the update is skipped.
     pub(super) fn store_small(&mut self, peer: &P, delta: Box<Delta>) -> bool {
         let now = self.now.millis;
         let is_accepted = self.is_pulling_enabled

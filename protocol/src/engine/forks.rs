@@ -12,8 +12,8 @@ use crate::requests::{Pool, Purpose, Sent};
 use crate::{Notice, Output, Progress, Pull, Reason, Request, Response, StoreOutcome};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Checks whether a verified head shows that its publisher's catalog has forked. The caller
-    /// must not pass the head that is currently stored.
+    /// Checks a newly seen head for signs that its catalog has forked. The caller must not pass the
+    /// currently stored head.
     pub(super) fn observe(&mut self, peer: &P, head: &Verified<Head>) {
         let held = self.knowledge.head(&head.publisher).map(AsRef::as_ref);
         let mut known = held.into_iter().chain(self.announced.get(&head.publisher));
@@ -56,8 +56,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Verifies and records a peer's proof that `publisher` has signed two conflicting catalog
-    /// heads.
+    /// Verifies and records a proof that `publisher` has signed two conflicting catalogs.
     pub(super) fn conflict_received(
         &mut self,
         peer: &P,
@@ -96,8 +95,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Offers each catalog that lost a fork to its publisher, so that the publisher can merge it.
-    /// Only offers that are due are sent. The publisher's nodes are dialled if necessary.
+    /// Offers the losing side of each fork to its publisher for merging.
     pub(super) fn offer_losers(&mut self) {
         for (publisher, head) in self.offers.take_due(self.now.millis) {
             if self.own() == Some(publisher) {
@@ -113,7 +111,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Handles a peer's offer to send us a version of our own catalog that lost a fork.
+    /// Handles a peer's offer to send us a fork of our own catalog.
     pub(super) fn offered(&mut self, peer: &P, bytes: &[u8]) {
         let head = match self.validator().validate(bytes) {
             Ok(head) => head,
@@ -149,8 +147,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Handles one frame of a response that delivers the losing side of a fork. `loser` is the
-    /// signed head of that catalog.
+    /// Handles one frame of a response with a fork of our own catalog.
     pub(super) fn loser_response(
         &mut self,
         sent: &Sent<P>,

@@ -10,8 +10,7 @@ use crate::requests::Purpose;
 use crate::{Notice, Output, Reason, Request, Response};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Queues a small request to `peer` about `publisher`, unless the same request is already
-    /// queued or in flight.
+    /// Queues a small request to `peer` about `publisher`, ignoring duplicates.
     pub(super) fn inquire(&mut self, peer: &P, publisher: PublisherId, kind: InquiryKind) {
         let inquiry = Inquiry { publisher, kind };
         let is_in_flight = (self.requests.inquiries()).any(|other| other == (peer, inquiry));
@@ -24,8 +23,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Asks the connected peers for signed evidence (witnesses) that they have seen the catalog of
-    /// `publisher`.
+    /// Asks the connected peers for evidence that they have seen the catalog of `publisher`.
     pub(super) fn seek_witnesses(&mut self, publisher: PublisherId) {
         let peers = Vec::from_iter(self.sessions.peers().take(WITNESS_PEERS_MAX).cloned());
         if peers.is_empty() {
@@ -78,8 +76,7 @@ impl<P: Clone + Ord> Engine<P> {
         Ok(Flow::Close)
     }
 
-    /// Handles the end of an inquiry. If it was the last open request for witnesses of a publisher,
-    /// the caller is notified.
+    /// Notifies the caller if `inquiry` was the last open request for witnesses.
     pub(super) fn inquiry_ended(&mut self, inquiry: Inquiry) {
         if inquiry.kind == InquiryKind::Witness
             && !self.inquiries.contains(inquiry)

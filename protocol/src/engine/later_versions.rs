@@ -18,8 +18,7 @@ use crate::reconcile::ReconcileStep;
 pub(super) struct Unreadable {
     heads: Recent<Digest>,
     inceptions: Recent<PublisherId>,
-    /// Members whose newest catalog uses an unsupported format. The value identifies the older
-    /// version that was stored when we noticed this.
+    /// Members whose newest catalog has an unsupported format, each with the version that we have.
     catalogs: BTreeMap<PublisherId, Option<Rank>>,
     has_charter: bool,
 }
@@ -66,21 +65,19 @@ impl<P: Clone + Ord> Engine<P> {
         catalogs.count() + identities.count() + usize::from(self.unreadable.has_charter)
     }
 
-    /// Whether the identity document of `publisher` still has to be fetched. Returns `false` if
-    /// that document is known to use an unsupported format.
+    /// Whether the identity of `publisher` still has to be fetched. Returns `false` if its format
+    /// is known to be unsupported.
     pub(super) fn lacks_identity(&self, publisher: &PublisherId) -> bool {
         self.identity(publisher).is_none() && !self.unreadable.inceptions.items.contains(publisher)
     }
 
-    /// Whether `head` or the identity document of `publisher` is known to use an unsupported
-    /// format.
+    /// Whether `head` or its publisher's identity is known to have an unsupported format.
     pub(super) fn is_unreadable(&self, publisher: &PublisherId, head: Rank) -> bool {
         self.unreadable.inceptions.items.contains(publisher)
             || self.unreadable.heads.items.contains(&head.digest)
     }
 
-    /// Whether to skip a catalog because it uses an unsupported format. Unlike
-    /// [`Self::is_unreadable`], this also counts the catalog as skipped.
+    /// Returns whether to skip a catalog because of its unsupported format, and counts the skip.
     pub(super) fn skips_unreadable(
         &mut self,
         publisher: PublisherId,
@@ -97,10 +94,10 @@ impl<P: Clone + Ord> Engine<P> {
         is_unreadable
     }
 
-    /// Handles a catalog response whose signed head uses an unsupported format.
+    /// Handles a catalog response whose signed head has an unsupported format.
     ///
-    /// The fetch is cancelled only if the head is exactly the one we were looking for. Otherwise
-    /// any peer could cancel a fetch by sending unreadable data.
+    /// The fetch is cancelled only if the head is exactly the wanted one. Otherwise any peer could
+    /// cancel a fetch by sending unreadable data.
     pub(super) fn unreadable_received(&mut self, publisher: PublisherId, peer: &P, head: &[u8]) {
         let digest = Digest::of(head);
         self.unreadable.heads.insert(digest);
@@ -114,8 +111,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Records that the identity document of `publisher` uses an unsupported format, and stops
-    /// fetching it.
+    /// Stops fetching a publisher's identity because its format is unsupported.
     ///
     /// A peer cannot fake this, because a publisher's ID is the digest of its identity document.
     pub(super) fn unreadable_inception(&mut self, publisher: PublisherId) {
@@ -124,8 +120,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.cancel_fetch(&publisher);
     }
 
-    /// Reconciles with a member's node that has sent gossip in an unsupported format. Reconciling
-    /// reveals which catalog the message was about.
+    /// Reconciles with a member that has sent gossip in an unsupported format.
     pub(super) fn unreadable_gossip(&mut self, peer: &P) {
         if self.is_members_node(peer) && self.sessions.allow_reverse_sync(peer, self.now.millis) {
             self.reconciles.plan(peer, ReconcileStep::List);

@@ -86,8 +86,7 @@ impl<P: Clone + Ord> Engine<P> {
         Ok(Flow::Close)
     }
 
-    /// Compares a peer's version vector with ours, and schedules requests for the data that we
-    /// lack.
+    /// Compares a peer's version vector with ours and requests what we lack.
     fn compare(&mut self, peer: &P, theirs: &Reconciliation) {
         if let Some(differing) = theirs.differing {
             // Request the differing buckets, unless the frontiers have converged in the meantime.
@@ -114,16 +113,14 @@ impl<P: Clone + Ord> Engine<P> {
         self.reconciled(peer, counts, self.holds_own(&theirs.items, theirs.buckets));
     }
 
-    /// Whether our version vector includes this node's own catalog. It does so only if the node is
-    /// a member and has published.
+    /// Whether our version vector includes this node's own catalog.
     pub(super) fn is_own_listed(&self) -> bool {
         self.own()
             .is_some_and(|own| self.knowledge.frontier.position(&own).is_some())
     }
 
-    /// Whether the peer's version vector `theirs` shows that the peer has our latest catalog.
-    ///
-    /// If the peer sent only part of its vector, `of` lists the buckets that it sent.
+    /// Whether a peer's version vector shows that the peer has our latest catalog. If the peer sent
+    /// only part of its vector, `of` lists the buckets that it sent.
     fn holds_own(&self, theirs: &[FrontierItem], of: Option<Buckets>) -> bool {
         let Some(own) = self.own().filter(|_| self.is_own_listed()) else {
             return false;

@@ -110,10 +110,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Responds to a handshake.
-    ///
-    /// If the peer's version vector differs from ours, the response includes our vector, or a
-    /// summary if the vector is large. We then request the peer's vector in return.
+    /// Responds to a handshake, and starts a reconciliation if the peer's catalogs differ from
+    /// ours.
     fn handle_hello(&mut self, peer: &P, stream: StreamToken, hello: &Hello) {
         let ours = self.hello();
         if hello.network != ours.network {
@@ -145,11 +143,10 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Serves a request for catalog changes. If we are still fetching that catalog, the response is
-    /// delayed until it arrives.
+    /// Serves a request for catalog changes. The response may wait for a catalog that we are still
+    /// fetching.
     ///
-    /// The peer that we are fetching from gets an immediate response, because waiting for each
-    /// other would deadlock.
+    /// The peer that we are fetching from is answered at once, to avoid a deadlock.
     fn handle_delta_request(
         &mut self,
         peer: &P,
@@ -173,8 +170,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Answers the requests that were waiting for the catalog of `publisher`, using the version
-    /// that is stored now.
+    /// Answers the requests that were waiting for the catalog of `publisher`.
     pub(super) fn serve_parked(&mut self, publisher: &PublisherId) {
         for parked in self.parked_requests.take(publisher) {
             self.serve_delta(parked.stream, *publisher, parked.since);
@@ -191,8 +187,7 @@ impl<P: Clone + Ord> Engine<P> {
         });
     }
 
-    /// Returns the version from which to send changes to a peer that has the catalog version
-    /// `theirs`. Returns `None` if we have nothing newer.
+    /// Returns the base version of the delta to send to a peer, or `None` if we have nothing newer.
     pub(super) fn served_since(
         &self,
         publisher: &PublisherId,
@@ -208,8 +203,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Whether our version vector is too large to send as a list. In that case, peers first compare
-    /// a hash of each bucket.
+    /// Whether our version vector is too large to send in full.
     pub(super) fn is_long(&self) -> bool {
         self.knowledge.frontier.len() > PLAIN_LIST_MAX
     }

@@ -25,8 +25,7 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Counts `bytes` against the publisher's daily download quota.
     ///
-    /// Call this only for verified catalogs. Otherwise any peer could use up the publisher's quota
-    /// with fake data.
+    /// The catalog must be verified, so that fake data cannot use up the quota.
     pub(super) fn count_intake(&mut self, head: &Head, bytes: u64) {
         let publisher = head.publisher;
         if self
@@ -69,7 +68,7 @@ impl<P: Clone + Ord> Engine<P> {
     /// fault.
     ///
     /// The sender is at fault if `is_certain` is set or if it sent the full catalog. An incremental
-    /// update can also fail because our stored copy has forked.
+    /// update can also fail because our copy has forked.
     fn verification_failed(&mut self, publisher: PublisherId, is_certain: bool) {
         if let Some((peer, was_full)) = self.fetches.not_stored(&publisher, self.now.millis)
             && (was_full || is_certain)

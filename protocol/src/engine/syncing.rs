@@ -18,12 +18,11 @@ use crate::requests::{Pool, Purpose};
 /// A snapshot of the current sync.
 #[derive(Clone, Debug)]
 pub struct SyncStatus {
-    /// The newer data that each peer claims to have. Only includes peers whose catalog versions
-    /// have been compared with ours.
+    /// The newer data that each peer claims to have.
     pub peers: Vec<PeerOffer>,
-    /// Number of connected peers whose catalog versions have not been compared with ours yet.
+    /// Number of connected peers that we have not reconciled with yet.
     pub awaited: usize,
-    /// Whether a catalog is being received from a peer that has not failed during this sync.
+    /// Whether a catalog is being received from a healthy peer.
     pub is_receiving: bool,
     /// The network's membership at the time of this snapshot.
     pub admission: Arc<Admission>,
@@ -55,10 +54,9 @@ pub(super) struct Syncing<P> {
 #[derive(Debug, Default)]
 struct Peer {
     is_greeted: bool,
-    /// First 8 bytes of the digest of the peer's charter. `None` once the peer has no charter
-    /// version that we can use.
+    /// Digest prefix of the peer's charter. `None` if that charter is of no use to us.
     charter: Option<u64>,
-    /// The catalogs of which the peer had a newer version at the last comparison.
+    /// The peer's catalog versions that are newer than ours.
     heads: Option<Vec<(PublisherId, Rank)>>,
     has_failed: bool,
 }
@@ -78,8 +76,7 @@ impl<P: Ord> Syncing<P> {
         }
     }
 
-    /// Records that `peer` does not have the identity document of `publisher`. If the peer has
-    /// offered that publisher's catalog, it is marked as failed.
+    /// Marks `peer` as failed if it has offered a catalog but lacks the publisher's identity.
     pub(super) fn lacks(&mut self, peer: &P, publisher: PublisherId) {
         if let Some(state) = self.get_mut(peer) {
             state.has_failed |= state.heads.iter().flatten().any(|(id, _)| *id == publisher);
@@ -159,15 +156,14 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Records a peer's handshake. `charter` identifies the charter version that the peer has.
+    /// Records the charter version from a peer's handshake.
     pub(super) fn record_greeting(&mut self, peer: &P, charter: Option<u64>) {
         if let Some(state) = self.sync_peer(peer) {
             (state.is_greeted, state.charter) = (true, charter);
         }
     }
 
-    /// Records the catalogs of which `peer` has a newer version. `items` is the peer's version
-    /// vector.
+    /// Records which catalogs in a peer's version vector are newer than ours.
     pub(super) fn record_offer(&mut self, peer: &P, items: &[FrontierItem]) {
         if self.sync_peer(peer).is_none() {
             return;
@@ -179,8 +175,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Schedules fetching the newer catalogs that peers have offered. A catalog is fetched only if
-    /// its publisher is a member and `is_wanted` returns `true`.
+    /// Schedules fetching the offered member catalogs that match `is_wanted`.
     pub(super) fn want_offered(&mut self, is_wanted: impl Fn(&Self, &PublisherId) -> bool) {
         let mut wanted = Vec::new();
         for (peer, state) in self.syncing.iter() {
@@ -206,9 +201,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Whether `peer` may take part in the sync.
-    ///
-    /// Anybody can connect to us, so an inbound peer takes part only if it belongs to a member.
+    /// Whether `peer` may take part in the sync. Inbound peers must be members.
     fn may_sync_with(&self, peer: &P) -> bool {
         self.syncing.has_capacity(peer)
             && (self.syncing.dialled.contains(peer) || self.is_members_node(peer))

@@ -14,8 +14,7 @@ use crate::requests::Purpose;
 use crate::{Output, Reason, Request, Response};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Sets the publishers whose identity documents this node needs, and fetches the missing
-    /// documents.
+    /// Sets the publishers whose identities are needed, and fetches the missing ones.
     pub(super) fn want_identities(&mut self, publishers: Vec<PublisherId>) {
         let unknown: Vec<_> = publishers
             .iter()
@@ -30,7 +29,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.unknown_identities.want(unknown);
     }
 
-    /// Marks the stored identities of non-members as candidates for eviction. Called at startup.
+    /// Marks the stored identities of non-members as evictable at startup.
     pub(super) fn restore_newcomers(&mut self) {
         let strangers: Vec<_> = self.knowledge.identities.keys().copied().collect();
         for publisher in strangers {
@@ -38,10 +37,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Marks the identity of a non-member as a candidate for eviction. If there are too many
-    /// candidates, an older one is evicted.
-    ///
-    /// Does nothing if the publisher's catalog is stored.
+    /// Marks a non-member's identity as evictable, and evicts an older one if there are too many.
     pub(super) fn newcomer_arrived(&mut self, publisher: PublisherId, block: u64) {
         let has_catalog = self.knowledge.strangers.head(&publisher).is_some();
         if has_catalog || self.is_member(&publisher) || self.own() == Some(publisher) {
@@ -81,8 +77,7 @@ impl<P: Clone + Ord> Engine<P> {
         Ok(())
     }
 
-    /// Handles the announcement of a non-member's catalog. Only the publisher's identity document
-    /// is fetched, not the catalog.
+    /// Handles a non-member's announcement by fetching its identity.
     pub(super) fn non_member_announced(&mut self, peer: &P, publisher: PublisherId, rank: Rank) {
         if self.announced_too_early.len() >= STRANGERS_WANTED_MAX {
             self.announced_too_early.clear();
@@ -98,8 +93,8 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Fetches the catalogs that were announced before their publishers became members.
     ///
-    /// Reconciliation would miss a publisher that only our allowlist admits, because that publisher
-    /// leaves itself out of its version vector.
+    /// Reconciliation would miss a publisher that only our allowlist admits. Such a publisher omits
+    /// itself from its version vector.
     pub(super) fn want_announced_too_early(&mut self) {
         let announced = self.announced_too_early.iter();
         let admitted: Vec<_> = announced
@@ -111,8 +106,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Handles a request in which a peer submits a publisher's identity document. These requests
-    /// share a rate limit with the announcements of non-members.
+    /// Handles a request in which a peer submits a publisher's identity.
     pub(super) fn introduced(&mut self, peer: &P, inception: &[u8]) -> Response {
         if !self.sessions.allow_self_announcement(peer, self.now.millis) {
             return Response::Busy(SELF_ANNOUNCE_MS_MIN);
@@ -127,8 +121,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Announces this node's catalog if the node is not a member and the next announcement is due.
-    /// Peers then fetch its identity, so that their operators can vouch for it.
+    /// Periodically announces this node to its peers until it becomes a member.
     pub(super) fn announce_self(&mut self) {
         let now = self.now.millis;
         let Some(own) = self

@@ -8,8 +8,7 @@ use crate::requests::Sent;
 use crate::sources::Reservation;
 
 impl<P: Ord + Clone> Fetches<P> {
-    /// Returns the catalogs to request in one batch: the one in `start`, and others that are queued
-    /// for the same peer. Returns `None` if batching would not save a request.
+    /// Selects the catalogs for one batch request. Returns `None` if batching would not help.
     pub(crate) fn gather(&self, start: &Start<P>, now: u64) -> Option<Vec<PublisherId>> {
         let fits = |publisher: &PublisherId, not_before: u64| {
             !self.urgent.contains(publisher)
@@ -47,8 +46,7 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Ends a batch request whose response has arrived, and raises the size limit for later
-    /// batches.
+    /// Ends a successful batch request and raises the batch size limit.
     pub(crate) fn batch_received(&mut self, sent: &Sent<P>, batch: &[PublisherId], now: u64) {
         self.frame_received(sent);
         let is_late = now >= sent.late_at();
@@ -88,10 +86,10 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Handles catalogs that did not fit in a batch response. Other peers are asked for them first.
+    /// Reschedules the catalogs that did not fit in a batch response.
     ///
-    /// If the response was slow, these catalogs are requested individually from now on, so that one
-    /// slow peer cannot stall them all.
+    /// After a slow response, they are requested individually. One slow peer then cannot stall them
+    /// all.
     pub(crate) fn batch_truncated(&mut self, sent: &Sent<P>, omitted: &[PublisherId], now: u64) {
         for publisher in omitted {
             self.sources.defer(publisher, now + 1, Some(&sent.peer));

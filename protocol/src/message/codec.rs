@@ -105,7 +105,7 @@ pub(super) trait Field {
     fn to_wire(&self) -> impl Serialize;
 }
 
-/// Marker trait for a [`Field`] that is sent on the wire exactly as serde serialises it.
+/// A [`Field`] that is encoded by its serde implementation.
 pub(super) trait Plain: Serialize + DeserializeOwned {}
 
 impl Plain for u64 {}

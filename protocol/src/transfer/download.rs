@@ -43,8 +43,7 @@ pub enum DownloadInput<P> {
     },
     /// A peer is unreachable, or its stream broke.
     Lost { peer: P },
-    /// Makes the download ask its idle peers again which files they have. They may have received
-    /// more data in the meantime.
+    /// Asks the idle peers again which files they have.
     Refresh,
     /// [`Download::deadline`] has passed.
     DeadlineReached,
@@ -89,8 +88,7 @@ struct WantedFile {
 pub struct Download<P> {
     files: Vec<WantedFile>,
     holders: BTreeMap<P, Holder>,
-    /// The files that still have data to request, rarest first. Each element is `(number of peers
-    /// that have the file, file index)`.
+    /// The files left to request, as `(number of sources, file index)`.
     rarest: BTreeSet<(usize, usize)>,
     rarity: Vec<usize>,
     missing: u64,
@@ -101,8 +99,7 @@ pub struct Download<P> {
 }
 
 impl<P: Copy + Ord> Download<P> {
-    /// Creates a download. `files` gives the size and the missing groups (16 KiB pieces) of each
-    /// file in the manifest.
+    /// Creates a download from the size and the missing pieces of each file.
     #[must_use]
     pub fn new(files: impl IntoIterator<Item = (u64, Groups)>) -> Self {
         let files: Vec<WantedFile> = files
@@ -187,8 +184,7 @@ impl<P: Copy + Ord> Download<P> {
         self.missing
     }
 
-    /// Whether the download is incomplete and cannot continue, because no peer is sending data,
-    /// being queried or waiting for a retry.
+    /// Whether the download is stuck because no peer can supply the missing data.
     #[must_use]
     pub fn is_starved(&self) -> bool {
         let is_pending = |holder: &Holder| {
@@ -258,8 +254,7 @@ impl<P: Copy + Ord> Download<P> {
         self.update_rarest(file);
     }
 
-    /// Ends a request whose response is complete. Any data that it did not deliver will be
-    /// requested again.
+    /// Ends a request and requeues any data that it did not deliver.
     fn completed(&mut self, peer: P, request: TransferId) {
         let Some(pending) = self
             .holders
@@ -372,11 +367,7 @@ impl<P: Copy + Ord> Download<P> {
         });
     }
 
-    /// Whether to move the requests of `peer` to another peer. All of these must be true:
-    ///
-    /// - All missing data has already been requested.
-    /// - The oldest request to `peer` has been pending for too long.
-    /// - An idle peer has the data.
+    /// Whether an idle peer should take over the overdue requests of `peer`.
     fn should_steal(&self, peer: P) -> bool {
         let oldest = self.holders.get(&peer).and_then(Holder::oldest);
         self.rarest.is_empty()
@@ -384,8 +375,7 @@ impl<P: Copy + Ord> Download<P> {
             && self.is_available_elsewhere(peer, true)
     }
 
-    /// Whether a responsive peer has some of the data that we are waiting for from `peer`. If
-    /// `only_idle` is set, only peers without open requests count.
+    /// Whether another peer can supply data that we have requested from `peer`.
     fn is_available_elsewhere(&self, peer: P, only_idle: bool) -> bool {
         let Some(holder) = self.holders.get(&peer) else {
             return false;
@@ -415,8 +405,8 @@ impl<P: Copy + Ord> Download<P> {
         }
     }
 
-    /// Takes back all outstanding requests from `peer`, so that they can be assigned again. Returns
-    /// `false` if the peer is unknown or already dropped.
+    /// Requeues all outstanding requests of `peer`. Returns `false` if the peer is unknown or
+    /// dropped.
     fn release(&mut self, peer: P) -> bool {
         let Some(holder) = self
             .holders
@@ -447,8 +437,7 @@ impl<P: Copy + Ord> Download<P> {
         self.update_rarest(pending.file);
     }
 
-    /// Adds a file to the rarest-first queue or removes it, depending on whether any of its data is
-    /// still unrequested.
+    /// Updates a file's entry in the rarest-first queue.
     fn update_rarest(&mut self, file: usize) {
         let key = (self.rarity[file], file);
         if self.files[file].unrequested.is_empty() {

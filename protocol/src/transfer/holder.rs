@@ -33,8 +33,7 @@ pub(super) struct Holder {
     pub(super) state: HolderState,
     pub(super) have: Have,
     pub(super) pending: BTreeMap<TransferId, PendingRequest>,
-    /// Time at which the peer last delivered data. If the peer was idle, sending it a request also
-    /// resets this time.
+    /// Time at which the peer last made progress.
     pub(super) last_progress: u64,
     /// Number of failures since the peer last delivered data.
     pub(super) failures: u32,
@@ -68,8 +67,7 @@ impl Holder {
         self.measured.1 += bytes;
     }
 
-    /// Whether the holder's transfer rate is below the minimum. The rate is checked once per
-    /// measurement period.
+    /// Whether the peer's transfer rate is below the minimum.
     pub(super) fn is_too_slow(&mut self, now: u64) -> bool {
         if self.pending.is_empty() || now < self.measured.0 + TRANSFER_RATE_MS {
             return false;

@@ -28,8 +28,8 @@ pub enum TransferRequest {
         root: [u8; 32],
         /// File size in bytes.
         size: u64,
-        /// The groups to send. There must be between 1 and [`GROUPS_PER_REQUEST`] of them, all
-        /// within the file.
+        /// The groups to send. There must be 1 to [`GROUPS_PER_REQUEST`] of them, all within the
+        /// file.
         groups: Groups,
     },
 }
@@ -37,7 +37,7 @@ pub enum TransferRequest {
 /// The header frame of a response.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum TransferResponse {
-    /// The requested manifest or file data follows this frame. The value is its length in bytes.
+    /// This many bytes of data follow.
     Follows(u64),
     /// Lists which of the manifest's files the peer has.
     Have(Have),
@@ -47,7 +47,7 @@ pub enum TransferResponse {
     Busy(u64),
 }
 
-/// The files of a manifest that a peer has, identified by their index. The list may be incomplete.
+/// The files of a manifest that a peer has. The list may be incomplete.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Have {
     /// Indices of the complete files.
@@ -169,8 +169,8 @@ impl TransferResponse {
 }
 
 impl Have {
-    /// Returns the groups (16 KiB pieces) that the peer has of the file with index `file`. `size`
-    /// is the file's size in bytes.
+    /// Returns the pieces of a file that the peer has. `file` is its index in the manifest, and
+    /// `size` is its size in bytes.
     #[must_use]
     pub fn groups(&self, file: u64, size: u64) -> Groups {
         if self.whole.contains(file) {
@@ -191,8 +191,7 @@ impl Have {
         self.partial.insert(file, left);
     }
 
-    /// Drops incomplete files from the list until it fits in one frame. The most fragmented files
-    /// are dropped first.
+    /// Shortens the list until it fits in one frame.
     #[must_use]
     pub fn fitting(mut self) -> Self {
         let mut parts: Vec<(usize, u64)> = self
@@ -221,8 +220,7 @@ fn flat(groups: &Groups) -> Vec<u64> {
         .collect()
 }
 
-/// Parses a list of ranges that is encoded as `[start, count, start, count, …]`. No range may
-/// extend beyond `end`.
+/// Parses ranges encoded as `[start, count, …]`. They must not extend beyond `end`.
 fn set(flat: &[u64], end: u64) -> Result<Groups, MessageError> {
     let wrong = || MessageError::Malformed("expected ascending, non-adjacent ranges".into());
     let (pairs, rest) = flat.as_chunks::<2>();

@@ -24,8 +24,7 @@ fn uelzen() -> Engine<usize> {
     engine_of(&County::new(UELZEN))
 }
 
-/// Creates an engine for `county` in a network of three members. The engine knows all three
-/// identities.
+/// Creates an engine for `county` in a network of three members.
 pub(crate) fn engine_of(county: &County) -> Engine<usize> {
     let identities =
         [UELZEN, COESFELD, LOERRACH].map(|number| County::new(number).identity().clone());
@@ -577,8 +576,7 @@ fn importing_announces_catalog_and_cancels_its_fetch() {
     );
 }
 
-/// Returns an engine that is holding back a request for a catalog that it is still fetching, and
-/// the head of that catalog.
+/// Returns an engine with a request waiting for a catalog, and that catalog's head.
 fn asked_too_early() -> (Engine<usize>, Verified<Head>) {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     connect(&mut engine, COESFELD);
@@ -671,8 +669,7 @@ fn waiting_request_gets_absent_response_after_timeout() {
     assert!(all.iter().any(|output| matches!(output, Output::Respond { stream: StreamToken(9), frames } if absent(frames))), "{all:?}");
 }
 
-/// Returns the input that tells an engine that entries of `publisher` are in use, and that `peer`
-/// is that publisher's node.
+/// Returns the input that makes an engine follow `publisher` through `peer`.
 fn following(publisher: PublisherId, peer: usize) -> Input<usize> {
     Input::Followed {
         nodes: BTreeMap::from([(publisher, BTreeSet::from([peer]))]),

@@ -24,8 +24,7 @@ fn amended(chain: &Chain, name: &str, signers: usize) -> Chain {
     next
 }
 
-/// Connects two engines with the given charters and runs them until both are idle. Returns their
-/// final charters and the number of penalties.
+/// Syncs two engines. Returns their final charters and the number of penalties.
 fn meet(chains: [Chain; 2]) -> ([Chain; 2], usize) {
     let mut chains = chains.map(Arc::new);
     let mut engines = [0, 1].map(|number| engine_of(&County::new(number)));

@@ -98,8 +98,7 @@ fn requests(identity: &Identity) -> Vec<String> {
     requests.into_iter().flat_map(frame).collect()
 }
 
-/// Returns the hex strings in `text` that have at least eight digits. A string may be shortened
-/// with an ellipsis.
+/// Returns the hex strings in `text` that have at least eight digits.
 fn examples(text: &str) -> impl Iterator<Item = &str> {
     let is_digit = |character: char| matches!(character, '0'..='9' | 'a'..='f');
     text.split(move |character| !is_digit(character) && character != '…')

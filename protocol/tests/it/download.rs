@@ -22,8 +22,7 @@ fn groups(ranges: &[Range<u64>]) -> Groups {
     ranges.iter().cloned().collect()
 }
 
-/// Creates a download that has received nothing yet. `files` gives the size of each file in 16 KiB
-/// groups.
+/// Creates a download. `files` gives each file's size in 16 KiB pieces.
 fn download(files: &[u64]) -> Download<County> {
     Download::new(
         files
@@ -43,7 +42,7 @@ fn outputs(download: &mut Download<County>) -> Vec<Out<County>> {
     std::iter::from_fn(|| download.next_output()).collect()
 }
 
-/// Adds a peer that has the files in `have`, and returns the requests that the download then sends.
+/// Adds a peer to the download and returns the resulting requests.
 fn join(download: &mut Download<County>, now: u64, peer: County, have: Have) -> Vec<Asked> {
     download.handle(now, In::Holder { peer });
     assert!(outputs(download).contains(&Out::RequestHave { peer }));

@@ -15,8 +15,7 @@ use crate::behaviour::{
 
 pub(crate) type Outputs = Vec<Output<usize>>;
 
-/// Returns two copies of a county that have signed different first heads. The copy with the
-/// lower-ranked head comes first.
+/// Returns two clones of a county with conflicting catalogs, the loser first.
 fn clones() -> [County; 2] {
     let mut clones = ["one", "other"].map(|text| {
         let mut county = County::new(COESFELD);
@@ -61,7 +60,7 @@ pub(crate) fn answer(engine: &mut Engine<usize>, asked: &Outputs, frames: Vec<Ve
         .collect()
 }
 
-/// Sends the first request in `asked` to the engine `other`, and delivers its response.
+/// Forwards a request from one engine to the other and delivers the response.
 pub(crate) fn exchange(
     engine: &mut Engine<usize>,
     asked: &Outputs,
@@ -226,8 +225,7 @@ fn dialling_stops_after_offers_are_acknowledged() {
     assert!(outputs_at(&mut uelzen, OFFER_MS_MIN, Input::DeadlineReached).is_empty());
 }
 
-/// Offers the catalog of `loser` to the engine as a lost fork, and simulates the store's check of
-/// that catalog.
+/// Offers the engine a fork of its own catalog.
 fn offered(coesfeld: &mut Engine<usize>, loser: &County, is_unmerged: bool) -> Outputs {
     connect(coesfeld, UELZEN);
     let offer = Request::Offer(head(loser).bytes().to_vec());

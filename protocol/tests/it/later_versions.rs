@@ -49,8 +49,7 @@ fn uelzen() -> Engine<usize> {
     engine
 }
 
-/// Reconciles with a peer that claims to have `heads`, each as its publisher's first catalog
-/// version.
+/// Reconciles with a peer that claims to have `heads`.
 fn offer(
     engine: &mut Engine<usize>,
     peer: usize,

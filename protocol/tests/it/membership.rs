@@ -10,8 +10,7 @@ use crate::behaviour::{
     COESFELD, UELZEN, admission, connect, engine_of, gossip, outputs, requests,
 };
 
-/// Returns an engine that has stored a catalog of `coesfeld`, after that county has lost its
-/// membership.
+/// Returns an engine that stores the catalog of a former member.
 fn after_lapse(coesfeld: &County) -> Engine<usize> {
     let mut engine = engine_of(&County::new(UELZEN));
     let (head, admission) = (coesfeld.head_at(1), Arc::new(admission([UELZEN])));

@@ -14,8 +14,7 @@ const MEMBER: usize = 50;
 const OTHER_MEMBER: usize = 51;
 const GUEST: usize = 0;
 
-/// Returns an engine that is connected to one member and one non-member, and a catalog head that
-/// the engine does not have.
+/// Returns an engine with two peers, and a catalog head that it lacks.
 fn engine(knows_identity: bool) -> (Engine<usize>, Verified<Head>) {
     let mut county = County::new(0);
     let identities = knows_identity.then(|| Arc::clone(county.signer.identity()));

@@ -123,7 +123,7 @@ fn greet(engine: &mut Engine<usize>, peer: usize) {
     answer(engine, &list, &Response::End);
 }
 
-/// Returns an engine that has stored the catalogs in `held` and is connected to two peers.
+/// Returns an engine with the given catalogs and two peers.
 fn uelzen(members: usize, held: &[Published]) -> Engine<usize> {
     let identities = held
         .iter()
@@ -221,8 +221,7 @@ fn offences(all: &Outputs) -> Vec<(usize, Reason)> {
         .collect()
 }
 
-/// Asserts that at time `millis`, and no earlier, the engine relays the signed head of `change`
-/// without its content.
+/// Asserts that the engine relays only the head of `change`, at exactly `millis`.
 fn assert_head_alone(engine: &mut Engine<usize>, change: &Published, millis: u64) {
     assert_eq!(
         verdict(&outputs_at(engine, millis - 1, Input::DeadlineReached)),
@@ -253,8 +252,7 @@ fn relays_change_only_after_storing() {
     );
 }
 
-/// Gossips 40 changes to a node that has `peers` peers. Returns how many milliseconds the node
-/// waited before relaying each change.
+/// Returns the relay delays of 40 gossiped changes, in milliseconds.
 fn relay_delays(peers: usize, text: &str, is_first_hand: bool) -> Vec<u64> {
     let all = first_catalogs(40, "first");
     let mut uelzen = uelzen(all.len(), &all);
@@ -530,8 +528,7 @@ fn catalogs_missing_from_batch_are_requested_elsewhere() {
     assert!(requests(&came).contains(&(LOERRACH, batch_of(&all[1..]))));
 }
 
-/// Returns an engine with a pending batch request, the engine's outputs, and the two requested
-/// changes.
+/// Returns an engine that has requested two changes in a batch, with its outputs and the changes.
 fn awaiting_two_changes() -> (Engine<usize>, Outputs, Vec<Published>) {
     let first = first_catalogs(2, "first");
     let mut uelzen = uelzen(2, &first);

@@ -11,8 +11,7 @@ use crate::behaviour::{admission, moment};
 /// Number of publishing counties, each announced by a separate peer.
 const COUNTIES: usize = 60;
 
-/// Returns an engine that has heard an announcement from every county, and the catalog requests
-/// that it has sent in response.
+/// Returns an engine that lacks every county's catalog, and the requests that it has sent.
 fn behind() -> (Engine<usize>, Vec<RequestId>) {
     let identities: Vec<_> = (0..=COUNTIES)
         .map(|number| County::new(number).identity().clone())

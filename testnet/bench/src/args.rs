@@ -70,11 +70,9 @@ pub(crate) struct Sync {
 
 /// Number of single-entry changes measured after the initial sync. The median is reported.
 pub(crate) const CHANGES: u64 = 9;
-/// Maximum number of changes that a run can measure without hitting the receiving node's rate
-/// limit.
+/// Maximum number of changes per run that stays within the rate limit.
 const CHANGES_MAX: u64 = HEADS_BURST as u64 - 1 - CHANGES_BEFORE;
-/// Number of single-entry changes that are made before the main measurement, while the search index
-/// is still being built.
+/// Number of changes made while the search index is still being built.
 pub(crate) const CHANGES_BEFORE: u64 = 2;
 
 /// Options for `growth`.

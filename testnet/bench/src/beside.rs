@@ -30,10 +30,8 @@ impl Own {
         std::env::var_os(NODE).is_some()
     }
 
-    /// Returns a command that runs this executable as the `kreisnetz` CLI.
-    ///
-    /// The command does not inherit `KREISNETZ_COMPARE_ALONE`, because the CLI rejects unknown
-    /// `KREISNETZ_` variables.
+    /// Returns a command that runs this executable as the `kreisnetz` CLI. It does not inherit
+    /// `KREISNETZ_COMPARE_ALONE`, because the CLI rejects unknown `KREISNETZ_` variables.
     pub(crate) fn command(&self) -> Command {
         let mut command = Command::new("/proc/self/exe");
         command
@@ -80,8 +78,7 @@ pub(crate) struct Rebuilding {
     /// Names of the home directories inside `--folder`.
     #[arg(long, value_delimiter = ',')]
     homes: Vec<String>,
-    /// Number of single-entry changes whose storage cost is measured. They are stored in the last
-    /// home directory.
+    /// Number of single-entry changes to measure in the last home directory.
     #[arg(long, default_value_t = 0)]
     changes: usize,
 }
@@ -125,9 +122,8 @@ pub(crate) fn line(folder: &Path, sizes: &Sizes) -> anyhow::Result<Line> {
     Ok(serde_json::from_str(&call("line", folder, sizes, &[])?)?)
 }
 
-/// Stores the catalogs of the synthetic publishers in each of the `homes`, using a child process.
-///
-/// Returns the publishers' IDs, and the cost of storing a single-entry change in the last home.
+/// Fills `homes` with synthetic catalogs. Returns the publishers' IDs and the cost of storing one
+/// change.
 pub(crate) fn filled(
     folder: &Path,
     sizes: &Sizes,

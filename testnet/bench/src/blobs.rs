@@ -96,10 +96,8 @@ pub(crate) struct Workspace {
 }
 
 impl Workspace {
-    /// Warms up the machine's memory by writing and deleting a file as large as the transfer.
-    ///
-    /// In a virtual machine, the first write to memory that has been idle is ten times slower.
-    /// Without the warm-up, the implementation with the longer setup would be at a disadvantage.
+    /// Warms up memory by writing and deleting a large file. Cold memory is slow in virtual
+    /// machines.
     fn warm(&self) -> anyhow::Result<()> {
         let path = self.folder.join("warm");
         let mut file = File::create(&path)?;
@@ -122,10 +120,7 @@ enum Side {
     Kreisnetz,
 }
 
-/// Runs `work` after an idle period and measures its cost.
-///
-/// `processes` contains the PIDs of the sender and the receiver. `workspace` is where the transfer
-/// writes its files.
+/// Runs `work` and measures its cost for the sender and receiver `processes`.
 pub(crate) fn watched<T>(
     processes: [u32; 2],
     workspace: &Workspace,

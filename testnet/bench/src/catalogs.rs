@@ -20,8 +20,7 @@ impl Sizes {
         Ok(Self((0..catalogs).map(size).collect()))
     }
 
-    /// Distributes `held` entries over catalogs. The first catalog gets `own` entries, and the rest
-    /// are spread evenly over as few catalogs as possible.
+    /// Distributes `held` entries over catalogs. The first catalog gets `own` entries.
     pub(crate) fn beside(own: usize, held: usize) -> anyhow::Result<Self> {
         let rest = held.saturating_sub(own);
         let others = if rest == 0 {

@@ -36,8 +36,8 @@ use crate::args::Transport;
 /// Timeout for events and search results.
 const PATIENCE: Duration = Duration::from_secs(600);
 
-/// Handle of the network task. It must be awaited on shutdown, so that leftover connections do not
-/// count against the peer's connection limit.
+/// Handle of the network task. Must be awaited on shutdown. Otherwise leftover connections count
+/// against the peer's connection limit.
 type JoinDriver = tokio::task::JoinHandle<Result<NetworkMemory, driver::DriverError>>;
 
 /// Whether the search index is updated while the node runs.
@@ -251,8 +251,7 @@ impl County {
             .context("nothing came within ten minutes")?
     }
 
-    /// Repeats a search for `words` until the entry `slug` is among the hits. Returns the time at
-    /// which it was found.
+    /// Searches for `words` until `slug` is found, and returns that time.
     pub(crate) fn found(&self, words: &str, slug: &str) -> anyhow::Result<Instant> {
         let query = Query {
             text: words.to_owned(),

@@ -5,8 +5,8 @@ use serde::Serialize;
 
 /// Encoded size of each entry.
 pub(crate) const ENTRY_BYTES: usize = 1_200;
-/// Number of distinct words in the generated texts. The vocabulary is about as large as a natural
-/// one, because its size affects the cost of indexing.
+/// Number of distinct words in the generated texts. The size is realistic, because it affects the
+/// cost of indexing.
 const VOCABULARY: u64 = 20_000;
 const SENTENCE_WORDS: u64 = 12;
 
@@ -16,8 +16,7 @@ struct German {
     de: String,
 }
 
-/// A benchmark entry. The fields are declared in canonical CBOR order: by name length, then
-/// alphabetically.
+/// A benchmark entry, with its fields in canonical CBOR order: by name length, then alphabetically.
 #[derive(Serialize)]
 struct Asset {
     v: u64,
@@ -60,7 +59,7 @@ pub(crate) fn entry(catalog: usize, number: usize, version: u64) -> Vec<u8> {
     entry
 }
 
-/// Returns the first three words of an entry's title, which are unique to that entry and version.
+/// Returns search words that match only this version of an entry.
 pub(crate) fn title_words(catalog: usize, number: usize, version: u64) -> String {
     let title = asset(number, seed(catalog, number, version), 200).title.de;
     title.split(' ').take(3).collect::<Vec<_>>().join(" ")
@@ -104,8 +103,7 @@ fn asset(number: usize, seed: u64, description_bytes: usize) -> Asset {
     }
 }
 
-/// Generates random words from a synthetic vocabulary. Each seed yields a different sequence
-/// (SplitMix64, Steele et al. 2014).
+/// A seeded generator of random words (SplitMix64, Steele et al. 2014).
 struct Translations(u64);
 
 impl Translations {

@@ -14,8 +14,7 @@ use crate::report::{Document, GrowthRow};
 use crate::sync::Pair;
 use crate::{beside, home, quiet, table};
 
-/// Number of entries in the catalog that the benchmark changes. It is the same in all runs; only
-/// the other catalogs grow.
+/// Number of entries in the catalog that the benchmark changes.
 const OWN: usize = 500;
 
 /// Runs the benchmark for each size and prints the results.

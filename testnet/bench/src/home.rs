@@ -61,8 +61,7 @@ pub(crate) fn charter(founders: impl IntoIterator<Item = PublisherId>) -> anyhow
     Ok(Chain::found(network_id(), terms)?)
 }
 
-/// Creates one synthetic publisher per catalog in `sizes`. The first catalog is skipped, because it
-/// belongs to the node itself.
+/// Creates a synthetic publisher for each catalog except the first.
 pub(crate) fn publishers(sizes: &Sizes) -> Vec<Publisher> {
     let network = network_id();
     (1..sizes.count())
@@ -70,8 +69,7 @@ pub(crate) fn publishers(sizes: &Sizes) -> Vec<Publisher> {
         .collect()
 }
 
-/// Signs a catalog for each of `publishers` and stores it in all `homes`, as if it had been fetched
-/// from a peer.
+/// Signs a catalog for each publisher and stores it in all `homes`.
 pub(crate) fn fill(
     homes: &[Home],
     publishers: &mut [Publisher],

@@ -29,8 +29,7 @@ use crate::catalogs::Sizes;
 use crate::metering::{Cost, Mark};
 use crate::{entries, quiet};
 
-/// Number of runtime threads, the same as in a kreisnetz node. The blob store spawns additional
-/// threads.
+/// Number of runtime threads, the same as in a kreisnetz node.
 const WORKERS: usize = 2;
 /// Number of concurrent writes when filling the first node.
 const WRITERS: usize = 64;
@@ -164,8 +163,7 @@ impl Filled {
         })
     }
 
-    /// Starts an empty node, measures its initial sync and several single-entry changes, then
-    /// removes the node.
+    /// Measures the initial sync of a new node, followed by several single-entry changes.
     pub(crate) fn measure(&mut self, folder: &Path) -> anyhow::Result<Outcome> {
         quiet::wait();
         let second = Node::start(folder)?;
@@ -263,8 +261,7 @@ fn key(catalog: usize, number: usize) -> String {
     format!("{catalog:04}/{}", entries::slug(number))
 }
 
-/// A listener that records when a node reports the arrival of a blob. It consumes the events in a
-/// separate task, so the node is never blocked.
+/// A listener that records when a blob arrives at a node.
 struct Heard(Arc<Mutex<Word>>);
 
 struct Word {

@@ -37,8 +37,8 @@ impl Line {
     }
 }
 
-/// Measures all three rates. Like the node's store, the database uses two-phase commits that are
-/// flushed to disk.
+/// Measures the throughput of redb and SHA-256. Like the node's store, redb uses two-phase commits
+/// that are flushed to disk.
 pub(crate) fn measure(folder: &Path, sizes: &Sizes) -> anyhow::Result<Line> {
     let all: Vec<Vec<u8>> = sizes
         .iter()

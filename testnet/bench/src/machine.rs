@@ -8,8 +8,7 @@ pub(crate) struct Machine {
     pub(crate) cpu: String,
     pub(crate) cores: usize,
     pub(crate) kernel: String,
-    /// One-minute load average before the run. A value above about 0.5 means that the machine was
-    /// not idle.
+    /// One-minute load average before the run. Above about 0.5, the machine was not idle.
     pub(crate) load_before: f64,
     /// Whether the run had its own network namespace. If not, the traffic figures include all other
     /// loopback traffic on the machine.

@@ -51,8 +51,7 @@ impl Mark {
         self.cost_at(Instant::now())
     }
 
-    /// Returns the resources used since this snapshot. The elapsed time is measured up to `end`.
-    /// CPU time and traffic are measured up to the present.
+    /// Returns the resources used since this snapshot. `end` only affects the elapsed time.
     pub(crate) fn cost_at(&self, end: Instant) -> anyhow::Result<Cost> {
         let now = Self::now()?;
         let wire = Wire {
@@ -90,8 +89,7 @@ fn wire() -> anyhow::Result<Wire> {
     parse(&text).context("no loopback among the network interfaces")
 }
 
-/// Parses the received bytes and packets of `lo`. On loopback, the sent and received counts are
-/// equal.
+/// Parses the traffic counters of the loopback interface.
 fn parse(text: &str) -> Option<Wire> {
     let line = text
         .lines()

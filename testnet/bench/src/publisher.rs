@@ -21,7 +21,7 @@ impl Publisher {
         Self { signer, head: None }
     }
 
-    /// Applies `changes` to the catalog `held` and signs the result.
+    /// Applies `changes` to a catalog and signs the result.
     pub(crate) fn sign(
         &mut self,
         held: &LeafTree,

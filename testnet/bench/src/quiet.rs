@@ -9,8 +9,7 @@ use crate::metering::cpu;
 const LOOK: Duration = Duration::from_millis(250);
 /// Number of consecutive idle intervals after which the process counts as idle.
 const BY_SKELETON: u32 = 4;
-/// Maximum CPU time that an interval may use and still count as idle. This leaves room for
-/// keep-alives and timers.
+/// Maximum CPU time per interval that still counts as idle.
 const IDLE: Duration = Duration::from_millis(8);
 /// Time after which `wait` gives up and prints a warning.
 const PATIENCE: Duration = Duration::from_secs(300);

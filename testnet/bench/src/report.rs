@@ -69,8 +69,8 @@ impl BlobsDocument {
 
 /// Results of the file transfer benchmark for one number of files.
 ///
-/// Rates and CPU times are medians over all runs. Memory usage is taken from the run in which it
-/// grew most.
+/// Rates and CPU times are medians over all runs. Memory usage comes from the run in which it grew
+/// most.
 #[derive(Clone, Debug, Serialize)]
 pub(crate) struct BlobsRow {
     pub(crate) bytes: u64,
@@ -148,8 +148,8 @@ pub(crate) struct Row {
     pub(crate) entries: usize,
     pub(crate) catalogs: usize,
     pub(crate) runs: usize,
-    /// Entries per second during the initial sync. The time runs from dialing until the receiving
-    /// node has durably stored every catalog.
+    /// Entries per second during the initial sync. The time runs from dialing until the receiver
+    /// has durably stored every catalog.
     pub(crate) kreisnetz_entries_per_s: f64,
     pub(crate) kreisnetz_seconds: Vec<f64>,
     /// Combined CPU time of both nodes.
@@ -158,10 +158,10 @@ pub(crate) struct Row {
     pub(crate) kreisnetz_payload_bytes: u64,
     #[serde(flatten)]
     pub(crate) line: Line,
-    /// Sync rate divided by the rate at which plain redb inserts the same entries in random order.
+    /// Sync rate as a fraction of redb's bulk insert rate for the same entries in random order.
     pub(crate) share_of_redb_bulk: f64,
     pub(crate) one_change_kreisnetz_ms: f64,
-    /// Milliseconds from the receiving node storing a change until a search on that node finds it.
+    /// Milliseconds until a stored change becomes searchable.
     pub(crate) one_change_kreisnetz_found_ms: f64,
     pub(crate) one_change_kreisnetz_wire_bytes: u64,
     /// Bytes of requests and responses on kreisnetz streams.
@@ -206,7 +206,7 @@ pub(crate) struct GrowthRow {
     pub(crate) held: usize,
     pub(crate) catalogs: usize,
     pub(crate) changes: u64,
-    /// Latency of the slowest change while both nodes were still building their indexes.
+    /// Latency of the slowest change during initial indexing.
     pub(crate) filling_ms: f64,
     /// Time from the publish request until the second node has stored the change.
     pub(crate) latency_ms: f64,

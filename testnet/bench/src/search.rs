@@ -216,8 +216,8 @@ fn document(slug: &str, title: &str, summary: &str, description: &str, publisher
     }
 }
 
-/// Measures the search quality of one engine. Recall is computed over all hits, and precision over
-/// the top ten.
+/// Measures the recall and precision of one search engine. Recall covers all hits, and precision
+/// covers the top ten.
 ///
 /// A query without hits has a precision of 1 if no hits were expected, and 0 otherwise.
 fn measured(
@@ -308,8 +308,7 @@ fn fts5(path: &Path, tokenizer: &str, documents: &[Document]) -> anyhow::Result<
     Ok(connection)
 }
 
-/// Runs an FTS5 query that requires every word. Ranks hits by BM25, with the same title boost as
-/// kreisnetz.
+/// Runs an FTS5 query that requires every word, ranked by BM25.
 fn asked(connection: &Connection, text: &str, limit: usize) -> anyhow::Result<Vec<String>> {
     let words = text
         .split(|sign: char| !sign.is_alphanumeric())
@@ -329,9 +328,6 @@ fn asked(connection: &Connection, text: &str, limit: usize) -> anyhow::Result<Ve
 }
 
 /// Generates `entries` documents of about 1 kB each from `titles`.
-///
-/// The descriptions are built from other titles, so that word frequencies stay realistic. Each also
-/// gets two compound words, so that the vocabulary grows with the corpus.
 fn many(titles: &[[String; 3]], entries: usize) -> Vec<Document> {
     let title = |number: usize| &titles[number % titles.len()];
     let sentence = |number: usize| format!("{}. {} ", title(number)[1], title(number)[2]);

@@ -19,8 +19,7 @@ use crate::metering::{Cost, Mark};
 use crate::report::{Document, Row};
 use crate::{beside, entries, home, iroh_docs, quiet, table};
 
-/// Pause between two runs, which lets the serving node's rate limit (`DELTAS_PER_TEN_SECONDS`)
-/// reset.
+/// Pause between two runs, so that the rate limit `DELTAS_PER_TEN_SECONDS` resets.
 const QUOTAS_FULL: Duration = Duration::from_secs(10);
 
 /// Results of one run between two kreisnetz nodes.
@@ -163,8 +162,7 @@ fn kreisnetz(folder: &Path, sizes: &Sizes, arguments: &args::Sync) -> anyhow::Re
     Ok(runs)
 }
 
-/// Starts an empty node and measures its initial sync from the running node `uelzen`. Then measures
-/// several single-entry changes and stops the new node.
+/// Measures the initial sync of a new node, followed by several single-entry changes.
 fn measure(
     uelzen: &County,
     home: &Home,
@@ -210,10 +208,7 @@ fn measure(
     })
 }
 
-/// Changes one entry and waits until both nodes have stored the change durably.
-///
-/// Returns the cost, the traffic, and the additional delay until the entry is searchable on the
-/// second node.
+/// Syncs one change. Returns the cost, the traffic and the indexing delay.
 fn one_change(
     uelzen: &County,
     coesfeld: &County,
@@ -248,8 +243,8 @@ fn one_change(
 }
 
 impl Pair {
-    /// Computes the traffic between the snapshots `before` and `after`. In both arrays, the second
-    /// element must belong to the receiving node.
+    /// Computes the receiving node's traffic between two snapshots. The receiving node must be the
+    /// second element of both arrays.
     pub(crate) fn between(before: &[NetworkStatus; 2], after: &[NetworkStatus; 2]) -> Self {
         let of =
             |read: fn(&TrafficStats) -> u64| read(&after[1].traffic) - read(&before[1].traffic);

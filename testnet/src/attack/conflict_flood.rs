@@ -17,8 +17,7 @@ use crate::failure::Failure;
 use crate::measurement::Measurement;
 
 const CONNECTIONS: u16 = 8;
-/// Time for which an attacker stays connected before it returns with a new key and a new pair of
-/// conflicting heads.
+/// Time after which an attacker reconnects with a new key.
 const VISIT: Duration = Duration::from_secs(1);
 const TIMEOUT: Duration = Duration::from_secs(30);
 

@@ -20,11 +20,11 @@ use crate::node::Node;
 use catalogs::{MARK, PRODUCT, PRODUCT_URL, REPOSITORY, WORD};
 
 const TIMEOUT: Duration = Duration::from_secs(60);
-/// Number of evaluations that each of the attacker's three identities publishes. Together they
-/// exceed the inbox limit of 1,000 messages.
+/// Number of evaluations per attacking identity. The three identities together exceed the inbox
+/// limit of 1,000 messages.
 const STUDIES: usize = 350;
-/// Number of evaluations per identity in a short attack. It exceeds the per-publisher limits but is
-/// quick to index.
+/// Number of evaluations per attacking identity in a short attack. It still exceeds the
+/// per-publisher limits.
 const STUDIES_SHORT: usize = 12;
 const SHORT_BELOW: Duration = Duration::from_secs(10);
 const PORTAL: &str = "uelzen/portal";
@@ -69,8 +69,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     Ok(figures)
 }
 
-/// Makes the honest counties publish their entries: two programs, adoptions, an evaluation and a
-/// recall. Returns the reference of the bought product that they use.
+/// Publishes the honest counties' entries. Returns the reference of the product that they use.
 fn publish_honest_entries(victims: &Victims) -> Result<String, Failure> {
     let members = &victims.network.testnet.nodes;
     let run = |index: usize, arguments: &[&str]| {
@@ -120,8 +119,7 @@ fn publish_honest_entries(victims: &Victims) -> Result<String, Failure> {
     })?)
 }
 
-/// Checks that a search still shows both honest solutions with the right number of users. Also
-/// checks that the attacker's lookalike entries do not take over those users.
+/// Checks that the attacker does not distort search results.
 fn search(node: &Node, partner: &str) -> Result<Vec<Measurement>, Failure> {
     let found = node.json(&["search", WORD, "--limit", "10"], TIMEOUT)?;
     let hits = list(&found["items"]);
@@ -147,8 +145,7 @@ fn search(node: &Node, partner: &str) -> Result<Vec<Measurement>, Failure> {
     ])
 }
 
-/// Checks that the attacker does not distort the output of the `paper` command: neither the
-/// proposed budgets nor the quoted opinions.
+/// Checks that the attacker does not distort the output of the `paper` command.
 fn papers(node: &Node, product: &str) -> Result<Vec<Measurement>, Failure> {
     let [(year_min, once_min), (year_max, once_max)] = HONEST_COSTS;
     let honest = [

@@ -21,8 +21,7 @@ use crate::node::{CallError, Node};
 use crate::ports::ReservedPort;
 
 pub(super) const TIMEOUT: Duration = Duration::from_secs(60);
-/// Time allowed for a node to stop serving a file to peers. Nodes rescan their files every three
-/// seconds.
+/// Time allowed for a node to stop serving a file. Nodes rescan their files every three seconds.
 const GRACE: Duration = Duration::from_secs(15);
 const POLL: Duration = Duration::from_millis(500);
 
@@ -39,8 +38,8 @@ pub(super) struct Downloads<'a> {
 }
 
 impl<'a> Downloads<'a> {
-    /// Starts the nodes and the hostile member. Waits until the first node has fetched a copy of
-    /// the last of the `assets`.
+    /// Starts the nodes and the attacker. Waits until the first node has a copy of the last of the
+    /// `assets`.
     pub(super) fn start(stage: &'a Stage, assets: &[Asset]) -> Result<Self, Failure> {
         let member = Publisher::new(network_id(), "files");
         let mut victims = Victims::found(stage, std::slice::from_ref(&member))?;
@@ -79,10 +78,7 @@ impl<'a> Downloads<'a> {
         format!("{}/{}", self.member, asset.slug)
     }
 
-    /// Tries to download the asset in five ways, and returns how many of them succeed:
-    ///
-    /// - The file through the web page, the control API and the peer protocol.
-    /// - The manifest through the control API and the peer protocol.
+    /// Tries to download the asset in five ways, and returns the number of successes.
     pub(super) fn count(&self, asset: &Asset) -> Result<u64, Failure> {
         let entry = format!("/entries/{}", self.reference(asset));
         let socket = self.victims.network.testnet.nodes[0]
@@ -103,8 +99,8 @@ impl<'a> Downloads<'a> {
         })
     }
 
-    /// Waits until the asset can be downloaded in exactly `expected` ways, or until a timeout.
-    /// Returns the number of ways that last worked.
+    /// Waits until exactly `expected` download methods work. Returns the last count, even on
+    /// timeout.
     pub(super) fn settle(&self, asset: &Asset, expected: u64) -> Result<u64, Failure> {
         let deadline = Instant::now() + GRACE;
         loop {

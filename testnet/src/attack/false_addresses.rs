@@ -53,8 +53,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     Ok(figures)
 }
 
-/// Builds a catalog in which `member` claims that the peer `visitor` is its node and is reachable
-/// at `addresses`.
+/// Builds a catalog in which `member` claims `visitor` as its node, at `addresses`.
 pub(super) fn own_node(member: &Publisher, visitor: &Visitor, addresses: Vec<String>) -> Catalog {
     let (peer, proof) = (visitor.peer_id(), visitor.node_proof(&member.id));
     Catalog::new(1, move |_| node_entry(&peer, &addresses, proof.clone()))

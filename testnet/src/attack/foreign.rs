@@ -64,8 +64,8 @@ impl Visitor {
         self.key.sign(&statement).ok()
     }
 
-    /// Creates an honest peer. Each one gets an address in its own /16 subnet, so that it does not
-    /// share rate limits with the attackers.
+    /// Creates an honest peer in its own /16 subnet, so that it shares no rate limits with the
+    /// attackers.
     pub(crate) fn newcomer(number: u8) -> Self {
         Self {
             from: Ipv4Addr::new(127, 100 + number, 0, 1),

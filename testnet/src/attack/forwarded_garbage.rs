@@ -17,12 +17,10 @@ use super::victims::Victims;
 use crate::failure::Failure;
 use crate::measurement::Measurement;
 
-/// Number of new connections that an address may open in a burst. After that, it may open one every
-/// [`REFILL_SECONDS`].
+/// Number of connections that an address may open in a burst.
 const BURST: u64 = 40;
 const REFILL_SECONDS: u64 = 3;
-/// The first bytes of a connection: a zero mask byte, then the multistream-select header. The node
-/// echoes the header if it accepts the connection.
+/// The first bytes of a connection: a zero byte and the multistream-select header.
 const GREETING: &[u8] = b"\0\x13/multistream/1.0.0\n";
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {

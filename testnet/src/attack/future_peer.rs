@@ -108,8 +108,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     ])
 }
 
-/// Builds three entries that a node must still be able to read. They have an unknown kind, unknown
-/// vocabulary terms, and invalid optional fields, respectively.
+/// Builds three entries from a future version that current nodes must still read.
 fn readable_entries([plan, table, template]: &[Asset; 3]) -> [Entry; 3] {
     let kind = "time-table";
     let link = cbor::map([("rel", "portal".into()), ("url", "javascript:x".into())]);
@@ -161,8 +160,7 @@ struct Peer {
     unreadable: Vec<(Publisher, Vec<u8>)>,
     /// Number of requests for the unreadable heads.
     pulls: Count,
-    /// The peer's own catalog, as a signed head that current nodes can read and a handler that
-    /// serves it.
+    /// The signed head of the peer's own catalog, and the handler that serves it.
     own: Option<(Vec<u8>, Handler)>,
 }
 
@@ -176,8 +174,8 @@ impl Peer {
         }
     }
 
-    /// Signs a catalog of `member` and starts serving it. Returns the digest of the new head.
-    /// `prev` is the digest of the first head, or `None` to sign the first one.
+    /// Signs and serves a catalog of `member`. Returns the digest of the new head. `prev` is the
+    /// digest of the first head, or `None` to sign the first head.
     fn publish(
         &mut self,
         target: &Target,
@@ -234,8 +232,7 @@ impl Peer {
         })
     }
 
-    /// Connects to `target`, announces all catalogs, sends messages of an unknown type, and then
-    /// performs a handshake.
+    /// Connects to `target` and sends it announcements, unknown messages and a handshake.
     async fn visit(&self, target: &Target) -> io::Result<(Connection, Gossip)> {
         let connection = Connection::open(target, &self.visitor, self.handler(target)).await?;
         let mut gossip = Gossip::join(&connection, &target.network).await?;
@@ -254,7 +251,7 @@ impl Peer {
     }
 }
 
-/// Adds unknown elements to each frame, and inserts a frame of unknown type before each one.
+/// Adds unknown elements and unknown frames to a response.
 fn extended(frames: sync::Frames) -> sync::Frames {
     let unknown = sync::message(UNKNOWN_TYPE, "later".into());
     Box::new(frames.flat_map(move |frame| [unknown.clone(), extend_frame(&frame)]))

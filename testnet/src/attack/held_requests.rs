@@ -51,8 +51,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     Ok(figures)
 }
 
-/// Forwards requests from `tunnel` to `listener`. It opens a new connection for each request, as
-/// nginx does.
+/// Forwards each request from `tunnel` to `listener` over a new connection, like nginx.
 async fn forward(mut tunnel: Tunnel, listener: SocketAddr) -> std::io::Result<()> {
     let head = read_head(&mut tunnel).await?;
     let head = head.replacen("\r\n", "\r\nConnection: close\r\n", 1);

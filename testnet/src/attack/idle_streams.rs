@@ -15,8 +15,7 @@ use crate::failure::Failure;
 use crate::measurement::Measurement;
 
 const PROTOCOL: &str = "/kreisnetz/files/1";
-/// Number of attacking peers. Each opens two streams, which in total exceeds the node's limit of
-/// 32.
+/// Number of attacking peers. With two streams each, they exceed the node's limit of 32 streams.
 const GUESTS: u16 = 20;
 /// Time that the attackers get to open their streams.
 const ARRIVAL: Duration = Duration::from_secs(2);
@@ -67,8 +66,7 @@ async fn occupy(target: Target, guest: u16, opened: Count) {
     }
 }
 
-/// Publishes an asset on the first node and adopts it on the second. Returns the duration of the
-/// adoption, or `None` if it failed.
+/// Measures how long one node takes to adopt another's asset. Returns `None` on failure.
 fn adopt(stage: &Stage, victims: &Victims) -> Result<Option<Duration>, Failure> {
     let [provider, adopter] = [0, 1].map(|node| &victims.network.testnet.nodes[node]);
     for draft in content::load_drafts(&provider.slug)?

@@ -12,12 +12,11 @@ use crate::failure::Failure;
 use crate::measurement::Measurement;
 
 const CONNECTIONS: u16 = 8;
-/// Number of fake identities that each attacking peer announces. A node looks up at most four per
-/// peer and minute.
+/// Number of fake identities per attacking peer. A node looks up at most four per peer and minute.
 const EACH: u16 = 4;
 /// Total number of attacking peers. This is enough for the longest attack.
 const VISITORS: u16 = 16_000;
-/// Time within which the node must list an honest newcomer as waiting for admission.
+/// Time limit for the node to notice an honest newcomer.
 const SEEN_MAX: Duration = Duration::from_secs(5);
 const TIMEOUT: Duration = Duration::from_secs(20);
 
@@ -41,8 +40,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     Ok(figures)
 }
 
-/// Announces fake identities to `target`, each batch from a new peer, until all attacking peers
-/// have been used.
+/// Floods `target` with fake identities from changing peers.
 async fn fill(target: Target, attacker: u16, taken: Count) {
     for visitor in (attacker..VISITORS).step_by(CONNECTIONS.into()) {
         let publishers: Vec<Publisher> = (0..EACH)
@@ -59,8 +57,7 @@ async fn fill(target: Target, attacker: u16, taken: Count) {
     }
 }
 
-/// Announces an honest newcomer, and measures how long the node takes to list it as waiting for
-/// admission.
+/// Measures how long the node takes to notice an honest newcomer.
 fn newcomer_is_seen(
     stage: &Stage,
     victims: &Victims,

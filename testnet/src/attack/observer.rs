@@ -25,22 +25,20 @@ const PUBLISH_MAX: Duration = Duration::from_secs(2);
 pub(super) const PROPAGATION_MAX: Duration = Duration::from_secs(2);
 /// Maximum memory growth during the second half of a long attack, in MiB.
 const GROWTH_MAX: u64 = 4;
-/// Minimum length of an attack for memory growth to be checked. In shorter attacks, gossipsub's
-/// caches are still filling up.
+/// Minimum attack duration for checking memory growth. In shorter attacks, gossipsub's caches are
+/// still filling up.
 const LONG_ATTACK: Duration = Duration::from_secs(300);
 /// Timeout for publishing, replication and handshakes.
 const TIMEOUT: Duration = Duration::from_secs(30);
 const NEWCOMERS: u8 = 20;
 const GREETING_MAX: Duration = Duration::from_secs(5);
-/// Minimum interval between two publications, so that the counties stay within the nodes' rate
-/// limit.
+/// Minimum interval between two publications. It keeps the counties within the nodes' rate limit.
 const PUBLISH_EVERY: Duration = Duration::from_secs(2);
 const PUBLICATIONS_MAX: u32 = 24;
 /// Memory sampling interval.
 const SAMPLE_INTERVAL: Duration = Duration::from_millis(50);
 
-/// Measures how the nodes perform during an attack. The counties take turns publishing, and twenty
-/// honest peers connect to the first node.
+/// Measures how the nodes perform during an attack.
 ///
 /// # Errors
 ///
@@ -95,8 +93,7 @@ pub(crate) fn observe(stage: &Stage, victims: &Victims) -> Result<Vec<Measuremen
     Ok(figures)
 }
 
-/// Returns how much the values grew during the second half of `samples`. The values at the midpoint
-/// and at the end are each smoothed with a median.
+/// Returns how much the values grew during the second half of `samples`.
 fn growth(samples: &[u64]) -> u64 {
     let median_of_tenth = |tenth: usize| {
         let mut part =
@@ -107,8 +104,8 @@ fn growth(samples: &[u64]) -> u64 {
     median_of_tenth(9).saturating_sub(median_of_tenth(5))
 }
 
-/// Makes the counties publish in turn. Returns the longest time to publish and the longest time to
-/// propagate. A value is `None` if that step ever failed.
+/// Makes the counties publish in turn. Returns the longest publishing and propagation times. A time
+/// is `None` if that step ever failed.
 fn publish_in_turn(
     stage: &Stage,
     victims: &Victims,
@@ -150,8 +147,7 @@ fn publish_in_turn(
     Ok((Some(publishing), Some(spreading)))
 }
 
-/// Prints `failure` and returns `Ok(figures)`, so that the run can continue. Fails only if the
-/// launcher was interrupted.
+/// Prints `failure` and returns `figures`, unless the launcher was interrupted.
 fn report_failure<T>(stage: &Stage, failure: Failure, figures: T) -> Result<T, Failure> {
     if interrupt::is_pending() {
         return Err(Failure::Interrupted);
@@ -160,8 +156,7 @@ fn report_failure<T>(stage: &Stage, failure: Failure, figures: T) -> Result<T, F
     Ok(figures)
 }
 
-/// Connects honest peers to `target`, one after another, spread over `length`. Sends the duration
-/// of each successful handshake to `greeted`.
+/// Connects honest peers to `target` and reports the duration of each handshake.
 async fn connect_newcomers(target: Target, length: Duration, greeted: mpsc::Sender<Duration>) {
     for number in 0..NEWCOMERS {
         let pause = sleep(length / u32::from(NEWCOMERS));

@@ -30,10 +30,8 @@ pub(super) struct Proxy {
 }
 
 impl Proxy {
-    /// Starts the proxy and configures one node to use it.
-    ///
-    /// For each `CONNECT` request, `serve` is called with the host name. It returns a function that
-    /// plays the web server.
+    /// Starts the proxy and configures one node to use it. `serve` creates a fake web server for
+    /// each host.
     pub(super) fn start<S, F>(
         stage: &Stage,
         victims: &Victims,
@@ -86,8 +84,7 @@ pub(super) async fn read_head(stream: &mut (impl AsyncRead + Unpin)) -> io::Resu
     Ok(head)
 }
 
-/// Generates a CA. Returns the CA's certificate as PEM, and a TLS acceptor with a server
-/// certificate signed by that CA.
+/// Generates a CA and a server certificate. Returns the CA as PEM, and a TLS acceptor.
 fn certify() -> Result<(String, TlsAcceptor), Box<dyn std::error::Error + Send + Sync>> {
     let (authority_key, key) = (KeyPair::generate()?, KeyPair::generate()?);
     let mut authority = CertificateParams::new(Vec::new())?;

@@ -85,8 +85,7 @@ fn saturate(
     Ok(figures)
 }
 
-/// Sends a request and reads only the status. On success, keeps the connection open without reading
-/// further.
+/// Sends a request, reads only the status, and keeps the connection open.
 async fn send_request(socket: &Path, path: &str, sent: &Count) -> io::Result<()> {
     let mut stream = UnixStream::connect(socket).await?;
     stream

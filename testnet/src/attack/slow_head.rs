@@ -15,8 +15,8 @@ use super::victims::{Victims, network_id};
 use crate::failure::Failure;
 use crate::measurement::Measurement;
 
-/// Number of times that the attack is repeated. It is low enough that the nodes do not rate-limit
-/// the publisher.
+/// Number of times that the attack is repeated. It is low enough to avoid the publisher's rate
+/// limit.
 const ROUNDS: u16 = 8;
 const TIMEOUT: Duration = Duration::from_secs(30);
 

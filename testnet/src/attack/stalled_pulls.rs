@@ -14,10 +14,9 @@ use super::victims::Victims;
 use crate::failure::Failure;
 use crate::measurement::Measurement;
 
-/// Number of attacking peers. There are more of them than the sources that a node remembers per
-/// catalog.
+/// Number of attacking peers, enough to fill a node's list of sources.
 const GUESTS: u16 = 10;
-/// Time for which an attacking peer stays connected before it reconnects with a new key.
+/// Time after which an attacker reconnects with a new key.
 const VISIT: Duration = Duration::from_secs(20);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {

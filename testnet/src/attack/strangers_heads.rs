@@ -32,12 +32,13 @@ pub(super) fn from_private_range(stage: &Stage) -> Result<Vec<Measurement>, Fail
     attack(stage, &trusting_loopback(stage)?, Flood::Heads)
 }
 
-/// Runs the flood on an unknown gossip topic, for which gossipsub does not limit the message size.
+/// Runs the flood on an unknown gossip topic. Gossipsub does not limit the message size on such
+/// topics.
 pub(super) fn on_foreign_topic(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     attack(stage, &trusting_loopback(stage)?, Flood::ForeignTopic)
 }
 
-/// Runs the flood with messages in a future format. Nodes accept up to 64 KiB of such a message
+/// Runs the flood with large messages in a future format. Nodes accept such messages up to 64 KiB
 /// without penalising the sender.
 pub(super) fn with_large_messages(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     attack(stage, &trusting_loopback(stage)?, Flood::Large)

@@ -19,10 +19,9 @@ use crate::measurement::Measurement;
 
 const GUESTS: u16 = 30;
 const STREAMS: usize = 10;
-/// Number of entries in the catalog. They total 1.5 MiB, far more than a stream's receive window.
+/// Number of entries in the catalog, enough to overflow a stream's receive window.
 const ENTRIES: u64 = 48;
-/// Number of padding bytes to send after a request. Together with the request, they almost fill
-/// yamux's initial receive window.
+/// Number of padding bytes that almost fill yamux's receive window.
 const FILLER_BYTES: usize = 250 * 1024;
 /// The node's timeout for stalled readers.
 const HOLD: Duration = Duration::from_secs(15);

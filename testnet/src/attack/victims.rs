@@ -38,8 +38,7 @@ impl Victims {
         Ok(victims)
     }
 
-    /// Creates the home directories of the nodes, in a network in which the `hostile` publishers
-    /// are also members.
+    /// Sets up a network of the nodes and the `hostile` members, without starting it.
     ///
     /// # Errors
     ///

@@ -98,8 +98,7 @@ fn required_keys(kind: &str) -> &'static [&'static str] {
     }
 }
 
-/// Asserts that `key` has a German text, and that the length of every translation is within
-/// `bounds`.
+/// Asserts that `key` has a German text and that all text lengths are within `bounds`.
 fn check_texts(draft: &Draft, key: &str, bounds: RangeInclusive<usize>) {
     let Some(value) = draft.table.get(key) else {
         return;

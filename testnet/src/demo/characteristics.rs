@@ -15,7 +15,7 @@ use crate::wait::STALL_MAX;
 
 /// Directory of the drafts, relative to the content directory. Has a subdirectory per county.
 const FOLDER: &str = "programme";
-/// Counties in publication order. The order matters because their entries refer to each other.
+/// The counties, in the order in which they must publish. Later entries refer to earlier ones.
 const AUTHORS: [&str; 5] = [
     "uelzen",
     "coesfeld",
@@ -24,8 +24,7 @@ const AUTHORS: [&str; 5] = [
     "luechow-dannenberg",
 ];
 
-/// One characteristic of the funding programme, with the command that demonstrates it and a check
-/// of that command's JSON output.
+/// A goal of the funding programme, with the command that demonstrates it.
 struct Characteristic {
     name: &'static str,
     command: &'static [&'static str],
@@ -96,8 +95,7 @@ const CHARACTERISTICS: [Characteristic; 10] = [
     },
 ];
 
-/// Publishes the programme's example entries, and runs the command that demonstrates each
-/// characteristic.
+/// Demonstrates each characteristic of the funding programme.
 pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
     for county in AUTHORS {
         let drafts = story.member(county)?.home.join("drafts");
@@ -162,8 +160,7 @@ fn expect_non_empty(output: &Value, key: &str) -> Result<(), String> {
     }
 }
 
-/// Checks that the first measure of the example strategy links to the expected service and its
-/// pilot project.
+/// Checks the links in the example strategy.
 fn check_strategy(output: &Value) -> Result<(), String> {
     let refs = pluck_strings(&output["measures_list"][0]["refs"], "ref");
     let expected = [
@@ -186,8 +183,7 @@ fn check_support(output: &Value) -> Result<(), String> {
     }
 }
 
-/// Checks that the funding figures in `output` match the table that the programme has published,
-/// including its blank cells.
+/// Checks the funding figures against the programme's published table.
 fn check_funding(output: &Value) -> Result<(), String> {
     let rows = output["rows"].as_array().map_or(&[][..], Vec::as_slice);
     let row = |key: &str| {

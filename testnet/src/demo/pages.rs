@@ -9,8 +9,7 @@ use crate::step::Story;
 use crate::terminal::Tone;
 use crate::wait::{STALL_MAX, retry};
 
-/// Returns the closing text of the demo. First checks that all nodes are connected and serve their
-/// web pages.
+/// Checks that all nodes are working, and returns the closing text of the demo.
 ///
 /// # Errors
 ///

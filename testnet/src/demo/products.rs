@@ -11,8 +11,7 @@ use crate::wait::STALL_MAX;
 /// Directory of the tables and drafts, relative to the content directory.
 const FOLDER: &str = "inventories";
 const COUNTIES: [&str; 3] = ["uelzen", "coesfeld", "bernkastel-wittlich"];
-/// A product that all three importing counties use. Each county's table spells the product's URL
-/// differently.
+/// A product that all three importing counties use. Each county's table spells its URL differently.
 const PRODUCT: &str = "uelzen/nutzung-nextcloud";
 
 pub(super) fn show(story: &mut Story) -> Result<String, StepError> {

@@ -120,8 +120,7 @@ fn publish_update(story: &mut Story) -> Result<String, StepError> {
     ))
 }
 
-/// Recalls a version of the demo's entry and shows the warning that its adopter gets. The recall is
-/// then lifted, so that the entry stays usable after the demo.
+/// Recalls the demo's entry, shows the resulting warning, and lifts the recall.
 fn recall(story: &mut Story) -> Result<String, StepError> {
     let [reason, all_clear] = story.text(
         [
@@ -146,8 +145,7 @@ fn recall(story: &mut Story) -> Result<String, StepError> {
     ))
 }
 
-/// Waits until the adopting county has a message of type `what` about the demo's entry, and shows
-/// its inbox.
+/// Waits for a message of type `what` and shows the inbox.
 fn wait_for_message(story: &Story, what: &str) -> Result<(), StepError> {
     story
         .node(READER)?

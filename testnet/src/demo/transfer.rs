@@ -35,22 +35,19 @@ const HOLDERS: [&str; 5] = [
     CORRUPT_HOLDER,
     STALLED_HOLDER,
 ];
-/// The county that serves corrupt file data. Sending corrupt data requires a build with debug
-/// assertions.
+/// The county that serves corrupt file data (debug builds only).
 const CORRUPT_HOLDER: &str = "potsdam-mittelmark";
 const CORRUPT_ENV: (&str, &str) = ("KREISNETZ_TEST_FILES", "corrupt");
 /// The county whose node freezes during the transfer without closing its connections.
 const STALLED_HOLDER: &str = "vorpommern-greifswald";
-/// Environment variables that disable prefetching and limit the upload rate. They make the transfer
-/// slow enough to be interrupted.
+/// Environment variables that slow the transfer down, so that it can be interrupted.
 const THROTTLE_ENV: [(&str, &str); 2] = [
     ("KREISNETZ_ASSETS__STEWARD", "false"),
     ("KREISNETZ_ASSETS__UPLOAD_RATE", "8MiB"),
 ];
 const ADOPT: [&str; 4] = ["adopt", REFERENCE, "--yes", "--no-input"];
 
-/// Runs the file transfer step. Afterwards, the affected nodes are restarted with normal settings,
-/// even if the step failed.
+/// Runs the file transfer step, then restores the nodes' normal settings.
 pub(super) fn run(story: &mut Story) -> Result<String, StepError> {
     let target = tempfile::tempdir().map_err(Failure::at_file(std::env::temp_dir()))?;
     let author = story.network.find(AUTHOR)?;
@@ -93,8 +90,7 @@ fn indices<'a>(
         .collect()
 }
 
-/// Prepares the transfer. Restarts the `throttled` nodes with a limited upload rate, and makes one
-/// of them send corrupt data. Then publishes the asset and lets the serving counties adopt it.
+/// Sets up the slow and faulty nodes, and distributes the asset to them.
 fn prepare(story: &mut Story, throttled: &[usize]) -> Result<(), StepError> {
     story.network.stop(throttled)?;
     let corrupt = story.network.find(CORRUPT_HOLDER)?;
@@ -191,8 +187,7 @@ fn fetch_with_faults(story: &mut Story, to: &Path) -> Result<String, StepError> 
     ))
 }
 
-/// Runs the `adopt` command and waits as long as it makes progress. The command is retried if the
-/// node gives up on slow peers.
+/// Runs the `adopt` command, retrying as long as it makes progress.
 fn adopt(
     node: &Node,
     arguments: &[&str],

@@ -12,8 +12,8 @@ use crate::terminal::Terminal;
 const QUERY_TIMEOUT: Duration = Duration::from_secs(30);
 const HEADING: [&str; 9] = ["County", "Network", "1", "2", "3", "4", "5", "6", "7"];
 
-/// Prints one row per county. Returns the time from the last node's start until the last catalog
-/// arrived.
+/// Prints when each county received the catalogs. Returns the time from the last node's start until
+/// the last catalog arrived.
 ///
 /// # Errors
 ///

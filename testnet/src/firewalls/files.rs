@@ -25,8 +25,7 @@ const LARGE_BYTES: u64 = 200_000_000;
 /// Time limit from publication to completed adoption.
 const ADOPT_TIMEOUT: Duration = Duration::from_secs(180);
 
-/// Transfers one asset from the county behind the proxy, and another asset to it. If
-/// `restart_proxy` is set, the proxy is restarted during the second transfer.
+/// Transfers an asset in each direction through the proxy, optionally restarting the proxy midway.
 ///
 /// # Errors
 ///

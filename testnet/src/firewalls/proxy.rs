@@ -38,8 +38,7 @@ pub(super) struct Proxy {
 }
 
 impl Proxy {
-    /// Starts Squid on `host`. `own` is the CA that signs the certificates that Squid generates.
-    /// `trusted` is the CA against which Squid verifies upstream servers.
+    /// Starts Squid on `host`. It signs with the CA `own` and verifies servers against `trusted`.
     ///
     /// # Errors
     ///
@@ -137,8 +136,7 @@ impl Requests {
     }
 }
 
-/// nftables rules that send a TCP reset for 1% of the outbound packets on established HTTPS
-/// connections.
+/// Firewall rules that reset HTTPS connections on 1% of outbound packets.
 pub(super) const RESET_RULES: &str = "
 table inet cut {
     chain out {

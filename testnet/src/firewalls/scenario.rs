@@ -17,8 +17,7 @@ use crate::state::{Folder, Member, Testnet};
 use crate::terminal::Terminal;
 use crate::{binary, parallel, up};
 
-/// The working directory. It is in a location that only root can write to, which prevents symlink
-/// attacks.
+/// The working directory. Only root can write there, which prevents symlink attacks.
 const FOLDER: &str = "/var/lib/kreisnetz-firewalls";
 const SEED: u64 = 24;
 /// The namespace of the proxy.
@@ -38,8 +37,7 @@ pub(super) struct Scenario {
 /// A guard that removes the scenario on drop, even after a partial setup.
 #[derive(Debug)]
 struct CleanupGuard {
-    /// The locked working directory. The lock prevents concurrent runs from using the same
-    /// namespace names.
+    /// A lock on the working directory that prevents concurrent runs.
     _lock: File,
     keep_logs: bool,
 }
@@ -74,8 +72,8 @@ fn lock() -> Result<File, Failure> {
     Ok(folder)
 }
 
-/// Removes the namespaces and empties the working directory. The directory itself is kept, because
-/// it serves as the lock.
+/// Removes the namespaces and empties the working directory. The directory itself must stay,
+/// because it serves as the lock.
 fn clean() -> Result<(), Failure> {
     namespaces::remove_all()?;
     for entry in fs::read_dir(FOLDER).map_err(Failure::at_file(FOLDER))? {
@@ -175,8 +173,7 @@ fn create_namespaces(sites: &[Site], obstacles: Obstacles) -> Result<(), Failure
     namespaces::create(&hosts, &hosts_file)
 }
 
-/// Creates the home directories of all counties, and a charter that lists the addresses of those
-/// that accept inbound connections.
+/// Creates the home directories of all counties and their charter.
 fn found_network(
     network: &mut Network,
     sites: &[Site],

@@ -57,8 +57,8 @@ pub(super) fn all() -> Vec<Site> {
         .collect()
 }
 
-/// Returns a public IP address in a separate /16 subnet for each `number`. No traffic reaches the
-/// real owner of the address, because the scenario is isolated.
+/// Returns a public IP address in a separate /16 subnet for each `number`. The scenario is
+/// isolated, so no traffic reaches the address's real owner.
 const fn address(number: u8) -> Ipv4Addr {
     Ipv4Addr::new(46, number, 0, 1)
 }
@@ -76,10 +76,8 @@ impl Access {
         }
     }
 
-    /// Returns the firewall rules for nft(8).
-    ///
-    /// The rules drop packets silently, as an external firewall would. They do not use the `output`
-    /// chain, because the node would get an error for packets dropped there.
+    /// Returns the nft(8) rules, which drop packets silently like an external firewall. They avoid
+    /// the `output` chain, because the node would get an error for packets dropped there.
     pub(super) fn rules(self) -> String {
         let out = match self {
             Self::WebServer | Self::Open => return String::new(),

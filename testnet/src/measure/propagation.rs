@@ -15,7 +15,7 @@ use crate::progress::Progress;
 use crate::state::Member;
 use crate::terminal::Terminal;
 
-/// Time to wait after publishing before the nodes are queried, so that the queries do not slow down
+/// Time to wait between publishing and querying the nodes. Earlier queries would slow down
 /// propagation.
 const PROPAGATION_WAIT: Duration = Duration::from_secs(5);
 /// Timeout for a change to reach a node.
@@ -23,8 +23,7 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 /// Slug of the entry published for the measurement.
 const SLUG: &str = "messung";
 
-/// Description of the entry that is published for the measurement. It is long enough to meet the
-/// minimum of 150 characters.
+/// Description of the test entry, at least 150 characters long.
 const EXPLANATION: &str = "Dieser Eintrag steht in einem Testnetz, das auf einem einzigen Rechner läuft. Er wird bei jeder Messung neu veröffentlicht, \
                    damit sich ablesen lässt, wann welcher Knoten die Änderung hatte.";
 
@@ -150,8 +149,8 @@ pub(crate) fn publish(
     })
 }
 
-/// Like [`publish`], but also returns how long the publishing node took to store the change
-/// durably. The time does not include replication to other nodes.
+/// Like [`publish`], but also returns how long publishing took. The time does not include
+/// replication to other nodes.
 ///
 /// # Errors
 ///
@@ -171,8 +170,8 @@ pub(crate) fn publish_timed(
     Ok((change, stored.duration_since(started).unwrap_or_default()))
 }
 
-/// Returns two latencies in milliseconds for every node except the publisher. The first is the time
-/// until the node received the head, and the second is the time until it stored the entry.
+/// Returns two latencies in milliseconds for each node except the publisher. The first ends when
+/// the node received the head, and the second when it stored the entry.
 ///
 /// # Errors
 ///
@@ -203,8 +202,8 @@ pub(crate) fn latencies(
         .collect())
 }
 
-/// Returns when a node first saw a head and when it stored that head, in Unix milliseconds. The two
-/// times are equal if the head did not arrive by gossip.
+/// Returns when a node first saw a head and when it stored it, in Unix milliseconds. The times are
+/// equal if the head did not arrive by gossip.
 fn timestamps(response: &Value, seq: u64) -> Result<(u64, u64), String> {
     let heads = response["heads"].as_array().map_or(&[][..], Vec::as_slice);
     // A node may skip to a later head, which also contains the change.

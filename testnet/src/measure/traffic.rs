@@ -79,8 +79,7 @@ fn payload(status: &Value) -> Result<(u64, u64), Failure> {
     ))
 }
 
-/// Parses the bytes and packets received on `lo` from `/proc/net/dev`. On loopback, these equal the
-/// amounts sent.
+/// Parses the loopback bytes and packets from `/proc/net/dev`.
 fn loopback(text: &str) -> Option<(u64, u64)> {
     let line = text
         .lines()

@@ -7,8 +7,7 @@ use kreisnetz_catalog::Leaf;
 use super::cast::NodeId;
 use super::invariants::Invariant;
 
-/// A log of all changes whose publication was confirmed to a county's user, oldest first. It also
-/// records which changes were discarded by a merge and reported to the county.
+/// A log of all changes that were confirmed to users, oldest first.
 #[derive(Debug, Default)]
 pub(crate) struct Acknowledged {
     changes: Vec<Change>,
@@ -19,10 +18,10 @@ pub(crate) struct Acknowledged {
 struct Change {
     county: NodeId,
     leaf: Leaf,
-    /// Whether this change republishes a recalled entry, and its author knew about the recall.
+    /// Whether this change deliberately republishes a recalled entry.
     ends_recall: bool,
-    /// Whether the node confirmed the change to its user. `false` if the node crashed right after
-    /// committing the change.
+    /// Whether the node confirmed the change to its user. It is `false` if the node crashed right
+    /// after the commit.
     is_acknowledged: bool,
 }
 
@@ -44,8 +43,7 @@ impl Acknowledged {
         }));
     }
 
-    /// Records that a merge has discarded the changes in `lost`, and that the county was told about
-    /// it.
+    /// Records that `county` was told that a merge discarded the changes in `lost`.
     pub(crate) fn reported(&mut self, county: NodeId, lost: &[Leaf]) {
         self.reported
             .extend(lost.iter().map(|leaf| (county, leaf.clone())));
@@ -56,11 +54,10 @@ impl Acknowledged {
         self.reported.len()
     }
 
-    /// Returns the first confirmed change of `county` that was lost without notice. `last` is the
-    /// county's final catalog.
+    /// Returns the first confirmed change that was silently lost from the final catalog `last`.
     ///
-    /// A change is not lost if it is in that catalog, was reported as discarded, or was replaced by
-    /// a later change. A recall can only be replaced by an author who knew about it.
+    /// A change is not lost if it was reported as discarded or replaced by a later change. Only an
+    /// author who knew about a recall can replace it.
     pub(crate) fn first_lost(&self, county: NodeId, last: &[Leaf]) -> Option<(Invariant, &Leaf)> {
         let changes: Vec<&Change> = self
             .changes

@@ -18,13 +18,11 @@ use crate::counties;
 
 /// Number of low bits of a [`NodeId`] that contain the node index.
 const NODE_BITS: u32 = 20;
-/// Epoch number from which a publisher's root key is derived. Signing keys never use this number.
+/// The epoch number that is reserved for deriving root keys.
 const ROOT: u64 = 0;
 
-/// The index of a simulated node and its publisher.
-///
-/// The type also serves as a peer ID. In that case, its high bits count how often the node has
-/// replaced its transport key.
+/// The index of a simulated node, also used as its peer ID. In a peer ID, the high bits count the
+/// changes of the transport key.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) struct NodeId(pub(crate) u32);
 
@@ -55,7 +53,7 @@ pub(crate) struct Part {
     pub(crate) identity: Arc<Identity>,
     /// The signer at the start of the run.
     pub(crate) signer: Arc<Signer>,
-    /// The signing keys that the publisher had replaced before the run began.
+    /// The publisher's former signing keys.
     pub(crate) former: Vec<Arc<Signer>>,
     number: usize,
 }
@@ -72,16 +70,16 @@ pub(crate) struct Claims {
 #[derive(Debug)]
 pub(crate) struct Cast {
     pub(crate) network: NetworkId,
-    /// The network's first charter. `None` if the scenario does not simulate admission by vouches.
+    /// The network's first charter, if the scenario uses one.
     pub(crate) charter: Option<Arc<Chain>>,
-    /// The initial members. If the scenario simulates admission by vouches, these are the founders.
-    /// Otherwise all real publishers are members.
+    /// The initial members. If the scenario simulates vouching, these are the founders. Otherwise
+    /// they are all real publishers.
     pub(crate) admission: Arc<Admission>,
     /// The publisher that each peer belongs to. All nodes know this mapping from the start.
     pub(crate) owners: NodeOwners<NodeId>,
-    /// Number of real publishers. Fake identities and non-member peers have higher indices.
+    /// Number of real publishers. They have the lowest indices.
     real: usize,
-    /// Number of publishers active from the start. The others are started by a script.
+    /// Number of publishers that are active from the start.
     initial: usize,
     /// Number of non-member peers that publish nothing. They have the highest indices.
     guests: usize,
@@ -94,8 +92,8 @@ pub(crate) struct Cast {
 impl Cast {
     /// Creates all participants of a scenario.
     ///
-    /// They are ordered as follows: demo counties, other counties, municipalities, fake identities,
-    /// and non-member peers. In a multi-year scenario, each county also gets a spare identity.
+    /// The order is: demo counties, other counties, municipalities, fake identities and non-member
+    /// peers. In a multi-year scenario, each county also gets a spare identity.
     ///
     /// # Errors
     ///
@@ -143,7 +141,8 @@ impl Cast {
         Self::founding("simulated", size)
     }
 
-    /// Builds the cast of the network called `name`. Publisher IDs depend on this name.
+    /// Builds the participants of the network called `name`. Their publisher IDs depend on the
+    /// name.
     pub(crate) fn founding(name: &str, size: usize) -> Arc<Self> {
         Arc::new(Self::make(name, claims(size), size, Vec::new(), 0))
     }
@@ -200,13 +199,12 @@ impl Cast {
         self.part(node).identity.ags()
     }
 
-    /// Returns the code of a publisher's federal state, which is the first two digits of its
-    /// municipality code.
+    /// Returns the two-digit code of a publisher's federal state.
     pub(crate) fn land(&self, node: NodeId) -> Option<String> {
         self.ags(node).map(|ags| ags.land().to_owned())
     }
 
-    /// Whether `node` is a fake identity or a non-member peer, rather than a real publisher.
+    /// Whether `node` is anything other than a real publisher.
     pub(crate) const fn is_false(&self, node: NodeId) -> bool {
         node.index() >= self.real
     }
@@ -216,8 +214,7 @@ impl Cast {
         (self.parts.len() - self.guests..self.parts.len()).contains(&node.index())
     }
 
-    /// Returns the mapping from peer IDs to publishers. `peer_id` gives the peer ID of each
-    /// publisher's node.
+    /// Returns the mapping from peer IDs to publishers.
     pub(crate) fn owners_with(&self, peer_id: impl Fn(NodeId) -> NodeId) -> NodeOwners<NodeId> {
         self.all()
             .filter(|node| !self.is_guest(*node))
@@ -298,7 +295,7 @@ impl Part {
         }
     }
 
-    /// Creates the publisher's signing key for `epoch`, as the `recover` command does.
+    /// Creates the publisher's signing key for `epoch`.
     pub(crate) fn delegate(&self, epoch: u64) -> Arc<Signer> {
         delegate(self.number, &self.identity, epoch)
     }

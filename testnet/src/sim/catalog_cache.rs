@@ -25,9 +25,8 @@ pub(crate) type Frames = Arc<[Arc<[u8]>]>;
 pub(crate) struct CatalogCache {
     by_head: BTreeMap<Digest, Arc<SignedCatalog>>,
     applied: BTreeMap<(Digest, Option<Digest>), Applied>,
-    /// Cached responses, keyed by head digest, starting sequence number and number of entries.
-    ///
-    /// The number of entries is part of the key because some nodes have deleted blocked entries.
+    /// Cached responses, keyed by head digest, starting sequence number and number of entries. The
+    /// number of entries can differ because some nodes have deleted blocked entries.
     responses: BTreeMap<(Digest, u64, usize), DeltaResponse>,
 }
 
@@ -43,8 +42,7 @@ struct Applied {
 #[derive(Clone, Debug)]
 pub(crate) struct DeltaResponse {
     pub(crate) frames: Frames,
-    /// Number of entries in the response. Traffic accounting counts each at the scenario's nominal
-    /// entry size.
+    /// Number of entries in the response.
     pub(crate) entries: u64,
 }
 
@@ -57,8 +55,7 @@ impl CatalogCache {
             .clone()
     }
 
-    /// Applies a pulled delta to a node's catalog. The result is not cached if there are `blocked`
-    /// entries.
+    /// Applies a delta to a node's catalog.
     ///
     /// # Errors
     ///

@@ -14,7 +14,7 @@ use kreisnetz_protocol::HeadCheck;
 pub(crate) struct CachedHeadCheck(Mutex<BTreeMap<Digest, Verified<Head>>>);
 
 impl CachedHeadCheck {
-    /// Records a head that the simulator has signed under a valid delegation.
+    /// Caches a head that the simulator itself has signed. The head's delegation must be valid.
     pub(crate) fn insert(&self, head: &Verified<Head>) {
         let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         known.insert(head.digest(), head.clone());

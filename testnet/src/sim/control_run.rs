@@ -8,7 +8,7 @@ use super::cast::NodeId;
 use super::signed_catalog::SignedCatalog;
 use super::world::World;
 
-/// A catalog that ends up different in the run with attackers and in the run without them.
+/// A catalog that differs between the runs with and without attackers.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) struct Difference {
     pub(crate) node: NodeId,
@@ -48,8 +48,7 @@ fn contradicts(world: &World, publisher: NodeId) -> bool {
         .any(|hostile| hostile.node == name && hostile.mode.equivocates())
 }
 
-/// Whether `ours` matches the catalog from the honest run, ignoring the changes that the attacker
-/// has added after it.
+/// Whether `ours` matches the `honest` catalog, apart from later changes.
 fn undisputed_leaves_match(ours: &SignedCatalog, honest: &SignedCatalog) -> bool {
     ours.leaves
         .iter()

@@ -16,15 +16,15 @@ pub(crate) struct Convergence {
     since: Option<Micros>,
     /// Time of the last disturbance, such as a publication or a node restart.
     disturbed: Micros,
-    /// The last delivery that was needed for convergence, as `(publisher, receiving node)`.
+    /// The last delivery before convergence, as `(publisher, receiver)`.
     last: Option<(NodeId, NodeId)>,
 }
 
 impl Convergence {
-    /// Creates a tracker. The network has converged when the catalogs of the first `counted`
-    /// publishers have reached all `honest` nodes.
+    /// Creates a tracker for the catalogs of the first `counted` publishers. They must reach all
+    /// `honest` nodes.
     ///
-    /// `initial_state` lists the catalog versions that all nodes start with, and may be empty.
+    /// `initial_state` lists the catalog versions that all nodes start with. It may be empty.
     pub(crate) fn new(
         publishers: usize,
         counted: usize,
@@ -51,7 +51,7 @@ impl Convergence {
     }
 
     /// Records that a publisher has signed a catalog version. The version is ignored if a
-    /// higher-ranked one exists, which can happen after a fork.
+    /// higher-ranked one exists.
     pub(crate) fn signed(&mut self, publisher: NodeId, rank: Rank) {
         let index = publisher.index();
         if self.newest[index].map(order) >= Some(order(rank)) {
@@ -77,8 +77,7 @@ impl Convergence {
         }
     }
 
-    /// Records that an honest node no longer has this catalog version, because it was replaced or
-    /// the node was restored from a snapshot.
+    /// Records that an honest node no longer has this catalog version.
     pub(crate) fn lost(&mut self, publisher: NodeId, rank: Rank) {
         let index = publisher.index();
         if self.newest[index] != Some(rank) {
@@ -108,7 +107,7 @@ impl Convergence {
         Some((NodeId::of(behind), self.newest[behind]?))
     }
 
-    /// Returns the last delivery that was needed for convergence, as `(publisher, receiving node)`.
+    /// Returns the last delivery before convergence, as `(publisher, receiver)`.
     pub(crate) const fn last(&self) -> Option<(NodeId, NodeId)> {
         self.last
     }

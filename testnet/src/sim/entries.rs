@@ -11,7 +11,7 @@ use kreisnetz_protocol::limits::GOSSIP_MESSAGE_BYTES_MAX;
 use super::rng::SimRng;
 
 pub(crate) const KIND: &str = "asset";
-/// Number of changes out of eight that withdraw an existing entry instead of updating it.
+/// Chance, in eighths, that a change withdraws an entry.
 const WITHDRAWAL_ODDS: u64 = 1;
 
 /// A live entry with one file, whose digest is derived from the title.
@@ -52,10 +52,10 @@ pub(crate) fn encode(slug: &Slug, title: &str) -> Vec<u8> {
     kreisnetz_testkit::entry(slug.as_str(), title)
 }
 
-/// Returns a title that makes an entry about `entry_bytes` long, but no longer than a gossip
-/// message.
+/// Returns a padded title that makes an entry about `entry_bytes` long. The entry never gets longer
+/// than a gossip message.
 ///
-/// The title is padded with random hex digits, which compress about as well as real entries.
+/// The padding consists of random hex digits, which compress about as well as real entries.
 pub(crate) fn title(version: u64, entry_bytes: u64) -> String {
     const OTHER_BYTES: usize = 50;
     let width = (entry_bytes as usize)
@@ -87,8 +87,8 @@ pub(crate) fn recall(held: &[Leaf]) -> Option<Change> {
     })
 }
 
-/// Returns a random change that adds, updates or withdraws an entry. Out of a thousand changes to
-/// existing entries, `recalls` are recalls.
+/// Returns a random change to a catalog. `recalls` is the number of recalls per thousand changes to
+/// existing entries.
 pub(crate) fn change(held: &[Leaf], rng: &mut SimRng, title: &str, recalls: u32) -> Option<Change> {
     let number = rng.below(held.len() as u64 + 2);
     let withdraws = rng.below(8) < WITHDRAWAL_ODDS;

@@ -56,7 +56,7 @@ pub(crate) enum Event {
         run: u32,
         delta: Box<Delta>,
     },
-    /// A store finishes checking a catalog head against its history for signs of a fork.
+    /// A store finishes checking a catalog head for a fork.
     Examined {
         node: NodeId,
         run: u32,
@@ -78,7 +78,7 @@ pub(crate) enum Event {
     },
     /// A partition begins or ends.
     Cut { number: usize, active: bool },
-    /// The connections that a partition has interrupted time out.
+    /// The connections across a partition time out.
     CutNoticed { number: usize },
     /// A node stops or crashes.
     Stop {
@@ -88,12 +88,11 @@ pub(crate) enum Event {
     },
     /// A node stops, and will restart from an older snapshot.
     StopForRestore { node: NodeId, away: u64 },
-    /// A node publishes changes that reach only one peer. That peer then goes offline, and the node
-    /// is restored from a snapshot without the changes.
+    /// A node's changes reach only one peer before the node is restored from a snapshot.
     Strand { node: NodeId, away: u64 },
     /// A county replaces its signing key with the `recover` command.
     Recover { node: NodeId },
-    /// The time that a new node gets to catch up has ended.
+    /// A new node's grace period for catching up ends.
     Informed { node: NodeId },
     /// A county recalls one of its entries.
     Recall { node: NodeId },
@@ -127,7 +126,7 @@ pub(crate) enum Requester {
 /// A part of a response stream.
 #[derive(Clone, Debug)]
 pub(crate) enum Part {
-    /// A response frame. `wire` is the number of bytes that it counts as in the traffic statistics.
+    /// A response frame and its simulated size on the wire.
     Frame {
         bytes: Arc<[u8]>,
         wire: u64,

@@ -29,8 +29,7 @@ pub(crate) struct Connector {
 }
 
 impl Connector {
-    /// Creates the connection state of a node that is starting. After a restart, `before` is the
-    /// node's previous state.
+    /// Creates the connection state of a starting node. `before` is its state before a restart.
     pub(crate) fn open(
         node: NodeId,
         firewalls: Firewalls,
@@ -71,8 +70,7 @@ impl Connector {
             .connected(at(now), peer_id(peer), Some(&address(peer)));
     }
 
-    /// Decides whether to accept an inbound connection. Returns the peer that must be evicted to
-    /// free a slot, if any.
+    /// Accepts an inbound connection. Returns the peer to evict for it, if any.
     ///
     /// # Errors
     ///
@@ -109,7 +107,7 @@ impl Connector {
 #[derive(Debug, Default)]
 pub(crate) struct Connectivity {
     short: BTreeMap<NodeId, Micros>,
-    /// The longest time for which any county had too few connections, and which county it was.
+    /// The longest period in which a county had too few connections, and that county.
     pub(crate) longest: Option<(Micros, NodeId)>,
     /// Number of evicted connections.
     pub(crate) gave_way: u64,
@@ -131,8 +129,7 @@ impl Connectivity {
         (self.gave_way, self.last_eviction) = (self.gave_way + 1, now);
     }
 
-    /// Closes the measurement for counties that still have too few connections. Called at the end
-    /// of the run.
+    /// Ends all open measurements at the end of the run.
     pub(crate) fn end(&mut self, now: Micros) {
         for node in self.short.keys().copied().collect::<Vec<_>>() {
             self.counted(now, node, None);

@@ -61,8 +61,7 @@ pub(crate) trait Adversary: Debug + Send {
         Vec::new()
     }
 
-    /// Returns the attacker's response to a request, or `None` to let the node's honest engine
-    /// respond.
+    /// Returns the attacker's response to a request, or `None` to respond honestly.
     fn respond(
         &mut self,
         _stage: &mut AttackContext<'_>,

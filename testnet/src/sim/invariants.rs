@@ -17,21 +17,18 @@ use super::signed_catalog::{self, SignedCatalog};
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Invariant {
-    /// A confirmed publication survives any crash and eventually reaches every node (I1). If a
-    /// merge discards it, it is kept as a draft instead.
+    /// A confirmed publication is never lost silently (I1).
     Acknowledged,
     /// A recall survives every merge.
     RecallKept,
-    /// A catalog that was signed with a replaced key is never merged. Once a node has met an honest
-    /// peer, it no longer shows such a catalog.
+    /// Catalogs signed with a replaced key have no lasting effect.
     FormerKey,
     /// No node replaces a publisher's catalog with an older version (I3).
     Monotonic,
     /// Every stored record passes verification, and every stored catalog matches its Merkle root
     /// (I4).
     Verifies,
-    /// If a publisher signs conflicting heads, all honest nodes end up storing the same proof of
-    /// the conflict (I6).
+    /// All honest nodes store the same proof of a publisher's conflicting catalogs (I6).
     ConflictShown,
     /// The state that a node keeps about other nodes stays within its limits at every step (I8).
     Bounded,
@@ -40,8 +37,7 @@ pub(crate) enum Invariant {
     /// A fake county or partner is a member only while it has three vouches from at least two
     /// federal states.
     FalseMembers,
-    /// An honest county loses its membership only because of a key theft, and regains it once the
-    /// theft is resolved.
+    /// An honest county stays a member, except temporarily after a key theft.
     StaysMember,
     /// All running nodes converge on the same charter, members and catalogs.
     Agreement,
@@ -49,8 +45,7 @@ pub(crate) enum Invariant {
     Files,
     /// Every step of a scripted scenario can be carried out.
     Script,
-    /// Every rejected message is reported, and a truncated or failed response never causes data to
-    /// be deleted (I12).
+    /// Every rejected message is reported, and failed responses never delete data (I12).
     RejectionsReported,
 }
 
@@ -85,8 +80,7 @@ impl std::fmt::Display for Invariant {
     }
 }
 
-/// Returns the sort key of a catalog version. The order is reimplemented here, so that the checks
-/// do not depend on the code under test.
+/// Returns the sort key of a catalog version, independently of the code under test.
 pub(crate) const fn order(rank: Rank) -> (u64, u64, Digest) {
     (rank.epoch, rank.seq, rank.digest)
 }
@@ -111,8 +105,7 @@ impl Checker {
         self.violation.as_ref()
     }
 
-    /// Records a publication that was confirmed to the user, so that later checks can verify that
-    /// it was not lost.
+    /// Records a publication that was confirmed to the user.
     pub(crate) fn acknowledge(&mut self, node: NodeId, rank: Rank) {
         self.acknowledged.insert(node, rank);
     }
@@ -130,8 +123,7 @@ impl Checker {
         }
     }
 
-    /// Checks that a node has the last confirmed publication of every publisher. Called at the end
-    /// of the run.
+    /// Checks that a node has the last confirmed publication of every publisher.
     pub(crate) fn check_all_acknowledged(&mut self, at_node: Checkpoint<'_>, node: &Node) {
         let missing = self
             .acknowledged
@@ -165,8 +157,7 @@ impl Checker {
         }
     }
 
-    /// Checks that a node's engine knows the newest stored version of each catalog. Called when the
-    /// node starts and at the end of the run.
+    /// Checks that a node's engine and store agree on each catalog's version.
     pub(crate) fn check_engine_matches_store(&mut self, at_node: Checkpoint<'_>, node: &Node) {
         let Some(engine) = &node.engine else { return };
         let is_member = |publisher: &_| {
@@ -190,8 +181,7 @@ impl Checker {
         }
     }
 
-    /// Checks the signature, Merkle root and entries of a catalog. Called at the end of the run for
-    /// every catalog that was ever stored.
+    /// Checks the signature, Merkle root and entries of a catalog.
     pub(crate) fn check_stored_catalogs(
         &mut self,
         at_node: Checkpoint<'_>,
@@ -259,7 +249,7 @@ impl Checker {
         }
     }
 
-    /// Checks that a peer that a node has just banned is hostile.
+    /// Checks that a banned peer is really hostile.
     pub(crate) fn check_ban(
         &mut self,
         at_node: Checkpoint<'_>,

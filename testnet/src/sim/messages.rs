@@ -23,8 +23,7 @@ pub(crate) struct Message {
     pub(crate) change: Option<Arc<SmallDelta>>,
 }
 
-/// A bit set of the gossip messages that a node has seen. Like gossipsub's duplicate cache, it is
-/// cleared on restart.
+/// The set of gossip messages that a node has seen since it started.
 #[derive(Debug, Default)]
 pub(crate) struct Seen(Vec<u64>);
 

@@ -31,19 +31,16 @@ pub(crate) struct Node {
     pub(crate) traffic: Traffic,
     /// Wall-clock offset in seconds.
     pub(crate) skew: i64,
-    /// Number that increases with each restart of the node. Events that were scheduled before the
-    /// last restart are dropped.
+    /// Number of restarts, used to drop stale events.
     pub(crate) run: u32,
-    /// The peers that this node keeps outbound connections to, each with its number of consecutive
-    /// failed dials.
+    /// The node's outbound peers, each with its number of consecutive failed dials.
     pub(crate) anchors: BTreeMap<NodeId, u32>,
     pub(crate) connections: BTreeSet<NodeId>,
     /// The production dialling logic. It is used only in scenarios with firewalls.
     pub(crate) connector: Option<Connector>,
     pub(crate) mesh: BTreeSet<NodeId>,
     pub(crate) seen: Seen,
-    /// Recent messages that this node has asked its peers not to send again (gossipsub's
-    /// IDONTWANT), each with the time at which it asked.
+    /// Messages for which this node has sent IDONTWANT, with the time of sending.
     pub(crate) declined: VecDeque<(MessageId, Micros)>,
     /// Outbound requests in flight.
     pub(crate) open: BTreeMap<RequestId, Open>,
@@ -56,22 +53,19 @@ pub(crate) struct Node {
     pub(crate) snapshots: Vec<Store>,
     /// Whether the next start restores a snapshot.
     pub(crate) restores_snapshot: bool,
-    /// Whether the node should have caught up by now. For a new node, this is `false` until its
-    /// grace period ends.
+    /// Whether the node should have caught up by now.
     pub(crate) is_informed: bool,
     /// Number of steps until the node crashes.
     pub(crate) crash_in: Option<u32>,
     pub(crate) adversary: Option<Box<dyn Adversary>>,
-    /// The node's view of who is a member. `None` if the scenario does not simulate admission by
-    /// vouches.
+    /// The node's view of who is a member, if the scenario simulates vouching.
     pub(crate) trust: Option<Trust>,
     /// The changes of a publication that is about to be signed.
     pub(crate) drafts: Option<Vec<Change>>,
-    /// Whether the node will be down for so long that its peers should choose another outbound
-    /// peer.
+    /// Whether the node is down long enough for its peers to replace it.
     pub(crate) is_absent: bool,
-    /// Whether the scenario lists the node as hostile. This is `true` even in the control run, in
-    /// which the node behaves honestly.
+    /// Whether the scenario lists the node as hostile. This stays `true` in the control run, where
+    /// the node behaves honestly.
     pub(crate) is_suspect: bool,
 }
 

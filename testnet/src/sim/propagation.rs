@@ -35,8 +35,7 @@ impl Propagation {
         }
     }
 
-    /// Records that a node has updated a catalog from sequence number `before` to `seq`. All
-    /// publications in between count as delivered.
+    /// Records that a node has updated a catalog from version `before` to `seq`.
     pub(crate) fn stored(&mut self, publisher: NodeId, before: u64, seq: u64, now: Micros) {
         if seq <= before {
             return;

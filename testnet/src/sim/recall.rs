@@ -10,13 +10,13 @@ use super::clock::Micros;
 pub(crate) struct Recall {
     pub(crate) publisher: NodeId,
     pub(crate) adopters: BTreeSet<NodeId>,
-    /// The time at which the recall was signed, and its sequence number. `None` until then.
+    /// Signing time and sequence number of the recall, once it is signed.
     pub(crate) signed: Option<(Micros, u64)>,
     queried: BTreeMap<NodeId, Micros>,
     had: BTreeMap<NodeId, Micros>,
 }
 
-/// An adopter of the recalled entry that did not receive the recall in time.
+/// A user of the recalled entry that did not receive the recall in time.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Late {
     pub(crate) adopter: NodeId,
@@ -59,11 +59,10 @@ impl Recall {
         self.had.len()
     }
 
-    /// Returns the first adopter that did not receive the recall within `at_most`.
+    /// Returns the first adopter that did not receive the recall within `at_most` of its signing.
     ///
-    /// The time normally starts when the recall is signed. If `since_query` is set, it starts when
-    /// the adopter first contacts an honest node that has the recall. Adopters that never do so are
-    /// then ignored.
+    /// With `since_query`, the time instead starts when the adopter first asks an honest node that
+    /// has the recall. Adopters that never ask one are ignored.
     pub(crate) fn late(&self, at_most: Micros, since_query: bool) -> Option<Late> {
         let (signed, _) = self.signed?;
         let begun = |adopter: &NodeId| {

@@ -21,11 +21,10 @@ pub(crate) struct Report {
     pub(crate) seed: u64,
     pub(crate) publishers: usize,
     pub(crate) entries_total: usize,
-    /// The size in bytes that each entry counts as in the traffic statistics.
+    /// Simulated size of each entry in bytes.
     pub(crate) entry_bytes: u64,
     pub(crate) virtual_s: u64,
-    /// Seconds from the last disturbance, such as a publication or a restart, until all nodes had
-    /// the same catalogs.
+    /// Seconds from the last disturbance until all nodes had the same catalogs.
     pub(crate) converged_s: Option<f64>,
     pub(crate) heads: Percentiles,
     pub(crate) entries: Percentiles,
@@ -39,24 +38,22 @@ pub(crate) struct Report {
     pub(crate) frontier_mib: f64,
     pub(crate) offences: BTreeMap<&'static str, u64>,
     pub(crate) cut_off: Vec<String>,
-    /// Longest time, in seconds, for which any county behind a firewall had fewer than three
-    /// connections.
+    /// Longest time, in seconds, that a county behind a firewall had fewer than three connections.
     pub(crate) lonely_s: f64,
     /// Number of inbound connections that were closed to make room for another peer.
     pub(crate) gave_way: u64,
-    /// Named counters about membership, the charter and files. Only filled if the scenario
-    /// simulates admission by vouches.
+    /// Named counters about membership, the charter and files. Empty unless the scenario simulates
+    /// vouching.
     pub(crate) figures: BTreeMap<&'static str, u64>,
     /// Number of restarts from a snapshot.
     pub(crate) restored: u64,
     /// Number of heads that counties signed to merge a fork.
     pub(crate) merges: u64,
-    /// Number of times that a county fetched a forked version of its own catalog from a peer.
+    /// Number of times that a county fetched a fork of its own catalog.
     pub(crate) losers_pulled: u64,
     /// Number of changes that a merge discarded and reported to their county.
     pub(crate) drafts: usize,
-    /// Number of forged catalogs that honest nodes stored. A forged catalog is signed with a stolen
-    /// or former key.
+    /// Number of forged catalogs that honest nodes stored.
     pub(crate) forgeries_stored: u64,
     /// Number of times an honest node hit its daily download limit for a publisher.
     pub(crate) intakes_used_up: u64,
@@ -122,10 +119,8 @@ fn sums(world: &World) -> (Sums, Sums) {
     (sent, received)
 }
 
-/// Estimates the memory that a real node would need for its version vector, in MiB.
-///
-/// The estimate assumes one verified head per publisher, stored in a B-tree that is two-thirds
-/// full.
+/// Estimates the memory that a real node would need for its version vector, in MiB. It assumes one
+/// verified head per publisher in a B-tree that is two-thirds full.
 fn frontier_mib(world: &World) -> f64 {
     let bytes = kreisnetz_catalog::HEAD_BYTES_MAX + SHARED + size_of::<Verified<Head>>() + 32;
     let key = size_of::<PublisherId>();

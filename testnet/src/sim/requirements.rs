@@ -119,8 +119,7 @@ fn convergence(world: &World) -> Option<Unmet> {
     })
 }
 
-/// Builds the error for a run that did not converge. It names one catalog and some of the nodes
-/// that lack it.
+/// Builds the error for a run that did not converge.
 fn not_converged(world: &World) -> Unmet {
     let behind = world.convergence.behind();
     let Some((publisher, newest)) = world.convergence.first_behind() else {
@@ -215,8 +214,7 @@ fn recalled(world: &World) -> Option<Unmet> {
     })
 }
 
-/// Checks that counties behind firewalls keep enough connections, and that nodes eventually stop
-/// evicting each other's connections.
+/// Checks that counties behind firewalls have enough stable connections.
 fn connectivity(world: &World) -> Option<Unmet> {
     let (hold, connectivity) = (&world.scenario.hold, &world.connectivity);
     let lonely = hold.lonely_s.and_then(|at_most_s| {

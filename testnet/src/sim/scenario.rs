@@ -53,7 +53,7 @@ const BUILT_IN: [(&str, &str); 22] = [
 /// Maximum number of publishers in a scenario. This is the protocol's own limit.
 pub(crate) const PUBLISHERS_MAX: usize = kreisnetz_protocol::limits::PUBLISHERS_MAX;
 
-/// Number of nodes that a scenario may restore from snapshots. All other nodes never lose data.
+/// Number of nodes that a scenario may restore from snapshots.
 pub(crate) const RESTORED: usize = 2;
 
 #[derive(Clone, Debug, Deserialize)]
@@ -68,29 +68,26 @@ pub(crate) struct Scenario {
     pub(crate) publishers: usize,
     /// Initial number of entries per catalog.
     pub(crate) entries: usize,
-    /// The size in bytes that each entry counts as for traffic and bandwidth, regardless of its
-    /// real size.
+    /// Simulated size of each entry in bytes.
     #[serde(default = "entry_bytes")]
     pub(crate) entry_bytes: u64,
     /// Whether all nodes start with all catalogs.
     #[serde(default)]
     pub(crate) synced: bool,
-    /// Number of nodes that start without the catalogs of other publishers, even if `synced` is
-    /// set. These are the nodes with the lowest indices.
+    /// Number of nodes that start without other publishers' catalogs, even if `synced` is set.
+    /// These nodes have the lowest indices.
     #[serde(default)]
     pub(crate) newcomers: usize,
-    /// Number of signing keys that each publisher has already replaced before the run begins.
+    /// Number of former signing keys per publisher.
     #[serde(default)]
     pub(crate) former_keys: u64,
-    /// Number of hostile non-member peers. They know all replaced and stolen signing keys, and keep
-    /// changing their peer IDs.
+    /// Number of hostile non-member peers. They know all former and stolen signing keys.
     #[serde(default)]
     pub(crate) guests: usize,
     /// Number of recalls per thousand changes to existing entries.
     #[serde(default)]
     pub(crate) recalls: u32,
-    /// Overrides the number of bytes that a node downloads per publisher and day. A low value lets
-    /// a scenario reach the limit with small entries.
+    /// Overrides the daily download quota per publisher, in bytes.
     pub(crate) intake_bytes_per_day: Option<u64>,
     /// Period over which the nodes start, in seconds.
     #[serde(default)]
@@ -186,8 +183,8 @@ pub(crate) struct RecallPlan {
     /// The counties that have adopted the entry. They contact its publisher in every reconciliation
     /// round.
     pub(crate) adopters: Vec<String>,
-    /// Adopters that are offline when the recall is published. They come back only after the
-    /// publisher has gone offline.
+    /// Adopters that are offline when the recall is published. They return only after the publisher
+    /// has gone offline.
     #[serde(default)]
     pub(crate) late: Vec<String>,
     /// Seconds after which the publisher's node goes offline permanently.
@@ -202,14 +199,13 @@ pub(crate) struct Copied {
     pub(crate) at_s: u64,
     /// When the copy is shut down. If `None`, both run until the end.
     pub(crate) until_s: Option<u64>,
-    /// Total number of publications, each made on one of the two machines at random.
+    /// Total number of publications on both machines.
     pub(crate) publications: u64,
     /// Period over which the publications are spread, in seconds.
     pub(crate) over_s: u64,
 }
 
-/// The theft of a county's signing key and transport key. The county later replaces both with the
-/// `recover` command.
+/// The theft of a county's signing key and transport key. The county later replaces both.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Theft {
@@ -219,7 +215,7 @@ pub(crate) struct Theft {
     pub(crate) recover_s: (u64, u64),
 }
 
-/// An attack in which all nodes withhold all updates, except for those listed in `honest`.
+/// An attack in which all but the `honest` nodes withhold updates.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Suppress {
@@ -312,19 +308,16 @@ pub(crate) struct Outages {
     pub(crate) count: usize,
     /// Range of downtime in seconds.
     pub(crate) away_s: (u64, u64),
-    /// Whether the outages affect only nodes that accept inbound connections. This matters only in
-    /// a network with firewalls.
+    /// Whether the outages affect only nodes that accept inbound connections.
     #[serde(default)]
     pub(crate) open: bool,
-    /// Whether the node crashes while it handles an event. If `false`, it stops cleanly between two
-    /// events.
+    /// Whether the node crashes instead of stopping cleanly.
     #[serde(default)]
     pub(crate) crash: bool,
     /// Whether the node restarts from a snapshot. Only applies to the first [`RESTORED`] nodes.
     #[serde(default)]
     pub(crate) restored: bool,
-    /// Whether the node's last changes before the restore reach only a single peer, which then goes
-    /// offline.
+    /// Whether the node's last changes reach only one peer, which then goes offline.
     #[serde(default)]
     pub(crate) stranded: bool,
 }
@@ -341,19 +334,18 @@ pub(crate) struct Hostile {
     pub(crate) cut_off: bool,
 }
 
-/// A group of hostile nodes that covers every kind of attack. The nodes with the highest indices
-/// are used.
+/// A group of hostile nodes that covers every kind of attack. They are the nodes with the highest
+/// indices.
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Crowd {
-    /// Ratio of all nodes to hostile nodes of one kind. For example, 100 means that each kind of
-    /// attack is run by 1% of the nodes.
+    /// One in this many nodes runs each kind of attack.
     pub(crate) one_each_among: usize,
     pub(crate) from_s: u64,
 }
 
-/// Firewall settings. Only the first `open` counties accept inbound connections. A scenario with
-/// firewalls uses the production dialling logic.
+/// Settings for a network with firewalls. Only the first `open` counties accept inbound
+/// connections. The nodes use the production dialling logic.
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Firewalls {
@@ -377,29 +369,26 @@ pub(crate) struct Requirements {
     pub(crate) gossip_kbit: Option<f64>,
     /// Maximum memory for a node's version vector, in MiB.
     pub(crate) frontier_mib: Option<u64>,
-    /// Maximum number of seconds from signing the recall until each adopter has it.
+    /// Maximum time for the recall to reach each adopter, in seconds.
     ///
-    /// If the publisher is offline, the time instead starts when the adopter first contacts an
-    /// honest node that has the recall.
+    /// The time starts when the recall is signed. If the publisher is offline, it starts when the
+    /// adopter first contacts an honest node that has the recall.
     pub(crate) recalled_s: Option<u64>,
     /// Minimum number of adopters that must receive the recall.
     pub(crate) recalled: usize,
-    /// Whether the honest nodes must end in the same state as in a control run without hostile
-    /// behaviour.
+    /// Whether the result must equal that of a run without attackers.
     pub(crate) as_without_hostile: bool,
-    /// Maximum number of seconds for which a county behind a firewall may have fewer than three
+    /// Maximum time, in seconds, that a county behind a firewall may have fewer than three
     /// connections.
     pub(crate) lonely_s: Option<u64>,
-    /// Number of seconds after the last disturbance by which nodes must have stopped evicting
-    /// connections.
+    /// Seconds after the last disturbance by which connections must be stable.
     pub(crate) calm_s: Option<u64>,
-    /// Whether all honest nodes must store the same proof for each publisher that has signed
-    /// conflicting heads.
+    /// Whether all honest nodes must store the same proof of each conflict.
     pub(crate) conflict_shown: bool,
-    /// Length of the final quiet period, during which no honest node may sign or pull a catalog.
+    /// Length of the final period in which no honest node may sign or fetch a catalog, in seconds.
     pub(crate) at_rest_s: Option<u64>,
-    /// Number of seconds that a new node gets to catch up after it first meets an honest peer.
-    /// After that, it must not show any catalog that was signed with a replaced key.
+    /// Grace period, in seconds, for a new node to catch up. It starts when the node first meets an
+    /// honest peer. Afterwards, the node must not show any catalog signed with a replaced key.
     pub(crate) informed_s: u64,
 }
 
@@ -535,8 +524,7 @@ impl Scenario {
         }
     }
 
-    /// Returns whether a script drives the run. A script reacts to the state of the nodes, whereas
-    /// other runs follow a fixed schedule.
+    /// Returns whether a script drives the run instead of a fixed schedule.
     pub(crate) const fn is_scripted(&self) -> bool {
         self.sybil.is_some() || self.decade.is_some()
     }

@@ -9,8 +9,7 @@ use std::thread;
 use super::report::Report;
 use super::run::{Failed, Setup};
 
-/// Maximum number of publishers for which several seeds run in parallel. Larger scenarios run one
-/// seed at a time to limit memory use.
+/// Largest number of publishers for which seeds still run in parallel. The limit bounds memory use.
 const PARALLEL_PUBLISHERS_MAX: usize = 2_000;
 
 /// Combined result of all seeds.
@@ -44,8 +43,7 @@ enum WorkerMessage {
     Ended(Box<Result<Report, Box<Failed>>>),
 }
 
-/// Runs the scenario with all seeds. `on_progress` is called with the seed of a run whenever that
-/// run advances. If it returns `false`, no further runs are started.
+/// Runs the scenario with all seeds. Stops early if `on_progress` returns `false`.
 pub(crate) fn run_all(
     setup: &Setup,
     seeds: Range<u64>,

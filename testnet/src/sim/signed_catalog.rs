@@ -53,8 +53,7 @@ impl SignedCatalog {
         Ok(Self::of(&update, before))
     }
 
-    /// Signs the same content with a new signing key, as the `recover` command does. The sequence
-    /// number restarts at 1.
+    /// Signs the same content with a new signing key. The sequence number restarts at 1.
     ///
     /// # Errors
     ///
@@ -88,7 +87,7 @@ impl SignedCatalog {
         }
     }
 
-    /// Signs a catalog with arbitrary `leaves` and any sequence number above 1. `entries` must
+    /// Signs a catalog with arbitrary content and any sequence number above 1. `entries` must
     /// contain the content of every entry that is not withdrawn.
     pub(crate) fn forge(
         signer: &Signer,
@@ -176,8 +175,7 @@ impl SignedCatalog {
             .collect()
     }
 
-    /// Returns a digest of the catalog's epoch, sequence number and leaves. Unlike the digest of
-    /// the head, it does not depend on timing.
+    /// Returns a digest of the catalog's version and content that is independent of timing.
     pub(crate) fn seen(&self) -> Digest {
         let position = [self.head.epoch.to_be_bytes(), self.head.seq.to_be_bytes()].concat();
         let leaves = self.leaves.iter().flat_map(Leaf::encode);

@@ -41,14 +41,14 @@ pub(crate) struct Store {
     /// The catalogs that lost a fork, per publisher, oldest first. They never expire, because no
     /// run lasts long enough.
     losers: BTreeMap<NodeId, VecDeque<Arc<SignedCatalog>>>,
-    /// Digests of the versions of the node's own catalog that this machine has signed or merged.
+    /// Digests of the catalog versions that this machine has signed or merged.
     merged: BTreeSet<Digest>,
     /// Publishers whose initial catalog was deleted.
     deleted: BTreeSet<NodeId>,
-    /// The stored charter. `None` if the scenario does not simulate admission by vouches.
+    /// The stored charter, if the scenario uses one.
     pub(crate) charter: Option<Arc<Chain>>,
-    /// Former members whose catalogs are still stored, each with the time at which the node noticed
-    /// that the membership had ended.
+    /// Former members with a stored catalog, each with the time at which this node noticed the end
+    /// of its membership.
     pub(crate) former: BTreeMap<NodeId, Timestamp>,
     pub(crate) files: BTreeMap<Digest, Holding>,
 }
@@ -58,7 +58,7 @@ pub(crate) struct Store {
 pub(crate) enum Holding {
     Own,
     Stewarded,
-    /// The node is no longer responsible for keeping this copy, and deletes it if space runs short.
+    /// A spare copy, which is deleted if space runs short.
     Spare,
 }
 
@@ -150,8 +150,7 @@ impl Store {
         }
     }
 
-    /// Keeps the publisher's current catalog as the losing side of a fork, unless `winner` already
-    /// contains its changes.
+    /// Keeps a copy of the publisher's current catalog if it has forked from `winner`.
     pub(crate) fn keep_if_forked(&mut self, publisher: NodeId, winner: &SignedCatalog) {
         if let Some(held) = self.catalog(publisher).cloned()
             && is_fork((&held.head, &held.leaves), (&winner.head, &winner.leaves))
@@ -196,8 +195,7 @@ impl Store {
         self.conflicts.get(&publisher)
     }
 
-    /// Returns a conflict if the store has a different head with the same publisher, epoch and
-    /// sequence number.
+    /// Returns the conflict between `head` and a stored head, if there is one.
     pub(crate) fn find_conflict(
         &self,
         publisher: NodeId,
@@ -213,8 +211,7 @@ impl Store {
         Conflict::between(head, &other.head)
     }
 
-    /// Returns the state with which the node's engine starts. If the store is still unmodified,
-    /// this state is shared with other nodes to save memory.
+    /// Returns the state with which the node's engine starts.
     pub(crate) fn knowledge(&self, cast: &Cast) -> Knowledge {
         let is_untouched = self.catalogs.is_empty()
             && self.conflicts.is_empty()

@@ -47,8 +47,7 @@ fn crashes_lose_no_acknowledged_change() {
     holds("crash", None, 0..3);
 }
 
-/// Runs the scenario `name` with 12 seeds. Asserts that all runs succeed, and that each predicate
-/// in `figures` is true for at least one of them.
+/// Runs a scenario with 12 seeds. Each predicate in `figures` must hold for at least one run.
 fn holds_with(name: &str, figures: &[fn(&Report) -> bool]) {
     let setup = setup(name, None);
     let run = |seed| match setup.run(seed, || ()) {
@@ -91,8 +90,8 @@ fn key_change_locks_out_thief_within_a_minute() {
     );
 }
 
-/// A regression test for runs in which a key thief stopped a node from fetching the victim's newly
-/// signed catalog (see `docs/decisions.md`).
+/// Regression test: a key thief could stop a node from fetching the victim's recovered catalog (see
+/// `docs/decisions.md`).
 #[test]
 fn thief_cannot_prevent_pull_of_recovered_catalog() {
     for seed in [276, 739, 1_597, 51_752] {
@@ -196,8 +195,7 @@ fn new_network_stays_within_request_limits() {
     }
 }
 
-/// Returns a small Sybil scenario. It has enough fake identities that some of them are vouched for
-/// only by other fakes.
+/// Returns a small Sybil scenario.
 fn small_sybil() -> Scenario {
     let mut scenario = Scenario::load("sybil").unwrap();
     scenario.publishers = 44;
@@ -259,10 +257,8 @@ fn entries_propagate_within_a_second() {
     holds("country", Some(120), 0..1);
 }
 
-/// Checks that sending changes inside gossip messages is faster and cheaper than fetching them.
-///
-/// The limits were measured in a run that fetched every change. The byte limit allows for an extra
-/// 300 bytes in each of the 290 heads that a node sends.
+/// The limits come from a run that fetched every change instead of gossiping it. The byte limit
+/// allows an extra 300 bytes for each of the 290 heads that a node sends.
 #[test]
 fn gossiping_changes_is_faster_than_fetching_them() {
     let Ok(report) = setup("country", None).run(42, || ()) else {

@@ -5,10 +5,10 @@
 
 use serde::Serialize;
 
-/// Number of bytes that gossipsub's framing adds to a message without author or signature.
+/// Overhead of gossipsub's framing in bytes, for a message without author or signature.
 ///
-/// They consist of the RPC length prefix (2 bytes) and the protobuf headers of the fields `publish`
-/// (3), `data` (3) and `topic` (2). See gossipsub's `rpc.proto`.
+/// It consists of the length prefix (2) and the protobuf headers of `publish` (3), `data` (3) and
+/// `topic` (2). See gossipsub's `rpc.proto`.
 const GOSSIP_FIELDS: u64 = 2 + 3 + 3 + 2;
 /// Length of the topic name, `kreisnetz/1/<16 digits>/heads`.
 const TOPIC: u64 = 34;
@@ -20,8 +20,7 @@ const FRAME_LENGTH: u64 = 4;
 pub(crate) enum Kind {
     /// Announcements, including duplicates.
     Gossip,
-    /// Requests and responses that compare the state of two nodes, such as handshakes and version
-    /// vectors.
+    /// Handshakes and version vectors.
     Reconcile,
     /// Requests for catalogs and identities.
     Pull,

@@ -16,8 +16,7 @@ const OUTCOMES_MAX: usize = 256;
 pub(crate) struct Trust {
     register: Register,
     charter: Digest,
-    /// A hash of the node's known identities and vouches, used as a cache key. It is the XOR of
-    /// their digests.
+    /// A hash of the known identities and vouches, used as a cache key.
     inputs: [u8; 32],
     outcome: Outcome,
     /// Whether a recomputation of the membership is scheduled.
@@ -95,8 +94,7 @@ impl Trust {
         true
     }
 
-    /// Admits a publisher without any vouches. This injects a bug for testing the invariant
-    /// checker.
+    /// Admits a publisher without vouches, as a deliberate bug for tests.
     #[cfg(test)]
     pub(crate) fn allow(&mut self, publisher: PublisherId) {
         let policy = kreisnetz_catalog::admission::Policy::default().allowing([publisher]);

@@ -5,9 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::cast::{Cast, NodeId};
 use super::rng::SimRng;
 
-/// Number of vouchers that a county needs (see "Members" in `docs/protocol.md`).
-///
-/// The simulator has its own copy of this value, so that it notices if the real rule is weakened.
+/// Number of vouchers that a county needs. Deliberately independent of the real constant.
 pub(crate) const VOUCHERS: usize = 3;
 pub(crate) const LAENDER: usize = 2;
 /// Maximum number of vouchers of a county in a [`grown`] network.
@@ -44,8 +42,7 @@ impl VouchSchedule {
         }
     }
 
-    /// Returns the vouches that are given on `day`, as `(author, newcomer)` pairs. Each author is
-    /// used until it reaches its limit, and then the next one.
+    /// Returns the vouches that are given on `day`, as `(author, newcomer)` pairs.
     pub(crate) fn of_day(
         &mut self,
         cast: &Cast,
@@ -79,10 +76,7 @@ fn is_useful(cast: &Cast, given: &BTreeSet<NodeId>, author: NodeId) -> bool {
     given.len() < VOUCHERS && !given.contains(&author) && !is_of_one_land_too_many
 }
 
-/// Generates the vouches of a network that has grown over time. Returns, for each county, the
-/// counties that it vouches for.
-///
-/// The counties join in random order, and each gets three to five vouches from earlier members.
+/// Generates the vouches of a mature network. Returns the counties that each county vouches for.
 pub(crate) fn grown(cast: &Cast, founders: usize, rng: &mut SimRng) -> Vec<Vec<NodeId>> {
     let all: Vec<NodeId> = cast.initial().collect();
     let (founders, others) = all.split_at(founders.min(all.len()));

@@ -70,8 +70,7 @@ pub(crate) struct World {
     pub(crate) offences: BTreeMap<&'static str, u64>,
     /// The scenario's recall, if any.
     pub(crate) recall: Option<Recall>,
-    /// The schedule on which new counties receive their vouches. `None` if no counties join during
-    /// the run.
+    /// The schedule on which new counties receive their vouches, if any.
     vouch_schedule: Option<VouchSchedule>,
     outcomes: Outcomes,
     /// Highest number of fake counties and partners that any honest node has treated as members.
@@ -81,8 +80,8 @@ pub(crate) struct World {
     /// Connectivity of firewalled counties.
     pub(crate) connectivity: Connectivity,
     pub(crate) counts: Counts,
-    /// The changes whose publication was confirmed to a user. They are tracked only in scenarios
-    /// that restore or clone nodes.
+    /// The changes that were confirmed to users. They are tracked only in scenarios that restore or
+    /// clone nodes.
     pub(crate) acknowledged: Acknowledged,
     /// The last time that an honest node signed or pulled a catalog.
     pub(crate) last_activity: Option<(Micros, NodeId, &'static str)>,
@@ -130,7 +129,7 @@ pub(crate) enum InjectedBug {
     AdmitsFalseIdentity,
     /// Vouches from counties that have stopped publishing are ignored.
     IgnoresSilentVouchers,
-    /// The counties that store copies of a file are never replaced when they go offline.
+    /// Offline counties are never replaced as keepers of file copies.
     ReplacesNoSteward,
     /// Nodes do not store the charters that peers send.
     DropsCharters,

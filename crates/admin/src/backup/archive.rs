@@ -13,7 +13,7 @@ use super::{MEMBERS_MAX, SIGNATURE, SUMS, SUMS_BYTES_MAX};
 const MODE: u32 = 0o600;
 /// Tar block size (POSIX.1-2017, pax, "ustar Interchange Format").
 const BLOCK_BYTES: u64 = 512;
-/// Maximum length of a member's path (`PATH_MAX` on Linux).
+/// Maximum length of a path in the archive (`PATH_MAX` on Linux).
 const PATH_BYTES_MAX: u64 = 4_096;
 const SIGNATURE_BYTES_MAX: u64 = 1_024;
 
@@ -34,7 +34,7 @@ pub(super) struct Writer<W: Write> {
 }
 
 impl<W: Write> Writer<W> {
-    /// Creates a writer. `mtime` is the mtime of all members, in Unix seconds.
+    /// Creates a writer. `mtime` is the modification time of all files, in Unix seconds.
     pub(super) fn new(target: W, mtime: u64) -> Self {
         Self {
             tar: tar::Builder::new(target),
@@ -43,7 +43,7 @@ impl<W: Write> Writer<W> {
         }
     }
 
-    /// Appends the first `bytes` bytes of `source` as member `name`.
+    /// Appends a file called `name` to the archive, reading `bytes` bytes from `source`.
     ///
     /// # Errors
     ///
@@ -73,8 +73,7 @@ impl<W: Write> Writer<W> {
         Ok(())
     }
 
-    /// Appends the checksums and the signature returned by `sign`, and returns the underlying
-    /// writer.
+    /// Appends the checksums and their signature, and returns the underlying writer.
     ///
     /// # Errors
     ///
@@ -104,17 +103,18 @@ pub(super) enum ArchiveError {
     /// The file is not a tar archive or has unexpected contents.
     #[error("{0}")]
     Malformed(String),
-    /// The checksum list, or a member listed in it, is missing.
+    /// The archive is incomplete.
     #[error("the archive is truncated")]
     Truncated,
-    /// Checksum mismatch.
+    /// A file does not match its checksum.
     #[error("{0} was altered")]
     ChecksumMismatch(String),
     #[error(transparent)]
     Read(#[from] io::Error),
 }
 
-/// Calls `visit` with the name, size and contents of each member, then verifies the checksums.
+/// Calls `visit` for each file in the archive, then verifies the checksums. `visit` sees the
+/// contents before they are verified.
 ///
 /// # Errors
 ///
@@ -197,7 +197,7 @@ fn is_block_aligned(file: &File) -> bool {
         .is_ok_and(|metadata| metadata.len() % BLOCK_BYTES == 0)
 }
 
-/// Reads an archived file of `bytes` bytes from `source` into a string.
+/// Reads a file from the archive into a string.
 ///
 /// # Errors
 ///
@@ -245,9 +245,9 @@ fn verify_checksums(found: &BTreeMap<String, String>, sums: &str) -> Result<(), 
     }
 }
 
-/// Returns the path of a member, which must be a regular file inside the archive root.
+/// Returns the path of an archive member. Rejects special files and paths outside the archive.
 ///
-/// `long` is the NUL-terminated name from a preceding GNU long-name member, if any.
+/// `long` is the member's GNU long name, if it has one.
 fn member_name<R: Read>(
     member: &tar::Entry<'_, R>,
     long: Option<Vec<u8>>,

@@ -8,14 +8,14 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 
 use kreisnetz_home::{FOLDER_MODE, Home, HomeLock, create_folder, io_failure, sync_parent};
 
-/// Name prefix of the directory that receives the previous contents of the home.
+/// Name prefix of the folder to which a restore moves the old files.
 pub(super) const REPLACED_PREFIX: &str = "replaced-";
 
 /// Returns the paths that must be moved aside before a restore.
 ///
 /// # Errors
 ///
-/// `already_initialised` if there are any and `replace` is false.
+/// `already_initialised` if the home is not empty and `replace` is false.
 pub(super) fn conflicting_paths(home: &Home, replace: bool) -> Result<Vec<PathBuf>, Failure> {
     let paths = list_home(home)?;
     if paths.is_empty() || replace {
@@ -27,7 +27,7 @@ pub(super) fn conflicting_paths(home: &Home, replace: bool) -> Result<Vec<PathBu
         .hint("replace"))
 }
 
-/// Locks the home and moves `paths` into a new directory. Returns the lock and that directory. If
+/// Locks the home and moves `paths` into a new directory. Returns the lock and the directory. If
 /// `paths` is empty, no directory is created.
 ///
 /// # Errors
@@ -48,8 +48,7 @@ pub(super) fn clear(
     Ok((lock, aside))
 }
 
-/// Lists the contents of the home. Ignores sockets, logs, and anything that an earlier restore
-/// moved aside.
+/// Lists the files in the home, except sockets, logs and leftovers of earlier restores.
 fn list_home(home: &Home) -> Result<Vec<PathBuf>, Failure> {
     let entries = match fs::read_dir(home.root()) {
         Ok(entries) => entries,
@@ -81,10 +80,7 @@ fn move_aside(home: &Home, paths: &[PathBuf], now: Moment) -> Result<String, Fai
     Ok(aside.display().to_string())
 }
 
-/// Creates a uniquely named directory to which a restore can move the old contents of the home.
-///
-/// The name is unique even for two restores in the same second, so neither overwrites the other's
-/// files.
+/// Creates a uniquely named folder for the files that a restore moves aside.
 fn create_unique_folder(home: &Home, now: Moment) -> Result<PathBuf, Failure> {
     let digits: String = now
         .to_string()

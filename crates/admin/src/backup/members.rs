@@ -26,10 +26,7 @@ pub(super) struct Members {
     pub(super) outside: Vec<String>,
 }
 
-/// Lists the files to back up, with their paths relative to the home. These are the settings,
-/// synonyms, versions in use, saved searches, charter, policy, drafts, proposals and conflicts.
-///
-/// Symlinks are not followed. The result reports them as skipped.
+/// Lists the files to back up, such as settings and drafts. Symlinks are skipped.
 ///
 /// # Errors
 ///
@@ -60,8 +57,7 @@ pub(super) fn list_members(loaded: &LoadedConfig) -> Result<Members, Failure> {
     Ok(members)
 }
 
-/// Converts `path` to a file name for the archive. Returns `None` if the path could point outside
-/// the home.
+/// Returns the name of `path` in the archive, or `None` if the path could escape the home.
 pub(super) fn archive_name(path: &Path) -> Option<String> {
     let is_inside = path
         .components()

@@ -16,7 +16,7 @@ use kreisnetz_home::{
     write_new,
 };
 
-/// Top-level names that a backup must not contain.
+/// Top-level file names that are forbidden in a backup.
 const RESERVED_NAMES: [&str; 6] = [
     "keys",
     "run",

@@ -12,13 +12,13 @@ use serde::{Deserialize, Serialize};
 
 use super::archive::Checksums;
 
-/// Signed payload.
+/// The signed part of a backup.
 #[derive(Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
 struct BackupSums {
     /// Format version.
     v: u64,
-    /// SHA-256 of the member `SHA256SUMS`.
+    /// SHA-256 of the file `SHA256SUMS`.
     sums: Digest,
 }
 

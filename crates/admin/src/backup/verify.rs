@@ -14,7 +14,6 @@ use super::archive::{ArchiveError, Checksums, read_string, walk};
 use super::{CATALOG, IN_MEMORY_BYTES_MAX, METADATA, Metadata, SCHEMA, signature};
 use kreisnetz_home::{charter_file, io_failure, open_file};
 
-/// Error that aborts the traversal of a backup.
 #[derive(Debug)]
 enum WalkError {
     Archive(ArchiveError),
@@ -34,7 +33,6 @@ impl From<Failure> for WalkError {
 }
 
 impl WalkError {
-    /// Converts to an API error for the file at `path`.
     fn into_failure(self, path: &Path) -> Failure {
         match self {
             Self::Failed(failure) => failure,
@@ -82,7 +80,7 @@ impl VerifiedBackup {
         Ok(())
     }
 
-    /// Returns the catalog. Also returns the charter if the backup is signed and contains one.
+    /// Reads the catalog and the charter from the backup. An unsigned backup yields no charter.
     pub(crate) fn read(&self) -> Result<(VerifiedUpdate, Option<Chain>), Failure> {
         let (mut update, mut charter) = (None, None);
         self.walk(|name, member| {
@@ -101,7 +99,7 @@ impl VerifiedBackup {
         Ok((update, charter))
     }
 
-    /// Returns the text of `config.toml` if the backup has one and is signed.
+    /// Returns the text of the backup's `config.toml`, or `None` if it is missing or unsigned.
     pub(crate) fn config(&self) -> Result<Option<String>, Failure> {
         let mut config = None;
         self.walk(|name, member| {
@@ -113,8 +111,8 @@ impl VerifiedBackup {
         Ok(config)
     }
 
-    /// Fails if the backup lacks the content of a catalog entry. In a signed backup, entries that
-    /// the charter blocks may be missing.
+    /// Fails if the backup lacks the content of a catalog entry. In a signed backup, blocked
+    /// entries may be missing.
     pub(super) fn require_complete(self) -> Result<Self, Failure> {
         let (update, charter) = self.read()?;
         let publisher = self.identity.publisher();
@@ -154,10 +152,10 @@ impl VerifiedBackup {
     }
 }
 
-/// Reads the entire backup and verifies all checksums and the catalog's signatures.
+/// Verifies the checksums and the catalog of the backup at `path`.
 ///
-/// The signature over the checksums is reported but not required, because a home without a signing
-/// key can also create backups.
+/// An unsigned backup is accepted, and reported as unsigned. A home without a signing key creates
+/// such backups.
 ///
 /// # Errors
 ///

@@ -9,7 +9,7 @@ use crate::init::InitRequest;
 
 use kreisnetz_authoring::owner::IdentityOwner;
 
-/// Allowed length of a name in grapheme clusters. The name becomes the title of the first entry.
+/// Allowed length of a name, in grapheme clusters.
 const NAME_CLUSTERS: std::ops::RangeInclusive<usize> = 3..=100;
 
 /// Returns the county, municipality or partner that will own the new identity.
@@ -68,7 +68,7 @@ pub(super) fn from_request(request: &InitRequest) -> Result<IdentityOwner, Failu
     find_county(&request.county).map(IdentityOwner::County)
 }
 
-/// Normalises a name and checks that it is a valid title: a single line in Latin script.
+/// Normalises a name and checks that it is one line of Latin script.
 fn validate_name(name: &str, flag: &str) -> Result<String, Failure> {
     let name = text::normalise(name);
     let is_valid = NAME_CLUSTERS.contains(&text::grapheme_count(&name))

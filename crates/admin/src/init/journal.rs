@@ -19,9 +19,9 @@ use kreisnetz_home::{
     Home, SECRET_MODE, io_failure, read_file, require_absent, sync_parent, write_new,
 };
 
-/// Separator between paths. NUL cannot occur in a path.
+/// Separator between the paths in the journal.
 const SEPARATOR: u8 = 0;
-/// Maximum journal size. Enough for about thirty paths of `PATH_MAX` (4 KiB).
+/// Maximum size of the journal. It fits about thirty paths of 4 KiB.
 const JOURNAL_BYTES_MAX: u64 = 256 * 1024;
 
 pub struct Journal;
@@ -39,7 +39,7 @@ impl Journal {
         write_new(&path(home), SECRET_MODE, &list)
     }
 
-    /// Whether the journal exists, which means that a previous `init` was interrupted.
+    /// Whether an interrupted `init` has left a journal behind.
     pub(super) fn exists(home: &Home) -> bool {
         path(home).exists()
     }

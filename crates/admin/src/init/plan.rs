@@ -12,19 +12,18 @@ use crate::init::InitRequest;
 use kreisnetz_authoring::owner::IdentityOwner;
 use kreisnetz_home::{Home, charter_file};
 
-/// Examples of role mailboxes, shown in the error for an invalid contact.
+/// Examples of non-personal e-mail addresses, for use in error messages.
 const ROLE_MAILBOXES: &str = "digital@…, it@…, poststelle@…";
-/// Name of the production network until its founders choose one.
+/// Default name of the production network.
 const NETWORK_NAME: &str = "kreisnetz";
 
 /// Validated input for a new identity.
 pub(super) struct Plan {
     pub(super) holder: IdentityOwner,
     pub(super) charter: Chain,
-    /// Whether the home already has a charter, which `init` never replaces.
+    /// Whether the home already has a charter.
     pub(super) has_charter: bool,
-    /// Whether the `--network` file is ignored even though it has a charter version that the home
-    /// lacks.
+    /// Whether a charter version in the `--network` file is being ignored.
     pub(super) is_file_unused: bool,
 }
 
@@ -75,8 +74,7 @@ impl Plan {
     }
 }
 
-/// Returns the error that asks the user to choose a network. It applies if the home has no charter
-/// and the user neither gave a charter file nor asked to found a network.
+/// Returns the error that asks the user to choose a network.
 #[must_use]
 pub fn no_network() -> Failure {
     Failure::new(ErrorCode::MissingInput)
@@ -84,8 +82,7 @@ pub fn no_network() -> Failure {
         .hint("network")
 }
 
-/// Reads the charter from the `--network` file. Fails if the charter is only a proposal that lacks
-/// enough signatures.
+/// Reads the charter from the `--network` file. Fails if it has too few signatures.
 fn read_network_file(path: &std::path::Path) -> Result<Chain, Failure> {
     let chain = charter_file::read(path)?;
     let approvals = chain.approvals();

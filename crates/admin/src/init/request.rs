@@ -12,15 +12,13 @@ use crate::founding::Founder;
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct InitRequest {
     pub home: PathBuf,
-    /// Official key (AGS), slug or name of the county. For a municipality, this must be the
-    /// official key.
+    /// Official code, slug or name of the county. A municipality must give its official code.
     pub county: String,
-    /// Name of the municipality. The user must supply it, because the built-in list has only the
-    /// names of counties.
+    /// Name of the municipality. Not needed for a county.
     pub name: Option<String>,
     /// Name of a partner organisation. Used instead of `county`.
     pub partner: Option<String>,
-    /// Number of recovery keys, and how many of them a recovery needs.
+    /// Total and required number of recovery keys.
     pub root_keys: RootKeys,
     /// Mailbox of the responsible office.
     pub contact: String,
@@ -30,7 +28,7 @@ pub struct InitRequest {
     pub language: Language,
     /// Charter file. Not needed if the home already has a charter.
     pub network: Option<PathBuf>,
-    /// The addresses of the node if it helps to found the production network, and otherwise `None`.
+    /// The node's addresses, if the node is founding a new network.
     pub found: Option<Founder>,
     /// The proxy: `env`, `none` or an address.
     pub proxy: String,
@@ -38,8 +36,9 @@ pub struct InitRequest {
     pub dry_run: bool,
 }
 
-/// The number of root keys and how many of them a recovery needs. For example, `2/3` means two of
-/// three keys. The required keys must be a majority.
+/// Total and required number of recovery keys. For example, `2/3` requires two of three keys.
+///
+/// The required keys must be a majority.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct RootKeys {
     pub(super) threshold: usize,

@@ -13,7 +13,7 @@ use kreisnetz_home::{Home, PLAIN_MODE, io_failure, read_text, replace};
 
 const HEADER: &str = "# Settings of this node; every other key has its default.\n";
 
-/// Returns the home's config file with the new settings.
+/// Returns the new text of the config file.
 pub(super) fn render(plan: &Plan, home: &Home, request: &InitRequest) -> Result<String, Failure> {
     let existing = read(home)?;
     let header = if existing.is_some() { "" } else { HEADER };
@@ -46,7 +46,7 @@ pub(super) fn render(plan: &Plan, home: &Home, request: &InitRequest) -> Result<
     Ok(format!("{header}{settings}"))
 }
 
-/// Replaces the config file. An existing one keeps its mode.
+/// Replaces the config file, keeping its permissions.
 pub(super) fn write(home: &Home, text: &str) -> Result<(), Failure> {
     let path = home.config();
     let mode = (path.metadata()).map_or(PLAIN_MODE, |file| file.permissions().mode() & 0o777);

@@ -28,7 +28,6 @@ fn request(folder: &Path) -> InitRequest {
     }
 }
 
-/// Initialises `folder/home`, with its sheet in `folder/sheet.txt`.
 pub(crate) fn test_home(folder: &Path, county: &str, network: Option<&Path>) -> Home {
     let mut request = request(folder);
     county.clone_into(&mut request.county);

@@ -41,13 +41,13 @@ pub(super) struct Installation<'a> {
     pub(super) selection: &'a Selection<'a>,
     pub(super) signer: &'a Signer,
     pub(super) transport: &'a SecretKey,
-    /// Whether the county stops publishing. If so, the new signing key is not saved.
+    /// Whether the county stops publishing.
     pub(super) retire: bool,
 }
 
 impl Installation<'_> {
-    /// Writes the recovery and returns warnings about remaining manual steps. The caller must hold
-    /// the home lock.
+    /// Writes the recovered data to the home, and returns warnings for the user. The caller must
+    /// hold the home lock.
     pub(super) fn write(&self, now: Timestamp) -> Result<Vec<Warning>, Failure> {
         let home = Home::new(self.loaded.home());
         let mut warnings = Vec::new();
@@ -107,8 +107,8 @@ impl Installation<'_> {
         Ok(warnings)
     }
 
-    /// Writes the identity file, the charter and the `node.county` setting. Returns freshly loaded
-    /// settings, because restoring a backup may have changed them.
+    /// Writes the identity, the charter and the `node.county` setting. Returns the reloaded
+    /// settings.
     fn write_settings(&self, home: &Home) -> Result<Config, Failure> {
         let identity = self.signer.identity();
         let config = self.loaded.config_for_home(home.root())?;
@@ -151,7 +151,7 @@ impl Installation<'_> {
         }
     }
 
-    /// Updates the peer ID in the `node` draft, preserving its other fields.
+    /// Updates the peer ID in the draft of the `node` entry.
     fn write_node_draft(&self, drafts: &Path) -> Result<(), Failure> {
         let (path, peer) = (drafts.join("node.toml"), peer_id(self.transport));
         let edited = read_draft(&path).and_then(|mut draft| {
@@ -169,8 +169,8 @@ impl Installation<'_> {
         replace(&path, PLAIN_MODE, text.as_bytes())
     }
 
-    /// Imports asset files from the drafts folder if they still match the published version. The
-    /// node fetches the remaining files from peers.
+    /// Copies the published asset files from the drafts folder into the store. Skips modified
+    /// files.
     fn import_files(&self, home: &Home, config: &Config, drafts: &Path) -> Result<(), Failure> {
         let (own, files) = (
             self.signer.publisher(),

@@ -22,19 +22,18 @@ use kreisnetz_home::store::{open_failure, query_store, read_failure, read_own_id
 use kreisnetz_home::{Home, charter_file, identity_file, io_failure, open_file};
 use kreisnetz_replica::derived::{Derived, derive};
 
-/// The usable contents of a home, which may be empty or damaged.
+/// The data that could be read from the home.
 #[derive(Debug, Default)]
 pub(super) struct LocalState {
     pub(super) identity: Option<Identity>,
     pub(super) catalog: Option<Catalog>,
-    /// Our catalog without the changes that another machine signed with our key. `None` unless the
-    /// node has raised an alarm about those changes.
+    /// Our catalog without the changes signed by another machine. `None` if none were detected.
     pub(super) trusted: Option<Catalog>,
-    /// Epoch (key generation) of the home's signing key. `None` if the home has no signing key.
+    /// Generation number of the home's signing key, if there is a key.
     pub(super) epoch: Option<u64>,
-    /// Whether the home has the key that signed `catalog`.
+    /// Whether the home has the key that signed the stored catalog.
     pub(super) has_key: bool,
-    /// Peers known from the store.
+    /// The peers listed in the store.
     pub(super) contacts: Vec<Contact>,
     /// State computed from all stored catalogs. `None` if the store cannot be read.
     pub(super) derived: Option<Derived>,
@@ -75,7 +74,7 @@ impl LocalState {
         Ok(state)
     }
 
-    /// Fills in the fields from the store. On error, the fields that were already read are kept.
+    /// Fills in the fields from the store. An error leaves them partly filled.
     fn read_store(&mut self, home: &Home) -> Result<(), Failure> {
         let path = home.store();
         let failed = |error| open_failure(&path, &error);
@@ -112,8 +111,7 @@ fn load_catalog(
     })
 }
 
-/// Builds a catalog by loading the entry of each trusted leaf. The store keeps erased entries in
-/// quarantine for a while, so entries that an attacker erased are loaded from there.
+/// Loads the entries of the trusted `leaves`, including recently erased entries.
 fn load_trusted(
     reader: &Reader,
     head: Verified<Head>,
@@ -137,8 +135,7 @@ fn load_trusted(
     })
 }
 
-/// Returns the known peers. Peers that the operator dialled come first, followed by the nodes that
-/// other publishers list in their catalogs.
+/// Returns the known peers. Manually dialled peers come first.
 fn load_contacts(reader: &Reader, own: &Identity) -> Result<Vec<Contact>, Failure> {
     let memory = reader.peer_state("network").map_err(read_failure)?;
     let memory: Option<NetworkMemory> =
@@ -243,7 +240,7 @@ fn unreadable(path: &Path, error: &dyn std::fmt::Display) -> Failure {
         .with("why", error)
 }
 
-/// Returns the settings for the recovered node. If the home is empty, they come from the backup.
+/// Returns the settings for the recovered node. An empty home gets the backup's settings.
 pub(super) fn settings(
     loaded: &LoadedConfig,
     file: Option<&SourceFile>,
@@ -260,12 +257,10 @@ pub(super) fn settings(
 
 /// Returns the charter to use for the recovery.
 ///
-/// The search begins with the `--network` file, if given. Otherwise it begins with the first
-/// charter that has trustees, looking in the home, the backup, the system-wide settings and the
-/// recovery sheets.
-///
-/// That charter is then updated with any newer versions from those places or from a bundle. A
-/// majority of the trustees must have signed each newer version.
+/// The `--network` file takes precedence over stored charters. Newer versions are applied if a
+/// majority of the trustees signed them. Without that file, the first charter that has trustees is
+/// used. The search order is the home, the backup, the system-wide settings and the recovery
+/// sheets.
 pub(super) fn charter(
     loaded: &LoadedConfig,
     request: &RecoverRequest,

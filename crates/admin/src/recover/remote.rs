@@ -26,11 +26,10 @@ use kreisnetz_home::config::LoadedConfig;
 /// Maximum number of peers to query. Each may send a catalog of up to 32 MiB.
 const PEERS_MAX: usize = 16;
 const FETCH_TIMEOUT: Duration = Duration::from_millis(REQUEST_MS_MAX);
-/// Timeout for searching the network for an identity. It is long because the search may download
-/// thousands of identities, and nodes limit the download rate.
+/// Timeout for searching the network for an identity. The search may download thousands of
+/// identities.
 const SEARCH_TIMEOUT: Duration = Duration::from_secs(600);
 
-/// The peers to query.
 #[derive(Debug)]
 pub(super) struct Peers {
     contacts: Vec<Contact>,
@@ -42,20 +41,18 @@ pub(super) struct Peers {
 #[derive(Debug, Default)]
 pub(super) struct Fetched {
     pub(super) queried: usize,
-    /// Number of peers that sent a valid catalog or reported having none.
+    /// Number of peers that sent a valid response.
     pub(super) responded: usize,
     /// The newest valid catalog that a peer sent.
     pub(super) catalog: Option<Catalog>,
-    /// Highest epoch (signing key generation) reported by the peers that sent only a signed head
-    /// and no catalog.
+    /// Highest signing key generation among the responses that had no catalog.
     pub(super) epoch: Option<u64>,
-    /// A private address that was skipped because `network.private_ranges` does not allow it.
+    /// A private address that the settings did not allow us to dial.
     pub(super) private_address: Option<IpAddr>,
 }
 
 impl Fetched {
-    /// Adds a catalog that a peer sent. Only the newest catalog is kept, but older catalogs supply
-    /// any entries that it lacks.
+    /// Adds a catalog from a peer. Keeps the newest catalog, and fills its gaps from older ones.
     pub(super) fn add(&mut self, mut catalog: Catalog) {
         self.responded += 1;
         if let Some(mut other) = self.catalog.take() {
@@ -261,10 +258,8 @@ async fn receive(
     }
 }
 
-/// Returns the error to report when no peer can be reached.
-///
-/// The error suggests `--offline` only if the home has a catalog, because an offline recovery would
-/// otherwise publish an empty catalog.
+/// Returns the error to report when no peer can be reached. It suggests `--offline` only if the
+/// home has a catalog. An offline recovery would otherwise publish an empty catalog.
 pub(super) fn unreachable(
     queried: usize,
     private_address: Option<IpAddr>,

@@ -11,20 +11,19 @@ use kreisnetz_entries::{Slug, Vouch};
 
 use super::Catalog;
 
-/// Slug of the entry that describes the county's node. A recovery drops this entry because it
-/// contains the old transport key. The node later publishes a new one.
+/// Slug of the entry that describes the county's node. A recovery drops this entry, because it
+/// contains the old transport key.
 pub(super) const NODE_SLUG: &str = "node";
-/// Maximum number of tombstones that a recovery keeps. The limit prevents an attacker from
-/// permanently filling the catalog with tombstones.
+/// Maximum number of tombstones that a recovery keeps. An attacker could have filled the catalog
+/// with tombstones.
 const TOMBSTONES_MAX: usize = (LEAVES_MAX - ENTRIES_MAX) / 2;
 /// Maximum number of slugs in an error message.
 const REPORTED_SLUGS_MAX: usize = 20;
 
 type Leaves<'a> = BTreeMap<&'a Slug, &'a Leaf>;
 
-/// The choice of catalog entries that a recovery publishes.
-///
-/// Dropped entries need no tombstone, because peers fetch the whole catalog again after a recovery.
+/// The catalog entries that a recovery will publish. Dropped entries need no tombstone, because
+/// peers fetch the whole catalog again after a recovery.
 #[derive(Debug)]
 pub(super) struct Selection<'a> {
     chosen: Leaves<'a>,
@@ -34,13 +33,12 @@ pub(super) struct Selection<'a> {
 }
 
 impl<'a> Selection<'a> {
-    /// Selects the entries to publish, starting with those in `base`.
+    /// Selects the entries of `base` to publish.
     ///
-    /// - Entries that match `drop` are left out, as are blocked entries.
-    /// - Entries that match `keep` are taken from the newest catalog in `known`.
-    /// - If several patterns match a slug, the most specific one wins.
+    /// - Blocked entries and entries that match `drop` are left out. - Entries that match `keep`
+    ///   are taken from the newest known catalog. - The most specific pattern wins.
     ///
-    /// Fails if no catalog has the content of a selected entry. Otherwise any peer could remove an
+    /// Fails if the content of a selected entry is missing. Otherwise any peer could remove an
     /// entry by withholding it.
     pub(super) fn new(
         base: Option<&'a Catalog>,
@@ -113,8 +111,8 @@ impl<'a> Selection<'a> {
             ))
     }
 
-    /// Returns the slugs that match `pattern`. Fails if there are none, because a mistyped pattern
-    /// could leave an attacker's entry in the catalog.
+    /// Returns the slugs that match `pattern`. Fails if there are none, because a typo could leave
+    /// an attacker's entry in the catalog.
     fn matching(&self, pattern: &str) -> Result<BTreeSet<&'a Slug>, Failure> {
         let slugs = self
             .catalogs
@@ -139,7 +137,7 @@ impl<'a> Selection<'a> {
         self.chosen.values().copied().cloned().collect()
     }
 
-    /// Returns the bytes of the live entries.
+    /// Returns the encoded entries, except withdrawn ones.
     pub(super) fn bytes(&self) -> impl Iterator<Item = &'a Vec<u8>> {
         self.chosen.values().filter_map(|leaf| self.bytes_of(leaf))
     }
@@ -165,8 +163,7 @@ impl<'a> Selection<'a> {
         self.chosen.values().map(entry).collect()
     }
 
-    /// Returns two lists of vouches: those in the newest known catalog, and those that the recovery
-    /// will publish. Both are sorted by slug.
+    /// Returns the county's vouches before and after the recovery, sorted by slug.
     pub(super) fn vouches(&self) -> (Vec<Vouch>, Vec<Vouch>) {
         let vouch = |leaf: &&Leaf| Vouch::from_entry(&Entry::parse(self.bytes_of(leaf)?).ok()?);
         let vouches_in = |leaves: &Leaves<'_>| leaves.values().filter_map(vouch).collect();
@@ -181,7 +178,7 @@ impl<'a> Selection<'a> {
         dropped.map(ToString::to_string).collect()
     }
 
-    /// Returns the changes in the newest known catalog that the recovery will not publish.
+    /// Returns the catalog changes that the recovery discards.
     pub(super) fn ignored(&self) -> Vec<IgnoredChange> {
         let slugs: BTreeSet<&Slug> = self
             .base

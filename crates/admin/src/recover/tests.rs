@@ -14,7 +14,7 @@ use crate::init::{self, InitRequest, NonInteractive, test_home};
 use kreisnetz_home::config::{Sources, find_home, load};
 use kreisnetz_home::store;
 
-/// Scripted operator that enters the given keys and then confirms or declines.
+/// An operator with scripted answers.
 struct ScriptedOperator(Vec<RecoveryKey>, bool);
 
 impl Operator for ScriptedOperator {
@@ -41,7 +41,6 @@ fn put(slug: &str) -> Change {
 }
 
 impl County {
-    /// Creates a test county that has published the entries `a`, `b` and `node`.
     fn new() -> Self {
         let folder = TempDir::new().unwrap();
         let home = test_home(folder.path(), "uelzen", None);
@@ -80,8 +79,7 @@ impl County {
         LocalState::read(&self.home, &self.loaded()).unwrap()
     }
 
-    /// Returns a catalog that an attacker signed with the stolen key. It adds the entry `evil` and
-    /// recalls the entry `a`.
+    /// Returns a catalog that an attacker signed with the stolen key.
     fn forged_catalog(&self) -> Catalog {
         let held = self.local_state().catalog.unwrap();
         let tree = LeafTree::new(&held.leaves);

@@ -11,11 +11,9 @@ use kreisnetz_identity::PublisherId;
 use super::selection::Selection;
 use kreisnetz_replica::derived::{Derived, MembershipView};
 
-/// Returns the effects of the vouches that a recovery drops, as two lists:
+/// Returns the publishers that lose our vouch, and those that lose their membership as a result.
 ///
-/// 1. The publishers that lose our vouch, each named by its official key (AGS) or its ID.
-/// 2. The publishers that lose their membership as a result. This list is `None` if a catalog that
-///    is needed to compute it is missing, for example on a new machine.
+/// The second list is `None` if we lack the catalogs to compute it.
 pub(super) fn ended(
     selection: &Selection<'_>,
     own: PublisherId,

@@ -77,8 +77,7 @@ impl Serialize for Failure {
 }
 
 impl<'de> Deserialize<'de> for Failure {
-    /// Deserialises a failure. An unknown error code from a newer node becomes `internal` and keeps
-    /// its message.
+    /// Deserialises a failure. An unknown error code becomes `internal`.
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let Document { schema, error } = Document::deserialize(deserializer)?;
         if schema != ERROR_SCHEMA {

@@ -119,14 +119,14 @@ error_codes! {
     NotAdmitted "not_admitted" 21 403;
     /// The charter or the local policy blocks the publisher or the entry.
     Blocked "blocked" 21 403;
-    /// The publisher replaced its signing key and has not republished these files since.
+    /// The publisher has not republished the files since replacing its signing key.
     FilesUnconfirmed "files_unconfirmed" 21 403;
     /// The publisher signed two different catalog versions with the same sequence number.
     Conflict "conflict" 22 409;
-    /// The county has moved its node to another machine, so this machine no longer signs.
+    /// The county has moved its node to another machine.
     Moved "moved" 23 409;
-    /// The local catalog's sequence number has reached its maximum. The county needs a new signing
-    /// key to publish again.
+    /// The catalog's sequence number has reached its maximum. The county needs a new signing key to
+    /// publish again.
     SeqExhausted "seq_exhausted" 23 409;
     /// A key file is missing.
     KeyMissing "key_missing" 24 409;

@@ -48,11 +48,7 @@ fn example(failure: &Failure, language: Language) -> Option<String> {
     Some(language.text("failure-example", &args!["line" => line]))
 }
 
-/// Returns the names of the message variants to try, in this order:
-///
-/// 1. The context value under the key `selected`.
-/// 2. The failure's detail.
-/// 3. Each context key.
+/// Returns the names of the message variants to try, most specific first.
 fn variants<'a>(failure: &'a Failure, selected: &str) -> impl Iterator<Item = &'a str> {
     let selected = failure.context.get(selected).map(String::as_str);
     let detail = failure.context.get(DETAIL).map(String::as_str);

@@ -9,8 +9,7 @@ use crate::{UntrustedText, terminal};
 pub enum Value {
     /// Text with control and invisible characters removed.
     Text(String),
-    /// A count. It is formatted with the locale's digit grouping, and it determines the plural
-    /// form.
+    /// A count, which also selects the plural form.
     Count(u64),
 }
 

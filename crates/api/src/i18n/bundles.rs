@@ -77,11 +77,9 @@ fn bundle(language: Language) -> Bundle {
     bundle
 }
 
-/// Implements the Fluent function `TERM`, which turns comma-separated vocabulary values or entry
-/// kinds into their labels.
+/// Implements the Fluent function `TERM`, which translates vocabulary values into labels.
 ///
-/// The vocabulary is named by a literal, as in `TERM($stage, of: "stage")`, or by a variable, as in
-/// `TERM($values, $vocabulary)`.
+/// Usage: `TERM($stage, of: "stage")` or `TERM($values, $vocabulary)`.
 fn terms<'a>(
     language: Language,
     positional: &[FluentValue<'a>],

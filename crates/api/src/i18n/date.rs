@@ -25,8 +25,7 @@ pub fn utc_day(language: Language, moment: Moment) -> String {
     format_date(language, moment.timestamp().to_zoned(TimeZone::UTC).date())
 }
 
-/// Formats `moment` in the system time zone. Writes "today" or "yesterday" instead of the date
-/// where possible.
+/// Formats `moment` in the system time zone, using "today" or "yesterday" where possible.
 #[must_use]
 pub fn instant(language: Language, moment: Moment, now: Moment) -> String {
     let zone = TimeZone::system();
@@ -45,8 +44,7 @@ pub fn instant(language: Language, moment: Moment, now: Moment) -> String {
     language.text(key, &args)
 }
 
-/// Formats the time from `moment` to `now` in the largest unit that fits. A `moment` in the future
-/// counts as no time.
+/// Formats how long ago `moment` was.
 #[must_use]
 pub fn ago(language: Language, moment: Moment, now: Moment) -> String {
     let seconds = u64::try_from(now.unix() - moment.unix()).unwrap_or(0);

@@ -10,7 +10,7 @@ use crate::ForeignHeads;
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct AcknowledgeData {
     pub dry_run: bool,
-    /// The acknowledged catalog heads, which another machine signed with this county's key.
+    /// The acknowledged catalog versions that another machine signed.
     pub foreign_heads: ForeignHeads,
 }
 

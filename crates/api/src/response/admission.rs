@@ -6,8 +6,7 @@ use serde::{Deserialize, Serialize};
 use super::Document;
 use crate::{Day, Operation, Publisher};
 
-/// Response to `vouch`: the publishers that this county vouches for, and any vouch that was just
-/// issued.
+/// Response to the `vouch` command.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct VouchData {
     pub dry_run: bool,
@@ -15,9 +14,9 @@ pub struct VouchData {
     pub own: Publisher,
     /// Check digits of the local publisher.
     pub own_check_digits: String,
-    /// The vouch that was just issued; `null` if the request only listed the vouches.
+    /// The vouch that was just issued, if any.
     pub given: Option<IssuedVouch>,
-    /// All of this county's current vouches after the operation, sorted by slug.
+    /// This county's current vouches, sorted by slug.
     pub items: Vec<VouchItem>,
 }
 
@@ -35,12 +34,12 @@ pub struct IssuedVouch {
     pub reference: String,
     /// How the operator verified the check digits: any of `meeting`, `phone` and `letter`.
     pub methods: Vec<String>,
-    /// Id of the publisher whose vouch is revoked by the new vouch. This happens if this county
-    /// previously vouched for another identity with the same municipality code.
+    /// Id of the publisher whose vouch this one revokes, if any. That publisher is another identity
+    /// with the same municipality code.
     pub replaces: Option<String>,
     /// Members that lose their membership because of this change.
     pub lapsing: Vec<Publisher>,
-    /// Signing key period (epoch) of the catalog version that contains the vouch.
+    /// Epoch of the catalog that contains the vouch.
     pub epoch: u64,
     /// Sequence number of the local catalog before the change.
     pub seq_before: u64,
@@ -64,33 +63,31 @@ pub struct VouchItem {
     pub counts: VouchValidity,
 }
 
-/// Whether a vouch counts towards a publisher's admission, or the reason why it does not.
+/// Whether a vouch counts towards a publisher's admission.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum VouchValidity {
     /// The vouch counts as long as its author is a member.
     Yes,
-    /// The vouch does not count, because its author has another vouch for the same county,
-    /// municipality or partner. Only the first one in slug order counts.
+    /// The author has another vouch for the same county, municipality or partner. Only the first
+    /// vouch in slug order counts.
     Duplicate,
-    /// The vouch does not count, because its author has too many vouches. The ones that come last
-    /// in slug order are ignored.
+    /// The author has issued too many vouches. The last ones in slug order do not count.
     OverLimit,
     /// This node does not know the identity of the publisher being vouched for.
     Unknown,
     /// The publisher's identity does not match the details stated in the vouch.
     Mismatch,
-    /// The author may not issue this vouch. Only counties can vouch, and a county cannot vouch for
-    /// itself or for another county's municipality.
+    /// The author is not allowed to vouch for this publisher. Only counties can vouch. A county
+    /// cannot vouch for itself or for another county's municipality.
     NotEligible,
 }
 
-/// The publishers that are not members, with the admission conditions that they do not meet.
+/// The publishers that are not members.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PendingData {
     pub items: Vec<PendingItem>,
-    /// Number of membership requests that are not listed because the operator postponed or ignored
-    /// them.
+    /// Number of postponed or ignored membership requests that are not listed.
     #[serde(default)]
     pub hidden: u64,
 }
@@ -100,13 +97,12 @@ pub struct PendingData {
 pub struct PendingItem {
     /// Id of the publisher, 64 hex digits.
     pub id: String,
-    /// The publisher's self-declared details; `null` until this node has received its identity
-    /// document.
+    /// The publisher's self-declared details, if this node has received them.
     pub publisher: Option<Publisher>,
     /// Check digits to compare by telephone.
     pub check_digits: String,
     pub standing: PendingStatus,
-    /// Id of the member that already has the municipality code that this publisher claims, if any.
+    /// Id of the member that already has the claimed municipality code, if any.
     pub held_by: Option<String>,
     /// Members that vouch for this publisher.
     pub vouchers: Vec<Publisher>,
@@ -126,7 +122,7 @@ pub enum PendingStatus {
     Pending,
     /// The publisher is a former member whose catalog is still stored.
     Lapsed,
-    /// The publisher is a former member whose municipality code now belongs to another member.
+    /// Another member has taken over the publisher's municipality code.
     Replaced,
     /// The network's charter blocks the publisher.
     BlockedByCharter,
@@ -136,7 +132,7 @@ pub enum PendingStatus {
     Unknown,
 }
 
-/// A membership requirement that is not met, with the current and the required count.
+/// A membership condition that is not met.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct UnmetCondition {
     pub what: AdmissionCondition,
@@ -169,19 +165,19 @@ pub struct TrustData {
     /// Check digits of the local publisher.
     pub own_check_digits: String,
     pub local: LocalRule,
-    /// Whether an operator has confirmed that the publisher's check digits were verified.
+    /// Whether an operator has verified the publisher's check digits.
     #[serde(default)]
     pub compared: bool,
     /// Whether the operator chose to ignore the publisher's membership request.
     #[serde(default)]
     pub ignored: bool,
-    /// Day until which the operator has postponed the publisher's membership request.
+    /// Day until which the publisher's membership request is postponed.
     #[serde(default)]
     pub put_off_until: Option<Day>,
     /// The decision: `allow`, `block`, `confirm`, `ignore`, `later` or `forget`.
     #[serde(default)]
     pub decided: Option<String>,
-    /// Other publishers that this node no longer treats as members because of the decision.
+    /// Other publishers that lose their membership on this node because of the decision.
     #[serde(default)]
     pub lapsing: Vec<Publisher>,
     /// Path of the local policy file.

@@ -9,16 +9,14 @@ use crate::{FetchData, File, Publisher, UntrustedText};
 /// An adoption that was signed, or that a dry run would sign.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct AdoptData {
-    /// Reference (`county/slug`) to the adopted entry. If the adopted product has no entry, this
-    /// refers to the adoption itself.
+    /// Reference (`county/slug`) to the adopted entry, or to the adoption of a third-party product.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// Name of the adopted product, if the product has no entry.
+    /// Name of the adopted third-party product, if any.
     pub product: Option<UntrustedText>,
     /// The version in use, if known.
     pub version: Option<UntrustedText>,
-    /// Whether the published adoption states the version in use. If not, the version is recorded
-    /// only on this machine.
+    /// Whether the version in use is published.
     #[serde(default)]
     pub version_public: bool,
     /// Whether the request leaves the published adoption unchanged.
@@ -28,19 +26,18 @@ pub struct AdoptData {
     pub offered: Option<UntrustedText>,
     /// SHA-256 of the adopted entry; empty if it is not known.
     pub digest: String,
-    /// Digest of the adoption and the version in use. Pass it as `shown` in the next request to
-    /// sign exactly this adoption.
+    /// Digest that identifies this adoption. Pass it as `shown` to confirm a dry run.
     pub entry: String,
     /// Stage of the adoption, such as `operation`.
     pub stage: String,
     /// `county/slug` of the adoption.
     pub adoption_ref: String,
-    /// Signing key period (epoch) of the catalog version that contains the adoption.
+    /// Epoch of the catalog that contains the adoption.
     pub epoch: u64,
     /// Sequence number of the catalog version that contains the adoption. In a dry run, this is a
     /// prediction.
     pub seq: u64,
-    /// Digest of the signed catalog head that covers the adoption; `null` in a dry run.
+    /// Digest of the new catalog head; `null` in a dry run.
     pub head: Option<String>,
     /// Files that were fetched and verified.
     pub files: Vec<File>,

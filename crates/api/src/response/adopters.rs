@@ -20,7 +20,7 @@ pub struct AdoptersData {
     pub reference: String,
     /// One item per county.
     pub items: Vec<AdopterItem>,
-    /// Number of counties in each state of adoption, including counties that `items` omits.
+    /// Number of counties in each state of adoption. Counties that `items` omits are counted too.
     pub counts: AdopterCounts,
     /// Cost and effort reported by adopters, if any.
     #[serde(default)]
@@ -42,8 +42,8 @@ pub struct AdopterItem {
     pub version: Option<UntrustedText>,
     /// Day on which the county last confirmed that it operates the solution.
     pub confirmed: Option<Day>,
-    /// Whether the version that the county uses is recalled. If that version is unknown, a recall
-    /// of any version counts.
+    /// Whether the county may be using a recalled version. If its version is unknown, a recall of
+    /// any version counts.
     #[serde(default)]
     pub recalled: bool,
     /// Cost reported by the adopter, if any.

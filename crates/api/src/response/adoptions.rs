@@ -37,7 +37,7 @@ pub struct AdoptionItem {
     /// Deadline for confirming that the solution is still in operation.
     pub confirm_by: Option<Day>,
     pub note: Option<UntrustedText>,
-    /// Name of the adopted product, if the product has no entry.
+    /// Name of the adopted third-party product, if any.
     pub product: Option<UntrustedText>,
     #[serde(flatten)]
     pub contract: Contract,
@@ -46,8 +46,7 @@ pub struct AdoptionItem {
     pub held_bytes: u64,
     /// Total size of the entry's files.
     pub total_bytes: u64,
-    /// Whether the adopted files may be forged. That is the case if their publisher replaced its
-    /// signing key and has not republished the files since.
+    /// Whether the files were published under a replaced key and may be forged.
     pub files_unconfirmed: bool,
     /// Lifecycle state of the adopted entry, or one of these values:
     ///
@@ -55,18 +54,16 @@ pub struct AdoptionItem {
     /// - `not_admitted`: the publisher is no longer a member.
     /// - `blocked`: the charter or the local policy blocks the entry.
     pub provider_state: Option<String>,
-    /// Time at which the publisher last signed its catalog; `null` unless that was more than 30
-    /// days ago.
+    /// Time of the publisher's last signature; `null` if it is at most 30 days old.
     #[serde(default)]
     pub silent_since: Option<Moment>,
-    /// Messages saying that the adopted entry is losing support or has a successor. Messages that
-    /// were already read are included.
+    /// Read and unread notices about the entry's end of support or its successor.
     #[serde(default)]
     pub notices: Vec<InboxItem>,
 }
 
 impl AdoptionItem {
-    /// Whether the version in use is, or may be, affected by a recall.
+    /// Whether a recall may affect the version in use.
     #[must_use]
     pub fn is_recalled(&self) -> bool {
         self.provider_state.as_deref() == Some("recalled")

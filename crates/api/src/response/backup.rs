@@ -17,14 +17,14 @@ pub struct BackupData {
     pub check_digits: String,
     /// Slug of the backup's publisher.
     pub slug: String,
-    /// Whether the entire backup is signed with the publisher's signing key. If it is not, the
-    /// settings, policy and drafts in the backup may be forged.
+    /// Whether the entire backup is signed. An unsigned backup may contain forged settings, policy
+    /// or drafts.
     pub signed: bool,
-    /// Whether the backup was tested by restoring it into a temporary directory and opening it.
+    /// Whether the backup passed a test restore.
     #[serde(default)]
     pub rehearsed: bool,
     pub created: Option<Moment>,
-    /// Signing key period (epoch) of the catalog in the backup.
+    /// Epoch of the catalog in the backup.
     pub epoch: u64,
     /// Sequence number of the catalog in the backup.
     pub seq: u64,
@@ -59,7 +59,7 @@ impl Document for BackupListData {
     const SCHEMA: &'static str = "kreisnetz.backup_list/1";
 }
 
-/// A file whose name marks it as a backup.
+/// A backup file.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct BackupItem {
     pub file: String,

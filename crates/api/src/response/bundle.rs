@@ -60,7 +60,7 @@ pub struct ImportData {
     /// Bytes read from the bundle.
     pub bytes: u64,
     pub refused: Vec<RejectedCatalog>,
-    /// Catalogs in the bundle that this node did not have, or had only in an older version.
+    /// The new or updated catalogs that were stored.
     pub stored: Vec<StoredCatalog>,
     /// Catalogs that were skipped because this node has a newer version. They are included in the
     /// `held` count.
@@ -71,9 +71,9 @@ pub struct ImportData {
 /// Number of imported catalogs for each outcome.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct ImportCounts {
-    /// Number of catalogs that were stored because they were new or newer than the local copy.
+    /// Number of new or updated catalogs.
     pub stored: u64,
-    /// Number of catalogs that this node already had in the same or a newer version.
+    /// Number of catalogs that this node already had.
     pub held: u64,
     pub refused: u64,
 }
@@ -92,7 +92,7 @@ pub struct RejectedCatalog {
     pub message: String,
 }
 
-/// An imported catalog that this node did not have, or had only in an older version.
+/// A new or updated catalog that the import stored.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct StoredCatalog {
     pub publisher: Publisher,
@@ -104,13 +104,13 @@ pub struct StoredCatalog {
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct OutdatedCatalog {
     pub publisher: Publisher,
-    /// Signing key period (epoch) of the catalog in the bundle.
+    /// Epoch of the catalog in the bundle.
     pub epoch: u64,
     /// Sequence number of the catalog in the bundle.
     pub seq: u64,
-    /// Signing key period (epoch) of the catalog that this node has.
+    /// Epoch of the catalog that this node already has.
     pub held_epoch: u64,
-    /// Sequence number of the catalog that this node has.
+    /// Sequence number of the catalog that this node already has.
     pub held_seq: u64,
 }
 
@@ -128,7 +128,7 @@ pub enum BundleIntegrity {
 }
 
 impl ImportData {
-    /// Whether the import failed entirely: there was an error, and no catalog was usable.
+    /// Whether the import failed without yielding any usable catalog.
     #[must_use]
     pub const fn is_failed(&self) -> bool {
         let usable = self.catalogs.stored + self.catalogs.held;

@@ -26,8 +26,9 @@ pub enum CharterOperation {
     Take(ApplyCharter),
 }
 
-/// Proposed changes to the charter. Publishers are identified by slug, municipality code (AGS),
-/// name or id.
+/// Proposed changes to the charter.
+///
+/// Publishers are given by slug, municipality code, name or id.
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct CharterProposal {
@@ -37,12 +38,12 @@ pub struct CharterProposal {
     pub trustee: Vec<String>,
     /// Identity files of additional trustees.
     pub identities: Vec<String>,
-    /// Trustees to remove. They stay in the charter as former trustees.
+    /// Trustees to remove from office. They remain members.
     pub remove_trustee: Vec<String>,
     /// Publishers to remove from the charter. They then need vouches to remain members.
     pub drop: Vec<String>,
-    /// New network addresses of trustees, each as `TRUSTEE=MULTIADDR`. They replace all previous
-    /// addresses of that trustee. `TRUSTEE=` removes the addresses.
+    /// New addresses of trustees, each as `TRUSTEE=MULTIADDR`. They replace all previous addresses
+    /// of that trustee. `TRUSTEE=` clears the addresses.
     pub address: Vec<String>,
     /// Publishers or entries to block. An entry is written as `PUBLISHER/SLUG`.
     pub block: Vec<String>,
@@ -58,8 +59,8 @@ pub struct CharterProposal {
 pub struct ApplyCharter {
     /// The file, in hexadecimal.
     pub contents: String,
-    /// Digest of the node's current charter, from [`CharterEffect::held`]. Passing it confirms that
-    /// the operator wants to replace that charter manually.
+    /// Digest of the current charter, to confirm that it should be replaced. See
+    /// [`CharterEffect::held`].
     pub replaces: Option<String>,
     /// Whether to accept the file even if it is not signed by a majority of the trustees.
     pub without_majority: bool,
@@ -77,8 +78,8 @@ pub struct CharterData {
     pub name: String,
     /// Version number, starting at 1.
     pub version: u64,
-    /// Check digits of this charter version, as 8 groups of 4 digits to compare by telephone.
-    /// Adding signatures does not change the digits.
+    /// Check digits of this charter version, to compare by telephone. Adding signatures does not
+    /// change the digits.
     pub check_digits: String,
     /// The current trustees. The list is empty until the network is founded.
     pub trustees: Vec<CharterTrustee>,
@@ -86,16 +87,14 @@ pub struct CharterData {
     pub former_trustees: Vec<CharterParty>,
     pub blocked: Vec<CharterParty>,
     pub blocked_entries: Vec<CharterEntry>,
-    /// The charter versions that this version directly follows. There are several if this version
-    /// merges two networks or two competing versions.
+    /// The charter versions that this version directly follows.
     pub predecessors: Vec<CharterPredecessor>,
-    /// A charter version that competes with this one. It branches off an older version, and a
-    /// majority of that older version's trustees signed it.
+    /// A competing charter version that also has enough signatures.
     pub rival: Option<CharterVersion>,
-    /// The effect that applying the charter file has on this node; `null` if the current charter is
-    /// shown or if there is no node.
+    /// The effect of applying the charter file to this node; `null` if the current charter is shown
+    /// or there is no node.
     pub effect: Option<CharterEffect>,
-    /// The charter file in hexadecimal. Only included in a proposal or if requested.
+    /// The charter file in hexadecimal, if requested or newly proposed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub contents: Option<String>,
 }
@@ -107,8 +106,7 @@ pub struct CharterParty {
     pub id: String,
     /// Check digits of the publisher's identity.
     pub check_digits: String,
-    /// The publisher's details; `null` if its identity is neither stored on the node nor included
-    /// in the charter file.
+    /// The publisher's details, if known.
     pub publisher: Option<Publisher>,
 }
 
@@ -137,7 +135,7 @@ pub struct CharterVersion {
     pub trustees: u64,
 }
 
-/// A charter version that the described version follows, with the approval status of its trustees.
+/// A preceding charter version, and which of its trustees signed the new one.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CharterPredecessor {
     #[serde(flatten)]
@@ -159,9 +157,9 @@ pub struct CharterChange {
     /// `address_removed`, `start_added`, `start_dropped`, `blocked`, `unblocked`, `entry_blocked`
     /// or `entry_unblocked`.
     pub kind: String,
-    /// The publisher concerned.
+    /// The publisher that the change affects.
     pub party: Option<CharterParty>,
-    /// The network name, address or entry slug that the change concerns.
+    /// The changed network name, address or entry slug.
     pub value: Option<String>,
 }
 
@@ -174,13 +172,12 @@ pub struct CharterEffect {
     pub relation: CharterRelation,
     /// Whether applying the file requires the operator's confirmation.
     pub by_hand: bool,
-    /// Differences between the file and the node's current charter. The list is empty if the file
-    /// directly follows that charter, or if the network is not founded yet.
+    /// Differences from the node's current charter. Empty if the file is its direct successor, or
+    /// if the network is not founded yet.
     pub changes: Vec<CharterChange>,
     /// Members that would lose their membership if the file were applied.
     pub lapsing: Vec<Publisher>,
-    /// Whether the charter lists a trustee that has this node's municipality code but a different
-    /// identity.
+    /// Whether the charter lists this county as a trustee under a different identity.
     pub other_identity: bool,
 }
 

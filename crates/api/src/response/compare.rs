@@ -22,7 +22,7 @@ pub struct CompareData {
     pub rows: Vec<CompareRow>,
     /// Number of rows omitted because all cells are equal.
     pub equal: u64,
-    /// The population by which prices per inhabitant were multiplied.
+    /// The population used to convert prices per inhabitant.
     pub population: Option<u64>,
 }
 
@@ -52,7 +52,7 @@ impl Document for CompareData {
 }
 
 impl CompareData {
-    /// Returns the schema field that is shown in the row `key`, or `None` if the row is computed.
+    /// Returns the schema field behind the row `key`, if there is one.
     #[must_use]
     pub fn field(&self, key: &str) -> Option<(Kind, &'static Field)> {
         use Kind::{Asset, County, Programme, Service, Strategy};
@@ -106,7 +106,7 @@ impl<'de> Deserialize<'de> for CompareData {
     }
 }
 
-/// Converts a JSON cell back into a typed value. The row's `key` determines the type.
+/// Decodes a JSON cell of the row `key` into a typed value.
 fn decode(key: &str, json: &Value) -> Option<FactValue> {
     fn parse<'a, T: Deserialize<'a>>(json: &'a Value) -> Option<T> {
         T::deserialize(json).ok()

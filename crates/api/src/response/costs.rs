@@ -18,8 +18,7 @@ pub enum CostConfidence {
     Offer,
     /// The source does not say whether the amount is invoiced, quoted or estimated.
     Unspecified,
-    /// Extrapolated from invoices or quotes, either to five years or to another county's
-    /// population.
+    /// Extrapolated from invoices or quotes.
     Projected,
     PartlyEstimated,
     Estimated,
@@ -44,7 +43,7 @@ pub struct MissingCosts {
     pub once: bool,
     /// Whether the yearly costs are missing.
     pub year: bool,
-    /// Whether a price per unit was left out because the number of units is unknown.
+    /// Whether a price per unit is missing from the sum.
     pub units: bool,
 }
 
@@ -63,11 +62,11 @@ impl MissingCosts {
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct Amount {
     pub cents: u64,
-    /// Reliability of the amount. A sum is only as reliable as its least reliable part.
+    /// Reliability of the amount.
     pub sureness: CostConfidence,
     /// Whether the amount is a lower bound because a component is missing.
     pub at_least: bool,
-    /// The parts that are missing if `at_least` is set.
+    /// The costs that are missing from the amount.
     #[serde(default)]
     pub missing: MissingCosts,
 }
@@ -81,17 +80,19 @@ pub struct UnitPrice {
     pub price: Amount,
 }
 
-/// Costs according to one publisher or adopter. Unspecified values are `null`.
+/// The costs that one publisher or adopter reports. Unspecified values are `null`.
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct Costs {
     /// One-off cost.
     pub once: Option<Amount>,
-    /// Yearly cost. A price per inhabitant is multiplied by this county's population and included.
+    /// Yearly cost, including any price per inhabitant. That price is multiplied by this county's
+    /// population.
     pub year: Option<Amount>,
-    /// One-off cost plus five times the yearly cost. From 100 euros upwards, the total is rounded
-    /// to a multiple of 100 euros.
+    /// Total cost over five years: the one-off cost plus five times the yearly cost. From 100 euros
+    /// upwards, it is rounded to a multiple of 100 euros.
     pub five_years: Option<Amount>,
-    /// Unit prices as stated. Prices per user or site are excluded from all sums.
+    /// The stated prices per inhabitant, user or site. Prices per user or site are excluded from
+    /// all sums.
     pub unit_prices: Vec<UnitPrice>,
     /// Rollout effort in person-days.
     pub effort_days: Option<u64>,
@@ -100,7 +101,7 @@ pub struct Costs {
 /// The range of amounts that different counties report for one type of cost.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct CostRange {
-    /// The median. For an even number of sources, the higher of the two middle amounts.
+    /// The upper median of the amounts, in cents.
     pub median_cents: u64,
     /// The lowest amount that is not an outlier.
     pub min_cents: u64,
@@ -108,29 +109,27 @@ pub struct CostRange {
     pub max_cents: u64,
     /// Reliability of the least reliable amount.
     pub sureness: CostConfidence,
-    /// Whether the amounts are lower bounds, because at least one of them omits part of the costs.
+    /// Whether the amounts are only lower bounds.
     pub at_least: bool,
-    /// The parts that are missing if `at_least` is set.
+    /// The costs that are missing from the amounts.
     #[serde(default)]
     pub missing: MissingCosts,
     /// Number of amounts, including outliers. At least 1.
     pub sources: u64,
     /// Number of amounts outside the range.
     pub outliers: u64,
-    /// Whether the amount comes from the publisher or from an adopter; `null` if there are several
-    /// sources.
+    /// The only source of the amount; `null` if there are several sources.
     pub only: Option<CostSource>,
-    /// Whether this range is a total that was calculated from the one-off costs and the yearly
-    /// costs.
+    /// Whether the range is a total of one-off and yearly costs.
     ///
-    /// For a total, `sources` is the smaller of the two source counts, or 1 if one type of cost is
-    /// missing.
+    /// For a total, `sources` is the smaller of the two source counts. It is 1 if one type of cost
+    /// is missing.
     #[serde(default)]
     pub is_total: bool,
 }
 
 impl CostRange {
-    /// Minimum number of sources needed for a median. With fewer, a single source could dictate the
+    /// Minimum number of sources for a median. With fewer, a single source could dictate the
     /// result.
     pub const MEDIAN_SOURCES: u64 = 3;
 
@@ -170,13 +169,12 @@ pub enum CostSource {
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum CostDoubt {
-    /// The figure is more than three times the median, or less than a third of it. It is excluded
-    /// from cost ranges.
+    /// The figure differs from the median by more than a factor of three. It is excluded from cost
+    /// ranges.
     Outlier,
-    /// There are only two figures, and one is more than three times the other.
+    /// The only two figures differ by more than a factor of three.
     Disputed,
-    /// Only one adopter reports this type of cost, and the other sources do not. The figure is
-    /// excluded from cost ranges.
+    /// Only one adopter reports this type of cost. The figure is excluded from cost ranges.
     Unconfirmed,
 }
 
@@ -192,24 +190,20 @@ pub struct CostRemark {
     pub doubt: CostDoubt,
 }
 
-/// The budget that a council paper proposes for a solution.
-///
-/// An amount is `null` if the reported costs are too few or too inconsistent. Actual costs may be
-/// higher.
+/// The budget proposed for a solution. Amounts without reliable data are `null`.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct ProposedBudget {
     pub once_cents: Option<u64>,
     pub year_cents: Option<u64>,
 }
 
-/// The costs of a solution, as reported by all current and former adopters.
+/// Summary of the costs that a solution's current and former adopters report.
 ///
 /// The publisher's own figures are included while fewer than three adopters report costs. They also
-/// fill in any type of cost that the adopters do not report.
+/// fill in any type of cost that no adopter reports.
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct CostSummary {
-    /// The population by which prices per inhabitant were multiplied; `null` if no price was
-    /// multiplied.
+    /// The population used to convert prices per inhabitant, if any.
     pub population: Option<u64>,
     /// The costs according to the solution's publisher.
     pub publisher: Costs,
@@ -224,10 +218,9 @@ pub struct CostSummary {
     pub unit_prices: Vec<UnitPrice>,
     /// Rollout effort in person-days, without outliers.
     pub effort_days: Option<ReportedRange>,
-    /// Outliers and other unconfirmed figures, each with the publisher that reported it.
+    /// Outliers and other unconfirmed figures.
     pub remarks: Vec<CostRemark>,
-    /// Whether the entry is freely licensed data or a freely licensed document, with no known
-    /// costs.
+    /// Whether the entry is a freely licensed document or data set with no known costs.
     pub is_free: bool,
     pub budget: ProposedBudget,
 }

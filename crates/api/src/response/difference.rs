@@ -12,8 +12,9 @@ use crate::UntrustedText;
 const LIST_SEPARATOR: &str = ", ";
 
 impl Difference {
-    /// Compares two objects field by field. A list of scalars counts as one field. The result is
-    /// sorted by path, with `version` first.
+    /// Returns the fields that differ between `before` and `after`.
+    ///
+    /// The result is sorted by path, with `version` first.
     #[must_use]
     pub fn between(before: &Map<String, Value>, after: &Map<String, Value>) -> Vec<Self> {
         let [before, after] = [before, after].map(|object| {

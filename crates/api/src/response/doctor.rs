@@ -5,13 +5,13 @@ use serde::{Deserialize, Serialize};
 use super::Document;
 use crate::Check;
 
-/// Results of the outbound connectivity probes, together with any failed health checks.
+/// Results of the `doctor` command.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct DoctorData {
     /// Version of the program.
     pub version: String,
-    /// One check for each network route that was probed, followed by the failed health checks. A
-    /// blocked route that the node does not need is reported as `ok`, with a hint.
+    /// The results of the connection tests, followed by the failed health checks. A blocked route
+    /// is reported as `ok` with a hint if the node does not need it.
     pub checks: Vec<Check>,
 }
 

@@ -15,7 +15,7 @@ pub struct DraftData {
     pub kind: String,
     /// Path relative to the home directory.
     pub path: String,
-    /// The file that the draft was imported from; `null` if the draft was created from a template.
+    /// The file that the draft was imported from, if any.
     pub origin: Option<String>,
     /// Files stored alongside the draft, relative to the home directory.
     pub files: Vec<String>,
@@ -23,7 +23,7 @@ pub struct DraftData {
     pub open: Vec<String>,
     /// Changes since the previous import of the same file; `null` for a new draft.
     pub changes: Option<Vec<Difference>>,
-    /// Manual edits that conflict with the imported file and were preserved.
+    /// Manual edits that the import did not overwrite.
     pub kept: Vec<Difference>,
     pub problems: Vec<Problem>,
 }
@@ -32,7 +32,7 @@ pub struct DraftData {
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct DraftListData {
     pub items: Vec<DraftItem>,
-    /// Changes that staff have proposed and that wait for approval, oldest first.
+    /// Proposed changes that wait for approval, oldest first.
     #[serde(default)]
     pub proposals: Vec<ProposalItem>,
 }
@@ -47,11 +47,12 @@ pub enum DraftState {
     Changed,
     /// Matches the published entry.
     Published,
-    /// It has errors and cannot be published.
+    /// The draft has errors and cannot be published.
     Invalid,
-    /// The entry was withdrawn. The draft is published again only if the user names it explicitly.
+    /// The draft's entry was withdrawn. The draft is published again only if the user names it
+    /// explicitly.
     Withdrawn,
-    /// A command such as `adopt` changed the entry after the draft was published. The draft is
+    /// The draft is outdated, because a command such as `adopt` changed its entry. The draft is
     /// published again only if the user names it explicitly.
     Overtaken,
 }

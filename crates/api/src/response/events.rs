@@ -11,11 +11,10 @@ use crate::{InboxItem, Moment, Publisher, UntrustedText};
 pub struct EventsData {
     /// The changes, oldest first.
     pub items: Vec<EventItem>,
-    /// Unread notices about adopted entries. Every response contains all of them, regardless of the
-    /// cursor.
+    /// All unread notices about adopted entries, regardless of the cursor.
     #[serde(default)]
     pub notices: Vec<EventItem>,
-    /// Number of the last change scanned. Use it as the cursor for the next request.
+    /// Cursor for the next request.
     pub next: u64,
 }
 
@@ -32,8 +31,7 @@ pub struct EventItem {
     pub reference: String,
     pub kind: String,
     pub publisher: Publisher,
-    /// Title of the entry; `null` if the entry has since been replaced or withdrawn. In that case
-    /// `version` and `state` are `null` too.
+    /// Title of the entry; `null` if the entry has since been replaced or withdrawn.
     pub title: Option<UntrustedText>,
     /// The publisher's version string.
     pub version: Option<UntrustedText>,

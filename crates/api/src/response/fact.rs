@@ -8,10 +8,10 @@ use super::costs::{Amount, CostRange, CostRemark, UnitPrice};
 use super::reported::ReportedRange;
 use crate::{AdoptionCounts, Day, Moment, UntrustedText};
 
-/// The value of one property of an entry, independent of language and output format.
+/// The typed value of one property of an entry. All strings are untrusted.
 ///
-/// The JSON form has no type tag, so [`CompareData`](crate::CompareData) infers the type from the
-/// property's name when it is deserialised. All strings are untrusted.
+/// The JSON form has no type tag. [`CompareData`](crate::CompareData) infers the type from the
+/// property's name.
 #[derive(Clone, Debug, PartialEq)]
 pub enum FactValue {
     Text(UntrustedText),
@@ -34,24 +34,22 @@ pub enum FactValue {
     Evidence(String),
     Amount(Amount),
     CostRange(CostRange),
-    /// Doubtful cost figures, each with the publisher that reported it.
+    /// Doubtful cost figures.
     CostRemarks(Vec<CostRemark>),
     UnitPrice(UnitPrice),
     /// A range of person-days.
     Effort(ReportedRange),
     Adoptions(AdoptionCounts),
-    /// The number of a strategy's goals, or the number of its measures in one state. In JSON, it is
-    /// written as `goals:3` or `running:2`.
+    /// A labelled count of a strategy's goals or measures, such as `goals:3` in JSON.
     Tally(String, u64),
-    /// A reference to an equivalent entry, with the [reason](crate::Equivalence::why) for the
-    /// equivalence. In JSON, it is written as `why:county/slug`.
+    /// A reference to an equivalent entry, with the [reason](crate::Equivalence::why). In JSON, it
+    /// is written as `why:county/slug`.
     Equivalent {
         why: String,
         reference: String,
     },
     List(Vec<Self>),
-    /// Raw JSON. Used for fields whose type comes from the entry's schema, and for values that are
-    /// never displayed.
+    /// An untyped JSON value.
     Json(Value),
 }
 

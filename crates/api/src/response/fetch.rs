@@ -27,8 +27,7 @@ pub struct FetchData {
     pub fetched_bytes: u64,
     /// Bytes that were already stored locally.
     pub resumed_bytes: u64,
-    /// Publishers whose nodes served the files. In a dry run, these are the publishers that would
-    /// be asked.
+    /// Publishers whose nodes served the files, or would be asked in a dry run.
     pub holders: Vec<Publisher>,
     /// The file or folder that the command wrote.
     #[serde(default)]

@@ -11,8 +11,7 @@ use crate::Publisher;
 pub struct HandoverData {
     /// Sequence number of the local catalog; 0 before the first publication.
     pub seq: u64,
-    /// Whether the local publisher is a member. If it is not, other nodes will not store its
-    /// catalog.
+    /// Whether the local publisher is a member of the network.
     pub is_member: bool,
     /// Number of connected peers.
     pub connected: u64,
@@ -29,10 +28,9 @@ pub struct HandoverAsset {
     pub total_bytes: u64,
     /// Largest number of bytes that any one member reports having stored so far.
     pub sent_bytes: u64,
-    /// Members that claim to store all files and have proved this by sending a sample.
+    /// Members that claim to store all files. Each has proved this by sending a sample.
     pub held_by: Vec<Publisher>,
-    /// Number of connected nodes that offer storage to other publishers but do not have these files
-    /// yet.
+    /// Number of connected storage nodes that still lack the files.
     pub waiting: u64,
 }
 

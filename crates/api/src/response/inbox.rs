@@ -31,13 +31,11 @@ pub struct InboxItem {
     pub about: Option<String>,
     /// Publisher of the entry.
     pub publisher: Option<Publisher>,
-    /// Time of the event. If the event has no timestamp, as with a block or a request for a vouch,
-    /// this is the start of the current day.
+    /// Time of the event, or the start of today if the time is unknown.
     pub at: Moment,
     /// Title of the entry.
     pub title: Option<UntrustedText>,
-    /// The version that this county adopted. Other counties see it only if this county published
-    /// it.
+    /// The version that this county adopted.
     pub version_before: Option<UntrustedText>,
     /// The version that the entry's publisher offers now.
     pub version_after: Option<UntrustedText>,
@@ -48,17 +46,17 @@ pub struct InboxItem {
     pub recall: Option<crate::RecallInfo>,
     /// Stage of an adoption.
     pub stage: Option<String>,
-    /// Additional detail about the event. Depending on `what`, it is one of:
+    /// Additional detail, such as the reason for a withdrawal. Its meaning depends on `what`:
     ///
     /// - the reason for a withdrawal
-    /// - the rule that a local entry violates
+    /// - the violated rule
     /// - the last day of maintenance
-    /// - the day on which an inactive publisher last signed its catalog
-    /// - the reference to the entry that a successor county has taken over
+    /// - the day of an inactive publisher's last signature
+    /// - the entry that a successor county took over
     /// - the source of a block, `charter` or `policy`
-    /// - the check digits of a publisher that asks for a vouch
+    /// - the check digits of an applicant
     pub reason: Option<String>,
-    /// Email addresses of the other adopters of an entry that is losing support.
+    /// Email addresses of the entry's other adopters, if the entry is losing support.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub other_users: Vec<UntrustedText>,
     /// Validation errors of a local entry.
@@ -79,13 +77,11 @@ pub struct InboxItem {
 )]
 #[serde(rename_all = "snake_case")]
 pub enum InboxKind {
-    /// An entry that this county uses was recalled. Either the version in use is affected, or that
-    /// version is unknown.
+    /// A recall may affect the version that this county uses.
     Recall,
     /// The charter or the local policy blocks an adopted entry or its publisher.
     Blocked,
-    /// Files that this county fetched or adopted may be forged. Their publisher replaced its
-    /// signing key and has not republished the files since.
+    /// This county has files that were published under a replaced key and may be forged.
     FilesUnconfirmed,
     /// The files of an adopted entry changed, but its version did not.
     FilesChanged,
@@ -103,7 +99,7 @@ pub enum InboxKind {
     MaintenanceEnding,
     /// The publisher of an adopted entry has signed nothing for 30 days.
     PublisherSilent,
-    /// The successor of a former county has taken over an entry that this county adopted.
+    /// An adopted entry has moved to the successor of its county.
     Continued,
     /// The county that publishes an adopted entry has a new identity.
     NewIdentity,
@@ -111,25 +107,21 @@ pub enum InboxKind {
     RecallOther,
     /// The recall of an entry that this county uses was lifted.
     AllClear,
-    /// This county is due to confirm that it still operates an adopted solution.
+    /// This county must confirm that it still uses an adopted solution.
     ConfirmDue,
     /// An adopted entry has a new version.
     NewVersion,
-    /// A member recalled an entry that appears to describe a product that this county uses. The
-    /// county did not adopt that entry, and nothing proves that the member is the product's maker.
+    /// An unverified recall names a product that this county uses.
     RecallClaimed,
-    /// The substance of an adopted entry changed, but its version number did not.
+    /// The content of an adopted entry changed without a new version number.
     Revised,
-    /// A member has published its own entry for software that this county uses. The county can move
-    /// its adoption to that entry.
+    /// A member now publishes an entry for software that this county uses.
     MoveOffer,
-    /// A publisher that is not a member asks this county to vouch for it. The publisher's name is
-    /// unverified.
+    /// A non-member asks this county to vouch for it. The applicant's name is unverified.
     VouchRequest,
     /// Another county has joined this county's support request.
     SameNeed,
-    /// Another entry matches this county's support request or support offer, or another county has
-    /// accepted the offer.
+    /// This county's support request or offer has a match or a response.
     Support,
     /// Another publisher adopted a local entry or updated its adoption.
     Adoption,

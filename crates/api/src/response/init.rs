@@ -11,7 +11,7 @@ pub struct InitData {
     pub publisher: Publisher,
     /// libp2p peer id of the node.
     pub peer_id: String,
-    /// Check digits of the new identity, as 8 groups of 4 digits to compare by telephone.
+    /// Check digits of the new identity, to compare by telephone.
     pub check_digits: String,
     /// The network that the identity belongs to.
     pub network: InitNetwork,
@@ -19,24 +19,20 @@ pub struct InitData {
     pub home: String,
     /// The files that were written.
     pub files: Vec<InitFile>,
-    /// Paths of the printable sheets that contain the recovery keys. The list is empty if the
-    /// sheets were shown on the terminal.
+    /// Paths of the printable sheets with the recovery keys, if any were written.
     pub sheets: Vec<String>,
-    /// The application for membership; `null` if the publisher is already a member or is founding
-    /// the network.
+    /// The application for membership, if one is needed.
     pub application: Option<Application>,
-    /// Command that undoes `init`. It is always `null`, because an identity must be deleted
-    /// manually.
+    /// Always `null`, because no command undoes `init`.
     pub undo: Option<String>,
     /// Suggested next commands or manual steps.
     pub next: Vec<String>,
 }
 
-/// A new publisher's application for membership, which asks members to vouch for it.
+/// A new publisher's application for membership.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Application {
-    /// The members to ask for a vouch. If possible, the list starts with three members whose
-    /// vouches are enough for admission.
+    /// The members to ask for a vouch, best candidates first.
     pub members: Vec<AskedMember>,
     /// Text of the email to send to the members, in German.
     pub mail: String,

@@ -28,7 +28,7 @@ pub struct ConnectData {
     pub network: String,
     /// Check digits of the charter.
     pub check_digits: String,
-    /// Number of catalogs that the node stores, or that were imported from the bundle.
+    /// Number of stored or imported catalogs.
     pub catalogs: u64,
     /// Number of live entries in the stored or imported catalogs.
     pub entries: u64,

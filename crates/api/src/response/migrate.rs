@@ -4,12 +4,11 @@ use serde::{Deserialize, Serialize};
 
 use super::Document;
 
-/// Result of a store migration. If the format is the same before and after, no migration was
-/// needed.
+/// Result of a store migration.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct MigrateData {
-    /// Format version of the store before the migration; `null` if the store was damaged and was
-    /// replaced by its copy.
+    /// Format version before the migration; `null` if the store was damaged and was replaced by its
+    /// copy.
     pub format_before: Option<u64>,
     pub format_after: u64,
     pub dry_run: bool,

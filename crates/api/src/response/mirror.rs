@@ -29,7 +29,7 @@ pub struct MirrorImportData {
     pub source: String,
     /// Number of files that were read.
     pub files: u64,
-    /// The drafts that come from this software directory, sorted by slug. Drafts that an earlier
+    /// The drafts imported from this software directory, sorted by slug. Drafts that an earlier
     /// import marked as delisted are omitted.
     pub items: Vec<MirrorItem>,
     /// One problem per rejected file, sorted by file.
@@ -46,11 +46,11 @@ pub struct MirrorItem {
     pub outcome: MirrorOutcome,
     /// Changes to an existing draft.
     pub changes: Vec<Difference>,
-    /// Manual edits that conflict with the imported file and were preserved.
+    /// Manual edits that the import did not overwrite.
     pub kept: Vec<Difference>,
     /// Fields of the file that were not imported, with reasons.
     pub left_out: Vec<Problem>,
-    /// Reference to an entry in which a member publishes the same software as its own.
+    /// Reference to a member's own entry for the same software.
     pub superseded_by: Option<String>,
 }
 

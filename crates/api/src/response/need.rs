@@ -14,7 +14,7 @@ pub struct Need {
     pub title: UntrustedText,
     /// Language of the title.
     pub lang: String,
-    /// The counties that have this need. The first item is the author of the original request.
+    /// The counties that have this need, starting with the request's author.
     pub needed_by: Vec<Requester>,
 }
 
@@ -36,14 +36,14 @@ impl Need {
     }
 }
 
-/// An entry that matches a support request, or a support request that matches an offer.
+/// An entry that matches a support request or offer.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct MatchInfo {
     /// Reference of the entry, `county/slug`.
     #[serde(rename = "ref")]
     pub reference: String,
     pub what: MatchKind,
-    /// Title of the matching entry or strategy measure, or the name of the matching product.
+    /// Title of the match.
     pub title: UntrustedText,
     pub publisher: Publisher,
     /// Forms of support that are both offered and requested.

@@ -9,24 +9,24 @@ use crate::{InboxItem, Moment, Publisher};
 /// Members, data freshness and news for this county.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct OverviewData {
-    /// This node's publisher; `null` for a reader.
+    /// This node's publisher; `null` on a read-only node.
     pub own: Option<Publisher>,
     /// Publishers included in searches, including the local one, sorted by slug.
     pub members: Vec<Publisher>,
     /// Number of member catalogs stored.
     pub catalogs: u64,
-    /// Number of members, including founders from which no data has been received.
+    /// Number of catalogs expected, one for each member.
     pub expected_catalogs: u64,
     /// Whether catalogs are missing because the node has just started or has not connected to a
     /// peer yet.
     pub is_starting: bool,
     /// Number of stored entries, excluding `node` and `vouch` entries.
     pub entries: u64,
-    /// Time of the last sync with a peer. Until the first sync after startup, the time of the
-    /// newest remote catalog is used.
+    /// Time of the last sync with a peer. Until the first sync after startup, it is the time of the
+    /// newest remote catalog.
     pub compared_at: Option<Moment>,
-    /// Pending decisions and recent messages (last 90 days), most urgent first. Includes messages
-    /// that were already read.
+    /// Pending decisions and the messages of the last 90 days, most urgent first. Messages that
+    /// were already read are included.
     pub news: Vec<InboxItem>,
 }
 

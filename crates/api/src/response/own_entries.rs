@@ -11,19 +11,18 @@ pub struct OwnEntries {
     pub offers: Vec<OwnEntry>,
     /// This county's adoptions, sorted by title. Ended adoptions come last.
     pub uses: Vec<OwnUse>,
-    /// This county's remaining entries, which are neither offers nor adoptions, sorted by title.
+    /// This county's other entries, sorted by title.
     pub others: Vec<OwnEntry>,
-    /// Number of entries that were copied from public directories. They are not listed, because the
-    /// county did not create them.
+    /// Number of entries copied from public directories.
     pub mirrors: u64,
-    /// Number of other counties that adopted at least one of this county's entries. Each county is
-    /// counted once, at the most advanced stage that it has reached.
+    /// Number of other counties that adopted any of this county's entries. Each county is counted
+    /// once, at its most advanced stage.
     pub counties: AdoptionCounts,
     /// Changes that staff have proposed, oldest first.
     pub proposals: Vec<ProposalItem>,
 }
 
-/// An entry that this county publishes and that is not an adoption.
+/// An entry that this county publishes.
 #[derive(Clone, Debug)]
 pub struct OwnEntry {
     pub entry: Entry,
@@ -42,9 +41,9 @@ pub struct OwnUse {
     pub title: UntrustedText,
     /// Maker of the product, if the adoption names one.
     pub vendor: Option<UntrustedText>,
-    /// The adoption. Its `version` field is set only if the county has published which version it
-    /// uses.
+    /// The county's adoption of the solution. Its `version` is set only if the county has published
+    /// it.
     pub adoption: AdoptionItem,
-    /// Whether the county is due to give its yearly confirmation that it still uses the solution.
+    /// Whether the yearly confirmation of use is due.
     pub is_due: bool,
 }

@@ -6,10 +6,10 @@ use serde::{Deserialize, Serialize};
 use super::Document;
 use crate::{Day, ShowData, UntrustedText};
 
-/// Data for a council paper, which proposes solutions to the county council.
+/// Data for a paper that proposes solutions to the county council.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PaperData {
-    /// Full name of the county that issues the paper; `null` if the node has no publisher identity.
+    /// Full name of the county that issues the paper, if any.
     pub county: Option<UntrustedText>,
     /// The day on which the entries were read.
     pub day: Day,
@@ -26,18 +26,17 @@ pub struct PaperItem {
     pub open_points: Vec<OpenPoint>,
 }
 
-/// A concern about a solution that the council should resolve before deciding. The variants are
-/// ordered from most to least serious.
+/// A concern about a proposed solution. The most serious variants come first.
 #[derive(
     Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Ord, PartialEq, PartialOrd, Serialize,
 )]
 #[serde(rename_all = "snake_case", tag = "what", content = "day")]
 pub enum OpenPoint {
-    /// The solution, or software that it runs on, is currently recalled. `recalls` has the details.
+    /// The solution or its underlying software is recalled.
     Recalled,
     /// The publisher discontinued or suspended the solution.
     Discontinued,
-    /// The entry was copied from a public directory, so the software's maker did not sign it.
+    /// The entry is a copy from a public directory.
     Mirrored,
     /// The publisher has not signed its catalog since the given day.
     Silent(Day),

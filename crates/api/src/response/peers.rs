@@ -26,20 +26,17 @@ pub struct PeerItem {
     pub transport: Option<PeerTransport>,
     /// The address in use, or the last one tried.
     pub address: Option<String>,
-    /// Whether this node opened the connection. If so, `address` is an address on which the peer
-    /// listens.
+    /// Whether this node opened the connection.
     pub outbound: bool,
     /// Time of the last state change.
     pub since: Option<Moment>,
     /// Round-trip time in milliseconds.
     pub rtt_ms: Option<u64>,
-    /// Number of catalogs for which the peer had a newer version than this node when they last
-    /// compared catalogs.
+    /// Number of catalogs for which the peer was ahead at the last comparison.
     pub heads_behind: Option<u64>,
-    /// Number of catalogs for which this node had a newer version than the peer when they last
-    /// compared catalogs.
+    /// Number of catalogs for which this node was ahead at the last comparison.
     pub heads_ahead: Option<u64>,
-    /// Last time the stored catalog versions were compared with this peer's.
+    /// Time of the last catalog comparison with the peer.
     pub reconciled_at: Option<Moment>,
     /// Penalty points for protocol violations.
     pub offence_points: u64,
@@ -53,16 +50,15 @@ pub struct PeerItem {
 /// A node that could not be reached, and the reason.
 #[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct UnreachablePeer {
-    /// The IP address and port, or the URL, at which the connection failed; `null` if no address is
-    /// known.
+    /// The address at which the connection failed, if known.
     pub address: Option<String>,
-    /// The reason why the peer could not be reached. If several addresses failed, this is the most
-    /// informative reason. The localised message has the Fluent key `unreached-<reason>`.
+    /// The reason why the peer could not be reached. The localised message has the Fluent key
+    /// `unreached-<reason>`.
     ///
-    /// The possible values are `other_peer`, `ourselves`, `proxy_password`, `certificate`,
-    /// `certificate_date`, `certificate_name`, `no_node`, `proxy_refused`, `proxy_unreachable`,
-    /// `unknown_name`, `refused`, `broken`, `unreachable`, `timed_out`, `no_ipv6`, `own_limit`,
-    /// `not_allowed` and `no_address`.
+    /// One of `other_peer`, `ourselves`, `proxy_password`, `certificate`, `certificate_date`,
+    /// `certificate_name`, `no_node`, `proxy_refused`, `proxy_unreachable`, `unknown_name`,
+    /// `refused`, `broken`, `unreachable`, `timed_out`, `no_ipv6`, `own_limit`, `not_allowed` and
+    /// `no_address`.
     pub reason: String,
 }
 

@@ -24,8 +24,7 @@ pub struct VerifyData {
     pub valid: u64,
     /// Number of invalid files.
     pub invalid: u64,
-    /// Number of proof files that another county contradicts. That county saw a different catalog
-    /// head with the same sequence number.
+    /// Number of proof files that another county contradicts.
     pub contradicted: u64,
 }
 
@@ -47,8 +46,7 @@ pub struct VerifiedFile {
 #[serde(rename_all = "snake_case")]
 pub enum ProofState {
     Valid,
-    /// The proof is valid, but another county saw a different catalog head with the same epoch and
-    /// sequence number.
+    /// The proof is valid, but another county saw a conflicting catalog version.
     Contradicted,
     Invalid,
 }
@@ -68,7 +66,7 @@ pub enum CheckDigitsMatch {
 pub struct ProofRejection {
     /// Error code, as in error documents.
     pub slug: String,
-    /// The part of the proof file that is invalid. The localised message has the Fluent key
+    /// The invalid part of the proof file. The localised message has the Fluent key
     /// `proof-fault-<part>`.
     pub part: String,
     /// Details in English.
@@ -100,12 +98,11 @@ pub struct ProofContents {
     pub network: String,
     /// The signed head of the catalog that the proof is about.
     pub signed: ProofHead,
-    /// Other publishers that confirm having seen this catalog version, or a later version signed
-    /// with the same key.
+    /// Other publishers that confirm having seen this catalog version or a later one.
     pub witnesses: Vec<ProofWitness>,
     /// Earliest time at which another publisher confirmed having seen the catalog.
     pub witnessed_since: Option<Moment>,
-    /// Publishers that saw a different catalog head with the same epoch and sequence number.
+    /// Publishers that saw a conflicting catalog version.
     pub contradicted_by: Vec<ProofWitness>,
 }
 
@@ -121,7 +118,7 @@ pub enum Claim {
     Absent,
 }
 
-/// The publisher named in a proof. These details are self-declared; compare the check digits to
+/// The self-declared details of the publisher named in a proof. Compare the check digits to
 /// authenticate them.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct ProofPublisher {
@@ -130,19 +127,17 @@ pub struct ProofPublisher {
     /// The official municipality code (AGS) that the publisher claims.
     pub ags: Option<String>,
     pub slug: String,
-    /// Official name of the claimed county or municipality, or the name that a partner chose for
-    /// itself.
+    /// Name of the publisher.
     pub name: UntrustedText,
     pub kind: PublisherKind,
-    /// Check digits of the publisher's identity, as eight groups of four digits. Verify them
-    /// through another channel, such as the telephone.
+    /// Check digits of the publisher's identity, to compare by telephone.
     pub check_digits: String,
 }
 
 /// The signed catalog head in a proof file.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct ProofHead {
-    /// The publisher's signing key period (epoch).
+    /// Epoch of the publisher's signing key.
     pub epoch: u64,
     pub seq: u64,
     /// Digest of the head.
@@ -151,8 +146,8 @@ pub struct ProofHead {
     pub root: String,
     /// Signing time.
     pub issued: Moment,
-    /// Whether this node knows that the publisher has since replaced the key that signed the head.
-    /// Always false if the proof is verified without a node.
+    /// Whether the signing key is known to have been replaced since. Always false if the proof is
+    /// verified without a node.
     pub superseded: bool,
 }
 
@@ -163,14 +158,13 @@ pub struct ProofWitness {
     pub publisher: ProofPublisher,
     /// Signing time of the statement.
     pub issued: Moment,
-    /// Signing key period (epoch) in which the witnessing county signed the statement.
+    /// Epoch of the key that signed the statement.
     pub key_epoch: u64,
-    /// Whether this node knows that the witnessing county has since replaced the key that signed
-    /// the statement.
+    /// Whether the witness's signing key is known to have been replaced since.
     pub superseded: bool,
-    /// Signing key period (epoch) of the catalog head that the witnessing county saw.
+    /// Epoch of the catalog that the witness saw.
     pub epoch: u64,
-    /// Sequence number of the catalog head that the witnessing county saw.
+    /// Sequence number of the catalog that the witness saw.
     pub seq: u64,
 }
 

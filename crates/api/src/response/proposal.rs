@@ -4,10 +4,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Day, UntrustedText};
 
-/// A change that a staff member proposed and that waits for approval.
+/// A proposed change that waits for approval.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct ProposalItem {
-    /// Id of the proposal. The proposal's web page is `/edit/proposals/ID`.
+    /// Id of the proposal.
     pub id: String,
     /// Kind of the proposed entry; `null` if the proposal is a spreadsheet import.
     pub kind: Option<String>,

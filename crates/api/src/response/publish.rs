@@ -23,15 +23,14 @@ pub struct PublishData {
     /// Number of entries in the catalog, including withdrawn ones.
     pub count: u64,
     pub changes: Vec<Change>,
-    /// Digest of the changes. Pass it as `shown` in the next request to sign exactly these changes.
+    /// Digest of the changes. Pass it back as `shown` to confirm a dry run.
     pub shown: String,
     /// Problems found in the drafts.
     pub problems: Vec<Problem>,
     /// Members that lose their membership because the changes revoke vouches.
     #[serde(default)]
     pub lapsing: Vec<Publisher>,
-    /// Publishers whose nodes are known to have the new catalog version. If the list is empty, the
-    /// version may exist only on this node.
+    /// Publishers known to have received the new catalog version.
     pub held_by: Vec<Publisher>,
     /// Command that undoes the change.
     pub undo: Option<String>,
@@ -65,7 +64,7 @@ pub struct Change {
     pub digest: Option<String>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub files: Vec<PlannedFile>,
-    /// Number of other counties that already have these files. Omitted in a dry run or if there are
+    /// Number of other counties that already have the files. Omitted in a dry run or if there are
     /// no files.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub files_held_by: Option<u64>,

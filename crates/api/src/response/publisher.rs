@@ -10,8 +10,7 @@ use crate::{Moment, PendingStatus, Publisher, UnmetCondition};
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PublisherData {
     pub publisher: Publisher,
-    /// Time at which the publisher last signed its catalog; `null` unless that was more than 30
-    /// days ago.
+    /// Time of the publisher's last signature; `null` if it is at most 30 days old.
     #[serde(default)]
     pub silent_since: Option<crate::Moment>,
     /// Check digits to compare by telephone.
@@ -22,8 +21,7 @@ pub struct PublisherData {
     pub heads: Vec<HeadInfo>,
     /// Other publishers that claim the same municipality code.
     pub rivals: Vec<Publisher>,
-    /// Two different catalog heads that the publisher signed with its current key and the same
-    /// sequence number, if any are known.
+    /// Evidence that the publisher signed two conflicting catalog versions, if any.
     pub conflict: Option<ConflictInfo>,
 }
 
@@ -32,8 +30,7 @@ pub struct PublisherData {
 pub struct AdmissionPath {
     /// The rule under which the publisher is a member.
     pub rule: AdmissionRule,
-    /// Members whose vouches for this publisher count. If several members have the same
-    /// municipality code, only one of them is listed.
+    /// Members with a valid vouch for this publisher.
     pub vouchers: Vec<Publisher>,
     /// The reason why the publisher is not a member; `null` for a member.
     pub standing: Option<PendingStatus>,
@@ -55,7 +52,7 @@ pub enum AdmissionRule {
     None,
 }
 
-/// A stored catalog head, and how it relates to the previous stored head.
+/// A stored catalog head.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct HeadInfo {
     pub epoch: u64,
@@ -69,10 +66,10 @@ pub struct HeadInfo {
     /// Number of entries in the catalog, including withdrawn ones.
     pub count: u64,
     pub link: HeadLink,
-    /// Time at which this node stored the catalog head; `null` if the node has restarted since.
+    /// Time at which this node stored the head; `null` after a restart.
     pub received_unix_ms: Option<u64>,
-    /// Time at which the catalog head arrived by gossip; `null` if it arrived in another way or
-    /// before the node last started.
+    /// Time at which the head arrived by gossip; `null` if it arrived in another way or before the
+    /// node last started.
     pub heard_unix_ms: Option<u64>,
 }
 
@@ -90,10 +87,9 @@ pub enum HeadLink {
     Oldest,
 }
 
-/// Two different catalog heads that one publisher signed with the same sequence number.
+/// Two different catalog heads with the same sequence number.
 ///
-/// This happens if the publisher's machine was restored or cloned, or if its key was stolen. The
-/// catalog remains usable.
+/// The cause is a restored backup, a cloned machine or a stolen key.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ConflictInfo {
     pub epoch: u64,

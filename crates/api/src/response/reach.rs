@@ -13,7 +13,7 @@ pub struct ReachData {
     pub asked: u64,
     /// Addresses that at least one peer reached.
     pub reached: Vec<String>,
-    /// Published addresses that no peer reached, each with the first reported reason.
+    /// Published addresses that no peer reached.
     pub unreached: Vec<UnreachablePeer>,
     /// Addresses that no peer could test, for example because no peer has IPv6.
     pub untested: Vec<UnreachablePeer>,

@@ -8,22 +8,21 @@ use crate::{Day, UntrustedText};
 /// A recall: a publisher's warning not to use certain versions of its entry.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct RecallInfo {
-    /// Reference (`county/slug`) to the recalled entry. When a service is shown, this may be the
-    /// software that the service runs on.
+    /// Reference (`county/slug`) to the recalled entry. For a service, this may be the software
+    /// that it runs on.
     #[serde(rename = "ref")]
     pub reference: String,
     /// Name of the publisher that signed the recall.
     pub by: UntrustedText,
     pub day: Day,
-    /// The recalled versions. An item may describe a series or a range of versions. An empty list
-    /// means all versions.
+    /// The recalled versions or version ranges. An empty list means all versions.
     pub versions: Vec<UntrustedText>,
     /// The reason for the recall; `null` if the publisher gave no explanation.
     pub reason: Option<UntrustedText>,
     /// The statement that lifted the recall; `null` while the recall is in force.
     pub all_clear: Option<AllClear>,
     /// Whether the recall belongs to a different entry that only claims to describe the same
-    /// product. Nothing proves that the publisher of that entry speaks for the product's maker.
+    /// product. That entry's publisher may not be the product's maker.
     #[serde(default)]
     pub unverified: bool,
 }

@@ -9,8 +9,8 @@ use crate::{Moment, UntrustedText};
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct RecoverData {
     pub dry_run: bool,
-    /// Whether the county is signing its catalog for the last time. If so, the new key is discarded
-    /// afterwards.
+    /// Whether the county retires, signing its catalog for the last time. If so, the new key is
+    /// discarded afterwards.
     pub retire: bool,
     /// The publisher's id, 64 hex digits.
     pub publisher: String,
@@ -19,7 +19,7 @@ pub struct RecoverData {
     pub check_digits: String,
     /// Check digits of the charter that the node will use.
     pub network_check_digits: String,
-    /// Number of the new signing key period (epoch).
+    /// Epoch of the new signing key.
     pub epoch: u64,
     /// Origin of the catalog that the recovery starts from.
     pub source: CatalogSource,
@@ -31,15 +31,13 @@ pub struct RecoverData {
     pub peers_answered: u64,
     /// The entries and withdrawals in the recovered catalog.
     pub entries: Vec<RecoveredEntry>,
-    /// Slugs that are in the source catalog but are left out of the recovered catalog.
+    /// Slugs left out of the recovered catalog.
     pub dropped: Vec<String>,
-    /// Publishers that this county no longer vouches for after the recovery. Each is given by its
-    /// municipality code or id.
+    /// Municipality codes or ids of the publishers that lose this county's vouch.
     pub ended_vouches: Vec<String>,
-    /// Members that lose their membership because of the recovery; `null` if this node lacks the
-    /// catalogs to determine them.
+    /// Members that lose their membership because of the recovery; `null` if unknown.
     pub lapsing: Option<Vec<crate::Publisher>>,
-    /// Changes in the newest known catalog that the recovery reverts.
+    /// Recent catalog changes that the recovery reverts.
     pub ignored: Vec<IgnoredChange>,
     /// The node's new libp2p peer id; `null` in a preview.
     pub peer_id: Option<String>,
@@ -57,8 +55,7 @@ impl Document for RecoverData {
 pub enum CatalogSource {
     /// The local store.
     Home,
-    /// The local copy of the catalog that excludes all changes signed by another machine. This copy
-    /// exists only after such changes were detected.
+    /// The local copy of the catalog without the changes that another machine signed.
     Trusted,
     /// A backup or bundle.
     File,

@@ -3,8 +3,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Cost and effort reported by an entry's adopters. Do not add up the ranges, because each range
-/// may come from different counties.
+/// Cost and effort reported by an entry's adopters.
+///
+/// The ranges may come from different counties and must not be added up.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct ReportedCosts {
     /// Lower median of the effort in person-days.

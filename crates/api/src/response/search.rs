@@ -43,7 +43,7 @@ pub struct SearchData {
     pub took_ms: u64,
     /// Number of hits for each value of each facet.
     pub facets: BTreeMap<String, Vec<FacetValue>>,
-    /// The similar counties that the `like` filter selected; `null` if that filter is not used.
+    /// The similar counties selected by the `like` filter, if it is used.
     #[serde(default)]
     pub like: Option<PeerGroup>,
     /// The requested page of hits, best first.
@@ -76,15 +76,14 @@ pub struct SearchHit {
     pub stated: Option<ReportedCosts>,
     #[serde(flatten)]
     pub usage: Usage,
-    /// Other publishers' entries that describe the same asset. Two entries count as the same if
-    /// they have the same repository, or if each declares that it is the same as the other.
+    /// Other publishers' entries that describe the same asset.
     #[serde(default)]
     pub same_list: Vec<Equivalence>,
     /// All entries that describe the same product; `null` if this is the only one.
     #[serde(default)]
     pub solution: Option<Solution>,
-    /// How the counties selected by the `like` filter use this solution, the most similar county
-    /// first.
+    /// How similar counties use this solution, if the `like` filter is set. The most similar county
+    /// comes first.
     #[serde(default)]
     pub peer_uses: Vec<PeerUse>,
 }
@@ -94,26 +93,24 @@ pub struct SearchHit {
 pub struct HitReason {
     /// UTF-8 byte ranges of the matches in the snippet, in ascending order.
     pub marks: Vec<Range<usize>>,
-    /// Words that matched in place of a query word, such as synonyms or spelling corrections.
+    /// Synonyms and spelling corrections that matched instead of a query word.
     pub substitutes: Vec<Substitute>,
     /// Query words that did not match.
     pub missing: Vec<String>,
-    /// The related entry that matched the query, if the hit was found only indirectly. The related
-    /// entry is an adoption, a service, material or a report.
+    /// The related entry through which this hit was found, if any.
     pub found_in: Option<RefInfo>,
-    /// Number of related matching entries that were collapsed into this hit.
+    /// Number of related hits merged into this one.
     pub folded: u64,
 }
 
-/// A query word, and the words that matched in its place.
+/// A query word, and the words that matched instead.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Substitute {
     /// The query word.
     pub typed: String,
     /// The words that matched.
     pub found: Vec<UntrustedText>,
-    /// How the matched words relate to the query word: `synonym`, `correction`, `part` or
-    /// `related`.
+    /// The type of match: `synonym`, `correction`, `part` or `related`.
     pub relation: String,
 }
 

@@ -26,8 +26,7 @@ pub struct ShowData {
     /// The files of an asset.
     #[serde(rename = "files_list")]
     pub files: Vec<File>,
-    /// Number of members that are confirmed to store the files; `null` if this was not checked in
-    /// the last 30 days.
+    /// Number of members that store the files; `null` if not checked in the last 30 days.
     pub copies: Option<crate::Copies>,
     /// The counties that use the entry.
     pub adopters_list: Vec<Adopter>,
@@ -43,11 +42,10 @@ pub struct ShowData {
     /// `county/slug` of another entry that is worth comparing with this one.
     pub alternative: Option<String>,
     pub evaluations_list: Vec<EvaluationInfo>,
-    /// Evaluations, pilots and feedback about the entry, newest first. Lists up to five for each
-    /// county.
+    /// Evaluations, pilots and feedback, newest first. At most five per county.
     pub judgements_list: Vec<JudgementInfo>,
-    /// Evaluations, pilots and feedback about services that use this asset. A service is included
-    /// only if the asset's publisher or an adopter operates it.
+    /// Evaluations, pilots and feedback about services that use this asset. Only services operated
+    /// by the asset's publisher or an adopter count.
     #[serde(default)]
     pub service_judgements_list: Vec<JudgementInfo>,
     /// The kinds of evidence that the solution works: any of `own-operation`, `piloted`, `adopted`
@@ -57,15 +55,14 @@ pub struct ShowData {
     pub stated: Option<ReportedCosts>,
     /// The most similar counties and their adoptions, if the entry is a county profile.
     pub similar_list: Vec<SimilarCounty>,
-    /// Size of the shown county compared with this node's county, if the entry is another county's
-    /// profile.
+    /// Size of the county relative to this node's county. Only set for county profiles.
     pub size: Option<CountySize>,
     /// For a strategy, its measures and the entries that implement them.
     pub measures_list: Vec<MeasureInfo>,
-    /// The entries that match an open support request, or the requests that match an open offer.
+    /// The matches for an open support request or offer.
     pub matches_list: Vec<crate::MatchInfo>,
-    /// The counties that share the need, if the entry is an open support request. If the request
-    /// joins another county's request, this describes the joined request.
+    /// The counties that share an open support request. If the request joins another one, this
+    /// describes the joined request.
     pub need: Option<crate::Need>,
     /// Entries and URLs that describe the same asset.
     ///
@@ -75,11 +72,11 @@ pub struct ShowData {
     /// All entries that describe the same product; `null` if this is the only one.
     #[serde(default)]
     pub solution: Option<crate::Solution>,
-    /// Recalls of the entry, with those in force first. A lifted recall stays in the list for 90
-    /// days.
+    /// Recalls that may affect the entry, with active ones first. A lifted recall stays listed for
+    /// 90 days.
     ///
-    /// For a service, the list includes recalls of the software that the service runs on. For a
-    /// third-party product or a mirrored entry, it includes unverified recalls.
+    /// For a service, recalls of its underlying software are included. For a third-party product or
+    /// a mirrored entry, unverified recalls are included.
     #[serde(default)]
     pub recalls: Vec<crate::RecallInfo>,
     /// Changes since the version that this county adopted; `null` unless requested.
@@ -97,7 +94,7 @@ impl ShowData {
     }
 
     /// Returns the adopter that is most similar to this node's county. Only other counties that
-    /// operate the solution or are rolling it out are considered.
+    /// operate or are rolling out the solution count.
     #[must_use]
     pub fn closest_adopter(&self) -> Option<&Adopter> {
         let distance = |adopter: &Adopter| adopter.distance.unwrap_or(f64::INFINITY);
@@ -108,20 +105,15 @@ impl ShowData {
             .min_by(|a, b| distance(a).total_cmp(&distance(b)))
     }
 
-    /// Returns the most significant evaluation, pilot or feedback from each county.
+    /// Returns each county's most significant evaluation, pilot or feedback.
     ///
-    /// The results are sorted in this order:
-    ///
-    /// 1. Failed pilots.
-    /// 2. Independent evaluations.
-    /// 3. Other evaluations and pilots that report results.
-    /// 4. The remaining judgements, ending with those from the publisher's own county.
+    /// Failed pilots come first, followed by independent evaluations.
     #[must_use]
     pub fn findings(&self) -> Vec<&JudgementInfo> {
         self.partition_findings().0
     }
 
-    /// Returns the judgements that [`Self::findings`] leaves out.
+    /// Returns the evaluations, pilots and feedback that [`Self::findings`] omits.
     #[must_use]
     pub fn further_findings(&self) -> Vec<&JudgementInfo> {
         self.partition_findings().1
@@ -174,7 +166,7 @@ pub struct Usage {
 /// A measure, which is one planned action in a county's strategy.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct MeasureInfo {
-    /// Id of the measure. A reference to the measure ends with `#` and this id.
+    /// Id of the measure within its strategy.
     pub id: String,
     pub title: UntrustedText,
     /// `planned`, `running`, `done` or `dropped`.
@@ -198,7 +190,7 @@ pub struct RefInfo {
     pub state: Option<String>,
 }
 
-/// Contact details of an office. Contacts never name a person.
+/// Contact details of an office.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ContactInfo {
     /// `county/slug` of the entry that contains the contact.
@@ -213,7 +205,7 @@ pub struct ContactInfo {
     pub url: Option<UntrustedText>,
 }
 
-/// An entry or a URL that describes the same thing as an asset.
+/// An entry or URL that describes the same asset.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Equivalence {
     /// Reference (`county/slug`) to the equivalent entry; `null` if the equivalent is a URL.
@@ -226,8 +218,7 @@ pub struct Equivalence {
     /// Publisher of the equivalent entry; `null` if the equivalent is a URL.
     #[serde(default)]
     pub publisher: Option<Publisher>,
-    /// Which of the two entries declares that they are equivalent; `null` if they only share a
-    /// repository.
+    /// Which entry declares the equivalence; `null` if the entries only share a repository.
     pub said_by: Option<DeclaredBy>,
     /// Whether the two entries have the same source repository.
     #[serde(default)]
@@ -235,11 +226,11 @@ pub struct Equivalence {
 }
 
 impl Equivalence {
-    /// Returns the strongest evidence for the equivalence:
+    /// Returns the reason for the equivalence.
     ///
     /// - `both`: both entries declare it.
     /// - `source`: the entries have the same repository.
-    /// - `this` or `other`: only that entry declares it.
+    /// - `this` or `other`: only one entry declares it.
     #[must_use]
     pub const fn why(&self) -> &'static str {
         match (self.said_by, self.same_source) {
@@ -251,8 +242,7 @@ impl Equivalence {
     }
 }
 
-/// Which of two entries declares that they are equivalent. The equivalence is confirmed only if
-/// both entries declare it.
+/// Which of two entries declares that they are equivalent.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum DeclaredBy {
@@ -309,8 +299,7 @@ pub struct Experience {
     pub contract: Contract,
     /// The adopter's public note, in Markdown.
     pub note: Option<UntrustedText>,
-    /// The costs that the adopter reports. Prices per inhabitant are multiplied by the population
-    /// of this node's county, and all other amounts are unchanged.
+    /// The costs that the adopter reports. Prices per inhabitant use this county's population.
     pub costs: Costs,
     pub contact: Option<ContactInfo>,
     /// Lessons learned, in Markdown.
@@ -343,7 +332,7 @@ pub struct EvaluationInfo {
 /// An evaluation, a pilot report or user feedback about an entry.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct JudgementInfo {
-    /// `county/slug` of the judgement.
+    /// `county/slug` of the evaluation, pilot or feedback.
     #[serde(rename = "ref")]
     pub reference: String,
     /// `evaluation`, `pilot` or `feedback`.
@@ -354,11 +343,11 @@ pub struct JudgementInfo {
     pub state: Option<String>,
     /// Time of the last signed change.
     pub at: Moment,
-    /// Whether the judgement is independent of the judged entry's publisher.
+    /// Whether the author is independent of the assessed entry's publisher.
     ///
-    /// It is `false` if the author, or whoever commissioned the judgement, is that publisher or
-    /// belongs to the same county. Otherwise it is `true` for an evaluation, and `null` for a pilot
-    /// or feedback. Other conflicts of interest are not detected.
+    /// It is `false` if the author or commissioning party is that publisher or belongs to the same
+    /// county. Otherwise it is `true` for an evaluation, and `null` for a pilot or feedback. Other
+    /// conflicts of interest are not detected.
     pub independent: Option<bool>,
     /// For a pilot, its recommendation.
     pub recommendation: Option<String>,
@@ -368,7 +357,7 @@ pub struct JudgementInfo {
     pub responses: Option<u64>,
     /// Scores per criterion, from 1 (weak) to 5 (strong).
     pub scores: Map<String, Value>,
-    /// An excerpt from the judgement's findings, lessons or summary.
+    /// An excerpt from the findings, lessons or summary.
     pub text: Option<UntrustedText>,
     /// For an evaluation, its limitations.
     pub limits: Option<UntrustedText>,
@@ -379,15 +368,15 @@ pub struct JudgementInfo {
     /// SHA-256 of the statement, 64 hex digits.
     #[serde(default)]
     pub digest: String,
-    /// Replies by the publisher of the judged entry.
+    /// Replies by the publisher of the assessed entry.
     pub replies: Vec<ReplyInfo>,
-    /// Number of further judgements from the same county that are not listed. Only one listed
-    /// judgement per county carries this number.
+    /// Number of further assessments from the same county that are not listed. Only one listed
+    /// assessment per county carries this number.
     #[serde(default)]
     pub more: u64,
 }
 
-/// A reply to a judgement.
+/// A reply to an evaluation, a pilot report or feedback.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ReplyInfo {
     /// `county/slug` of the reply.
@@ -405,9 +394,9 @@ pub struct SimilarCounty {
     pub distance: f64,
     /// Components of `distance`.
     pub parts: DistanceComponents,
-    /// References (`county/slug`) to the entries that the similar county has currently adopted.
+    /// References (`county/slug`) to the entries that the county has adopted.
     pub adopted: Vec<String>,
-    /// Size of the similar county, compared with the county whose profile is shown.
+    /// Size of the similar county relative to the shown county.
     pub size: Option<CountySize>,
 }
 
@@ -424,17 +413,16 @@ pub struct CountySize {
     pub density_percent: u64,
 }
 
-/// The components of the score that measures how much two counties differ.
+/// The components of the distance between two counties.
 #[derive(Clone, Copy, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct DistanceComponents {
-    /// The part of the score that comes from the difference in population.
+    /// Distance due to the difference in population.
     pub population: f64,
-    /// The part of the score that comes from the difference in population density.
+    /// Distance due to the difference in population density.
     pub density: f64,
-    /// The part of the score that is added if the counties are in different federal states.
+    /// Distance due to being in different federal states.
     pub land: f64,
-    /// The part of the score that is added if the counties are different types of rural area;
-    /// `null` if the types are not comparable.
+    /// Distance due to different types of rural area; `null` if they are not comparable.
     pub rural_type: Option<f64>,
 }
 
@@ -454,7 +442,7 @@ pub struct Difference {
 pub struct VersionInfo {
     /// The publisher's version string.
     pub version: Option<UntrustedText>,
-    /// Sequence number of the catalog version that introduced this version of the entry.
+    /// Sequence number of the catalog in which this version appeared.
     pub seq: u64,
     /// Time at which this version of the entry was signed.
     pub at: Option<Moment>,
@@ -463,7 +451,7 @@ pub struct VersionInfo {
 /// The signed head of the catalog that contains an entry.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct SigningHead {
-    /// The publisher's signing key period (epoch).
+    /// Epoch of the publisher's signing key.
     pub epoch: u64,
     pub seq: u64,
     /// Digest of the preceding catalog head; `null` for the first head.
@@ -472,8 +460,7 @@ pub struct SigningHead {
     pub root: String,
     /// Signing time.
     pub issued: Moment,
-    /// Number of other counties that confirm having seen this catalog head; `null` if they were not
-    /// counted.
+    /// Number of other counties that confirm having seen this head, if counted.
     pub witnesses: Option<u64>,
 }
 

@@ -5,8 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Costs, UntrustedText};
 
-/// A group of entries that describe the same repository or product. Each node computes the groups
-/// locally.
+/// A group of entries that describe the same product.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Solution {
     /// `county/slug` of the entry that represents the solution.
@@ -25,35 +24,34 @@ pub struct SolutionEntry {
     pub role: SolutionRole,
     /// Name of the publisher.
     pub publisher: UntrustedText,
-    /// Title of the entry; `null` if the entry is a county's report that it uses the product.
+    /// Title of the entry; `null` for an adoption.
     pub title: Option<UntrustedText>,
-    /// The counties that operate the solution according to this entry. If the entry is a county's
-    /// report that it uses the product, only that county is listed.
+    /// The counties that operate the solution according to this entry.
     pub used_by: Vec<UntrustedText>,
 }
 
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SolutionRole {
-    /// A member publishes the software as its own. Nothing proves that the member is the maker.
+    /// A member's own entry for the software. Nothing proves that the member is the maker.
     Asset,
     /// Software that was copied from a public directory.
     Mirror,
-    /// A county reports that it uses the product, without referring to another entry.
+    /// A county's report that it uses the product.
     Use,
 }
 
-/// A solution in the catalogs that may match the product that a user is looking up.
+/// A known solution that may match a product.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct KnownSolution {
     /// `county/slug` of the entry that represents the solution.
     #[serde(rename = "ref")]
     pub reference: String,
     pub title: UntrustedText,
-    /// Whether the entry that represents the solution is an asset. Mirrored assets count too.
+    /// Whether the solution is published as an asset. Mirrored assets count too.
     pub is_asset: bool,
-    /// Whether both the name and the maker match the product that was looked up. If false, only the
-    /// name or only the URL matches.
+    /// Whether both the name and the maker match the product. If false, only the name or only the
+    /// URL matches.
     pub is_same: bool,
     /// Number of counties that operate the solution.
     pub users: u64,
@@ -66,8 +64,7 @@ pub struct PeerGroup {
     pub county: UntrustedText,
     /// Names of the counties, the most similar first.
     pub peers: Vec<UntrustedText>,
-    /// Whether the counties in `peers` are really similar. If false, no member is similar, and
-    /// `peers` lists the closest ones.
+    /// Whether the counties are really similar, rather than just the closest available.
     pub is_similar: bool,
 }
 

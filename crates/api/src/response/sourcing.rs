@@ -23,8 +23,7 @@ pub struct Contract {
 pub struct Sourcing {
     /// Open offers to operate the solution for others, one per county.
     pub operators_list: Vec<OperationOffer>,
-    /// Assets that contain documents about the solution, such as tenders. The list has at most four
-    /// assets per county.
+    /// Assets with documents about the solution, such as tenders. At most four per county.
     pub papers_list: Vec<PaperSource>,
 }
 
@@ -51,9 +50,8 @@ pub struct PaperSource {
     pub reference: String,
     pub title: UntrustedText,
     pub publisher: Publisher,
-    /// The types of document that the asset contains: any of `impact-assessment`, `tender`,
-    /// `contract` and `accessibility-report`. The list is empty for other material, such as a
-    /// guide.
+    /// The types of document in the asset: any of `impact-assessment`, `tender`, `contract` and
+    /// `accessibility-report`. Empty for other material, such as a guide.
     pub roles: Vec<String>,
     /// The terms for copying the files.
     pub licence: Option<UntrustedText>,

@@ -16,10 +16,9 @@ pub struct StatusData {
     pub revision: Option<String>,
     /// Seconds since startup; `null` if the node is not running.
     pub uptime_s: Option<u64>,
-    /// The local publisher; `null` if the node only reads catalogs. In that case, `catalog` and
-    /// `keys` are empty.
+    /// The local publisher; `null` on a read-only node.
     pub publisher: Option<Publisher>,
-    /// State of a node that only reads catalogs; `null` if the node has a publisher.
+    /// State of a read-only node; `null` if the node has a publisher.
     pub reader: Option<ReaderStatus>,
     pub network: Network,
     pub peers: PeerCounts,
@@ -39,7 +38,7 @@ pub struct StatusData {
     pub checks: Vec<Check>,
 }
 
-/// The state of a node that has no publisher identity and only reads catalogs.
+/// The state of a read-only node.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct ReaderStatus {
     /// Time of the last successful sync; `null` before the first.
@@ -71,14 +70,14 @@ pub struct Network {
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CharterStatus {
     pub version: u64,
-    /// Check digits of the charter, as 8 groups of 4 digits to compare by telephone.
+    /// Check digits of the charter, to compare by telephone.
     pub check_digits: String,
     /// Number of trustees; 0 until the network is founded.
     pub trustees: u64,
     /// Whether the network should appoint more trustees.
     ///
-    /// A network should have five trustees from three federal states, as soon as it has five member
-    /// counties from three states.
+    /// The target is five trustees from three federal states. It applies once the network has five
+    /// member counties from three states.
     pub needs_trustees: bool,
 }
 
@@ -108,7 +107,7 @@ pub struct TrafficStatus {
 /// State of the local publisher's catalog.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CatalogStatus {
-    /// Signing key period (epoch) of the newest catalog version.
+    /// Epoch of the newest catalog version.
     pub epoch: u64,
     /// Sequence number of the newest catalog version; 0 before the first publication.
     pub seq: u64,
@@ -116,8 +115,8 @@ pub struct CatalogStatus {
     pub entries: u64,
     /// Time at which the catalog was last signed; `null` before the first publication.
     pub issued: Option<Moment>,
-    /// Number of peers that are known to have the newest catalog version; `null` if the node is not
-    /// running. The count restarts with each new version and at startup.
+    /// Number of peers known to have the newest catalog version; `null` if the node is stopped. The
+    /// count restarts with each new version and at startup.
     pub held_by: Option<u64>,
 }
 
@@ -128,13 +127,12 @@ pub struct Replica {
     pub publishers: u64,
     /// Number of live entries in all catalogs.
     pub entries: u64,
-    /// Number of live entries that only describe nodes or vouches. The `sync` command and the web
-    /// pages exclude these entries from their counts.
+    /// Number of live `node` and `vouch` entries.
     #[serde(default)]
     pub technical: u64,
     /// Size of all live entries in bytes.
     pub bytes: u64,
-    /// Last time the stored catalog versions were compared with a peer's.
+    /// Time of the last catalog comparison with a peer.
     pub reconciled_at: Option<Moment>,
     /// Seconds since `reconciled_at`.
     pub lag_s: Option<u64>,
@@ -143,19 +141,17 @@ pub struct Replica {
 /// Membership statistics, and the vouches for the local publisher.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Members {
-    /// Number of members. Members that have the same municipality code count as one.
+    /// Number of members, counting each municipality code once.
     pub admitted: u64,
     /// Number of known publishers that have too few vouches to be members.
     pub pending: u64,
     /// Number of municipality codes that more than one member claims.
     pub disputed: u64,
-    /// Former members that no longer have enough vouches. A former member is omitted if another
-    /// member has taken over its municipality code.
+    /// Former members that no longer have enough vouches.
     pub lapsed: Vec<Publisher>,
     /// Number of members that vouch for the local publisher.
     pub vouches: u64,
-    /// Number of vouches that the local publisher is advised to collect; `null` if more vouches
-    /// would not make its membership more secure.
+    /// Recommended number of vouches for the local publisher; `null` if more would not help.
     pub vouches_advised: Option<u64>,
     /// Members that the local publisher depends on. If any one of them left, the local publisher
     /// would lose its membership.
@@ -173,25 +169,22 @@ pub struct Inbox {
 pub struct KeysStatus {
     /// Check digits of the local identity.
     pub check_digits: String,
-    /// Period (epoch) of this machine's signing key; `null` if the machine has no signing key.
+    /// Epoch of this machine's signing key, if it has one.
     pub epoch: Option<u64>,
     /// Whether another signing key has taken over the catalog. If so, this machine no longer signs.
     pub moved: bool,
-    /// Catalog heads that another machine signed for this county and that the operator has not
-    /// acknowledged yet.
+    /// Unacknowledged catalog heads that another machine signed for this county.
     pub foreign_heads: ForeignHeads,
 }
 
-/// The heads of the local catalog that another machine signed and that the operator has not
-/// acknowledged yet.
+/// Unacknowledged catalog heads that another machine signed for this county.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ForeignHeads {
-    /// Total number of heads that another machine signed. It can exceed the length of `listed`.
+    /// Total number of heads that another machine signed.
     pub count: u64,
-    /// The first 16 and the last 16 heads that another machine signed, oldest first.
+    /// The first 16 and the last 16 heads, oldest first.
     pub listed: Vec<ForeignHead>,
-    /// Number of entries that were discarded when the two machines' catalogs were merged, and that
-    /// have not been saved under `conflicts/` yet.
+    /// Number of entries that a merge discarded and that are not yet saved in `conflicts/`.
     pub unsaved: u64,
 }
 
@@ -206,25 +199,21 @@ pub struct ForeignHead {
     pub issued: Moment,
     /// Time at which this node first saw the head.
     pub seen: Moment,
-    /// Whether the other machine's catalog has been received and merged into the local one. Until
-    /// then, the changes that it contains are unknown.
+    /// Whether this head's changes have been merged into the local catalog.
     pub merged: bool,
-    /// Number of heads that came before this one and that this machine never received. Their
-    /// changes are unknown.
+    /// Number of preceding heads that this machine never received.
     pub skipped: u64,
     /// Slugs of the first 100 entries that this head changed.
     pub changed: Vec<String>,
     /// Number of entries that this head changed.
     pub changed_count: u64,
-    /// Slugs from `changed` whose entries are now withdrawn for a reason other than a recall.
+    /// Slugs of the changed entries that are now withdrawn, excluding recalled ones.
     pub withdrawn: Vec<String>,
-    /// Slugs from `changed` whose entries are now recalled.
+    /// Slugs of the changed entries that are now recalled.
     pub recalled: Vec<String>,
-    /// Slugs of the first 100 changes that were discarded when this head's catalog was merged with
-    /// the local one.
+    /// Slugs of the first 100 changes that the merge discarded.
     pub lost: Vec<String>,
-    /// Number of changes that were discarded when this head's catalog was merged with the local
-    /// one.
+    /// Number of changes that the merge discarded.
     pub lost_count: u64,
 }
 
@@ -273,7 +262,7 @@ pub struct Check {
 }
 
 impl StatusData {
-    /// Whether the checks report that the node is stopped although it should be running.
+    /// Whether the node is unexpectedly stopped.
     #[must_use]
     pub fn is_stopped(&self) -> bool {
         let id = crate::health::CheckId::Stopped.as_str();

@@ -21,13 +21,11 @@ pub struct KnownData {
 pub struct TableImportData {
     pub dry_run: bool,
     pub sheets: Vec<TableSheet>,
-    /// One item for each row, in table order. These are followed by items for drafts whose rows are
-    /// no longer in the table.
+    /// The result for each row, followed by the drafts that no longer have a row.
     pub items: Vec<TableItem>,
 }
 
-/// A sheet of the imported spreadsheet and its columns. If `columns` is empty, the sheet was
-/// skipped.
+/// A sheet of the imported spreadsheet. A skipped sheet has no columns.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct TableSheet {
     /// Name of the sheet. It is empty for a CSV file.
@@ -38,8 +36,7 @@ pub struct TableSheet {
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct TableColumn {
     pub heading: UntrustedText,
-    /// The draft field that the column was mapped to, such as `vendor`; `null` if the column was
-    /// ignored.
+    /// The draft field for the column, such as `vendor`; `null` if the column was ignored.
     pub field: Option<String>,
 }
 
@@ -47,15 +44,15 @@ pub struct TableColumn {
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct TableItem {
     pub name: UntrustedText,
-    /// The cell that contains the product's name, such as `A17` or `Software!A17`; `null` if the
-    /// row is no longer in the table.
+    /// The cell with the product's name, such as `A17` or `Software!A17`; `null` if the row was
+    /// removed.
     pub cell: Option<UntrustedText>,
     /// Slug of the draft; `null` if the row was refused or skipped.
     pub slug: Option<String>,
     pub outcome: TableOutcome,
     /// Changes to an existing draft.
     pub changes: Vec<Difference>,
-    /// Manual edits that conflict with the table and were preserved.
+    /// Manual edits that the import did not overwrite.
     pub kept: Vec<Difference>,
     /// The reasons why the row or some of its cells were not imported. In each problem, `file` is
     /// the cell and `key` is the column heading.
@@ -71,8 +68,7 @@ pub enum TableOutcome {
     Changed,
     #[default]
     Unchanged,
-    /// The draft is unchanged, except for the date on which the county last confirmed using the
-    /// product.
+    /// Only the draft's confirmation date was updated.
     Confirmed,
     /// The row needs no draft, for example because it repeats another row.
     Skipped,

@@ -22,11 +22,10 @@ use crate::{PlanSources, View, privacy};
 
 /// Prefix of the slugs of product adoptions.
 pub(crate) const PREFIX: &str = "nutzung";
-/// Maximum length of the product name within a slug. The rest of the slug is needed for a prefix
-/// and a number.
+/// Maximum length of the product name within a slug.
 const SLUG_NAME_BYTES_MAX: usize = 48;
 
-/// The product that a request is about.
+/// The product to adopt.
 pub(crate) struct Target {
     /// The product's name, URL and vendor. The name is empty if it is unknown.
     pub(crate) product: KnownRequest,
@@ -47,8 +46,7 @@ fn complete(product: KnownRequest, other: KnownRequest) -> KnownRequest {
     }
 }
 
-/// Whether `wanted` describes the same product as `ours`. If `wanted` has no name, only the URLs
-/// are compared.
+/// Whether `wanted` and `ours` describe the same product.
 fn means(wanted: &KnownRequest, ours: &KnownRequest) -> bool {
     if !wanted.name.is_empty() {
         return is_same(wanted, ours);
@@ -71,9 +69,8 @@ fn product_tree(product: &KnownRequest) -> Tree {
     Tree::Map(present.collect())
 }
 
-/// Returns the product that `request` wants to adopt. A request can name a product by URL, by
-/// title, or by referring to an existing adoption of the product. Returns `None` if the request is
-/// about a catalog entry instead.
+/// Finds the product that `request` wants to adopt. Returns `None` if the request is about a
+/// catalog entry.
 ///
 /// # Errors
 ///
@@ -123,9 +120,8 @@ pub(crate) fn find(
     }))
 }
 
-/// Returns the product in `request` in a form that is safe to publish. Version numbers and access
-/// tokens are removed from its name and URL. Also returns a warning for each value that was
-/// shortened.
+/// Returns the requested product without version numbers and access tokens. Also returns a warning
+/// for each shortened value.
 pub(crate) fn public_product(
     request: &AdoptRequest,
     url: Option<&str>,
@@ -148,8 +144,8 @@ pub(crate) fn public_product(
     (product, warnings)
 }
 
-/// Fails if `url` points to an internal installation rather than a public product page. A URL under
-/// the county's own domain counts as internal unless the county is the `vendor`.
+/// Fails if `url` points to an internal installation rather than a public product page. The
+/// county's own domain counts as internal unless the county is the `vendor`.
 fn reject_internal(view: &View, url: &str, vendor: Option<&str>) -> Result<(), Failure> {
     let own = view.derived.publisher(&view.own());
     let own_domain = (own.and_then(|own| own.county()).map(County::slug))
@@ -162,7 +158,7 @@ fn reject_internal(view: &View, url: &str, vendor: Option<&str>) -> Result<(), F
     Ok(())
 }
 
-/// Returns the product URL in `input`, which may lack its scheme.
+/// Parses `input` as a product URL. The scheme is optional.
 pub(crate) fn parse_url(input: &str) -> Result<Option<String>, Failure> {
     if from_page_url(input).is_some() {
         return Ok(None);
@@ -183,8 +179,7 @@ pub(crate) fn parse_url(input: &str) -> Result<Option<String>, Failure> {
     Ok(Some(format!("https://{input}")).filter(|url| has_domain && scalar::is_url(url)))
 }
 
-/// Loads the adoption entry that `input` refers to, and returns it with a flag that is `true` if we
-/// published it. Returns `None` if `input` does not refer to a valid adoption.
+/// Loads the adoption that `input` refers to. The `bool` says whether the adoption is ours.
 fn referenced_entry(
     reader: &Reader,
     view: &View,
@@ -217,7 +212,7 @@ fn referenced_entry(
     Ok(readable.map(|read| (subject.0 == view.own(), read.entry)))
 }
 
-/// Returns the entry of `leaf` if it is a live adoption.
+/// Loads the entry of `leaf` if it is an adoption.
 fn load_adoption(reader: &Reader, leaf: &Leaf) -> Result<Option<Entry>, Failure> {
     let Some((digest, _)) = leaf
         .entry()
@@ -335,12 +330,11 @@ fn require_complete(product: &KnownRequest) -> Result<&str, Failure> {
     }
 }
 
-/// Returns the slugs of the drafts that are about products other than `product`.
+/// Returns the slugs that are taken by drafts about other products.
 ///
 /// # Errors
 ///
-/// `usage` if there is an unpublished draft about a similar product. That draft would later become
-/// a duplicate adoption.
+/// `usage` if an unpublished draft is about a similar product.
 fn drafted_slugs(sources: &PlanSources, product: &KnownRequest) -> Result<Vec<String>, Failure> {
     let (own, reader) = (sources.view().own(), &sources.store_view.reader);
     let mut occupied = Vec::new();
@@ -361,7 +355,7 @@ fn drafted_slugs(sources: &PlanSources, product: &KnownRequest) -> Result<Vec<St
     Ok(occupied)
 }
 
-/// Returns `nutzung-<name>`, with a number if that slug is taken.
+/// Returns an unused slug for a new product adoption.
 fn free_slug(reader: &Reader, view: &View, name: &str, taken: &[String]) -> Result<Slug, Failure> {
     let mut name = text::slugify(name);
     name.truncate(SLUG_NAME_BYTES_MAX);

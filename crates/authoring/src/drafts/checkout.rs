@@ -7,10 +7,8 @@ use kreisnetz_home::read_text;
 /// Maximum size of `.git/config`. Larger files are ignored.
 const CONFIG_BYTES_MAX: u64 = 64 * 1024;
 
-/// Returns the unmodified URL of the `origin` remote, if `folder` is the root of a repository.
-///
-/// Parent folders are not searched: a publiccode.yml belongs in the repository root, and a folder
-/// of collected files may be inside an unrelated repository.
+/// Returns the URL of the git remote `origin`. Returns `None` unless `folder` is the root of a
+/// repository. Parent folders are not searched, because they may belong to an unrelated repository.
 pub(super) fn origin_url(folder: &Path) -> Option<String> {
     let text = read_text(&folder.join(".git/config"), CONFIG_BYTES_MAX).ok()?;
     let lines = text

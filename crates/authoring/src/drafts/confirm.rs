@@ -8,12 +8,12 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::kind::Kind;
 use toml_edit::{DocumentMut, value};
 
-/// Sets `confirmed_on` in the `county` draft and returns that draft.
+/// Sets the confirmation date in the county's profile draft, and returns that draft.
 ///
 /// # Errors
 ///
-/// `usage` if the draft is missing. Also `usage` if the draft has unpublished edits, because
-/// confirming would publish them too.
+/// `usage` if the draft is missing or has unpublished edits. Confirming would publish those edits
+/// too.
 pub fn confirm(drafts: &mut [DraftText], today: Date) -> Result<&DraftText, Failure> {
     let usage_error = || {
         let failure = Failure::new(ErrorCode::Usage);

@@ -16,8 +16,7 @@ pub(super) struct DraftFile {
     pub(super) path: PathBuf,
 }
 
-/// Reads the drafts at `named`, which may be files or folders. If `named` is empty, reads all
-/// drafts of the home.
+/// Reads the drafts in the given files or folders. Reads all drafts if none are given.
 pub(super) fn read(
     home: &Home,
     drafts: &Path,
@@ -65,8 +64,7 @@ pub(super) fn read(
 
 /// Returns the sorted paths of the drafts in `folder`. A missing folder counts as empty.
 ///
-/// Skips subfolders and dangling symlinks. Also skips hidden files, since editors and file managers
-/// leave them behind.
+/// Skips subfolders, hidden files and dangling symlinks.
 pub fn list_drafts(folder: &Path) -> Result<Vec<PathBuf>, Failure> {
     let entries = match fs::read_dir(folder) {
         Ok(entries) => entries,
@@ -100,10 +98,9 @@ pub fn list_drafts(folder: &Path) -> Result<Vec<PathBuf>, Failure> {
     Ok(paths)
 }
 
-/// Reads the text of a draft.
+/// Reads the text of a draft. Invalid UTF-8 is replaced, and an oversized file is truncated.
 ///
-/// An oversized file is truncated to one byte over the limit, and invalid UTF-8 is decoded lossily,
-/// so that validation can report either problem.
+/// Validation still detects both problems.
 pub fn read_draft(path: &Path) -> Result<String, Failure> {
     let limit = DRAFT_BYTES_MAX as u64 + 1;
     let bytes = read_prefix(path, limit).map_err(|error| io_failure(path, &error))?;

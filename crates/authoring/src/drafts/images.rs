@@ -9,7 +9,7 @@ use std::path::Path;
 
 use file_format::FileFormat;
 
-/// Maximum size of an imported image. This only bounds memory use; `draft lint` applies a lower
+/// Maximum size of an imported image. This only bounds memory use. `draft lint` applies a lower
 /// limit.
 const BYTES_MAX: u64 = 16 * 1024 * 1024;
 /// Image formats that browsers can display.
@@ -22,8 +22,8 @@ const FORMATS: [FileFormat; 6] = [
     FileFormat::Webp,
 ];
 
-/// Reads the image at `path` inside `folder`. Returns `None` if the path has a hidden component or
-/// a symlink, or if the file is unreadable, too large or not an image.
+/// Reads the image at `path` inside `folder`. Returns `None` for hidden, symlinked or invalid
+/// files.
 pub(super) fn read(folder: &Path, path: &str) -> Option<Vec<u8>> {
     if path.split('/').any(|part| part.starts_with('.')) {
         return None;

@@ -23,9 +23,9 @@ use kreisnetz_home::{
     FOLDER_MODE, PLAIN_MODE, create_folder, decode, io_failure, read_prefix, replace, write_new,
 };
 
-/// File name used inside the asset's folder.
+/// Name of the imported file in the asset's folder.
 const PUBLICCODE: &str = "publiccode.yml";
-/// Maximum number of files to list when scanning the folder that contains a publiccode.yml.
+/// Maximum number of files to list from the folder of a publiccode.yml.
 const SIBLINGS_MAX: usize = 2_000;
 /// Maximum depth when scanning the folder that contains a publiccode.yml.
 const SCAN_DEPTH_MAX: usize = 4;
@@ -175,7 +175,7 @@ fn parent_folder(name: &str) -> Option<&Path> {
     })
 }
 
-/// Returns the paths of the images imported with a draft, as written in the publiccode.yml.
+/// Returns the paths of the images that were imported with `draft`.
 pub fn imported_images(draft: &DraftData) -> impl Iterator<Item = &str> {
     let asset_folder = format!("{}/", draft.path.trim_end_matches(".toml"));
     draft
@@ -185,7 +185,7 @@ pub fn imported_images(draft: &DraftData) -> impl Iterator<Item = &str> {
         .filter(|path| *path != PUBLICCODE)
 }
 
-/// Paths and contents of the draft and the accompanying files to write.
+/// The files that an import writes.
 struct ImportFiles {
     draft: (PathBuf, Vec<u8>),
     files: Vec<(PathBuf, Vec<u8>)>,
@@ -232,8 +232,7 @@ impl ImportFiles {
             .chain(self.files.iter().map(|(path, _)| path.as_path()))
     }
 
-    /// Returns the contents of the publiccode.yml from which the existing draft was imported.
-    /// Returns `None` if there is no draft or the draft was written by hand.
+    /// Returns the publiccode.yml that the existing draft was imported from, if any.
     fn previous_original(&self) -> Result<Option<Vec<u8>>, Failure> {
         let beside = self.draft.0.with_extension(PUBLICCODE);
         let copy = self.draft.0.with_extension("").join(PUBLICCODE);
@@ -248,8 +247,7 @@ impl ImportFiles {
             .map_err(|error| io_failure(&path, &error))
     }
 
-    /// Writes all files. The draft is written last, so if the draft exists, all other files exist
-    /// too.
+    /// Writes all files. The draft comes last, so that it never exists without the others.
     fn write(&self, workspace: &DraftsFolder<'_>, may_replace: bool) -> Result<(), Failure> {
         let write = if may_replace { replace } else { write_new };
         create_folder(&workspace.drafts(), FOLDER_MODE)?;

@@ -11,8 +11,7 @@ use crate::drafts::offline_context::{self, LocalFilesContext};
 use crate::{FileLister, problem};
 use kreisnetz_home::system::clock::moment_of;
 
-/// Validates drafts and returns their problems in the response. References to entries are not
-/// checked while the node is running.
+/// Validates drafts and returns their problems. References are only checked if the node is stopped.
 ///
 /// # Errors
 ///

@@ -14,8 +14,8 @@ use kreisnetz_home::system::clock::moment_of;
 
 /// Lists the drafts and compares each with its published entry.
 ///
-/// While a node is running, the store is locked. All valid drafts are then reported as new, and the
-/// caller must ask the node for their actual state.
+/// A running node locks the store. In that case, all valid drafts are reported as new. The caller
+/// must then ask the node for their actual state.
 ///
 /// # Errors
 ///
@@ -105,8 +105,7 @@ fn item(file: &DraftFile, context: Option<&DraftContext>, errors: u64, warnings:
     }
 }
 
-/// Returns the product name if `draft` is the adoption of a product. Those drafts have no title of
-/// their own.
+/// Returns the name of the product that `draft` adopts, if any.
 fn product_name(draft: &str) -> Option<UntrustedText> {
     let values: toml::Table = draft.parse().ok()?;
     Some(values.get("product")?.get("name")?.as_str()?.into())

@@ -37,25 +37,26 @@ use super::{DraftsFolder, update};
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::Repository;
 
-/// Number of days after which an import updates the import date of an unchanged draft. The interval
-/// is long because every node must download an entry again when its date changes.
+/// Number of days after which an unchanged draft gets a new import date. Each new date makes every
+/// node download the entry again.
 const REDATE_AFTER_DAYS: i32 = 90;
 
 /// Parameters of a mirror import.
 #[derive(Clone, Copy, Debug)]
 pub struct MirrorImport<'a> {
-    /// A folder, or a tar, tar.gz or zip archive.
+    /// Path of a folder, or of a tar, tar.gz or zip archive.
     pub path: &'a Path,
-    /// Name or URL of the directory, 1 to 100 characters.
+    /// Name or URL of the mirrored software directory, 1 to 100 characters.
     pub source: &'a str,
     /// Current state of our catalog.
     pub published: &'a MirrorsData,
-    /// Only report the changes, without writing them.
+    /// Whether to only report the changes, without writing them.
     pub dry_run: bool,
 }
 
-/// Imports a directory of publiccode.yml files as drafts. Creates and updates drafts, and marks a
-/// draft as delisted if its software has left the directory. The response lists the rejected files.
+/// Imports a directory of publiccode.yml files as drafts.
+///
+/// Software that has disappeared from the directory is marked as delisted.
 ///
 /// # Errors
 ///
@@ -158,8 +159,8 @@ pub fn import(
 
 /// Deletes the drafts that were mirrored from `source`. Call this after withdrawing their entries.
 ///
-/// `before` is the state of our catalog before the withdrawal. A draft is kept if its entry was
-/// already withdrawn in `before`, so that a later import does not bring the entry back.
+/// `before` is our catalog before the withdrawal. Drafts of previously withdrawn entries are kept.
+/// This stops a later import from bringing those entries back.
 ///
 /// # Errors
 ///
@@ -195,11 +196,10 @@ fn candidates(
     (candidates, refused)
 }
 
-/// Keeps only one file for each repository, namely the file with the strongest [`Evidence`] of
-/// being the original. If files with different content have equally strong evidence, all of them
-/// are rejected.
+/// Keeps one file per repository: the one that is most likely the original.
 ///
-/// Release dates are ignored, because a fork can claim any date.
+/// Different files with equally strong [`Evidence`] are all rejected. Release dates are ignored,
+/// because a fork can claim any date.
 fn without_duplicates(
     candidates: Vec<Candidate>,
     drafts: &MirrorDrafts,
@@ -250,8 +250,7 @@ fn without_duplicates(
     chosen
 }
 
-/// Indications that a file is the original and not a copy in a fork. The fields are ordered from
-/// strongest to weakest.
+/// Signs that a file is the original rather than a fork, strongest first.
 #[derive(Clone, Copy, Eq, Ord, PartialEq, PartialOrd)]
 struct Evidence {
     path_names_repository: bool,
@@ -273,8 +272,8 @@ impl Evidence {
     }
 }
 
-/// Returns the repositories whose files are still in the source directory but were rejected as
-/// invalid. Their entries are kept, so that a typo in the source does not remove an entry.
+/// Returns the repositories that are still listed in the source, but have an invalid file. Their
+/// entries are kept, so that a typo in the source does not remove an entry.
 fn still_listed(
     members: &[Member],
     refused: &[Problem],

@@ -147,8 +147,8 @@ fn fill_template(kind: Kind, request: &DraftNewRequest, today: Date) -> Result<T
         ))
 }
 
-/// Parses an entry kind. Rejects `vouch`: only `kreisnetz vouch` may create vouches, because it
-/// shows the check digits first.
+/// Parses an entry kind. Rejects `vouch`, because only `kreisnetz vouch` shows the check digits
+/// before it creates a vouch.
 fn parse_kind(text: &str) -> Result<Kind, Failure> {
     let parsed = choice::kind("KIND", text)?;
     if parsed == Kind::Vouch {

@@ -23,7 +23,7 @@ use kreisnetz_replica::storage::compute_membership;
 /// Slug of the entry that describes our node.
 const NODE: &str = "node";
 
-/// A draft context without a store.
+/// Context for validating drafts without access to the store.
 pub(super) struct OfflineContext {
     writer: Writer,
     today: Date,
@@ -78,8 +78,7 @@ impl Context for OfflineContext {
     }
 }
 
-/// A draft context that looks for asset files next to a given draft, which may be outside the home.
-/// All other lookups go to the wrapped context.
+/// Context for validating a draft whose asset files are next to it.
 pub(super) struct LocalFilesContext<'a> {
     pub(super) inner: &'a dyn Context,
     pub(super) files: FileLister,
@@ -119,12 +118,11 @@ impl Context for LocalFilesContext<'_> {
     }
 }
 
-/// Calls `f` with a context backed by the store of a stopped node.
+/// Calls `f` with a context that reads from a stopped node's store.
 ///
 /// # Errors
 ///
-/// These include `not_initialised`, `store_damaged`, and `home_in_use` if the node has the store
-/// open.
+/// `not_initialised`, `store_damaged`, or `home_in_use` if the node is running.
 pub(super) fn with_store_context<T>(
     workspace: &DraftsFolder<'_>,
     f: impl FnOnce(&DraftContext) -> T,

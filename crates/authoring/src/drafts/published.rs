@@ -21,14 +21,12 @@ const FILE_NAME: &str = "published.sha256";
 /// Maximum size of the checksum list. Sufficient for 10,000 drafts at one line each.
 const BYTES_MAX: u64 = 2 * 1024 * 1024;
 
-/// Prefix of the lines that record an entry's digest and slug. `sha256sum` ignores these lines as
-/// comments.
+/// Prefix of the comment lines that record an entry's digest.
 const ENTRY_PREFIX: &str = "# entry ";
 /// Placeholder digest used while a publication is in progress.
 const UNKNOWN: &str = "?";
 
-/// Reads all drafts in `folder` with their recorded state, sorted by slug. A missing folder counts
-/// as empty.
+/// Reads all drafts in `folder`, sorted by slug. A missing folder counts as empty.
 ///
 /// # Errors
 ///
@@ -73,8 +71,7 @@ pub struct PublishedDrafts {
 }
 
 impl PublishedDrafts {
-    /// Reads the checksum list from `folder`. An unreadable list is treated as empty, so every
-    /// draft counts as edited.
+    /// Reads the checksum list from `folder`. An unreadable list counts as empty.
     #[must_use]
     pub fn load(folder: &Path) -> Self {
         let Ok(text) = kreisnetz_home::read_text(&folder.join(FILE_NAME), BYTES_MAX) else {
@@ -96,8 +93,8 @@ impl PublishedDrafts {
         }
     }
 
-    /// Returns the digest of the entry that was last published from `draft`. Returns an empty
-    /// string if the draft was never published, and `None` if the digest is unknown.
+    /// Returns the digest of the entry that `draft` is based on, if known. It is empty for an
+    /// unpublished draft.
     fn base_entry(&self, draft: &DraftText) -> Option<String> {
         match self.entries.get(&draft.slug) {
             Some(digest) => (digest != UNKNOWN).then(|| digest.clone()),
@@ -112,8 +109,7 @@ impl PublishedDrafts {
             .is_some_and(|digest| *digest == draft_digest(draft))
     }
 
-    /// Whether the draft file for `slug` is unchanged since it was published. Returns `false` if it
-    /// is unreadable.
+    /// Whether the draft `slug` is readable and unchanged since it was published.
     #[must_use]
     pub fn is_unedited(&self, folder: &Path, slug: &str) -> bool {
         let name = format!("{slug}.toml");
@@ -122,12 +118,10 @@ impl PublishedDrafts {
         })
     }
 
-    /// Records that the drafts in `named` were published, and saves the checksum list. An empty
-    /// `named` means all drafts.
+    /// Records that the drafts in `named` were published. An empty `named` means all drafts.
     ///
-    /// `published` is the node's response, which contains the digests of the new entries. If it is
-    /// `None`, those digests are recorded as unknown. Drafts that the node skipped keep their old
-    /// records. The records of deleted drafts are removed.
+    /// `published` is the node's response. Without it, the entries' digests are recorded as
+    /// unknown. Drafts that the node skipped keep their old records.
     ///
     /// # Errors
     ///
@@ -177,11 +171,8 @@ impl PublishedDrafts {
         }
     }
 
-    /// Records that it is unknown which entry was last published from each draft in `named`. An
-    /// empty `named` means all edited drafts.
-    ///
-    /// Unedited drafts keep their record, so that `publish` can still detect when they are
-    /// outdated.
+    /// Marks the entry digests of the drafts in `named` as unknown. An empty `named` means all
+    /// edited drafts.
     ///
     /// # Errors
     ///
@@ -205,8 +196,7 @@ impl PublishedDrafts {
         }
     }
 
-    /// Records a draft that was generated from a published entry. `entry` is the digest of that
-    /// entry.
+    /// Records a draft that was generated from the published entry with the digest `entry`.
     pub fn insert(&mut self, slug: &str, text: &str, entry: Digest) {
         self.drafts.insert(
             format!("{slug}.toml"),
@@ -215,13 +205,12 @@ impl PublishedDrafts {
         self.entries.insert(slug.to_owned(), entry.to_string());
     }
 
-    /// Whether `entry` is the digest of the entry that was last published from the draft `slug`.
+    /// Whether the draft `slug` is based on the entry with the digest `entry`.
     pub(crate) fn is_based_on(&self, slug: &str, entry: Digest) -> bool {
         self.entries.get(slug) == Some(&entry.to_string())
     }
 
-    /// Records that the draft `slug` is based on the entry with the digest `entry`, unless a digest
-    /// is already recorded. `publish` uses the digest to detect that the draft has become outdated.
+    /// Records that the draft `slug` is based on `entry`, unless its base is already known.
     pub(crate) fn assume_base(&mut self, slug: &str, entry: Digest) {
         if self.entries.get(slug).is_none_or(|base| base == UNKNOWN) {
             self.entries.insert(slug.to_owned(), entry.to_string());
@@ -421,7 +410,7 @@ mod tests {
     }
 
     #[test]
-    fn unpublished_draft_has_empty_entry_digest() {
+    fn new_draft_has_empty_entry_digest() {
         let kuubu = draft("kuubu", "kind = \"asset\"\n");
         assert_eq!(
             PublishedDrafts::default().base_entry(&kuubu),

@@ -8,10 +8,7 @@ use kreisnetz_entries::json_schema::{FOLDER, document, file_name};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_home::read_file;
 
-/// Writes the schema files in `drafts` that are missing or outdated. Does nothing if that folder
-/// does not exist.
-///
-/// Only editors read these files, so they are not synced to disk, and errors are only logged.
+/// Updates the JSON Schema files in `drafts`, if that folder exists. Errors are only logged.
 pub fn refresh(drafts: &Path) {
     if drafts.is_dir()
         && let Err(error) = write_all(&drafts.join(FOLDER))
@@ -20,7 +17,7 @@ pub fn refresh(drafts: &Path) {
     }
 }
 
-/// Writes all missing or outdated schema files into `folder`. Never writes through a symlink,
+/// Writes the missing or outdated schema files into `folder`. Never writes through a symlink,
 /// because other people may be able to edit the drafts folder.
 fn write_all(folder: &Path) -> io::Result<()> {
     if !folder.symlink_metadata().is_ok_and(|found| found.is_dir()) {

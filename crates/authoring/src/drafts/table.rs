@@ -49,13 +49,13 @@ use self::stamp::Stamp;
 use super::offline_context::OfflineContext;
 use super::{DraftsFolder, schema_files, update};
 
-/// Number of days after which an import confirms again that an unchanged product is still in use.
+/// Number of days after which an import renews the confirmation date of an unchanged product.
 /// Confirmations are due once a year.
 const RECONFIRM_AFTER_DAYS: i32 = 300;
 /// Maximum slug length before a numeric suffix is appended.
 const STEM_MAX: usize = 58;
 
-/// Whether the name of a file marks it as a spreadsheet.
+/// Whether `path` has the file extension of a spreadsheet.
 pub fn is_table(path: &Path) -> bool {
     let extension = path.extension().unwrap_or_default().to_ascii_lowercase();
     ["xlsx", "xlsm", "xls", "ods", "csv", "tsv", "txt"]
@@ -63,13 +63,13 @@ pub fn is_table(path: &Path) -> bool {
         .any(|known| extension == *known)
 }
 
-/// Returns the slug and the product of each draft in `folder` that adopts a product.
+/// Returns the slug and product of each draft in `folder` that adopts a product.
 pub(crate) fn drafted_products(folder: &Path) -> Result<Vec<(String, KnownRequest)>, Failure> {
     let drafts = existing::read(folder, &mut BTreeSet::new())?.into_iter();
     Ok(drafts.map(|draft| (draft.slug, draft.product)).collect())
 }
 
-/// Parses an inventory. `map` contains the arguments of `--map`.
+/// Parses a county's software inventory from a spreadsheet. `map` contains the `--map` arguments.
 ///
 /// # Errors
 ///
@@ -88,7 +88,7 @@ pub fn read(
 #[derive(Clone, Copy, Debug)]
 pub struct TableImport<'a> {
     pub inventory: &'a Inventory,
-    /// What the catalogs already say about each product, in the order of [`Inventory::products`].
+    /// Existing catalog data about each product, in the order of [`Inventory::products`].
     pub known: &'a [KnownData],
     /// Current state of our catalog.
     pub published: &'a MirrorsData,
@@ -96,11 +96,11 @@ pub struct TableImport<'a> {
     pub dry_run: bool,
 }
 
-/// Creates and updates the drafts of an inventory.
+/// Creates or updates one draft for each row of a software inventory.
 ///
 /// # Errors
 ///
-/// Fails if the drafts cannot be read or written. Running the import again completes it.
+/// Fails if the drafts cannot be read or written. The import is safe to retry.
 pub fn import(
     workspace: &DraftsFolder<'_>,
     request: &TableImport<'_>,
@@ -136,7 +136,7 @@ impl PlannedImport {
     }
 }
 
-/// Computes an import into the drafts in `folder` without writing anything.
+/// Plans a table import without writing anything.
 pub(crate) fn plan(
     folder: &Path,
     today: Date,
@@ -198,7 +198,7 @@ struct Plan<'a> {
     history: History,
     /// Slugs of all drafts, including the planned ones.
     drafted: BTreeSet<String>,
-    /// New texts by slug.
+    /// The new text of each draft, by slug.
     texts: BTreeMap<String, String>,
 }
 
@@ -238,8 +238,7 @@ impl Plan<'_> {
         Ok(item)
     }
 
-    /// Returns the reason why `row` must not create or update a draft, or `None` if the row can be
-    /// imported.
+    /// Returns the reason why `row` cannot be imported, if any.
     fn rejection(&self, row: &Row, draft: Option<&Existing>, known: &KnownData) -> Option<Problem> {
         let about = |problem, slug: &str| Some(row.note(problem, &[("slug", slug)]));
         let error = |problem| Problem {
@@ -278,7 +277,7 @@ impl Plan<'_> {
         }
     }
 
-    /// Returns a slug for the row's new draft that no other draft or published entry uses.
+    /// Returns an unused slug for the row's new draft.
     fn slug(&self, row: &Row) -> String {
         let mut stem = slugify(&format!("nutzung {}", row.product.name));
         stem.truncate(STEM_MAX);
@@ -345,8 +344,7 @@ impl Plan<'_> {
         Ok(())
     }
 
-    /// Returns the year to use for costs whose table gives no year. That is the current year,
-    /// unless the same costs were already imported in an earlier year.
+    /// Returns the year for undated costs, which is the year of their first import.
     fn cost_year(&self, row: &Row, before: &Stamp) -> Result<i16, Failure> {
         let this_year = self.today.year();
         if let Some(sum) = before.fields.get("costs") {

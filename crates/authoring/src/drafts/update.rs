@@ -11,8 +11,7 @@ pub(super) struct MergeResult {
     pub(super) text: String,
     /// Changes applied to the draft.
     pub(super) changes: Vec<Difference>,
-    /// The fields in which a manual edit was kept instead of the imported value. Each is a
-    /// difference from the draft's value to the imported value.
+    /// The imported changes that were skipped because of manual edits.
     pub(super) kept: Vec<Difference>,
 }
 
@@ -23,10 +22,7 @@ impl MergeResult {
     }
 }
 
-/// Whether the imports `before` and `after` are versions of the same publiccode.yml.
-///
-/// Compares their repository URLs. If either has no URL, compares the source path recorded in
-/// `draft` with that of `after`.
+/// Whether `before` and `after` were imported from the same repository or file.
 pub(super) fn is_same_origin(draft: &str, before: &Imported, after: &Imported) -> bool {
     let from = |draft: &str| {
         draft
@@ -42,8 +38,7 @@ pub(super) fn is_same_origin(draft: &str, before: &Imported, after: &Imported) -
     }
 }
 
-/// Updates `draft` with the changes between two imports. `before` is the import that generated the
-/// draft, and `after` is the new import.
+/// Applies the changes between the imports `before` and `after` to `draft`.
 ///
 /// # Errors
 ///
@@ -62,8 +57,7 @@ pub(super) fn update(
     )
 }
 
-/// Compares the generated drafts `before` and `after`, and applies the differences to `draft`. Keys
-/// that were edited manually are skipped.
+/// Applies the differences between `before` and `after` to `draft`. Skips manually edited keys.
 ///
 /// # Errors
 ///
@@ -121,10 +115,9 @@ pub(super) fn merge(
     })
 }
 
-/// Returns the differences between the values of two drafts. Amounts are reported in cents.
+/// Returns the differences between two drafts. Amounts are in cents.
 ///
-/// If the total costs differ, the totals are reported instead of the individual cost items, under
-/// names such as `costs.per-year`.
+/// If the total costs differ, the totals are reported instead of the individual cost items.
 fn differences(mut before: Map<String, Value>, mut after: Map<String, Value>) -> Vec<Difference> {
     let sums = [&mut before, &mut after].map(|values| {
         let costs = values.get_mut("costs").and_then(Value::as_array_mut);
@@ -148,7 +141,7 @@ fn differences(mut before: Map<String, Value>, mut after: Map<String, Value>) ->
     Difference::between(&before, &after)
 }
 
-/// Removes the `# missing` placeholder lines for keys that the new import provides.
+/// Removes the `# missing` comments for the keys that `imported` fills in.
 fn remove_filled_placeholders(draft: &str, imported: &Imported) -> String {
     let is_filled = |line: &str| {
         let key = line

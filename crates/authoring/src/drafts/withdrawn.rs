@@ -22,13 +22,11 @@ use kreisnetz_replica::derived::erasure::GRACE_SECONDS;
 
 const GIT_IGNORE: &str = ".gitignore";
 
-/// Prevents `withdraw` and the periodic check from moving drafts at the same time. A race could
-/// split a draft and its files across two folders.
+/// Lock that is held while drafts are moved. A race could otherwise split a draft and its files
+/// across two folders.
 static MOVE_LOCK: Mutex<()> = Mutex::new(());
 
-/// Moves the drafts of `slugs` and their files from `folder` into its `.withdrawn` subfolder.
-///
-/// This covers the names `SLUG`, `SLUG.toml`, `SLUG.DIGEST` and `SLUG.DIGEST.toml`.
+/// Moves the drafts of `slugs` and their files into the `.withdrawn` subfolder.
 pub fn set_aside(folder: &Path, slugs: &BTreeSet<Slug>, now: Timestamp) -> Result<(), Failure> {
     if slugs.is_empty() {
         return Ok(());
@@ -69,13 +67,13 @@ pub(crate) fn latest(folder: &Path, slug: &Slug) -> Result<Option<PathBuf>, Fail
         .max())
 }
 
-/// Deletes everything set aside for `slug`, ignoring the grace period.
+/// Deletes the withdrawn drafts of `slug` immediately.
 pub fn delete(folder: &Path, slug: &Slug) -> Result<(), Failure> {
     let dirs = paths_for_slug(&folder.join(WITHDRAWN_FOLDER), slug)?;
     dirs.iter().try_for_each(|dir| remove(dir))
 }
 
-/// Deletes the drafts whose grace period has expired.
+/// Deletes the withdrawn drafts whose grace period has expired.
 pub fn expire(folder: &Path, now: Timestamp) -> Result<(), Failure> {
     let is_expired = |dir: &&PathBuf| {
         let since = dir.extension().and_then(|time| time.to_str()?.parse().ok());
@@ -111,7 +109,7 @@ fn list(folder: &Path) -> Result<Vec<PathBuf>, Failure> {
     ignore_not_found(paths).map_err(|error| io_failure(folder, &error))
 }
 
-/// Removes a file or folder. Does not follow symlinks, since an asset folder may link to a user's
+/// Removes a file or folder without following symlinks. An asset folder may link to a user's
 /// working copy.
 fn remove(dir: &Path) -> Result<(), Failure> {
     ignore_not_found(fs::remove_dir_all(dir)).map_err(|error| io_failure(dir, &error))?;

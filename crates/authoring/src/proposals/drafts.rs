@@ -44,8 +44,8 @@ pub(super) fn has_own_edits(sources: &PlanSources, slug: &str) -> bool {
         && !PublishedDrafts::load(&sources.drafts).is_unedited(&sources.drafts, slug)
 }
 
-/// Removes a row from a table import if the row's existing draft differs from its published entry.
-/// Importing that row could publish unreviewed edits or undo newer changes.
+/// Removes the rows from `import` whose drafts differ from their published entries. Importing such
+/// a row could publish unreviewed edits or undo newer changes.
 pub(super) fn skip_edited_rows(
     sources: &PlanSources,
     data: &mut TableImportData,
@@ -83,20 +83,19 @@ pub(super) fn write_import(sources: &PlanSources, import: &PlannedImport) -> Res
     published.write(&sources.drafts)
 }
 
-/// The drafts to write after signing.
+/// The drafts to write after a proposal is signed.
 pub(super) struct DraftUpdate<'a>(Vec<Pending<'a>>);
 
 struct Pending<'a> {
     change: &'a EntryChange,
     slug: &'a Slug,
-    /// The text of the existing draft, followed by the draft text generated from the published
-    /// entry. `None` if there is no draft yet.
+    /// The text of the existing draft, and the text generated from its published entry.
     current: Option<(String, String)>,
 }
 
 impl<'a> DraftUpdate<'a> {
-    /// Determines which drafts to update after `changes` are signed. Drafts with unpublished edits
-    /// are left alone. Must be called before signing.
+    /// Selects the drafts to update, skipping those with unpublished edits. Call this before
+    /// signing.
     pub(super) fn prepare(
         sources: &PlanSources,
         changes: &'a [EntryChange],
@@ -143,8 +142,7 @@ impl<'a> DraftUpdate<'a> {
         Ok(Self(pending))
     }
 
-    /// Updates the drafts and their files, then records the drafts as published. If the process
-    /// crashes in between, the draft counts as outdated.
+    /// Updates the drafts and their files, then records the drafts as published.
     pub(super) fn apply(self, sources: &PlanSources, proposals: &Proposals) -> Result<(), Failure> {
         for pending in self.0 {
             let (slug, path) = (
@@ -172,8 +170,8 @@ impl<'a> DraftUpdate<'a> {
     }
 }
 
-/// Whether applying `change` to `folder` could overwrite files that were never published. A
-/// symlinked folder is assumed to contain unpublished work.
+/// Whether applying `change` to `folder` could overwrite unpublished files. A symlinked folder is
+/// assumed to contain unpublished work.
 fn overwrites_files(folder: &Path, change: &EntryChange, has_draft: bool) -> bool {
     if !has_draft {
         return exists(folder);
@@ -213,8 +211,7 @@ fn write_files(
     Ok(())
 }
 
-/// Applies the differences between the drafts `before` and `after` to the draft `text`. The
-/// comments in `text` are preserved.
+/// Applies the differences between `before` and `after` to the draft `text`, keeping its comments.
 fn edit(text: &str, before: &str, after: &str) -> Result<String, Failure> {
     let parse = |text: &str| text.parse::<DocumentMut>().map_err(Failure::internal);
     let (mut draft, before, after) = (parse(text)?, parse(before)?, parse(after)?);

@@ -12,9 +12,9 @@ use super::store::Record;
 
 /// Number of hexadecimal digits in the fingerprint of a field.
 const HASH_DIGITS: usize = 12;
-/// Key under which a form's fingerprint stores the random ID of the rendered form.
+/// Key of the form's random ID in its fingerprint.
 const FORM: &str = "!form";
-/// Key under which a form's fingerprint stores the hash of each conflict that the user was shown.
+/// Key of the displayed conflicts in a form's fingerprint.
 const CONFLICT: &str = "!conflict";
 
 /// Trims a value and normalises its line breaks.
@@ -22,7 +22,7 @@ pub(super) fn clean(value: &str) -> String {
     value.trim().replace("\r\n", "\n").replace('\r', "\n")
 }
 
-/// Cleans all values and drops the empty ones.
+/// Normalises all values and drops the empty ones.
 pub(super) fn clean_all(values: &Values) -> Values {
     let values = (values.iter()).map(|(name, value)| (name.clone(), clean(value)));
     values.filter(|(_, value)| !value.is_empty()).collect()
@@ -79,8 +79,7 @@ pub(super) fn apply(record: &mut Record, edit: &Edit) -> bool {
     before.0 != record.values || before.1 != record.conflicts
 }
 
-/// Returns the fingerprint to embed in a form that shows `record`. It records the values and
-/// conflicts that the user sees. `form` must be a random ID.
+/// Returns a fingerprint of what the user sees in the form for `record`. `form` is a random ID.
 pub(super) fn seen(record: &Record, form: &str) -> String {
     let conflicts = record.conflicts.iter();
     let conflicts = conflicts.map(|it| format!(" {CONFLICT}:{}", conflict_hash(it)));

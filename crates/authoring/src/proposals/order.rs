@@ -38,10 +38,10 @@ use crate::{Announce, Authoring, DraftContext, PlanSources, problems, recall, vo
 
 /// Maximum length of a new slug before a number is appended.
 const STEM_MAX: usize = 48;
-/// Key in a failure's context that names the form input that caused the failure.
+/// Error context key that names the invalid form input.
 const INPUT: &str = "form_input";
 
-/// The arguments of the command that carries out a proposal.
+/// The command that is run when a proposal is approved.
 #[derive(Debug)]
 enum Order {
     Publish(Vec<DraftText>),
@@ -67,12 +67,11 @@ impl Order {
     }
 }
 
-/// The results of preparing a proposal, apart from the changes to the catalog.
+/// Additional results of preparing a proposal.
 #[derive(Debug, Default)]
 struct Extras {
     warnings: Vec<Warning>,
-    /// The version in use, to be stored locally without publishing it. The tuple contains the slug
-    /// of our adoption, the adopted entry and the version name.
+    /// The version in use, to be recorded privately: adoption slug, adopted entry and version name.
     version: Option<(Slug, EntryRef, Option<String>)>,
     table: Option<(TableImportData, PlannedImport)>,
     created: Option<Slug>,
@@ -82,7 +81,7 @@ struct Extras {
 pub(super) struct Prepared<N> {
     /// Slug of the entry that the proposal creates.
     pub(super) created: Option<String>,
-    /// A catalog writer that reads asset files from the proposal instead of the drafts folder.
+    /// A catalog writer that uses the proposal's files.
     authoring: Authoring<N>,
     order: Arc<Order>,
     plan: Plan,
@@ -144,7 +143,7 @@ impl<N: Announce> Planner<'_, N> {
         Ok((preview, prepared))
     }
 
-    /// Signs a proposal unless its plan has changed, then updates the local files.
+    /// Signs a proposal and updates the local files. Fails if the plan has changed.
     pub(super) fn sign(&self, prepared: Prepared<N>) -> Result<(), Failure> {
         let (authoring, order) = (prepared.authoring, prepared.order);
         if let Order::Withdraw(slug, reason) = &*order {
@@ -220,7 +219,7 @@ impl<N: Announce> Planner<'_, N> {
         }
     }
 
-    /// Runs the checks that depend on the planned `changes`, and adds any warnings to `extras`.
+    /// Checks the planned `changes`, and adds any warnings to `extras`.
     fn check(
         &self,
         record: &Record,
@@ -341,8 +340,7 @@ pub(super) fn changed_since_preview() -> Failure {
     Failure::new(ErrorCode::ExpectationFailed).detail("preview")
 }
 
-/// Returns a preview that shows `failure`. If possible, the failure is attached to the form input
-/// that caused it.
+/// Returns a preview that shows `failure`.
 pub(super) fn rejected(failure: Failure) -> Preview {
     if !failure.problems().is_empty() {
         return Preview {
@@ -424,8 +422,8 @@ fn withdrawal(slug: &Slug, reason: &str) -> WithdrawRequest {
     }
 }
 
-/// Builds the command that signs a vouch from the form `values`. The check digits that the user
-/// typed must match the publisher's, which rules out an impostor that claims the same county.
+/// Builds the vouch command from the form `values`. Fails if the entered check digits are wrong.
+/// The digits rule out an impostor that claims the same county.
 fn vouch_order(sources: &PlanSources, values: &Values) -> Result<Order, Failure> {
     let (county, view) = (required(values, "county")?, sources.view());
     let known = vouch::resolve(&view, &county).map_err(|it| it.with(INPUT, "county"))?;
@@ -457,8 +455,7 @@ fn plan_confirmation(sources: &PlanSources, slug: &Slug, next: Position) -> Resu
     Plan::new(sources, view, next, change_set)
 }
 
-/// Builds the command that publishes a new or edited entry. Fields that the user did not edit keep
-/// their exact published values.
+/// Builds the command that publishes a new or edited entry.
 fn entry(
     sources: &PlanSources,
     record: &Record,
@@ -500,8 +497,7 @@ fn is_adoption_form(record: &Record, target: &Target) -> bool {
         )
 }
 
-/// Builds the command that publishes an adoption. The adopted entry, the stage and the dates are
-/// set as `adopt` would set them. The other edited fields are applied afterwards.
+/// Builds the command that publishes an adoption.
 fn adoption(
     sources: &PlanSources,
     record: &Record,
@@ -588,8 +584,8 @@ fn adoption(
     publish(Kind::Adoption, &slug, draft)
 }
 
-/// Checks the product in a form with the same rules as `adopt`. Fails if its URL is internal or we
-/// have already adopted the product. Removes any version number from its name and URL.
+/// Checks the product in a form with the same rules as the `adopt` command. Removes any version
+/// number from its name and URL.
 fn check_product(
     sources: &PlanSources,
     typed: &mut toml::Table,
@@ -654,7 +650,7 @@ fn publish(kind: Kind, slug: &Slug, mut draft: toml::Table) -> Result<Order, Fai
     Ok(Order::Publish(vec![drafts::named(slug.as_str(), text)]))
 }
 
-/// Returns the first of `name`, `name-2`, `name-3` and so on that no entry or draft has ever had.
+/// Returns a slug that has never been used, adding a number to `name` if necessary.
 fn free_slug(sources: &PlanSources, name: &str) -> Result<Slug, Failure> {
     let mut stem = slugify(&shorten(&slugify(name).replace('-', " "), STEM_MAX));
     if stem.is_empty() || stem.split('-').next() == Some(Kind::Vouch.name()) {

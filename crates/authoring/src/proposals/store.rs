@@ -22,11 +22,11 @@ use super::upload::{self, ReceivedFile};
 
 /// Maximum number of proposals.
 const COUNT_MAX: usize = 200;
-/// Maximum number of proposals by one author, so that nobody can lock the others out.
+/// Maximum number of proposals by one author. This keeps one author from locking the others out.
 const COUNT_PER_AUTHOR_MAX: usize = 50;
-/// The log has one JSON object per line.
+/// Name of the log file. It has one JSON object per line.
 const LOG_FILE: &str = "log.jsonl";
-/// Number of bytes at the end of the log that are read for display.
+/// Number of bytes to read from the end of the log.
 const LOG_TAIL_BYTES: u64 = 1024 * 1024;
 const LOG_RECORDS_SHOWN: usize = 200;
 
@@ -36,19 +36,18 @@ pub(super) struct Record {
     pub(super) summary: Summary,
     /// Number of times that the proposal was changed.
     pub(super) revision: u64,
-    /// Slug of the new entry. Set just before it is signed.
+    /// Slug of the new entry, which is chosen just before signing.
     pub(super) created: Option<String>,
-    /// The entry's published values at the time when they were last merged into this proposal.
+    /// The published values that this proposal is based on.
     pub(super) base: Values,
     pub(super) values: Values,
     pub(super) conflicts: Vec<Conflict>,
-    /// Fingerprint of the values that were posted last.
+    /// Fingerprint of the most recently submitted form.
     pub(super) last_post: Option<String>,
 }
 
 impl Record {
-    /// Whether the proposal refers to the uploaded file `name`, either in its values or in a
-    /// conflict.
+    /// Whether the proposal refers to the uploaded file `name`.
     pub(super) fn names_file(&self, name: &str) -> bool {
         let is_file_input = |input: &str| match self.summary.action {
             Action::Table => input == "table",
@@ -68,8 +67,8 @@ fn is_by(summary: &Summary, user: &str) -> bool {
     (summary.editors.first()).is_some_and(|author| is_same_user(author, user))
 }
 
-/// Compares login names without case and domain, because directories accept `Muster`,
-/// `KREIS\muster` and `muster@kreis.example` for the same account.
+/// Whether two login names are equal, ignoring case and domain. `Muster`, `KREIS\muster` and
+/// `muster@kreis.example` are the same account.
 pub(super) fn is_same_user(one: &str, other: &str) -> bool {
     let account = |name: &str| {
         let name = name.rsplit('\\').next().unwrap_or(name);
@@ -78,19 +77,20 @@ pub(super) fn is_same_user(one: &str, other: &str) -> bool {
     account(one) == account(other)
 }
 
-/// The proposals of a home.
+/// The store for proposed catalog changes.
 #[derive(Debug)]
 pub struct Proposals {
     home: PathBuf,
     blobs: Arc<BlobStore>,
-    /// Serialises changes and previews.
+    /// Lock that is held while a proposal is changed or previewed.
     lock: Mutex<()>,
     /// Total size of the uploads in progress.
     incoming_bytes: Arc<AtomicU64>,
 }
 
 impl Proposals {
-    /// Opens the folder and deletes interrupted uploads. The caller must hold the home's lock.
+    /// Opens the proposals folder and deletes interrupted uploads. The caller must hold the home
+    /// lock.
     #[must_use]
     pub fn new(home: &Path, blobs: Arc<BlobStore>) -> Self {
         let incoming = home.join(FOLDER).join(INCOMING_FOLDER);
@@ -109,8 +109,9 @@ impl Proposals {
         kreisnetz_home::Home::new(&self.home)
     }
 
-    /// Creates a temporary file for the upload `name`. `earlier` contains the files that the same
-    /// request has already uploaded. This call blocks.
+    /// Creates a temporary file for the upload `name`. This call blocks.
+    ///
+    /// `earlier` contains the previous uploads of the same request.
     ///
     /// # Errors
     ///
@@ -151,7 +152,7 @@ impl Proposals {
         &self.blobs
     }
 
-    /// Returns the files of one of our entries. Empty if its manifest is not stored.
+    /// Returns the files of a published entry, or an empty list if they are unknown.
     pub(super) fn published_files(&self, entry: Option<&Entry>) -> Vec<ManifestFile> {
         let summary = entry.and_then(Entry::manifest);
         let manifest = summary.and_then(|it| self.blobs.manifest(&it.digest()).ok().flatten());
@@ -220,8 +221,7 @@ impl Proposals {
         Ok(files)
     }
 
-    /// Moves the uploaded `files` into the proposal's folder, and deletes old uploads that the
-    /// proposal no longer refers to.
+    /// Moves `files` into the proposal's folder, and deletes its unused uploads.
     pub(super) fn attach(&self, record: &Record, files: &[&ReceivedFile]) -> Result<(), Failure> {
         let folder = self.upload_folder(&record.summary.id)?;
         for file in files {
@@ -268,7 +268,7 @@ impl Proposals {
         Ok(records.take(LOG_RECORDS_SHOWN).collect())
     }
 
-    /// Creates the folder if necessary and returns its path.
+    /// Creates the proposals folder if necessary, and returns its path.
     fn create(&self) -> Result<PathBuf, Failure> {
         let folder = self.home.join(FOLDER);
         if !folder.is_dir() {

@@ -31,19 +31,19 @@ pub(super) struct Target {
     pub(super) kind: String,
     /// Our published entry.
     pub(super) entry: Option<Entry>,
-    /// The published entry as form values. `None` unless the proposal edits an existing entry.
+    /// The form values of the published entry, if one is being edited.
     pub(super) values: Option<Values>,
     /// Initial values of a new entry.
     pub(super) defaults: Values,
-    /// Reference to the adopted entry, if the proposal is about the adoption of a catalog entry.
+    /// Reference to the catalog entry being adopted, if any.
     pub(super) adopted: Option<String>,
-    /// The title to show if the values contain none.
+    /// The fallback title.
     name: String,
 }
 
 impl Target {
-    /// Looks up the entry that `action` applies to. `created` is the slug of the new entry, if an
-    /// interrupted approval has already chosen one.
+    /// Looks up the entry that `action` applies to. `created` is the slug chosen by an interrupted
+    /// approval.
     pub(super) fn find(
         sources: &PlanSources,
         context: &Context<'_>,
@@ -113,7 +113,7 @@ impl Target {
         )
     }
 
-    /// Checks that the action applies to the entry.
+    /// Checks that `action` is allowed for this entry.
     fn check(&self, action: &Action) -> Result<(), Failure> {
         let schema = schema::by_name(&self.kind);
         let has_form = schema.is_some_and(|schema| schema.origin == Origin::Draft)
@@ -146,8 +146,7 @@ impl Target {
         })
     }
 
-    /// Looks up our adoption of the entry `reference`. If `reference` is itself the adoption of a
-    /// product, looks up our adoption of the same product.
+    /// Looks up our adoption of the entry or product that `reference` names.
     fn adoption(sources: &PlanSources, reference: &str) -> Result<Self, Failure> {
         let request = AdoptRequest {
             reference: reference.to_owned(),

@@ -21,17 +21,15 @@ const REQUEST_BYTES_MAX: u64 = 256 * MIB;
 const REQUEST_FILES_MAX: usize = 32;
 /// Maximum total size of the uploads of all proposals.
 const TOTAL_BYTES_MAX: u64 = 2048 * MIB;
-/// Minimum number of bytes that each stored file counts towards the quota. This limits the number
-/// of files.
+/// Minimum quota usage of one file, in bytes. This limits the number of files.
 const FILE_COST_MIN: u64 = 256 * 1024;
 
-/// Returns the number of bytes that a stored file counts towards [`TOTAL_BYTES_MAX`].
+/// Returns the quota usage of a file, in bytes.
 pub(super) fn cost(size_bytes: u64) -> u64 {
     size_bytes.max(FILE_COST_MIN)
 }
 
-/// Converts the file name that a browser sent into a safe one. Removes folders and leading dots,
-/// and replaces unsafe characters.
+/// Converts the name of an uploaded file into a safe file name.
 #[must_use]
 pub fn safe_file_name(sent: &str) -> String {
     let name = text::normalise(sent.rsplit(['/', '\\']).next().unwrap_or_default());
@@ -50,17 +48,18 @@ pub fn safe_file_name(sent: &str) -> String {
         .map_or_else(|| "_".to_owned(), |it| it.to_string())
 }
 
-/// The current disk usage, which is needed to enforce the upload limits.
+/// The current disk usage of uploads.
 #[derive(Debug)]
 pub(super) struct Quota {
     pub(super) blobs: Arc<BlobStore>,
     /// Total size of all uploads in progress.
     pub(super) incoming: Arc<AtomicU64>,
-    /// Number of bytes that the stored uploads count towards the quota.
+    /// Quota usage of the stored uploads, in bytes.
     pub(super) stored: u64,
 }
 
-/// An upload in a temporary file. Dropping it deletes the file, unless a proposal has taken it.
+/// An upload in a temporary file, which is deleted on drop. The file is kept if a proposal has
+/// taken it.
 #[derive(Debug)]
 pub struct ReceivedFile {
     name: String,
@@ -102,11 +101,12 @@ impl ReceivedFile {
         &self.name
     }
 
-    /// Appends `bytes`. Blocking.
+    /// Appends `bytes` to the file. This call blocks.
     ///
     /// # Errors
     ///
-    /// `too_large` if a limit is exceeded or the disk is almost full. The file must then be dropped.
+    /// `too_large` if a limit is exceeded or the disk is almost full. The file must then be
+    /// dropped.
     pub fn write(&mut self, bytes: &[u8]) -> Result<(), Failure> {
         let length = bytes.len() as u64;
         self.size += length;

@@ -16,8 +16,7 @@ impl TestNode {
         self.authoring.publish(self.request()).await.unwrap().data
     }
 
-    /// Publishes the bus service draft as if it had been edited from the entry with the digest
-    /// `base`.
+    /// Publishes a draft that is based on the entry with the digest `base`.
     async fn publish_on(&self, base: &str, slugs: &[&str]) -> PublishData {
         let mut request = self.request();
         request.drafts.retain(|draft| draft.slug == "buergerbus");
@@ -27,7 +26,7 @@ impl TestNode {
     }
 }
 
-/// Returns two clones of a node that has published one entry, and the digest of that entry.
+/// Returns two clones of a node, and the digest of their only entry.
 async fn clones() -> (TestNode, TestNode, String) {
     let [uelzen] = network(["uelzen"]);
     let published = uelzen.publish_bus("Bürgerbus").await;
@@ -149,8 +148,7 @@ async fn acknowledges_only_the_heads_that_were_shown() {
     );
 }
 
-/// Runs a recovery with new keys on `node`. Returns the restarted node and the epoch of its new
-/// signing key.
+/// Recovers `node` with new keys. Returns the restarted node and its new key generation.
 async fn recover(node: TestNode, sheet: &std::path::Path) -> (TestNode, u64) {
     let (home, folder) = (node.home(), node.stop().await);
     let sheet =

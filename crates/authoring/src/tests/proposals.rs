@@ -31,7 +31,7 @@ const GUIDE: &[(&str, &str)] = &[
     ("files[0].role", "main"),
 ];
 
-/// A county whose staff edit in the browser.
+/// A test county that is edited through the web interface.
 struct Office {
     node: TestNode,
     proposals: Proposals,
@@ -51,8 +51,7 @@ fn new(kind: &str) -> Action {
     Action::New { kind: kind.into() }
 }
 
-/// Returns the form data that a browser would submit after the user enters `changes` into the form
-/// for `shown`.
+/// Returns the form data for the proposal `shown` after the user has entered `changes`.
 fn typed(shown: &Proposal, changes: &[(&str, &str)]) -> Edit {
     let mut values = shown.values.clone();
     values.extend((changes.iter()).map(|(name, value)| ((*name).into(), (*value).into())));
@@ -65,7 +64,7 @@ fn typed(shown: &Proposal, changes: &[(&str, &str)]) -> Edit {
     }
 }
 
-/// Returns the inputs that have errors.
+/// Returns the names of the invalid form inputs.
 fn errors(preview: &Preview) -> Vec<String> {
     let problems = preview.problems.iter();
     let errors = problems.filter(|it| it.level == kreisnetz_api::ProblemLevel::Error);
@@ -126,8 +125,7 @@ impl Office {
         self.runtime.block_on(self.node.replicate_to(&other.node));
     }
 
-    /// Calls `work` as a web request by `user` that uploads `files`. Users whose names begin with
-    /// `chef` are approvers.
+    /// Runs `work` as a web request by `user`. Users whose names begin with `chef` are approvers.
     fn request<T>(
         &self,
         user: &str,
@@ -196,7 +194,7 @@ impl Office {
             .values
     }
 
-    /// Returns the privately recorded version of our only adoption.
+    /// Returns the software version that the county has privately recorded.
     fn version_in_use(&self) -> Option<String> {
         let view = self.node.authoring.sources.view();
         let (_, adoption) = view

@@ -68,7 +68,7 @@ fn catalogs(node: &TestNode) -> QueryView {
     QueryView::from_node(&node.store_view, clock().now())
 }
 
-/// Stores a new identity with the given AGS, or a partner identity if `ags` is empty.
+/// Stores a new identity with the municipality code `ags`. An empty code creates a partner.
 async fn add_identity(node: &TestNode, ags: &str, name: &str) -> PublisherId {
     let network = node.store_view.membership().charter.network();
     let key = Entropy::system().unwrap().secret_key();
@@ -83,8 +83,7 @@ fn slugs(publishers: &[Publisher]) -> Vec<&str> {
     publishers.iter().map(|it| it.slug.as_str()).collect()
 }
 
-/// Returns three founders and a fourth county that they all vouch for. The first founder has
-/// received all vouches.
+/// Returns three founders and a fourth county that they all vouch for.
 async fn with_fourth_member() -> [TestNode; 4] {
     let nodes = network_founded_by(3, ["uelzen", "luechow-dannenberg", "coesfeld", "loerrach"]);
     for founder in &nodes[..3] {

@@ -15,11 +15,11 @@ use super::{BlobStore, lock};
 use crate::Blob;
 use crate::hash::hash;
 
-/// Minimum file size for caching the checksum. Smaller files are hashed on every read.
+/// Minimum size of a file whose checksum is cached.
 const CACHED_BYTES_MIN: u64 = 1024 * 1024;
 const CACHED_FILES_MAX: usize = 16_384;
 
-/// The modification time and SHA-256 of a file. The mutex is held during hashing, so that
+/// The cached modification time and SHA-256 of a file. The mutex is held during hashing, so
 /// concurrent readers hash the file only once.
 type Checksum = Arc<Mutex<Option<(SystemTime, [u8; 32])>>>;
 
@@ -54,8 +54,8 @@ pub enum ReadError {
 }
 
 impl BlobStore {
-    /// Opens a complete file after checking both of its digests. A file of 1 MiB or more is
-    /// rehashed only if it was modified since the last check.
+    /// Opens a complete file after verifying its hashes. The check is cached for files of 1 MiB or
+    /// more. Modifying the file invalidates the cached result.
     ///
     /// # Errors
     ///

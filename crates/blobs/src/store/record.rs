@@ -13,7 +13,7 @@ use serde_bytes::ByteBuf;
 
 use crate::WriteError;
 
-/// Maximum size of a record, excluding its manifest.
+/// Maximum size of a retention record, excluding its manifest.
 const RECORD_BYTES_MAX: usize = 1_024;
 
 /// Reason for keeping the files of an asset.
@@ -22,7 +22,7 @@ const RECORD_BYTES_MAX: usize = 1_024;
 pub enum RetentionReason {
     /// This node has published the asset.
     Own,
-    /// This node's county has adopted the asset, which means that the county uses it.
+    /// This node's county uses the asset.
     Adopted,
     /// This node was selected to keep a replica of the asset for the network.
     Stewarded,
@@ -30,8 +30,7 @@ pub enum RetentionReason {
     Pinned,
     /// A download of the asset was requested. This reason expires after seven days.
     Wanted,
-    /// The asset's catalog entry was removed or replaced. The files are kept for a while, because
-    /// the `recover` command may restore the entry.
+    /// The asset was removed or replaced. Its files are kept for a grace period.
     Retired,
 }
 
@@ -41,28 +40,25 @@ pub struct RetainedAsset {
     pub publisher: PublisherId,
     /// The reasons for keeping the asset. There is always at least one.
     pub reasons: BTreeSet<RetentionReason>,
-    /// Number of bytes that count against the storage quotas. This is the total size of the files,
-    /// or 4 KiB per file if that is more.
+    /// The asset's quota usage, in bytes.
     pub bytes: u64,
     /// Whether the SHA-256 sums in the manifest are correct. `None` until checked.
     pub valid: Option<bool>,
     /// Slug of the catalog entry that most recently referenced the asset.
     pub slug: Option<Slug>,
-    /// Unix time at which [`RetentionReason::Retired`] was added.
+    /// Unix time at which the asset was removed or replaced.
     pub retired: Option<u64>,
-    /// Whether the publisher withdrew the asset's catalog entry and asked for it to be erased.
+    /// Whether the publisher has asked for the asset to be erased.
     pub is_erased: bool,
 }
 
-/// Returns the number of bytes that the files in `manifest` count against the storage quotas. The
-/// minimum is 4 KiB times the number of files, because even empty files use disk space.
+/// Returns the quota usage of `manifest`: its total size, but at least 4 KiB per file.
 pub(super) fn charged_bytes(manifest: &Manifest) -> u64 {
     manifest.bytes().max(manifest.files().len() as u64 * 4096)
 }
 
 impl RetainedAsset {
-    /// Whether the asset counts against the storage quotas. It does not if this node published it
-    /// or the operator pinned it.
+    /// Whether the asset counts against the storage quotas. Our own and pinned assets are exempt.
     pub(super) fn counts_against_quota(&self) -> bool {
         !self.reasons.contains(&RetentionReason::Own)
             && !self.reasons.contains(&RetentionReason::Pinned)
@@ -86,9 +82,8 @@ pub(super) struct Record {
     pub(super) publisher: PublisherId,
 }
 
-/// Reads a manifest from the store in `folder`, without opening the store.
-///
-/// Returns `None` if the manifest is missing, is corrupt or lists a wrong checksum.
+/// Reads a manifest from the store in `folder` without opening the store. Returns `None` if the
+/// manifest is missing or invalid.
 ///
 /// # Errors
 ///
@@ -107,7 +102,7 @@ pub(super) fn record_path(folder: &Path, digest: &Digest) -> std::path::PathBuf 
     folder.join("kept").join(digest.to_string())
 }
 
-/// Reads the records of all retained assets. Fails if any record is unreadable, because skipping it
+/// Reads the records of all retained assets. Fails if any record is unreadable. Skipping a record
 /// would let garbage collection delete the asset's files.
 pub(super) fn read_all(folder: &Path) -> Result<BTreeMap<Digest, RetainedAsset>, WriteError> {
     let mut retained = BTreeMap::new();

@@ -14,7 +14,7 @@ use super::record::{self, Record, RetainedAsset, RetentionReason, read, read_man
 use super::{BlobStore, lock, rename, sync_folder};
 use crate::{Blob, WriteError};
 
-/// How long the files of an unfinished fetch are kept, so that it can resume.
+/// How long the files of an unfinished download are kept.
 const UNFINISHED_FETCH_TTL: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 
 /// Storage limits.
@@ -38,7 +38,7 @@ impl Default for Limits {
     }
 }
 
-/// Error adding an asset to those that the store keeps.
+/// Error retaining an asset.
 #[derive(Debug, thiserror::Error)]
 pub enum RetainError {
     /// The publisher's quota would be exceeded.
@@ -72,12 +72,11 @@ pub struct GcStats {
 }
 
 impl BlobStore {
-    /// Durably adds a reason to keep an asset, protecting its files from garbage collection.
+    /// Adds a reason to keep an asset, which protects its files from garbage collection.
     ///
     /// # Errors
     ///
-    /// Fails if a quota would be exceeded or the record cannot be written. Quotas are not checked
-    /// for assets that are already kept.
+    /// Fails if a new asset would exceed a quota, or the record cannot be written.
     pub fn retain(
         &self,
         publisher: PublisherId,
@@ -112,8 +111,7 @@ impl BlobStore {
         Ok(())
     }
 
-    /// Removes one reason for keeping an asset. If no reason remains, the next garbage collection
-    /// deletes the asset's files.
+    /// Removes one reason for keeping an asset. An asset without reasons is garbage collected.
     ///
     /// # Errors
     ///
@@ -146,8 +144,8 @@ impl BlobStore {
 
     /// Records whether the SHA-256 sums in a manifest are correct.
     ///
-    /// The next garbage collection deletes the files of an invalid manifest. Its record remains, so
-    /// that the files are not fetched again. The record still counts against the quota.
+    /// The files of an invalid manifest are garbage collected and not fetched again. The manifest
+    /// still counts against the quota.
     ///
     /// # Errors
     ///
@@ -161,7 +159,7 @@ impl BlobStore {
         Ok(())
     }
 
-    /// Returns the value recorded by [`set_valid`](Self::set_valid).
+    /// Returns whether the manifest's SHA-256 sums are correct, or `None` if they are unchecked.
     #[must_use]
     pub fn is_valid(&self, manifest: &Digest) -> Option<bool> {
         lock(&self.retained).get(manifest)?.valid
@@ -209,8 +207,7 @@ impl BlobStore {
         }
     }
 
-    /// Deletes all files that no retained asset references. Before that, releases the assets that
-    /// were kept only for a download and have expired.
+    /// Releases expired assets, then deletes all files that no retained asset needs.
     ///
     /// # Errors
     ///

@@ -13,8 +13,7 @@ use crate::WriteError;
 type Records = BTreeMap<Digest, RetainedAsset>;
 
 impl BlobStore {
-    /// Records which catalog entry references `manifest`. The manifest then no longer counts as
-    /// erased.
+    /// Records which catalog entry `manifest` belongs to, and clears its erased flag.
     ///
     /// # Errors
     ///
@@ -32,8 +31,7 @@ impl BlobStore {
         })
     }
 
-    /// Records that the publisher withdrew the catalog entry of `manifest` and asked for it to be
-    /// erased.
+    /// Records that the publisher has asked for the asset to be erased.
     ///
     /// # Errors
     ///
@@ -42,12 +40,11 @@ impl BlobStore {
         self.update(manifest, |asset, _| asset.is_erased = true)
     }
 
-    /// Starts a grace period during which the files of a removed catalog entry are kept. `now` is
-    /// in Unix seconds. A running grace period is not restarted.
+    /// Keeps the files of a removed entry for a grace period that starts at `now` (Unix seconds). A
+    /// running grace period is not restarted.
     ///
-    /// Returns `false` if the files do not fit into the storage quotas. Files that are already in
-    /// their grace period are never evicted to make room. Otherwise an attacker with a stolen key
-    /// could force their deletion.
+    /// Returns `false` if the files exceed a quota. Nothing is evicted, so an attacker cannot force
+    /// a deletion.
     ///
     /// # Errors
     ///
@@ -64,8 +61,8 @@ impl BlobStore {
         Ok(is_retired)
     }
 
-    /// Cancels the scheduled deletion of a manifest that is in use again. If the manifest has no
-    /// other retention reason, it gets [`RetentionReason::Wanted`].
+    /// Cancels the scheduled deletion of an asset that is in use again. An asset with no other
+    /// retention reason gets [`RetentionReason::Wanted`].
     ///
     /// # Errors
     ///
@@ -80,8 +77,8 @@ impl BlobStore {
         })
     }
 
-    /// Removes a manifest if `condition` returns `true`, even if there are reasons to keep it.
-    /// Returns whether the manifest was removed. The next garbage collection deletes its files.
+    /// Stops retaining an asset if `condition` returns `true`. Returns whether the asset was
+    /// discarded.
     ///
     /// # Errors
     ///
@@ -116,7 +113,7 @@ impl BlobStore {
                 && counted.map(|other| other.bytes).sum::<u64>() <= self.limits.total)
     }
 
-    /// Durably updates a record. Writes nothing if the record is missing or unchanged.
+    /// Updates an asset's record on disk, if the record exists.
     fn update(
         &self,
         manifest: &Digest,

@@ -10,7 +10,7 @@ use kreisnetz_entries::manifest::Manifest;
 
 use crate::support::{content, manifest};
 
-/// Writes the missing files and returns their number.
+/// Exports the missing files, and returns how many were written.
 fn export(folder: &Path, asset: &Manifest, files: &[(&str, &[u8])]) -> Result<usize, ExportError> {
     let export = Export::open(folder, asset)?;
     let missing = export.missing()?;

@@ -9,7 +9,7 @@ use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_identity::Digest;
 use serde::Serialize;
 
-/// The path, size and digests of one file in a manifest. The values may be invalid.
+/// One possibly invalid file in a manifest: its path, size and digests.
 #[derive(Clone, Serialize)]
 struct Line(String, u64, Digest, Digest);
 
@@ -19,7 +19,7 @@ struct Document {
     files: Vec<Line>,
 }
 
-/// A malicious manifest with its signed totals and expected error code.
+/// A malicious manifest and the error that it should cause.
 struct Case {
     name: String,
     document: Vec<u8>,
@@ -41,7 +41,6 @@ fn line(path: &str, size: u64) -> Line {
     )
 }
 
-/// Builds a test case whose signed totals match the manifest.
 fn case(name: impl Into<String>, v: u64, files: Vec<Line>, code: &'static str) -> Case {
     let (bytes, count) = (
         files
@@ -356,7 +355,7 @@ fn sizes_and_numbers() -> Vec<Case> {
     cases
 }
 
-/// Returns the test cases whose manifest is wrongly encoded but matches the signed digest.
+/// Returns test cases with wrongly encoded manifests.
 fn encodings() -> Vec<Case> {
     let honest = kreisnetz_canonical::encode(&Document {
         v: 1,

@@ -64,8 +64,7 @@ fn appended_bytes_mark_bundle_as_altered() {
     );
 }
 
-/// Builds a bundle in which `change` has modified the entries of the catalog at `forged_index`. The
-/// bundle's checksum is valid.
+/// Builds a bundle with a valid checksum, but applies `change` to the catalog at `forged_index`.
 fn forged(honest: &[County], forged_index: usize, change: impl Fn(&mut Vec<Vec<u8>>)) -> Vec<u8> {
     let mut bytes = Vec::new();
     let mut writer = Writer::new(&mut bytes, network()).unwrap();

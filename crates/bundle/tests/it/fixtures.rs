@@ -7,7 +7,7 @@ use kreisnetz_catalog::Since;
 use kreisnetz_identity::Identity;
 use kreisnetz_testkit::{County, network, put};
 
-/// Publishes `count` entries in one catalog update. Each entry has `length` bytes of text.
+/// Publishes `count` entries with `length` bytes of text each.
 pub(crate) fn with_entries(mut county: County, count: usize, length: usize) -> County {
     let text = "ä".repeat(length / 2);
     let changes = (0..count).map(|number| put(&format!("eintrag-{number:05}"), &text));

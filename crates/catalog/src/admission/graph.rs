@@ -9,7 +9,7 @@ use super::members::{Admission, Membership, MembershipReason, Row};
 use super::profile::Profile;
 use super::rule::{MEMBERS_MAX, Tally, UnmetRequirement};
 
-/// A graph with one node per publisher and one edge per vouch that counts towards membership.
+/// A graph with publishers as nodes and vouches as edges.
 pub(super) struct Graph {
     /// The publishers, sorted by id. Edges are indices into this list.
     pub(super) nodes: Vec<Node>,
@@ -20,21 +20,18 @@ pub(super) struct Node {
     pub(super) id: PublisherId,
     /// The publisher's class and municipality code. `None` if its identity document is unknown.
     pub(super) profile: Option<Profile>,
-    /// The publisher's status, if vouches cannot change it. This applies to current and former
-    /// trustees, and to allowed or blocked publishers.
+    /// The publisher's status if it is independent of vouches, e.g. for a blocked publisher.
     pub(super) fixed_status: Option<MembershipReason>,
     pub(super) vouches_for: Vec<usize>,
 }
 
-/// The vouches that a search has found so far for one publisher.
+/// The vouches found so far for one publisher.
 #[derive(Clone, Default)]
 struct Support {
     tally: Tally,
-    /// Indices of the members that vouch for the publisher, in the order of their admission. Each
-    /// county appears only once.
+    /// Indices of the members that vouch for the publisher, one per county.
     vouchers: Vec<usize>,
-    /// Number of vouchers that the publisher had when it was admitted. `None` if it is not
-    /// admitted.
+    /// Number of vouchers at the time of admission. `None` if not admitted.
     admitted_with: Option<usize>,
 }
 
@@ -107,11 +104,10 @@ impl Graph {
             .collect()
     }
 
-    /// Finds the members by following the vouches. Returns the members in order of admission, and
-    /// the `Support` of each node.
+    /// Runs a breadth-first search for members. Returns their indices and each node's `Support`.
     ///
-    /// Vouches by `ignored` do not count. If `target` is set, the search stops as soon as the
-    /// target is admitted, so the result may be incomplete.
+    /// The search skips the vouches of `ignored`, and stops once `target` is admitted. An early
+    /// stop leaves the result incomplete.
     fn search(&self, ignored: Option<usize>, target: Option<usize>) -> (Vec<usize>, Vec<Support>) {
         let mut supports = vec![Support::default(); self.nodes.len()];
         let mut members: Vec<usize> = (0..self.nodes.len())

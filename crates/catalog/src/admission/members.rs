@@ -29,7 +29,7 @@ impl Membership {
     }
 }
 
-/// A publisher's [`Membership`], together with the reason why it is pending or blocked.
+/// The reason for a publisher's [`Membership`] status.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum MembershipReason {
     /// A current or former trustee of the charter.
@@ -43,10 +43,9 @@ pub enum MembershipReason {
         /// The unmet requirements; never empty.
         unmet: Vec<UnmetRequirement>,
     },
-    /// Not a member, because the publisher is blocked. A block also applies to trustees and to
-    /// publishers on the allowlist.
+    /// The publisher is blocked. This overrides all other reasons.
     Blocked {
-        /// Whether the charter blocks the publisher. If `false`, only the local policy does.
+        /// Whether the block comes from the charter rather than from the local policy.
         by_charter: bool,
     },
 }
@@ -78,9 +77,6 @@ impl Row {
 }
 
 /// The membership status of every known publisher.
-///
-/// A publisher is known if the charter or the local policy lists it, or if its identity document is
-/// available.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Admission {
     /// One row per publisher, sorted by id.
@@ -125,8 +121,7 @@ impl Admission {
         self.rows.iter().map(|row| (row.id, &row.reason))
     }
 
-    /// Returns the members whose vouches for `publisher` count. If a county has several identities,
-    /// only one of them is included.
+    /// Returns the members that vouch for `publisher`, at most one per county.
     #[must_use]
     pub fn vouchers(&self, publisher: &PublisherId) -> &[PublisherId] {
         self.row(publisher).map_or(&[], |row| &row.vouchers)
@@ -139,8 +134,7 @@ impl Admission {
         self.members_by_ags.get(&ags).map_or(&[], Vec::as_slice)
     }
 
-    /// Returns the other members that claim the same municipality code as `publisher`. The list is
-    /// empty if `publisher` is not a member.
+    /// Returns the other members that claim the same municipality code as the member `publisher`.
     #[must_use]
     pub fn disputes(&self, publisher: &PublisherId) -> Vec<PublisherId> {
         let member = self.row(publisher).filter(|row| row.is_member());

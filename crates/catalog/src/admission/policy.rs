@@ -27,7 +27,7 @@ impl Default for Policy {
 }
 
 impl Policy {
-    /// Adds `publishers` to the allowlist, so that they are members without needing vouches.
+    /// Adds `publishers` to the allowlist. They are then members without needing vouches.
     #[must_use]
     pub fn allowing(mut self, publishers: impl IntoIterator<Item = PublisherId>) -> Self {
         self.allow.extend(publishers);
@@ -41,7 +41,7 @@ impl Policy {
         self
     }
 
-    /// Sets how many counties must vouch for a county or a partner organisation. Values below
+    /// Sets how many counties must vouch for a county or partner organisation. Values below
     /// [`QUORUM`] are treated as [`QUORUM`].
     #[must_use]
     pub fn with_quorum(mut self, vouchers: usize) -> Self {
@@ -71,7 +71,7 @@ impl Policy {
         self.allow.iter().chain(&self.block).copied()
     }
 
-    /// Returns the number of counties that must vouch for a county or a partner organisation.
+    /// Returns how many counties must vouch for a county or partner organisation.
     #[must_use]
     pub const fn quorum(&self) -> usize {
         self.quorum

@@ -13,25 +13,22 @@ use super::profile::Profile;
 use super::rule::{MUNICIPALITY_VOUCHES_MAX, VOUCHES_MAX};
 use crate::charter::Terms;
 
-/// Whether a vouch counts towards membership and, if not, why.
-///
-/// The status assumes that the author of the vouch is a member.
+/// Whether a vouch counts towards membership, and if not, why. The status assumes that the author
+/// of the vouch is a member.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum VouchStatus {
     Effective,
-    /// The author has another vouch for the same county, municipality or partner. Only the vouch
-    /// whose slug sorts first counts.
+    /// The author has another vouch for the same organisation. Only the vouch whose slug sorts
+    /// first counts.
     Duplicate,
-    /// The author has given more vouches than allowed. Only the vouches whose slugs sort first
-    /// count.
+    /// The author has exceeded its limit on vouches. Only the vouches whose slugs sort first count.
     OverLimit,
     /// The author may not give this vouch. Only counties can vouch. A county cannot vouch for
     /// itself or for another county's municipality.
     NotEligible,
-    /// The identity document of the publisher that the vouch names is unknown.
+    /// The identity of the vouched-for publisher is unknown.
     Unknown,
-    /// The vouch states a different class or municipality code than the publisher's identity
-    /// document.
+    /// The class or municipality code in the vouch does not match the publisher's identity.
     Mismatch,
 }
 
@@ -56,7 +53,7 @@ impl Register {
         register
     }
 
-    /// Creates a register in which `publishers` are members without needing vouches.
+    /// Creates a register with `publishers` as the founding members.
     #[must_use]
     pub fn starting_from(publishers: impl IntoIterator<Item = PublisherId>) -> Self {
         Self {
@@ -65,8 +62,7 @@ impl Register {
         }
     }
 
-    /// Takes the founding members and the blocked publishers from `charter`, replacing the previous
-    /// ones.
+    /// Updates the founding members and the blocked publishers from `charter`.
     pub fn set_charter(&mut self, charter: &Terms) {
         self.starting_points = charter.starting_points().collect();
         self.blocked.clone_from(&charter.blocked);
@@ -77,8 +73,7 @@ impl Register {
         self.policy = policy;
     }
 
-    /// Records the profile from a publisher's identity document. The caller must have verified the
-    /// document.
+    /// Records the profile of a publisher. It must come from a verified identity.
     pub fn set_identity(&mut self, publisher: PublisherId, profile: Profile) {
         self.profiles.insert(publisher, profile);
     }
@@ -109,7 +104,7 @@ impl Register {
         self.profiles.get(publisher)
     }
 
-    /// Returns all vouches of an author in slug order, whether or not they count.
+    /// Returns all vouches by `author`, sorted by slug. This includes vouches that do not count.
     #[must_use]
     pub fn vouches_by(&self, author: &PublisherId) -> &[Vouch] {
         self.vouches.get(author).map_or(&[], |vouches| vouches)
@@ -121,11 +116,7 @@ impl Register {
         self.evaluate_vouches(author).collect()
     }
 
-    /// Returns the publishers whose identity documents are needed to compute the membership:
-    ///
-    /// - The current and former trustees.
-    /// - The publishers on the local allowlist or blocklist.
-    /// - The publishers that have received a vouch that may count.
+    /// Returns the publishers whose identities are needed to compute the membership.
     #[must_use]
     pub fn referenced_publishers(&self) -> BTreeSet<PublisherId> {
         let vouched = (self.vouches.keys())
@@ -147,9 +138,8 @@ impl Register {
         self.graph().admit()
     }
 
-    /// Returns the members on which the membership of `publisher` depends, sorted by id.
-    ///
-    /// If any one of them lost its membership, `publisher` would lose its own.
+    /// Returns the members on which the membership of `publisher` depends, sorted by id. Losing any
+    /// one of them would end that membership.
     #[must_use]
     pub fn critical_vouchers(&self, publisher: &PublisherId) -> Vec<PublisherId> {
         self.graph().critical_vouchers(publisher)
@@ -157,8 +147,8 @@ impl Register {
 
     /// Returns each vouch of `author` with its status.
     ///
-    /// A vouch for a publisher whose identity is still unknown counts against the author's limit.
-    /// Learning that identity later therefore cannot push another vouch over the limit.
+    /// A vouch for an unknown identity counts against the author's limit. Learning that identity
+    /// later thus cannot push another vouch over the limit.
     fn evaluate_vouches(&self, author: &PublisherId) -> impl Iterator<Item = (Vouch, VouchStatus)> {
         let county = self.identity(author).and_then(Profile::county);
         let mut subjects: BTreeSet<Result<Ags, PublisherId>> = BTreeSet::new();
@@ -226,8 +216,8 @@ impl Register {
 }
 
 impl Admission {
-    /// Computes the membership from the charter alone, without vouches. The members are the current
-    /// and former trustees.
+    /// Returns an admission in which the charter's current and former trustees are the only
+    /// members.
     #[must_use]
     pub fn from_charter(charter: &Terms) -> Self {
         Register::new(charter).admit()

@@ -4,19 +4,16 @@ use std::collections::BTreeSet;
 
 use kreisnetz_identity::{Ags, Class};
 
-/// Number of counties that must vouch for another county or a partner organisation to make it a
-/// member.
+/// Number of vouches that a county or partner organisation needs to become a member.
 pub const QUORUM: usize = 3;
 /// Minimum number of federal states (Länder) that the vouching counties must come from.
 pub const LAENDER_MIN: usize = 2;
-/// Number of vouches that a member should collect, so that losing one voucher is unlikely to end
-/// its membership.
+/// Recommended number of vouches per member. It leaves a margin in case some are lost.
 pub const VOUCHES_RECOMMENDED: usize = 5;
-/// Maximum number of vouches that one county can give. Further vouches do not count.
-///
-/// Vouches for the county's own municipalities have a separate limit.
+/// Maximum number of vouches that one county can give. Vouches for its own municipalities have a
+/// separate limit.
 pub const VOUCHES_MAX: usize = 24;
-/// Maximum number of its own municipalities that one county can vouch for.
+/// Maximum number of vouches that a county can give to its own municipalities.
 pub const MUNICIPALITY_VOUCHES_MAX: usize = 300;
 /// Maximum number of members in a network.
 pub const MEMBERS_MAX: usize = 16_384;
@@ -40,7 +37,7 @@ pub enum UnmetRequirement {
     },
     /// The publisher is a municipality, and its own county has not vouched for it.
     OwnCounty,
-    /// The network is full: [`MEMBERS_MAX`] other members take precedence.
+    /// The network already has [`MEMBERS_MAX`] members.
     Capacity,
 }
 
@@ -62,9 +59,9 @@ impl Tally {
         self.counties.insert(county)
     }
 
-    /// Returns the requirements for membership that the counted vouches do not meet.
+    /// Returns the membership requirements that are not met yet.
     ///
-    /// For a municipality, the caller must have counted only the municipality's own county.
+    /// For a municipality, the caller must count only the vouch from its own county.
     pub(super) fn unmet(
         &self,
         class: Class,

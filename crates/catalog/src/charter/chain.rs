@@ -11,19 +11,14 @@ use serde_bytes::ByteBuf;
 use super::terms::{Terms, Trustee};
 use super::version::{Charter, CharterError};
 
-/// Maximum size of an encoded charter history. The oldest versions are dropped to stay within this
-/// limit.
+/// Maximum size of an encoded charter history. The oldest versions are dropped to stay within it.
 pub const CHAIN_BYTES_MAX: usize = 16 * 1024 * 1024;
-/// Maximum distance by which the number of a competing charter version may be ahead of the current
-/// version.
+/// Maximum lead of a competing charter's version number over the current one.
 ///
-/// Without this limit, former trustees could sign a huge version number and leave none for later
-/// versions.
+/// The limit stops former trustees from using up all version numbers.
 const RIVAL_LEAD_MAX: u64 = 1 << 20;
 
-/// The history of a charter: the current version and its known ancestors.
-///
-/// If the history has forked, the chain also holds one competing version, called the rival.
+/// The history of a charter: the current version, its ancestors, and at most one competing version.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Chain {
     current: Charter,
@@ -32,13 +27,12 @@ pub struct Chain {
     rival: Option<Charter>,
 }
 
-/// The signatures that a new charter version has received from the trustees of one preceding
-/// version.
+/// The trustees' signatures on a new charter version.
 #[derive(Clone, Debug)]
 pub struct Approval<'a> {
-    /// The preceding version, whose trustees must approve the new one.
+    /// The charter version that the new one replaces.
     pub predecessor: &'a Charter,
-    /// The predecessor's trustees that have signed the new version.
+    /// The trustees that have signed the new version.
     pub signers: Vec<PublisherId>,
     /// Number of signers needed for a majority.
     pub needed: usize,
@@ -63,8 +57,8 @@ impl Deref for Chain {
 }
 
 impl Chain {
-    /// Creates the first version of a charter. It needs no signatures, because operators install it
-    /// manually.
+    /// Creates the first version of a network's charter. This version is unsigned. Operators
+    /// install it manually.
     ///
     /// # Errors
     ///
@@ -77,8 +71,7 @@ impl Chain {
         ))
     }
 
-    /// Creates a placeholder charter without trustees. The founders use it to create their
-    /// identities before the real charter exists.
+    /// Creates a placeholder charter without trustees, for use before the network is founded.
     ///
     /// # Panics
     ///
@@ -94,8 +87,8 @@ impl Chain {
 
     /// Parses a charter file.
     ///
-    /// This does not check that the trustees have approved the current version, so it also accepts
-    /// proposals that still lack signatures.
+    /// This does not check that the trustees have approved the current version. It therefore also
+    /// accepts proposals that still lack signatures.
     ///
     /// # Errors
     ///
@@ -109,11 +102,9 @@ impl Chain {
         Ok(Self::from_versions(parse(&file.current)?, ancestors, rival))
     }
 
-    /// Builds a chain from untrusted `versions`. `anchor` is the digest of one version that the
-    /// caller trusts. Returns `None` if `versions` does not contain that version.
+    /// Builds a chain from untrusted `versions`, starting at the trusted digest `anchor`.
     ///
-    /// Earlier versions are authenticated by their digests. Later versions are checked by
-    /// [`Self::extend`].
+    /// Returns `None` if no version has that digest.
     #[must_use]
     pub fn anchored(anchor: &Digest, versions: &[Charter]) -> Option<Self> {
         let trusted = versions.iter().find(|it| it.digest() == *anchor)?;
@@ -145,9 +136,6 @@ impl Chain {
     }
 
     /// Returns the competing charter version, if the history has forked.
-    ///
-    /// This rival follows an older version of the chain and was approved by that version's
-    /// trustees. It is cleared once a version of the chain names it as a predecessor.
     #[must_use]
     pub const fn rival(&self) -> Option<&Charter> {
         self.rival.as_ref()
@@ -164,11 +152,10 @@ impl Chain {
         self.versions().rev().map(Charter::digest)
     }
 
-    /// Returns the charter versions that a peer is missing. `peer_versions` lists the digests of
-    /// versions that the peer has. If that list is empty, all versions are returned.
+    /// Returns the charter versions that a peer is missing, given the versions that it has.
     ///
-    /// The descendants of the peer's versions come first, oldest first. Versions from merged
-    /// branches follow. The result is empty if this chain has no descendant of the peer's versions.
+    /// An empty `peer_versions` selects all versions. Otherwise, the result is empty unless this
+    /// chain continues the peer's history.
     pub fn missing(&self, peer_versions: &[Digest]) -> impl Iterator<Item = &Charter> + use<'_> {
         let mut known: BTreeSet<Digest> = peer_versions.iter().copied().collect();
         for version in self.versions().rev() {
@@ -194,12 +181,10 @@ impl Chain {
         descendants.into_iter().chain(others)
     }
 
-    /// Proposes a new charter version with `terms`. Returns a chain that ends in the new, unsigned
-    /// version.
+    /// Returns a copy of the chain with a new, unsigned charter version that has `terms`.
     ///
-    /// The new version succeeds the current version and any competing version. To merge two
-    /// charters, pass the other one as `merged`. If this chain has no trustees yet, the proposal is
-    /// the network's first charter.
+    /// To merge two charters, pass the second one as `merged`. The new version also succeeds any
+    /// competing version.
     ///
     /// # Errors
     ///
@@ -224,9 +209,8 @@ impl Chain {
         Ok(Self::from_versions(proposal, known.cloned(), None))
     }
 
-    /// Whether [`Self::propose`] could have produced the current version. Returns `false` if the
-    /// version has an unknown field, an unknown predecessor or a wrong number, or if it unblocks an
-    /// entry. Trustees should not sign such a version.
+    /// Whether the current version is a valid result of [`Self::propose`]. Trustees should check
+    /// this before signing.
     #[must_use]
     pub fn is_well_formed_proposal(&self) -> bool {
         let predecessors: Vec<&Charter> = self.known_predecessors(&self.current).collect();
@@ -255,8 +239,7 @@ impl Chain {
         Ok(())
     }
 
-    /// Returns which trustees have signed the current version. The result has one element per known
-    /// predecessor of that version.
+    /// Returns the trustees' approvals of the current version, one per preceding version.
     #[must_use]
     pub fn approvals(&self) -> Vec<Approval<'_>> {
         self.known_predecessors(&self.current)
@@ -268,12 +251,10 @@ impl Chain {
             .collect()
     }
 
-    /// Extends the chain with those `versions` that the current trustees have approved. Returns
-    /// whether the chain changed.
+    /// Adds the `versions` that the trustees have approved. Returns whether the chain changed.
     ///
-    /// A version that branches off from an older version never replaces the current one, because
-    /// former trustees could otherwise rewrite history. It is only recorded as the
-    /// [rival](Self::rival).
+    /// A fork of an older version is only recorded as the [rival](Self::rival). This stops former
+    /// trustees from rewriting history.
     pub fn extend(&mut self, versions: impl IntoIterator<Item = Charter>) -> bool {
         let mut offered: Vec<Charter> = versions.into_iter().collect();
         offered.sort_by_key(|version| (version.number(), version.digest()));
@@ -321,8 +302,7 @@ impl Chain {
         is_changed
     }
 
-    /// Builds a chain that ends in `current`, taking its ancestors from `known`. If `known`
-    /// contains a version several times, the first copy is used.
+    /// Builds a chain from `current` and its ancestors in `known`.
     fn from_versions(
         current: Charter,
         known: impl IntoIterator<Item = Charter>,

@@ -11,14 +11,12 @@ pub const TRUSTEES_MAX: usize = 32;
 /// Maximum number of addresses of one trustee.
 pub const ADDRESSES_MAX: usize = 8;
 
-/// A publisher that may approve the next version of the charter by signing it with its root keys.
+/// A publisher that may sign changes to the charter.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Trustee {
-    /// The trustee's identity. The charter embeds it, so that signatures can be verified without
-    /// any other data.
+    /// The trustee's identity, including its root keys.
     pub identity: Arc<Identity>,
-    /// Multiaddresses of the trustee's node. New nodes dial these addresses first. The syntax is
-    /// not validated.
+    /// Multiaddresses of the trustee's node, used for bootstrapping. Not validated.
     pub addresses: Vec<String>,
 }
 
@@ -40,13 +38,13 @@ impl Trustee {
 pub struct Terms {
     /// Name of the network, for display: 1 to 100 bytes without control characters.
     pub name: String,
-    /// The trustees. A [`Charter`](super::Charter) keeps them sorted by id and free of duplicates.
+    /// The trustees, sorted by id once they are part of a [`Charter`](super::Charter).
     pub trustees: Vec<Trustee>,
     /// Former trustees. They remain members without needing vouches.
     pub former_trustees: BTreeSet<PublisherId>,
     /// Publishers that are never members.
     pub blocked: BTreeSet<PublisherId>,
-    /// Entries whose content no node may store. Only their Merkle leaves remain in the catalog.
+    /// Entries whose content no node may store.
     pub blocked_entries: BTreeSet<(PublisherId, Slug)>,
 }
 
@@ -63,15 +61,15 @@ impl Terms {
         self.trustees.iter().find(|it| it.publisher() == *publisher)
     }
 
-    /// Whether the charter blocks this individual entry. Does not check whether the whole publisher
-    /// is blocked.
+    /// Whether the entry is on the charter's list of blocked entries. Does not check whether the
+    /// whole publisher is blocked.
     #[must_use]
     pub fn blocks_entry(&self, publisher: &PublisherId, slug: &Slug) -> bool {
         !self.blocked_entries.is_empty()
             && self.blocked_entries.contains(&(*publisher, slug.clone()))
     }
 
-    /// Adds a trustee. If the publisher already is a trustee, its addresses are replaced.
+    /// Adds or replaces a trustee.
     pub fn add_trustee(&mut self, trustee: Trustee) {
         self.remove_trustee(&trustee.publisher());
         self.former_trustees.remove(&trustee.publisher());
@@ -93,9 +91,7 @@ impl Terms {
         self.blocked.insert(publisher);
     }
 
-    /// Adds the trustees, the former trustees and the blocked publishers and entries of `other`.
-    ///
-    /// `self` keeps its name. If both charters list a trustee, the addresses from `self` are kept.
+    /// Adds the trustees and blocklists of `other`. In a conflict, `self` takes precedence.
     pub fn merge(&mut self, other: &Self) {
         for trustee in &other.trustees {
             if self.trustee(&trustee.publisher()).is_none() {

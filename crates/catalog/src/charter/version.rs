@@ -18,7 +18,8 @@ use super::terms::{ADDRESSES_MAX, TRUSTEES_MAX, Terms, Trustee};
 
 /// Maximum size of a signed charter version. A version of this size fits in one network frame.
 pub const CHARTER_BYTES_MAX: usize = 240 * 1024;
-/// Maximum size of a charter version before it is signed. The limit leaves room for all signatures.
+/// Maximum size of a charter version without its signatures. The limit leaves room for all
+/// signatures.
 const UNSIGNED_BYTES_MAX: usize = 160 * 1024;
 const PREDECESSORS_MAX: usize = 3;
 const NAME_BYTES_MAX: usize = 100;
@@ -28,10 +29,10 @@ const VERSION: u64 = 1;
 /// Error creating or parsing a charter.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum CharterError {
-    /// The bytes are neither a charter in a `COSE_Sign` envelope nor a list of charters.
+    /// The input is not a valid COSE encoding of a charter.
     #[error("not a charter: {0}")]
     Cose(#[from] CoseError),
-    /// The charter uses a newer format than this software supports. This is not the sender's fault.
+    /// The charter format is too new for this software. The sender is not at fault.
     #[error("charter format {0} needs a newer kreisnetz")]
     UnknownVersion(u64),
     /// The named field is invalid.
@@ -50,8 +51,7 @@ pub enum CharterError {
     /// the entry.
     #[error("a blocked entry cannot be unblocked")]
     UnblocksEntry,
-    /// No signing key was given, or a key does not belong to a trustee of the preceding charter
-    /// version.
+    /// No signing key was given, or a key does not belong to a trustee.
     #[error("the keys do not belong to an eligible trustee")]
     NotATrustee,
 }
@@ -128,10 +128,9 @@ impl Payload {
     }
 }
 
-/// One version of the charter, with any number of signatures. Cheap to clone.
+/// One version of the charter, with its signatures. Cheap to clone.
 ///
-/// The trustees of the preceding version must sign it. Use [`Self::is_approved_by`] to check their
-/// signatures.
+/// Use [`Self::is_approved_by`] to verify the signatures.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Charter(Arc<Parsed>);
 
@@ -244,13 +243,13 @@ impl Charter {
         &self.0.bytes
     }
 
-    /// Returns the payload digest, which identifies the version regardless of its signatures.
+    /// Returns the digest that identifies this version. It does not cover the signatures.
     #[must_use]
     pub fn digest(&self) -> Digest {
         self.0.digest
     }
 
-    /// Returns the check digits that operators compare before installing a charter manually.
+    /// Returns the charter's check digits, a short fingerprint for manual comparison.
     #[must_use]
     pub fn check_digits(&self) -> CheckDigits {
         check_digits(self.0.digest.as_bytes())
@@ -261,8 +260,7 @@ impl Charter {
         self.0.network
     }
 
-    /// Returns the version number. The first version is 1. Each later version is one higher than
-    /// its highest predecessor.
+    /// Returns the version number, starting at 1.
     #[must_use]
     pub fn number(&self) -> u64 {
         self.0.number

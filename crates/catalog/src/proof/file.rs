@@ -11,8 +11,7 @@ use crate::{HeadRelation, InclusionPath, Leaf, Neighbours, VerifiedWitness, WITN
 /// The supported format version.
 const VERSION: u64 = 1;
 
-/// The serialised form of a proof: the CBOR map `{v, head, kind, leaf, path, slug, entry,
-/// inception, witnesses}`.
+/// The serialised form of a proof, a CBOR map.
 ///
 /// A proof of absence has `neighbours` instead of `leaf`, `path` and `entry`. A proof of withdrawal
 /// omits `entry`. Signed or hashed data is embedded byte for byte.
@@ -40,7 +39,7 @@ enum Kind {
     Proof,
 }
 
-/// A county's evidence that it has seen the catalog, together with that county's identity document.
+/// A county's identity and its evidence that it has seen the catalog.
 #[derive(Debug, Deserialize, Serialize)]
 pub(super) struct WitnessRecord {
     pub(super) witness: ByteBuf,
@@ -130,9 +129,7 @@ impl ProofFile {
     }
 }
 
-/// Selects up to [`PROOF_WITNESSES_MAX`] witnesses for a proof and sorts them by publisher.
-///
-/// Witnesses that contradict the catalog head are chosen first, and then the oldest ones.
+/// Selects up to [`PROOF_WITNESSES_MAX`] witnesses, preferring contradicting and then older ones.
 fn select_witnesses(
     mut candidates: Vec<(HeadRelation, VerifiedWitness, Identity)>,
 ) -> Vec<WitnessRecord> {

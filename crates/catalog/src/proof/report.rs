@@ -15,15 +15,14 @@ use crate::{Content, Head, HeadRelation, Leaf, Position, Witness, verify_head};
 pub struct ProofReport {
     pub slug: Slug,
     pub claim: ProvenClaim,
-    /// The publisher as it describes itself. To confirm who it is, users must compare the check
+    /// The publisher, as it describes itself. To confirm who it is, users must compare the check
     /// digits of its id.
     pub publisher: ProvenPublisher,
     pub network: NetworkId,
     pub head: Verified<Head>,
-    /// Other counties that have seen the proven catalog head, or a later head from the same signing
-    /// key period. Sorted by id.
+    /// Other counties that have seen this or a later version of the catalog, sorted by id.
     pub witnesses: Vec<ProvenWitness>,
-    /// Counties that have seen a different catalog head with the same epoch and sequence number.
+    /// Counties that have seen a conflicting version of the catalog.
     pub contradictions: Vec<ProvenWitness>,
 }
 
@@ -48,8 +47,7 @@ pub enum ProvenClaim {
 /// A publisher as described by its own identity document.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct ProvenPublisher {
-    /// The publisher's id. This is the only verified field; the publisher chooses the others
-    /// freely.
+    /// The publisher's id. This is the only verified field.
     pub id: PublisherId,
     pub class: Class,
     pub ags: Option<Ags>,
@@ -57,18 +55,18 @@ pub struct ProvenPublisher {
     pub name: String,
 }
 
-/// Verified evidence that a county has seen a catalog head of the proof's publisher.
+/// Verified evidence that a county has seen the catalog.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct ProvenWitness {
     /// The witnessing county.
     pub publisher: ProvenPublisher,
-    /// Number of the signing key period in which the witnessing county signed.
+    /// Generation number of the witness's signing key.
     pub epoch: u64,
     /// Time at which the witness signed.
     pub issued: Timestamp,
-    /// Epoch and sequence number of the catalog head that the county saw.
+    /// The catalog version that the witness saw.
     pub position: Position,
-    /// How the catalog head that the county saw relates to the head in the proof.
+    /// How the version that the witness saw relates to the proven version.
     pub relation: HeadRelation,
 }
 
@@ -91,8 +89,7 @@ impl ProofReport {
     }
 }
 
-/// Verifies all parts of a proof file and returns the report. `claimed` is the file's catalog head,
-/// parsed but not yet verified.
+/// Verifies all parts of a proof file and returns the report.
 pub(super) fn check(
     file: &ProofFile,
     claimed: Signed<Head>,

@@ -38,7 +38,7 @@ fn published() -> County {
     county
 }
 
-/// Returns labelled examples of one county's valid heads, from the lowest rank to the highest.
+/// Returns labelled examples of valid heads, from oldest to newest.
 fn valid() -> Vec<(&'static str, Vec<u8>)> {
     let mut county = published();
     let first = county.head().bytes().to_vec();
@@ -70,7 +70,6 @@ fn valid() -> Vec<(&'static str, Vec<u8>)> {
     heads
 }
 
-/// Returns a head whose delegation is signed by the keys derived from `seeds`.
 fn with_delegation_signed_by(seeds: &[u8]) -> Vec<u8> {
     let county = published();
     let keys: Vec<SecretKey> = seeds.iter().copied().map(key).collect();

@@ -79,8 +79,7 @@ fn head_with<const N: usize>(county: &County, fields: [(&str, Value); N]) -> Vec
     cose::sign1(&payload, &key(SIGNING))
 }
 
-/// Signs a head for `county` as a future version might: with an unknown field, and an extra
-/// signature on the key delegation.
+/// Signs a head with an unknown field and an extra signature, as a future version might.
 pub(crate) fn extended_head(county: &County) -> Vec<u8> {
     let delegation = cosigned(county.signer.delegation().bytes());
     let fields = [

@@ -6,7 +6,7 @@ use proptest::prelude::*;
 
 const SLUGS: [&str; 4] = ["a", "b", "c", "d"];
 
-/// One change to a test catalog. Each step publishes a new head, even if it changes nothing.
+/// One change to a test catalog.
 #[derive(Clone, Copy, Debug)]
 enum Step {
     Put(&'static str, &'static str),
@@ -53,8 +53,7 @@ fn start() -> County {
     county
 }
 
-/// Returns two forks of a catalog, the lower-ranked one first. Both start with the steps in
-/// `common`, and continue with `a` or `b`.
+/// Returns two forks of a catalog, with the losing fork first.
 fn forked(common: &[Step], a: &[Step], b: &[Step]) -> [County; 2] {
     let common = after(&start(), common);
     let mut copies = [after(&common, a), after(&common, b)];
@@ -73,8 +72,7 @@ fn detects_fork(loser: &County, winner: &County) -> bool {
     )
 }
 
-/// Merges two forks of a catalog as a real node does. A new head is signed only if the result
-/// differs from the higher-ranked fork.
+/// Merges two forks of a catalog as a real node does.
 fn repair(own: &County, foreign: &County, clock: u64) -> County {
     let merged = merge(own, foreign);
     let mut next = std::cmp::max_by_key(own, foreign, |copy| copy.head().rank()).clone();
@@ -86,8 +84,7 @@ fn repair(own: &County, foreign: &County, clock: u64) -> County {
     next
 }
 
-/// Creates two forks from `first` and `second` and merges them. Returns the leaf of the entry "a"
-/// in the merged catalog, in the first fork and in the second fork.
+/// Merges two forks. Returns the test entry's leaf in the result and in each fork.
 fn winner_of(first: &[Step], second: &[Step]) -> [Option<Leaf>; 3] {
     let (first, second) = (after(&start(), first), after(&start(), second));
     [

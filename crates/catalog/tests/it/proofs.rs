@@ -70,7 +70,7 @@ fn frontier(counties: &[&County]) -> Vec<FrontierItem> {
     items
 }
 
-/// Makes the county `by` sign evidence that it has seen the catalog of `seen[0]`.
+/// Makes one county sign evidence that it has seen the first county in `seen`.
 fn witness_by(by: &mut County, seen: &[&County], day: u64) -> (VerifiedWitness, Identity) {
     let head = by.publish_seeing(Vec::new(), seen, day);
     (

@@ -129,8 +129,7 @@ fn blocked_entry_is_neither_required_nor_stored() {
     }
 }
 
-/// Returns a validly signed catalog with one entry, whose slug is "kuubu" and whose content is
-/// `bytes`.
+/// Returns a signed catalog whose only entry is `bytes`.
 fn catalog_referencing(bytes: &[u8]) -> Delta {
     let mut author = uelzen();
     author.publish_delta(Vec::new(), 0);

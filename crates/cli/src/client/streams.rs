@@ -23,7 +23,7 @@ use tokio::sync::{mpsc, watch};
 use super::{Client, http_request, malformed_response, read_body};
 
 const UPLOAD_CHUNK_BYTES: usize = 128 * 1024;
-/// Maximum length of a line in a streamed response, enough for 10,000 files with their digests.
+/// Maximum length of a line in a streamed response. It fits 10,000 files with their digests.
 const LINE_BYTES_MAX: usize = 16 * 1024 * 1024;
 
 /// Streaming requests. These methods return the same errors as [`Client::call`].
@@ -66,7 +66,7 @@ impl Client {
         Ok(ChunkReader::new(chunks))
     }
 
-    /// Plans or performs a fetch, reporting to `progress`.
+    /// Asks the node to fetch an asset's files, and reports to `progress`.
     pub async fn fetch(
         &self,
         request: &FetchRequest,
@@ -102,8 +102,7 @@ impl Client {
     }
 }
 
-/// Forwards the chunks of a response body to a channel. If the body ends prematurely, the error
-/// `truncated` is sent as the last item.
+/// Forwards a response body to a channel. Sends the error `truncated` if the body ends early.
 fn receive(mut body: Incoming, truncated: Failure) -> mpsc::Receiver<Chunk> {
     let (sender, receiver) = chunks::channel();
     tokio::spawn(async move {
@@ -129,8 +128,7 @@ fn read_frame(file: &mut File, sent: &AtomicU64) -> io::Result<Option<Frame<Byte
     Ok((length > 0).then(|| Frame::data(bytes.into())))
 }
 
-/// Returns the next line of `body`. `buffer` keeps any bytes that were read past the end of the
-/// line.
+/// Reads the next line of `body`. Leftover bytes stay in `buffer`.
 async fn read_line(body: &mut Incoming, buffer: &mut Vec<u8>) -> Result<Option<Vec<u8>>, Failure> {
     loop {
         if let Some(end) = buffer.iter().position(|byte| *byte == b'\n') {

@@ -17,8 +17,8 @@ use crate::session::Session;
 #[command(name = "acknowledge", alias = "bestaetigen")]
 pub(super) struct AcknowledgeArgs {}
 
-/// Shows the catalog heads that another machine signed with our key, and acknowledges them once the
-/// user confirms. Heads that arrive during the prompt are not acknowledged.
+/// Asks the user to acknowledge the catalog versions that another machine signed with our key.
+/// Versions that arrive during the prompt are not acknowledged.
 pub(super) async fn run(session: &mut Session<'_>, _: AcknowledgeArgs) -> Result<u8, Failure> {
     let mut count = None;
     if session.needs_confirmation() {
@@ -47,8 +47,7 @@ async fn send(
     acknowledge_stopped(&Home::new(session.home()), request, now)
 }
 
-/// Renders the catalog heads that another machine signed, with a warning about the effect of
-/// acknowledging them.
+/// Renders the catalog versions that the user is asked to acknowledge.
 fn render_plan(heads: &ForeignHeads, screen: &Screen) -> String {
     let warning = marked_line(screen, Mark::Warning, "acknowledge-plan", &Args::default());
     foreign_heads(heads, screen) + &warning

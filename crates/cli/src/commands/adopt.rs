@@ -172,11 +172,9 @@ async fn confirm(
     Ok(planned.entry)
 }
 
-/// Fetches the files of the entry that is about to be adopted, and shows the progress. Writes the
-/// files to the folder `to` if given.
+/// Fetches the files of the entry to adopt, and writes them to `to` if given.
 ///
-/// Returns the digest of the planned adoption and the result of the fetch, or `None` if no files
-/// are needed.
+/// Returns the plan's digest and the fetch result, or `None` if no files are needed.
 async fn fetch_files(
     session: &mut Session<'_>,
     client: &Client,
@@ -275,7 +273,7 @@ fn render_with(data: &AdoptData, files_key: &str, screen: &Screen) -> String {
     out + &next_hint(screen, "adopt-next", &Args::default())
 }
 
-/// Renders the optional details that the adoption will make public, such as note and costs.
+/// Renders the optional details that the adoption will make public, such as costs.
 fn render_disclosures(request: &AdoptRequest, screen: &Screen) -> String {
     let days = request.effort_days.map(|days| days.to_string());
     let procurement = (request.procurement.as_deref())

@@ -102,7 +102,6 @@ fn row(item: &AdopterItem, screen: &Screen) -> Vec<Cell> {
     ]
 }
 
-/// Formats an optional date as a cell.
 pub(super) fn date(language: Language, date: Option<Day>) -> Cell {
     Cell::new(
         date.map(|date| day(language, date)).unwrap_or_default(),

@@ -169,8 +169,8 @@ fn copy_to_file(mut reader: ChunkReader, mut file: File) -> Result<(), Failure> 
     file.flush().map_err(Failure::internal)
 }
 
-/// Deletes this county's oldest backups until only `backup.keep` remain. Does nothing unless
-/// `folder` is the configured backup folder.
+/// Deletes this county's oldest backups until `backup.keep` remain. Only applies to the configured
+/// backup folder.
 fn prune(
     session: &Session<'_>,
     folder: &Path,
@@ -228,7 +228,7 @@ fn latest_backup(session: &Session<'_>) -> Result<PathBuf, Failure> {
         })
 }
 
-/// Returns `explicit`, falling back to the configured backup folder.
+/// Returns the folder `explicit` if given, or else the configured backup folder.
 fn folder(session: &Session<'_>, explicit: Option<PathBuf>) -> Result<PathBuf, Failure> {
     let folder = explicit.or_else(|| session.config().backup.folder(&Home::new(session.home())));
     folder.ok_or_else(|| {
@@ -247,7 +247,7 @@ fn print(
     session.print(&response, text).map(|()| 0)
 }
 
-/// Renders a new backup, what it excludes, and any old backups that were deleted.
+/// Renders the result of creating a backup.
 fn render_created(response: &ApiResponse<BackupData>, screen: &Screen) -> String {
     let data = &response.data;
     if data.dry_run {
@@ -287,7 +287,7 @@ fn render_created(response: &ApiResponse<BackupData>, screen: &Screen) -> String
     text + &next_hint(screen, "backup-next", &args!["file" => &data.file])
 }
 
-/// Renders a verified backup's contents and its owner's check digits.
+/// Renders the result of verifying a backup.
 fn render_verified(response: &ApiResponse<BackupData>, screen: &Screen) -> String {
     let digits = Fact::new(screen, "backup-digits", &response.data.check_digits);
     marked_line(
@@ -299,8 +299,7 @@ fn render_verified(response: &ApiResponse<BackupData>, screen: &Screen) -> Strin
         + &facts(screen, &[digits])
 }
 
-/// Renders a restored backup, the location of the replaced data, and the steps required before the
-/// node can sign.
+/// Renders the result of restoring a backup.
 fn render_restored(response: &ApiResponse<BackupData>, screen: &Screen) -> String {
     let mut args = message_args(&response.data, screen);
     args.set("home", response.data.home.as_deref().unwrap_or_default());

@@ -140,8 +140,7 @@ async fn show(session: &Session<'_>, output: Option<PathBuf>) -> ApiResult<Chart
     Ok(response)
 }
 
-/// Returns a description of the charter `chain`. Asks the local node if it belongs to the same
-/// network, and otherwise uses only the data in `chain`.
+/// Describes the charter `chain`, using the local node's data if possible.
 async fn examine(session: &Session<'_>, chain: &Chain) -> ApiResult<CharterData> {
     match send(
         session,
@@ -217,8 +216,8 @@ async fn found(
     Ok(0)
 }
 
-/// Changes the settings so that the node may dial the private IP addresses in the charter `chain`.
-/// The user must have confirmed that charter.
+/// Allows the node to dial the private IP addresses in a charter. The user must have confirmed the
+/// charter.
 fn allow_private_addresses(session: &mut Session<'_>, chain: &Chain) -> Result<(), Failure> {
     let ranges = &session.loaded.config.network.private_ranges;
     let addresses = chain.trustees.iter().flat_map(|it| &it.addresses);
@@ -237,7 +236,7 @@ fn allow_private_addresses(session: &mut Session<'_>, chain: &Chain) -> Result<(
     Ok(())
 }
 
-/// Replaces each `COUNTY=HOST` with one `COUNTY=MULTIADDRESS` for each address of the host.
+/// Resolves each `COUNTY=HOST` to one or more `COUNTY=MULTIADDRESS`.
 fn resolve_hosts(inputs: Vec<String>) -> Result<Vec<String>, Failure> {
     let mut resolved = Vec::new();
     for input in inputs {
@@ -333,7 +332,7 @@ async fn take(
     send(session, &CharterOperation::Take(request)).await
 }
 
-/// Writes the charter to a new file. An existing file is never overwritten, since it may contain
+/// Writes the charter to a new file. Never overwrites a file. An existing file may contain
 /// collected signatures.
 fn write(session: &Session<'_>, path: &Path, data: &mut CharterData) -> Result<(), Failure> {
     let contents = hex::decode(data.contents.take().unwrap_or_default());
@@ -370,7 +369,7 @@ enum Action {
     Take,
 }
 
-/// Renders the version, the action taken and the next step.
+/// Renders a charter version, the action taken and the next step.
 fn render(data: &CharterData, action: Action, screen: &Screen) -> String {
     let file = data.file.as_deref().map(shell_quote).unwrap_or_default();
     let args = args!["file" => file, "version" => data.version];
@@ -397,7 +396,7 @@ fn render(data: &CharterData, action: Action, screen: &Screen) -> String {
     done_text + &command(screen, next, &args)
 }
 
-/// Renders the details to review before signing or accepting a version.
+/// Renders the details of a charter version for the user to review.
 fn render_details(data: &CharterData, screen: &Screen) -> String {
     if data.trustees.is_empty() && data.predecessors.is_empty() {
         return message_line(screen, "charter-unfounded", &Args::default());
@@ -520,7 +519,8 @@ fn name(party: &CharterParty) -> String {
     (party.publisher.as_ref()).map_or_else(|| party.id.clone(), labels::publisher)
 }
 
-/// Formats a name with its check digits, since several identities can claim the same county.
+/// Formats a publisher's name together with the check digits of its ID. Several identities can
+/// claim the same county.
 fn name_with_digits(party: &CharterParty) -> String {
     format!("{} · {}", name(party), party.check_digits)
 }

@@ -22,15 +22,13 @@ use crate::render::screen::{Layout, Screen};
 use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
 
-/// Keys of the rows that are omitted on a terminal because they are too wide. `show` and
-/// spreadsheet exports still include them.
+/// Keys of the rows that are too wide for a terminal.
 const WIDE_ROWS: [&str; 3] = ["publisher", "used_by", "contact"];
 
-/// Maximum number of entries to include in a briefing paper for the county council.
+/// Maximum number of entries in a briefing paper for the county council.
 const PAPER_ENTRIES_MAX: usize = 4;
 
-/// Keys of the comparison rows, most important first. The least important rows are dropped if the
-/// terminal is too short.
+/// Keys of the comparison rows, most important first.
 const ROW_PRIORITY: [&str; 14] = [
     "mirrored_from",
     "title",
@@ -48,8 +46,7 @@ const ROW_PRIORITY: [&str; 14] = [
     "accessibility",
 ];
 
-/// Keys of the rows that show the publisher's own costs. A short terminal drops these rows first,
-/// because other rows already include those costs.
+/// Keys of the rows that show the publisher's own costs.
 const PUBLISHER_COST_ROWS: [&str; 3] = ["five_years", "once", "year"];
 
 /// Minimum number of rows, regardless of terminal height.
@@ -126,8 +123,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: CompareArgs) -> Result<
     Ok(0)
 }
 
-/// Renders the comparison table, and notes how many rows are the same for all entries. On a
-/// terminal, drops rows until the output fits on the screen.
+/// Renders the comparison table. Drops rows that do not fit on the terminal.
 #[must_use]
 pub fn render(response: &ApiResponse<CompareData>, screen: &Screen) -> String {
     let data = &response.data;
@@ -157,8 +153,7 @@ pub fn render(response: &ApiResponse<CompareData>, screen: &Screen) -> String {
     out
 }
 
-/// Returns the sort key for dropping the row `key` from a table that is too tall. Rows with a
-/// higher key are dropped first.
+/// Returns a sort key for a row. Rows that sort last are dropped first.
 fn drop_order(key: &str) -> (bool, usize) {
     let position = ROW_PRIORITY.iter().position(|important| *important == key);
     (

@@ -14,8 +14,7 @@ use crate::invocation::Invocation;
 use crate::output::write_out;
 use crate::process::Process;
 
-/// Hidden command that the shell scripts run to get completion candidates. Its last argument is the
-/// word to complete.
+/// Name of the hidden command that prints completion candidates.
 pub(crate) const REQUEST: &str = "__complete";
 
 const BASH: &str = r#"_kreisnetz() {
@@ -91,7 +90,7 @@ pub(crate) fn complete(process: &mut Process<'_>) -> Result<u8, Failure> {
     write_out(process.stdout, &lines).map(|()| 0)
 }
 
-/// Whether a shell reads `word` as one literal argument.
+/// Whether `word` has no special meaning to a shell.
 fn is_inert(word: &str) -> bool {
     let is_plain = |c: char| c.is_ascii_alphanumeric() || "-_./,=äöüß".contains(c);
     // zsh expands a leading `=` to the path of a command.

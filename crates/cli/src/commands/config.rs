@@ -177,7 +177,7 @@ fn unquoted(value: &serde_json::Value) -> String {
     }
 }
 
-/// Fails if the settings file is unreadable, since `config` has to show its contents.
+/// Fails if the settings file is unreadable.
 fn require_readable(home: &Home) -> Result<(), Failure> {
     match open_file(&home.config()) {
         Err(error) if error.kind() == ErrorKind::PermissionDenied => {

@@ -116,8 +116,7 @@ async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
     Ok(flawed.map_or(0, |_| ErrorCode::Partial.exit()))
 }
 
-/// Fills a new home with catalogs, either from the network or from a bundle. Returns the catalog
-/// counts, and the import report if a bundle was used.
+/// Fills a new home with catalogs from the network or a bundle.
 async fn fill(
     session: &mut Session<'_>,
     network: &Network,
@@ -139,7 +138,7 @@ async fn fill(
     Ok(filled)
 }
 
-/// Returns a running node that has been given the network's contact addresses.
+/// Returns a running node that knows the network's contact addresses.
 async fn start(session: &Session<'_>, network: &Network) -> Result<Node, Failure> {
     if !session.client().is_running().await {
         let settings = network.settings(session.loaded);

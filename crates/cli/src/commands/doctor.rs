@@ -22,7 +22,7 @@ use crate::render::layout::message_line;
 use crate::render::screen::Screen;
 use crate::session::Session;
 
-/// Timeout for the reachability check by other nodes.
+/// Timeout for checking whether other nodes can reach this one.
 const REACHABILITY_TIMEOUT: Duration = Duration::from_secs(45);
 
 #[derive(clap::Parser, Debug)]
@@ -104,8 +104,7 @@ async fn run(session: &mut Session<'_>, args: DoctorArgs) -> Result<u8, Failure>
     Ok(exit_code(&response.data.checks))
 }
 
-/// Returns the exit code for the most severe of the `checks`. The codes are the same as for
-/// `status`.
+/// Returns the exit code for the most severe result in `checks`.
 fn exit_code(checks: &[Check]) -> u8 {
     match checks.iter().map(|check| check.level).max() {
         Some(Level::Error) => ErrorCode::NotReady.exit(),
@@ -121,8 +120,7 @@ async fn failing_checks(node: &Backend, lang: Option<String>) -> Result<Vec<Chec
     Ok(checks)
 }
 
-/// Returns the addresses of known peers, connected ones first. The source address of an inbound
-/// connection is left out, because nothing listens there.
+/// Returns the dialable addresses of known peers. Connected peers come first.
 async fn peer_addresses(node: &Client) -> Result<Vec<Target>, Failure> {
     let mut peers = node.call(&PeersRequest::default()).await?.data.items;
     peers.sort_by_key(|peer| peer.state != PeerState::Connected);

@@ -175,8 +175,7 @@ fn print_draft(
     )
 }
 
-/// Uses a dry run of `publish` to find the drafts that differ from their published entries. Does
-/// nothing if no node is running.
+/// Asks the running node, if any, which drafts differ from their published entries.
 async fn compare_with_published(
     session: &Session<'_>,
     response: &mut ApiResponse<DraftListData>,
@@ -254,8 +253,8 @@ fn draft_state(planned: &PublishData, slug: &str, path: &str) -> DraftState {
     }
 }
 
-/// Asks whether to import the images referenced by a `publiccode.yml`, since the next `publish`
-/// makes them public. In non-interactive use, they are imported without asking.
+/// Asks whether to import the images of a `publiccode.yml`. Non-interactive use imports them
+/// without asking.
 fn confirm_images(
     session: &mut Session<'_>,
     request: &DraftImportRequest,
@@ -282,7 +281,7 @@ fn confirm_images(
     }
 }
 
-/// Lists the proposals that wait for approval. Empty if there are none, or when piped.
+/// Renders the proposals that await approval. Returns an empty string for piped output.
 fn render_proposals(items: &[ProposalItem], screen: &Screen) -> String {
     if items.is_empty() || screen.layout() == Layout::Pipe {
         return String::new();

@@ -91,8 +91,8 @@ pub(super) async fn run(session: &mut Session<'_>, args: ExportArgs) -> Result<u
     }
 }
 
-/// Exports catalogs as DCAT (RDF). By default only the local catalog is exported, because a data
-/// portal would attribute all exported entries to this county.
+/// Exports catalogs as DCAT (RDF). Only our own catalog is exported by default. A data portal would
+/// attribute all exported entries to this county.
 async fn dcat(session: &mut Session<'_>, args: DcatArgs) -> Result<u8, Failure> {
     let file = args.file;
     let programme = args
@@ -122,8 +122,7 @@ async fn dcat(session: &mut Session<'_>, args: DcatArgs) -> Result<u8, Failure> 
     output_file::write(session, file, bytes, &format, (source, warning))
 }
 
-/// Exports an asset as `publiccode.yml`. Tries to fetch the asset's original file first, and falls
-/// back to generating it from the entry.
+/// Exports an asset as `publiccode.yml`. Generates the file if the original is unavailable.
 async fn publiccode(
     session: &mut Session<'_>,
     reference: &str,

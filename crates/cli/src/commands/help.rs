@@ -63,8 +63,7 @@ pub(crate) fn print(process: &mut Process<'_>, topic: Option<&str>) -> Result<u8
     output.text(&text).map(|()| 0)
 }
 
-/// Formats a help page for the terminal. If the page is taller than `height`, its list of global
-/// flags is replaced by a short pointer.
+/// Formats a help page. Omits the global flags if the page is taller than `height`.
 fn page(
     topic: Option<&str>,
     language: Language,

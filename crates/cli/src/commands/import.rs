@@ -89,7 +89,7 @@ async fn download_if_url(
     }
 }
 
-/// Returns a nonzero exit code if any data was rejected. The response lists the details.
+/// Returns a nonzero exit code if any data was rejected.
 const fn exit_code(data: &ImportData) -> u8 {
     if data.is_failed() {
         ErrorCode::HashMismatch.exit()

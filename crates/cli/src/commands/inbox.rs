@@ -68,7 +68,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: InboxArgs) -> Result<u8
     Ok(0)
 }
 
-/// Renders one row per message, followed by the suggested command for handling the first message.
+/// Renders one row per message, and a suggested next command.
 #[must_use]
 pub fn render(response: &ApiResponse<InboxData>, screen: &Screen) -> String {
     let data = &response.data;
@@ -118,8 +118,7 @@ pub fn render(response: &ApiResponse<InboxData>, screen: &Screen) -> String {
     out + &command(screen, "inbox-read", &args!["id" => &first.id])
 }
 
-/// Renders the full text of the messages that are too long for the table, such as those with e-mail
-/// addresses.
+/// Renders the messages that are too long for the table.
 pub(super) fn render_notices(items: &[InboxItem], screen: &Screen) -> String {
     let texts = items.iter().filter_map(|item| match item.what {
         InboxKind::ConfirmDue => Some(

@@ -61,10 +61,7 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: InitArgs) -> Result
     invocation.with_session(|session| run(session, &args, sources))
 }
 
-/// Performs the steps of `init` that run before root is dropped. Prompts for missing values and
-/// creates the folder for the recovery sheet, which may need root access.
-///
-/// Returns the user's answers as flags for re-executing the command as the home's owner.
+/// Runs the steps of `init` that may need root. Returns the user's answers as command-line flags.
 fn prepare_as_root(session: &mut Session<'_>, args: &InitArgs) -> Result<Vec<String>, Failure> {
     let (request, host) = request(session, args)?;
     let home = Home::new(session.home());
@@ -131,7 +128,7 @@ fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u
     Ok(0)
 }
 
-/// Returns the charter file given with `--network`, or else the system-wide charter file. The
+/// Returns the path of the charter file to use: `--network`, or else the system-wide one. The
 /// system-wide file is not used when founding a network or converting a read-only home.
 fn network_file(session: &Session<'_>, args: &InitArgs) -> Option<PathBuf> {
     let is_chosen = args.found || Home::new(session.home()).is_reader();
@@ -139,8 +136,8 @@ fn network_file(session: &Session<'_>, args: &InitArgs) -> Option<PathBuf> {
     args.network.clone().or(system.filter(|_| !is_chosen))
 }
 
-/// Builds the request from the flags, prompting for missing values. When founding a network, also
-/// returns the host name that the user entered. Does not write any files.
+/// Builds the `init` request, prompting for missing values. Also returns the host name that a
+/// founder entered.
 fn request(
     session: &mut Session<'_>,
     args: &InitArgs,
@@ -209,7 +206,7 @@ fn request(
     Ok((request, host))
 }
 
-/// Renders the new identity, its network and admission status, and the next steps.
+/// Renders the new identity and the next steps.
 fn render(response: &ApiResponse<InitData>, screen: &Screen) -> String {
     let data = &response.data;
     // A dry run generates no keys, and therefore no check digits.
@@ -264,8 +261,7 @@ fn render(response: &ApiResponse<InitData>, screen: &Screen) -> String {
     out
 }
 
-/// Renders the list of members that the user should ask for a vouch, and introduces the e-mail to
-/// send to them.
+/// Renders instructions for applying for membership.
 fn render_application(application: &Application, screen: &Screen) -> String {
     let (members, language) = (&application.members, screen.language);
     let mut text = "\n".to_owned();

@@ -48,7 +48,7 @@ pub(crate) enum View {
     Mine,
 }
 
-/// The names of each view: English, German, then synonyms.
+/// The accepted names of each view: first English, then German, then synonyms.
 #[rustfmt::skip]
 pub(super) const VIEWS: &[(View, &[&str])] = &[
     (View::Topics, &["topics", "themen", "handlungsfelder", "categories", "kategorien", "tags"]),
@@ -149,8 +149,8 @@ pub(super) async fn browse(session: &mut Session<'_>, mut query: Query) -> Resul
     }
 }
 
-/// Adds a filter to `query` for the entry kind, topic or federal state called `name`. Returns
-/// `false` if `name` is none of these.
+/// Adds a filter for the entry kind, topic or federal state `name`. Returns `false` for an unknown
+/// name.
 fn add_filter(query: &mut Query, name: &str) -> bool {
     let wanted = slugify(name);
     let is_named = |schema: &&Schema| {
@@ -175,8 +175,7 @@ fn add_filter(query: &mut Query, name: &str) -> bool {
     true
 }
 
-/// Adds a default kind filter that hides county profiles and adoptions. Leaves `query` unchanged if
-/// it already filters by kind.
+/// Excludes county profiles and adoptions from `query`, unless it already filters by kind.
 fn offers(mut query: Query) -> Query {
     let names_kind = |filter: &String| {
         let facet = filter.split('=').next().and_then(Facet::by_label);
@@ -192,8 +191,8 @@ fn offers(mut query: Query) -> Query {
     query
 }
 
-/// Like [`offers`], but also includes third-party products that counties use. Products are left out
-/// if `query` filters by publisher.
+/// Restricts `query` to what counties offer and the third-party products that they use. Products
+/// are left out if `query` filters by publisher.
 fn offers_and_products(query: Query) -> Query {
     let adds_products = query.kind.is_empty() && query.publisher.is_empty();
     let mut query = offers(query);
@@ -203,7 +202,7 @@ fn offers_and_products(query: Query) -> Query {
     query
 }
 
-/// Wraps `data` in a response that has the timestamp, source and warnings of `from`.
+/// Wraps `data` in a response with the same metadata as `from`.
 fn derived<T: Document, U>(data: T, from: ApiResponse<U>) -> ApiResponse<T> {
     let mut response = ApiResponse::new(data, from.as_of, from.source);
     response.warnings = from.warnings;
@@ -310,8 +309,7 @@ fn render_entries(data: &SearchData, screen: &Screen) -> String {
     table + &next_hints(screen, &["list-next-show"], &args!["name" => first])
 }
 
-/// Renders search hits as a list with two lines per hit, numbered from `first_row`. For pipes and
-/// screen readers, renders the same table as `search`.
+/// Renders search hits as a numbered list that starts at `first_row`.
 fn render_hits(hits: &[SearchHit], first_row: usize, screen: &Screen) -> String {
     if screen.layout() != Layout::Terminal {
         return search::table(hits, screen);
@@ -365,7 +363,7 @@ fn require_rows(fail_empty: bool, rows: usize) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Runs `query` to get only its facet counts, without any hits. Fails if `-o` or `--sort` is set.
+/// Runs `query` and returns only its facet counts. Fails if `-o` or `--sort` is set.
 async fn count(
     session: &Session<'_>,
     backend: &Backend,

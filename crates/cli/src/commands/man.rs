@@ -27,7 +27,7 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: ManArgs) -> Result<
     Ok(0)
 }
 
-/// Returns kreisnetz(1), which lists the commands and contains all topics.
+/// Returns the main man page, kreisnetz(1).
 fn overview(language: Language) -> Result<String, Failure> {
     let mut page = title("kreisnetz", &language.say("man-summary"), language);
     page += &section(
@@ -67,7 +67,7 @@ fn pages(language: Language) -> Result<Vec<(String, String)>, Failure> {
     Ok(pages)
 }
 
-/// Writes all pages into a folder, replacing those of the same name.
+/// Writes all man pages into `folder`, overwriting existing ones.
 fn write(folder: &Path, language: Language) -> Result<(), Failure> {
     create_folder(folder, 0o755)?;
     pages(language)?
@@ -75,7 +75,7 @@ fn write(folder: &Path, language: Language) -> Result<(), Failure> {
         .try_for_each(|(name, page)| replace(&folder.join(name), PLAIN_MODE, page.as_bytes()))
 }
 
-/// Returns the first sentence of a help text, which begins with "kreisnetz COMMAND: ".
+/// Returns the first sentence of a command's help text.
 fn summary(text: &str) -> String {
     let text = text.split_once(": ").map_or(text, |(_, rest)| rest);
     let lines: Vec<_> = text
@@ -104,8 +104,7 @@ fn title(name: &str, summary: &str, language: Language) -> String {
     )
 }
 
-/// Formats a section. Prose is reflowed, while paragraphs with columns or commands keep their line
-/// breaks.
+/// Formats a section of a man page.
 fn section(heading: &str, text: &str) -> String {
     let paragraphs: Vec<_> = text
         .split("\n\n")
@@ -125,8 +124,7 @@ fn section(heading: &str, text: &str) -> String {
     format!(".SH {heading}\n.RS -5\n{}.RE\n", paragraphs.join(".PP\n"))
 }
 
-/// Escapes a line so that roff prints it literally, without interpreting requests or substituting
-/// characters.
+/// Escapes a line so that roff prints it literally.
 fn escape_roff(line: &str) -> String {
     let guard = if line.starts_with('.') { "\\&" } else { "" };
     let line = line

@@ -74,7 +74,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: PendingArgs) -> Result<
     Ok(0)
 }
 
-/// Lists non-members with their unmet admission requirements and the suggested next step.
+/// Renders the non-members and what each still needs for admission.
 fn render(response: &ApiResponse<PendingData>, screen: &Screen) -> String {
     let items = &response.data.items;
     if screen.layout() == Layout::Pipe {

@@ -20,8 +20,7 @@ use crate::render::layout::{Fact, facts, marked_line, message_line, next_hint};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
 
-/// Maximum number of witnesses that are listed by name. A witness is another publisher that has
-/// confirmed seeing the catalog.
+/// Maximum number of witnessing publishers to list by name.
 const NAMES_MAX: usize = 8;
 
 #[derive(clap::Parser, Debug)]
@@ -33,7 +32,7 @@ pub(super) struct ProofArgs {
     output: Option<PathBuf>,
 }
 
-/// Fetches a proof, verifies it as a recipient would, and writes it to a file.
+/// Fetches a proof, verifies it and writes it to a file.
 pub(super) async fn run(session: &mut Session<'_>, args: ProofArgs) -> Result<u8, Failure> {
     session.start("proof")?;
     let reference = session.reference(&args.reference)?;

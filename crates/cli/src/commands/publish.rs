@@ -43,7 +43,7 @@ const FILES_SHOWN_MAX: usize = 20;
 /// Maximum number of slugs in a suggested command.
 const SLUGS_SHOWN_MAX: usize = 50;
 
-/// Number of leading path components by which files are grouped when there are too many to list.
+/// Folder depth at which a long file list is summarised.
 const FOLDER_DEPTH: usize = 2;
 
 #[derive(clap::Parser, Debug)]
@@ -167,8 +167,8 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<
     Ok(exit_code(&args, handover.as_ref()))
 }
 
-/// Copies the change to peers and records the outcome in `response`. Returns `None` if no handover
-/// is needed, e.g. because a permanent node is running.
+/// Copies the published change to peers, and records the outcome in `response`. Returns `None` if
+/// no copying is needed.
 pub(super) async fn hand_over(
     session: &mut Session<'_>,
     node: Node,
@@ -182,8 +182,8 @@ pub(super) async fn hand_over(
     Some(handover)
 }
 
-/// Returns a nonzero exit code if `--wait` was given and peers do not yet have a complete copy of
-/// the change. Scripts treat 0 as a sign that this machine can shut down.
+/// Returns a nonzero exit code if `--wait` was given and replication is incomplete. Scripts treat 0
+/// as a sign that this machine can shut down.
 fn exit_code(args: &PublishArgs, handover: Option<&Handover>) -> u8 {
     let is_incomplete = handover.is_some_and(|handover| !handover.is_complete());
     if is_incomplete && args.wait.is_some_and(|wait| wait > 0) {
@@ -193,8 +193,7 @@ fn exit_code(args: &PublishArgs, handover: Option<&Handover>) -> u8 {
     }
 }
 
-/// Shows what would become public and asks for confirmation, unless there are no changes. Returns
-/// the plan's digest.
+/// Shows the planned changes and asks for confirmation. Returns the plan's digest.
 async fn confirm(
     session: &mut Session<'_>,
     client: &Client,
@@ -214,8 +213,7 @@ async fn confirm(
     Ok(planned.shown)
 }
 
-/// Builds the request from the drafts. With `--confirm`, the request's `county` draft gets today's
-/// date.
+/// Builds the publish request from the drafts.
 fn request(loaded: &LoadedConfig, args: &PublishArgs) -> Result<PublishRequest, Failure> {
     let mut request = PublishRequest {
         slugs: args.slugs.clone(),
@@ -233,7 +231,7 @@ fn request(loaded: &LoadedConfig, args: &PublishArgs) -> Result<PublishRequest, 
     Ok(request)
 }
 
-/// Like [`render`], but also reports which peers received a copy during `handover`.
+/// Like [`render`], but also lists the peers that received a copy.
 pub(super) fn render_handover(
     response: &ApiResponse<PublishData>,
     handover: Option<&Handover>,
@@ -246,8 +244,7 @@ pub(super) fn render_handover(
     render_plan(data, screen) + &handover.render(screen) + &undo(screen, data.undo.as_deref())
 }
 
-/// Renders the changes, the draft problems and the undo command. A dry run shows the command that
-/// applies the changes instead of the undo command.
+/// Renders the changes, the draft problems and a suggested next command.
 pub(super) fn render(response: &ApiResponse<PublishData>, screen: &Screen) -> String {
     let data = &response.data;
     let mut out = render_plan(data, screen);
@@ -288,8 +285,7 @@ pub(super) fn render(response: &ApiResponse<PublishData>, screen: &Screen) -> St
     out + &undo(screen, data.undo.as_deref())
 }
 
-/// Renders a note that `publish --confirm` declares all entries to be still accurate. Returns an
-/// empty string unless `is_confirmation` is set.
+/// Renders a note that explains `publish --confirm`, if `is_confirmation` is set.
 fn render_confirmation(is_confirmation: bool, screen: &Screen) -> String {
     if is_confirmation {
         message_line(screen, "publish-confirms", &Args::default())
@@ -445,8 +441,7 @@ fn changes(changes: &[Change], screen: &Screen) -> String {
     lines.map(|line| line + "\n").collect()
 }
 
-/// Returns the `--expect` value that identifies the catalog version on which the plan in `data` is
-/// based.
+/// Returns the catalog version that the plan in `data` is based on, in the format of `--expect`.
 pub(super) fn expect_value(data: &PublishData) -> String {
     let (epoch, seq) = (data.epoch, data.seq_before);
     kreisnetz_api::ExpectedHead::Position { epoch, seq }.to_string()

@@ -15,7 +15,7 @@ use crate::render::screen::{Layout, Mark, Screen};
 use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
 
-/// Maximum number of heads shown on a terminal.
+/// Maximum number of catalog versions shown on a terminal.
 const HEADS_SHOWN_MAX: usize = 10;
 
 #[derive(clap::Parser, Debug)]
@@ -56,7 +56,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublisherArgs) -> Resul
     Ok(0)
 }
 
-/// Renders a publisher's identity, membership, heads and any conflict.
+/// Renders a publisher's identity, membership and catalog versions.
 pub(super) fn render(response: &ApiResponse<PublisherData>, screen: &Screen) -> String {
     let data = &response.data;
     let (name, admission) = (
@@ -124,7 +124,7 @@ fn all_facts(data: &PublisherData, screen: &Screen) -> Vec<Fact> {
     facts
 }
 
-/// Describes why the publisher is a member. For a non-member, describes its status.
+/// Describes why the publisher is or is not a member.
 fn membership_reason(data: &PublisherData, screen: &Screen) -> String {
     let path = &data.path;
     let key = match (path.rule, path.standing) {

@@ -25,8 +25,7 @@ use crate::render::screen::{Mark, Screen};
 use crate::secret_screen::SecretScreen;
 use crate::session::Session;
 
-/// Maximum length of each list in the preview. The limit is needed because a key thief can add up
-/// to 20,000 entries.
+/// Maximum length of each list in the preview. A key thief can add up to 20,000 entries.
 const LISTED_MAX: usize = 200;
 
 #[derive(clap::Parser, Debug)]
@@ -53,8 +52,8 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: RecoverArgs) -> Res
     invocation.with_session(|session| run(session, args))
 }
 
-/// Re-executes the program as the home's owner. The recovery sheets are passed as inherited memfds,
-/// because that user may be unable to read the original files.
+/// Re-executes the program as the home's owner, passing on the recovery sheets as memfds. The owner
+/// may be unable to read the original files.
 pub(super) fn drop_root_with_sheets(
     invocation: &Invocation<'_, '_>,
     sheets: &[PathBuf],

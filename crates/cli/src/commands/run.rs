@@ -14,8 +14,7 @@ pub(super) struct RunArgs {
     verbose: u8,
 }
 
-/// Runs the node. Unlike other commands, it does not drop root: the node refuses to start as root.
-/// The node installs its own signal handlers.
+/// Runs the node in the foreground. Refuses to run as root.
 pub(super) fn main(invocation: Invocation<'_, '_>, args: RunArgs) -> Result<u8, Failure> {
     invocation.global.reject_dry_run("run")?;
     invocation.global.reject_fields("run")?;

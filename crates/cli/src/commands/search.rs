@@ -166,8 +166,7 @@ pub(super) fn request(session: &Session<'_>, args: Query) -> SearchRequest {
     }
 }
 
-/// Renders the hits, a summary and the next steps. On a terminal, lists only as many hits as fit,
-/// so that the best one stays visible.
+/// Renders the hits that fit on the terminal, a summary and the next steps.
 #[must_use]
 pub fn render(response: &ApiResponse<SearchData>, screen: &Screen) -> String {
     let data = &response.data;
@@ -192,8 +191,7 @@ pub fn render(response: &ApiResponse<SearchData>, screen: &Screen) -> String {
     }
 }
 
-/// Returns the notes to print on stderr when the search results are piped, such as a note that
-/// there are more hits.
+/// Returns the notes to print on stderr when the results are piped.
 #[must_use]
 pub fn pipe_notes(data: &SearchData, screen: &Screen) -> String {
     match screen.layout() {
@@ -240,7 +238,7 @@ fn render_empty(data: &SearchData, screen: &Screen) -> String {
     text
 }
 
-/// Strips shell metacharacters, since the text becomes part of a suggested command.
+/// Removes shell metacharacters from `text`.
 pub(super) fn shell_safe(text: &str) -> String {
     let words = text.split(|c: char| !c.is_alphanumeric() && !"-,.".contains(c));
     // A word with a leading hyphen would be parsed as a flag.
@@ -285,7 +283,7 @@ fn render_hit(number: usize, hit: &SearchHit, screen: &Screen) -> String {
     text
 }
 
-/// Renders the footer below the first `listed` hits.
+/// Renders the footer of the results. `listed` is the number of hits shown.
 fn footer(data: &SearchData, listed: usize, screen: &Screen) -> String {
     let first = &data.items[0];
     let mut text = summary(data, screen);
@@ -321,7 +319,7 @@ fn footer(data: &SearchData, listed: usize, screen: &Screen) -> String {
     text + &next_hint(screen, "search-next", &args!["ref" => entry])
 }
 
-/// Returns a note if there are more hits. `listed` is the number of hits shown from this page.
+/// Returns a note if more hits follow. `listed` is the number of hits shown.
 fn more_hits_note(data: &SearchData, listed: usize, screen: &Screen) -> String {
     let skipped = data
         .items
@@ -406,8 +404,7 @@ fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
     ]
 }
 
-/// Formats a summary of the costs that counties reported for using the entry. Staff effort is not
-/// included.
+/// Formats the costs that counties reported for an entry, excluding staff effort.
 fn costs(hit: &SearchHit, screen: &Screen) -> String {
     kreisnetz_present::wording::costs::brief(screen.language, &hit.usage.costs)
 }
@@ -443,8 +440,7 @@ fn not_found_note(data: &SearchData, screen: &Screen) -> String {
     message_line(screen, "search-not-found", &args!["words" => words])
 }
 
-/// Formats a note about other entries that describe the same software as `hit`, or that are
-/// declared to be equivalent.
+/// Formats a note about other entries for the same software.
 fn same_solution(hit: &SearchHit, screen: &Screen) -> String {
     match hit.solution {
         Some(_) => solution::other_entries(screen.language, hit),
@@ -452,8 +448,7 @@ fn same_solution(hit: &SearchHit, screen: &Screen) -> String {
     }
 }
 
-/// Formats a note that names the first publisher in `notes` and counts the others. Returns an empty
-/// string if there are none.
+/// Formats a note about the publishers of equivalent entries.
 fn other_publishers(notes: &[Equivalence], screen: &Screen) -> String {
     let names: Vec<String> = notes
         .iter()

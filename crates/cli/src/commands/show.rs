@@ -25,21 +25,19 @@ use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
 use crate::shell::shell_quote;
 
-/// Minimum terminal height assumed for the overview, including one row for the prompt.
+/// Minimum terminal height that the overview assumes.
 const ROWS_MIN: usize = 24;
 
 /// Maximum number of lines that the overview reserves for warnings.
 const NOTE_LINES_MAX: usize = 4;
 
-/// Minimum width assumed when fitting the overview. A narrower terminal shows the same content on
-/// more lines.
+/// Minimum terminal width that the overview assumes.
 const COLUMNS_MIN: usize = 80;
 
-/// Maximum number of items that the overview of an entry shows from each of its lists.
+/// Maximum number of items per list in an entry's overview.
 const ITEMS_MAX: usize = 6;
 
-/// Minimum and maximum length, in characters, to which a value is truncated so that the overview
-/// fits on the screen.
+/// Range of lengths to which a value may be truncated, in characters.
 const FACT_CHARS: std::ops::RangeInclusive<usize> = 50..=600;
 
 #[derive(clap::Parser, Debug)]
@@ -145,8 +143,7 @@ fn explicit_county(text: &str) -> Option<&str> {
     before_slash.or_else(|| page_url::publisher(text))
 }
 
-/// Shows the publisher or list called `name`. This is the fallback after looking up `name` as an
-/// entry has failed with `failure`.
+/// Shows the publisher or list called `name` after the entry lookup has failed.
 async fn show_other(
     session: &mut Session<'_>,
     backend: Backend,
@@ -186,7 +183,7 @@ async fn show_other(
     }
 }
 
-/// Fetches the manifest, but none of the files.
+/// Fetches an asset's file list, but not its files.
 async fn fetch_file_list(session: &mut Session<'_>, reference: &str) -> Result<Vec<File>, Failure> {
     let client = node_or_embedded(session).await?;
     let request = FetchRequest {
@@ -198,7 +195,7 @@ async fn fetch_file_list(session: &mut Session<'_>, reference: &str) -> Result<V
     Ok(fetch(session, &client, &request).await?.files)
 }
 
-/// Renders the key facts and next steps, fitted to one screen.
+/// Renders a one-screen overview of an entry.
 #[must_use]
 pub fn render(response: &ApiResponse<ShowData>, screen: &Screen) -> String {
     let data = &response.data;
@@ -238,8 +235,7 @@ pub fn render(response: &ApiResponse<ShowData>, screen: &Screen) -> String {
     page(&fit_overview(data, screen, fits), screen)
 }
 
-/// Returns the labelled values of an entry's overview, shortened until `fits` accepts them. First
-/// shortens the lists, then truncates the texts, and finally drops values from the end.
+/// Shortens an entry's overview until `fits` accepts it.
 fn fit_overview(
     data: &ShowData,
     screen: &Screen,
@@ -299,7 +295,7 @@ pub fn render_full(response: &ApiResponse<ShowData>, screen: &Screen) -> String 
     text + &credits(data, screen) + &next_steps(data, screen, false)
 }
 
-/// Renders the header of the file list, with an explanation if the list is empty.
+/// Renders the header of an entry's file list.
 #[must_use]
 pub fn render_files(data: &ShowData, screen: &Screen) -> String {
     let text = heading(data, screen);
@@ -331,7 +327,7 @@ pub fn render_changes(response: &ApiResponse<ShowData>, screen: &Screen) -> Stri
     heading(data, screen) + &summary + &lines.concat()
 }
 
-/// Renders the entry's name and the warnings that every view must include.
+/// Renders the entry's name and its warnings.
 #[must_use]
 pub fn heading(data: &ShowData, screen: &Screen) -> String {
     let summary = &data.entry;
@@ -373,8 +369,7 @@ fn introduction(data: &ShowData, screen: &Screen) -> String {
     paragraphs(screen, &join_nonempty(lines, "\n"))
 }
 
-/// Renders a list of labelled values. A repeated label is shown only once, except for screen
-/// readers.
+/// Renders a list of labelled values.
 fn render_facts(screen: &Screen, items: &[wording::Fact]) -> String {
     let mut lines = Vec::new();
     for group in items.chunk_by(|a, b| a.name == b.name && screen.layout() != Layout::Accessible) {
@@ -462,8 +457,7 @@ fn file_lines(data: &ShowData, screen: &Screen) -> String {
     text
 }
 
-/// Returns our adoption of the entry `reference`, unless it has ended. The result includes the
-/// version in use, which the `show` response omits.
+/// Returns our active adoption of the entry `reference`, if any.
 async fn own_adoption(backend: &Backend, reference: &str) -> Result<Option<AdoptionItem>, Failure> {
     let request = AdoptionsRequest {
         newer: false,

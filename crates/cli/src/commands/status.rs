@@ -83,7 +83,7 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: StatusArgs) -> Resu
     }
 }
 
-/// Returns minimal settings for querying a running node when the settings files are invalid.
+/// Returns minimal settings for use when the config files are invalid.
 fn fallback_settings(sources: Sources) -> Option<LoadedConfig> {
     let loaded = load_without_files(sources).ok()?;
     let is_listening = |socket: PathBuf| UnixStream::connect(socket).is_ok();
@@ -199,8 +199,7 @@ pub(super) fn render(response: &ApiResponse<StatusData>, screen: &Screen) -> Str
     out + &health(response, screen)
 }
 
-/// Lists the catalog heads that another machine signed with our key, each with its changes. Returns
-/// an empty string if there are none.
+/// Renders the catalog versions that another machine signed with our key.
 pub(super) fn foreign_heads(foreign: &ForeignHeads, screen: &Screen) -> String {
     if foreign.count == 0 {
         return String::new();
@@ -335,8 +334,7 @@ fn all_facts(response: &ApiResponse<StatusData>, screen: &Screen) -> Vec<Fact> {
     facts
 }
 
-/// Formats the message `key` with the number of stored entries and publishers. Entries are counted
-/// in the same way as by `sync`.
+/// Formats the message `key` with the number of stored entries and publishers.
 fn replica(data: &StatusData, screen: &Screen, key: &str) -> String {
     let (replica, language) = (&data.replica, screen.language);
     let entries = replica.entries.saturating_sub(replica.technical);
@@ -385,8 +383,7 @@ fn catalog(data: &StatusData, screen: &Screen) -> String {
     screen.language.text("status-head", &msg_args)
 }
 
-/// Returns status lines about this county's vouches and about publishers that have lost their
-/// membership. These lines are only advice and do not affect the node's health.
+/// Returns the status lines about network membership.
 fn membership(members: &kreisnetz_api::Members, screen: &Screen) -> Vec<Fact> {
     let language = screen.language;
     let listed = |[label, key]: [&str; 2], publishers: &[kreisnetz_api::Publisher], limit| {

@@ -25,7 +25,7 @@ pub(super) async fn run(session: &mut Session<'_>, _: SyncArgs) -> Result<u8, Fa
     handover::print(session, node, response, render).await
 }
 
-/// Syncs, showing how many catalogs have arrived.
+/// Syncs with peers and shows the progress.
 pub(super) async fn with_progress(session: &mut Session<'_>, node: &Node) -> ApiResult<SyncData> {
     // The total is unknown, since each catalog can admit further members.
     let mut progress = Progress::start("sync", Unit::Publishers, None);

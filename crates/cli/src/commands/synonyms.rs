@@ -12,16 +12,15 @@ use Meaning::{Hint, Run, Use};
 
 #[derive(Clone, Copy, Debug)]
 enum Meaning {
-    /// The given command runs instead, with the remaining arguments.
+    /// Runs the given command instead.
     Run(&'static str),
-    /// The program fails and suggests the given command.
+    /// Fails and suggests the given command.
     Use(&'static str),
-    /// The program fails and shows the message `hint-unknown_command-NAME`, where `NAME` is the
-    /// given string.
+    /// Fails and shows the message `hint-unknown_command-NAME`, where `NAME` is the given string.
     Hint(&'static str),
 }
 
-/// The words that each uppercase placeholder in [`SYNONYMS`] stands for.
+/// Groups of interchangeable words, for use in the [`SYNONYMS`] patterns.
 #[rustfmt::skip]
 const CLASSES: &[(&str, &str)] = &[
     ("LIST", "list|ls|ll|dir|browse|liste|listen|auflisten|stoebern"),
@@ -41,8 +40,7 @@ const CLASSES: &[(&str, &str)] = &[
     ("CONFIG", "config|settings|setting|configure|configuration|conf|options|preferences|einstellungen|konfiguration|konfigurieren"),
 ];
 
-/// The command synonyms. Each has a pattern for the first words of a command line, and a meaning.
-/// The first matching pattern applies.
+/// The command synonyms, as pairs of pattern and meaning. The first matching pattern applies.
 ///
 /// - `|` separates alternatives.
 /// - `$` matches if no argument follows.
@@ -184,7 +182,7 @@ const SYNONYMS: &[(&str, Meaning)] = &[
     ("usage|manual|docs|doc|tutorial|examples|h|anleitung|handbuch|beispiele", Run("help")),
 ];
 
-/// Flags known from other programs, each with the equivalent flag to suggest.
+/// Flags of other programs, each with our equivalent.
 const FLAGS: &[(&str, &str)] = &[
     ("--format", "--json"),
     ("--force", "--yes"),
@@ -209,11 +207,11 @@ const FLAGS: &[(&str, &str)] = &[
     ("--name", "--title"),
 ];
 
-/// Returns the arguments with any synonym replaced by the real command, for example `ls` by `list`.
+/// Replaces a command synonym with the real command, such as `ls` with `list`.
 ///
 /// # Errors
 ///
-/// `unknown_command`, with a hint, for a synonym that must not run a command automatically.
+/// `unknown_command`, with a hint, if the synonym only suggests a command.
 pub(crate) fn resolve(words: &[String]) -> Result<Vec<String>, Failure> {
     let positions = positionals(words);
     let mut words = words.to_vec();
@@ -251,14 +249,13 @@ pub(crate) fn resolve(words: &[String]) -> Result<Vec<String>, Failure> {
     }
 }
 
-/// Returns this program's equivalent of a flag known from other programs.
+/// Returns our equivalent of another program's flag.
 pub(crate) fn flag(name: &str) -> Option<&'static str> {
     let found = FLAGS.iter().find(|(foreign, _)| *foreign == name);
     found.map(|(_, own)| *own)
 }
 
-/// Converts `word` to lowercase and spells out its umlauts. Entry references and paths are left
-/// unchanged, so that they are never mistaken for a synonym.
+/// Converts `word` to lowercase and spells out its umlauts. References and paths are unchanged.
 fn normalise(word: &str) -> String {
     if word.chars().all(|c| c.is_alphabetic() || c == '-') {
         slugify(word)
@@ -267,7 +264,7 @@ fn normalise(word: &str) -> String {
     }
 }
 
-/// Returns the number of leading words that `pattern` consumes, if it matches.
+/// Returns how many leading words of `typed` match `pattern`, or `None` on a mismatch.
 fn matched_words(pattern: &str, typed: &[String]) -> Option<usize> {
     let mut count = 0;
     for part in pattern.split(' ') {

@@ -45,10 +45,9 @@ pub(super) async fn run(session: &mut Session<'_>, args: TrustArgs) -> Result<u8
     Ok(0)
 }
 
-/// Sets the local trust policy for a publisher. Asks for confirmation in two cases:
+/// Sets the local trust policy for a publisher.
 ///
-/// - `rule` is `confirm`, which states that the user has compared the publisher's check digits.
-/// - Other publishers would lose their membership.
+/// Asks the user first if `rule` is `confirm` or other publishers would lose their membership.
 async fn set_rule(session: &mut Session<'_>, county: String, rule: &str) -> ApiResult<TrustData> {
     let client = node_or_embedded(session).await?;
     let mut request = SetTrustRequest {

@@ -100,7 +100,7 @@ fn exit_code(data: &VerifyData) -> u8 {
     }
 }
 
-/// Renders each file's claim, or the reason why it is invalid.
+/// Renders what each proof file proves, or why it is invalid.
 pub(super) fn render(response: &ApiResponse<VerifyData>, screen: &Screen) -> String {
     let files: Vec<String> = response
         .data
@@ -153,7 +153,7 @@ fn render_file(item: &VerifiedFile, screen: &Screen) -> String {
     text
 }
 
-/// Renders a warning for the signatures in a proof whose signing keys have since been replaced.
+/// Renders a warning if the proof was signed with keys that have since been replaced.
 fn render_superseded(summary: &ProofContents, screen: &Screen) -> String {
     let mut text = String::new();
     if summary.signed.superseded {

@@ -19,7 +19,7 @@ use crate::render::screen::{Mark, Screen};
 use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
 
-/// Withdrawal reason for `vouch --withdraw`. Use `withdraw` to give a different one.
+/// The withdrawal reason that `vouch --withdraw` uses.
 const WITHDRAW_REASON: &str = "mistake";
 
 #[derive(clap::Parser, Debug)]
@@ -84,8 +84,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: VouchArgs) -> Result<u8
     Ok(0)
 }
 
-/// Shows both publishers' check digits. Signs the vouch after the user confirms that they were
-/// compared.
+/// Vouches for a publisher after the user has compared its check digits.
 async fn vouch(
     session: &mut Session<'_>,
     client: &Client,
@@ -112,8 +111,7 @@ async fn vouch(
     client.call(&request).await
 }
 
-/// Withdraws this county's vouch for a publisher. Asks for confirmation, since this can end
-/// memberships.
+/// Withdraws our vouch for a publisher after asking for confirmation.
 async fn withdraw(
     session: &mut Session<'_>,
     client: &Client,
@@ -159,8 +157,7 @@ async fn withdraw(
         .await
 }
 
-/// Returns the slug of the publisher that received the vouch. Returns `None` if the slug does not
-/// uniquely identify that publisher.
+/// Returns the slug of the publisher that we vouch for, unless it is ambiguous.
 async fn unambiguous_slug(client: &Client, data: &VouchData) -> Option<String> {
     let publisher = &data.given.as_ref()?.publisher;
     let county = publisher.slug.clone();
@@ -209,8 +206,7 @@ fn render(response: &ApiResponse<VouchData>, slug: Option<&str>, screen: &Screen
     out + &next_hint(screen, "vouch-next", &args!["name" => name])
 }
 
-/// Renders a planned vouch with both publishers' check digits, for the user to compare before
-/// confirming.
+/// Renders a planned vouch with both publishers' check digits.
 fn render_plan(data: &VouchData, screen: &Screen) -> String {
     let Some(given) = &data.given else {
         return String::new();

@@ -22,7 +22,7 @@ use crate::session::Session;
 
 /// Interval for checking that the foreground node is still running.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
-/// Interval for repeating a handover that no peer has confirmed.
+/// Interval between attempts to copy a change to peers.
 const RETRY_INTERVAL: Duration = Duration::from_secs(30);
 
 #[derive(clap::Parser, Debug)]
@@ -100,8 +100,7 @@ async fn serve(session: &mut Session<'_>, args: &WebArgs) -> Result<u8, Failure>
     guard.stop().map(|()| 0)
 }
 
-/// Prints a one-time link. Without a running node, serves its session until the process is
-/// interrupted.
+/// Prints a one-time link to the editing pages. Also serves the pages if no node is running.
 async fn edit(session: &mut Session<'_>, args: &WebArgs) -> Result<u8, Failure> {
     session.global.reject_dry_run("web")?;
     let home = Home::new(session.home());
@@ -165,8 +164,7 @@ async fn print_link(
     Ok(())
 }
 
-/// Returns a loopback address with the configured port. Falls back to any free port if the
-/// configured port is in use.
+/// Returns a loopback address with the configured port, or with a free port if that one is taken.
 fn loopback_address(configured: &str) -> SocketAddr {
     let port = configured.rsplit(':').next();
     let port = port.and_then(|port| port.parse().ok());
@@ -198,7 +196,7 @@ fn print(session: &mut Session<'_>, args: &WebArgs, data: WebData) -> Result<(),
     Ok(())
 }
 
-/// Builds the URL, preferring a host name that the listener accepts.
+/// Returns the URL of the web interface.
 fn url(web: &Web) -> String {
     match (web.listen.parse::<SocketAddr>(), web.allowed_hosts.first()) {
         (Ok(address), _) if address.ip().is_unspecified() => {

@@ -94,8 +94,7 @@ async fn confirm(
     Ok(planned.data.shown)
 }
 
-/// Returns whether the withdrawn entries still have unedited drafts, from which `publish` would
-/// restore them.
+/// Whether the withdrawn entries still have unedited drafts.
 fn has_published_drafts(session: &Session<'_>, withdrawn: &PublishData) -> bool {
     let folder = session.home().join(&session.config().node.drafts);
     let published = PublishedDrafts::load(&folder);
@@ -126,7 +125,7 @@ fn request(args: &WithdrawArgs, dry_run: bool) -> Result<WithdrawRequest, Failur
     })
 }
 
-/// Renders a warning about the limits of erasure, shown before the confirmation prompt.
+/// Renders a warning about the limits of erasure.
 fn erasure_limits(screen: &Screen) -> String {
     let key = "warning-erasure_limits";
     marked_line(screen, Mark::Warning, key, &Args::default())

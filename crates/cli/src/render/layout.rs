@@ -9,7 +9,7 @@ use super::command_names::translate;
 use super::screen::{Layout, Mark, Screen};
 use crate::fit;
 
-/// Indentation of fact labels, in columns.
+/// Indentation of labels, in columns.
 const INDENT: usize = 2;
 /// Minimum width for placing a value next to its label rather than below it.
 const VALUE_MIN: usize = 20;
@@ -22,7 +22,7 @@ pub(crate) struct Fact {
 }
 
 impl Fact {
-    /// Creates a fact labelled with the message `key`.
+    /// Creates a value whose label is the localised message `key`.
     pub(crate) fn new(screen: &Screen, key: &str, value: impl AsRef<str>) -> Self {
         Self {
             name: screen.language.say(key),
@@ -31,7 +31,7 @@ impl Fact {
         }
     }
 
-    /// Creates a fact with a literal label.
+    /// Creates a value with the untranslated label `name`.
     pub(crate) fn with_label(name: &str, value: impl AsRef<str>) -> Self {
         Self {
             name: name.to_owned(),
@@ -47,7 +47,7 @@ impl Fact {
     }
 }
 
-/// Renders one fact per line, with aligned values.
+/// Renders one labelled value per line, with the values aligned.
 pub(crate) fn facts(screen: &Screen, facts: &[Fact]) -> String {
     let min_width = screen
         .language
@@ -91,9 +91,9 @@ fn line(screen: &Screen, fact: &Fact, label_width: usize) -> String {
     }
 }
 
-/// Writes `prefix`, then `text` wrapped with a hanging indent, then the command `hint`.
+/// Formats `text` after `prefix` with a hanging indent. Appends the command `hint`, if given.
 ///
-/// `indent` is the display width of `prefix`, excluding colour codes.
+/// `indent` is the display width of `prefix`.
 pub(crate) fn hanging(
     screen: &Screen,
     prefix: &str,
@@ -124,7 +124,7 @@ pub(crate) fn hanging(
     format!("{prefix}{}\n", lines.join(&line_break))
 }
 
-/// Wraps `text` at spaces to `width` columns. Longer words, such as references, are not split.
+/// Wraps `text` to `width` columns. Long words are not split.
 pub(crate) fn wrapped(text: &str, width: usize) -> Vec<String> {
     let lines = textwrap::wrap(text.trim_start_matches(' '), fit::options(width));
     lines.into_iter().map(String::from).collect()
@@ -147,7 +147,7 @@ pub(crate) fn paragraphs(screen: &Screen, text: &str) -> String {
         .collect()
 }
 
-/// Renders the message `key` as a next-step hint. Empty when piped.
+/// Renders the message `key` as a hint. Returns an empty string for piped output.
 pub(crate) fn next_hint(screen: &Screen, key: &str, args: &Args) -> String {
     match screen.layout() {
         Layout::Pipe => String::new(),
@@ -155,7 +155,7 @@ pub(crate) fn next_hint(screen: &Screen, key: &str, args: &Args) -> String {
     }
 }
 
-/// Renders several next-step hints, one per line. Empty when piped.
+/// Renders one hint per line. Returns an empty string for piped output.
 pub(crate) fn next_hints(screen: &Screen, keys: &[&str], args: &Args) -> String {
     if screen.layout() == Layout::Pipe || keys.is_empty() {
         return String::new();

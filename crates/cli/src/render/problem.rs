@@ -5,8 +5,7 @@ use kreisnetz_api::{Problem, ProblemLevel, terminal};
 use super::layout::hanging;
 use super::screen::{Mark, Screen};
 
-/// Formats a problem as `! file:line: field: sentence`. The field is omitted if the sentence
-/// already names it.
+/// Formats a problem as `! file:line: field: message`.
 pub(crate) fn line(problem: &Problem, screen: &Screen) -> String {
     let mark = screen.mark(match problem.level {
         ProblemLevel::Error => Mark::Error,

@@ -19,7 +19,7 @@ pub struct Screen {
     pub color: bool,
     /// Whether to format for screen readers: no tables, and words instead of symbols.
     pub accessible: bool,
-    /// Reference time for relative timestamps.
+    /// The current time, used for relative timestamps.
     pub now: Moment,
 }
 
@@ -44,7 +44,7 @@ pub(crate) enum Mark {
 }
 
 impl Screen {
-    /// Returns the layout. Accessible mode takes precedence over piping.
+    /// Returns the layout to use for the output.
     #[must_use]
     pub const fn layout(&self) -> Layout {
         match (self.accessible, self.is_terminal) {
@@ -54,8 +54,7 @@ impl Screen {
         }
     }
 
-    /// Returns the line prefix for `mark`: a symbol, or a word in accessible mode. Includes a
-    /// trailing space.
+    /// Returns the line prefix for `mark`, including a trailing space.
     pub(crate) fn mark(&self, mark: Mark) -> String {
         let (symbol, key, code) = match mark {
             Mark::Success => ("✓", "sign-good", "32"),

@@ -11,7 +11,7 @@ use super::screen::{Layout, Screen};
 
 /// Number of spaces between cells.
 const GAP: usize = 2;
-/// Maximum width of a text cell. On wide terminals, the maximum is half the terminal width instead.
+/// Maximum width of a text cell. Wide terminals allow more.
 const TEXT_MAX: usize = 48;
 /// Minimum width to which a text column is shrunk.
 const TEXT_MIN: usize = 8;
@@ -40,7 +40,7 @@ pub(crate) struct Table<'a> {
     screen: &'a Screen,
     columns: Vec<Column>,
     rows: Vec<Vec<Cell>>,
-    /// Text shown below each row on a terminal: a truncated title and wrapped details.
+    /// The title and details to show below each row.
     below: Vec<(String, Vec<String>)>,
 }
 
@@ -135,8 +135,7 @@ impl<'a> Table<'a> {
         self.rows.push(cells);
     }
 
-    /// Adds a row with extra text. On a terminal, the text appears below the row, starting at the
-    /// second column. `title` is truncated and `details` is wrapped.
+    /// Adds a row with a `title` and `details`, which a terminal shows below the row.
     pub(crate) fn row_with_details(&mut self, cells: Vec<Cell>, title: &str, details: &[String]) {
         self.rows.push(cells);
         self.below.push((

@@ -8,7 +8,7 @@ use kreisnetz_entries::entry::Entry;
 use crate::interop::curl;
 use crate::town::{Node, Town, free_port, service, wait_for};
 
-/// Moves a stopped node to a new port, sets that as its external address and returns the address.
+/// Moves a stopped node to a new port, and returns its new address.
 pub(crate) fn move_to_another_port(node: &mut Node) -> String {
     node.port = free_port();
     node.listen();
@@ -23,7 +23,7 @@ pub(crate) fn move_to_another_port(node: &mut Node) -> String {
     address
 }
 
-/// Returns Uelzen's `node` entry as stored on `node`.
+/// Returns the test county's `node` entry as stored on `node`.
 fn entry_at(node: &Node) -> Option<Entry> {
     let shown = node.run(&["show", "uelzen/node", "--json"]);
     let digest =
@@ -31,12 +31,12 @@ fn entry_at(node: &Node) -> Option<Entry> {
     Entry::parse(&curl(node, &format!("/v1/bytes/{digest}"))).ok()
 }
 
-/// Returns Uelzen's peer id and addresses as known to `node`.
+/// Returns the test county's peer ID and addresses as known to `node`.
 pub(crate) fn known_at(node: &Node) -> Option<LocalNode> {
     LocalNode::from_entry(&entry_at(node)?)
 }
 
-/// Returns the title of Uelzen's `node` entry. May briefly be `None` during an update.
+/// Returns the title of the test county's `node` entry.
 fn title_at(node: &Node) -> Option<String> {
     Some(entry_at(node)?.title()?.get("de")?.to_owned())
 }

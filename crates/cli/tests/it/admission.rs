@@ -7,7 +7,7 @@ use crate::town::{Node, Town, service, wait_for};
 
 const STRANGER: &str = "bernkastel-wittlich";
 
-/// Returns the row for the non-member test county in the output of `pending`.
+/// Returns the applicant's row in the output of the `pending` command.
 fn pending(node: &Node) -> Option<Value> {
     let response = node.run(&["pending", "--json"]).ok().json();
     assert_eq!(response["schema"], "kreisnetz.pending/1");

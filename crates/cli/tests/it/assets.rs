@@ -13,7 +13,7 @@ use serde_json::Value;
 
 use crate::town::{Node, Town, fill_disk, wait_for, wait_until};
 
-/// File count and total bytes of the test asset. Larger if `ASSETS_FULL` is set.
+/// Returns the file count and total size of the test asset. `ASSETS_FULL` increases both.
 fn asset_size() -> (usize, usize) {
     if std::env::var_os("ASSETS_FULL").is_some() {
         (300, 200_000_000)
@@ -38,7 +38,7 @@ fn random_bytes(index: usize, bytes: usize) -> Vec<u8> {
     random_bytes
 }
 
-/// Writes an asset draft with files of varied sizes. The largest takes half of `bytes`.
+/// Writes an asset draft with `files` files that total `bytes` bytes.
 pub(crate) fn write_asset(node: &Node, files: usize, bytes: usize) {
     let folder = node.home.join("drafts/kuubu/daten");
     fs::create_dir_all(folder.join("teile")).unwrap();
@@ -73,8 +73,7 @@ files = [{ path = "daten", role = "main" }]
 
 const REF: &str = "uelzen/kuubu";
 
-/// Creates a test network whose nodes fetch only the files that they adopt. `uploads` is the upload
-/// rate limit.
+/// Creates a test network without automatic file replication. `uploads` limits the upload rate.
 fn town(count: usize, uploads: &str) -> Town {
     let town = Town::founded(count);
     for node in &town.nodes {
@@ -112,7 +111,7 @@ fn has_adopted(node: &Node) -> bool {
         .is_empty()
 }
 
-/// Returns the byte count of the last `fetch` progress event, or 0 if there was none.
+/// Returns the byte count of the last progress event, or 0 if there is none.
 fn last_progress(text: &str) -> u64 {
     let events = text
         .lines()

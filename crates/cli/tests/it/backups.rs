@@ -13,7 +13,7 @@ fn publish(node: &Node, slug: &str, title: &str) -> u64 {
     node.publish()["data"]["seq_after"].as_u64().unwrap()
 }
 
-/// Returns the total size of kuubu's files and how many of those bytes the node has.
+/// Returns the test asset's total size and the number of bytes stored on `node`.
 fn file_bytes(node: &Node) -> (u64, u64) {
     let shown = node.run(&["show", "uelzen/kuubu", "--json"]);
     let files = if shown.code == 0 {

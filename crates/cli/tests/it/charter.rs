@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use crate::recipes::Recipe;
 use crate::town::{CommandOutput, Node, Town, wait_for};
 
-/// Runs a command with `--yes` in the town's folder.
+/// Runs a command line with `--yes`.
 fn run_line(node: &Node, line: &str) -> CommandOutput {
     let words: Vec<&str> = line.split(' ').chain(["--yes"]).collect();
     let mut command = node.command(&words);
@@ -43,8 +43,7 @@ fn start(nodes: &mut [Node]) {
     nodes.iter().for_each(Node::wait_ready);
 }
 
-/// Runs the commands from a section of the manual. Fills in the recovery sheets and addresses that
-/// a user would supply.
+/// Runs the commands from a section of the manual.
 fn run_recipe(recipe: &Recipe, nodes: &[Node]) {
     let node_of = |slug: &str| nodes.iter().find(|node| node.slug == slug).unwrap();
     recipe.run(|county, mut words| {
@@ -67,8 +66,8 @@ fn address(node: &Node) -> String {
     format!("/ip4/127.0.0.1/tcp/{}/p2p/{peer}", node.port)
 }
 
-/// Runs the manual's recipe for founding a network. Returns how many commands each founder ran, and
-/// the invitations that were printed.
+/// Founds a network as the manual describes. Returns each founder's command count, and the
+/// invitations.
 fn found(recipe: &Recipe, town: &mut Town) -> (Vec<usize>, Vec<String>) {
     let folder = town.folder().to_owned();
     let (mut commands, mut invitations) = (BTreeMap::new(), Vec::new());

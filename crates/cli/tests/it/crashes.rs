@@ -22,7 +22,7 @@ use crate::town::{COUNTIES, Node, STALL_TIMEOUT, Town, random_below, service, wa
 ///
 /// For a long run: `TEST_KILLS=1000 cargo test -p kreisnetz --test it crashes -- --nocapture`.
 const KILLS: usize = 22;
-/// Number of nodes. With several nodes, one can be killed while another restarts.
+/// Number of nodes in the test.
 const NODES: usize = 3;
 /// Number of entries that each county republishes.
 const ENTRIES: usize = 6;
@@ -42,9 +42,8 @@ enum KillPoint {
     Start,
 }
 
-/// The points at which nodes are killed, in order. Publications and index commits occur most often.
-///
-/// The length is coprime to `NODES`, so that every node is killed at every kind of point.
+/// The points at which nodes are killed, in order. The length must be coprime to `NODES`. Every
+/// node is then killed at every kind of point.
 const KILL_SCHEDULE: [KillPoint; 11] = {
     use KillPoint::{Anytime, IndexCommit, Publication, Replication, Start};
     [
@@ -74,22 +73,20 @@ impl KillPoint {
     }
 }
 
-/// The nodes under test, and an external record of everything they acknowledged.
+/// The nodes under test, and a record of the writes that they acknowledged.
 struct Harness {
     town: Town,
     runtime: Runtime,
     rng: u64,
     /// Number of publish requests sent.
     requests_sent: usize,
-    /// Digest of every head that any node acknowledged or showed. Keyed by county, epoch and
-    /// sequence number.
+    /// Digest of every catalog version seen, by county, epoch and sequence number.
     heads: BTreeMap<(usize, u64, u64), String>,
     /// Last acknowledged sequence number, by county and entry.
     acknowledged: BTreeMap<(usize, usize), u64>,
-    /// The newest catalog head that each node has for each county, as epoch and sequence number.
+    /// The newest stored catalog version, by node and county.
     held: BTreeMap<(usize, usize), (u64, u64)>,
-    /// Maximum delay between the start of a write and the kill, in microseconds. Adapts to how long
-    /// the writes take.
+    /// Maximum delay between the start of a write and the kill, in microseconds.
     delays: BTreeMap<KillPoint, usize>,
     kills: BTreeMap<KillPoint, usize>,
     /// Nodes that have not been checked since their last start.
@@ -147,7 +144,7 @@ impl Harness {
         }
     }
 
-    /// Kills a node at `point` and restarts it. Its state is checked on its next turn.
+    /// Kills a node at `point` and restarts it.
     fn kill(&mut self, node: usize, point: KillPoint) {
         self.await_restart(node);
         match point {
@@ -178,8 +175,7 @@ impl Harness {
         self.town.nodes[node].kill();
     }
 
-    /// Publishes with a failpoint armed. Returns `true` if the process was killed, or `false` if
-    /// the write finished first.
+    /// Tries to kill `node` while it publishes. Returns whether it was killed.
     fn try_kill_publishing(&mut self, node: usize, point: KillPoint) -> bool {
         self.arm(node, point);
         let (entry, publishing) = self.begin_publishing(node);
@@ -195,8 +191,7 @@ impl Harness {
         is_killed
     }
 
-    /// Tries to kill `node` while it stores an update from another county. Returns whether the
-    /// process was killed.
+    /// Tries to kill `node` while it stores another county's update. Returns whether it was killed.
     fn try_kill_replicating(&mut self, node: usize) -> bool {
         self.town.nodes[node].kill();
         let author = (node + 1) % NODES;
@@ -234,7 +229,7 @@ impl Harness {
         true
     }
 
-    /// Arms the failpoint for the next write of this kind.
+    /// Arms the failpoint for the next write.
     fn arm(&mut self, node: usize, point: KillPoint) {
         let longest = *self.delays.entry(point).or_insert(2_000);
         let delay = random_below(&mut self.rng, longest.max(1));
@@ -245,8 +240,7 @@ impl Harness {
         .unwrap();
     }
 
-    /// Disarms the failpoint and tunes the maximum kill delay, so that about four out of five
-    /// writes are interrupted.
+    /// Disarms the failpoint and adjusts the kill delay.
     fn disarm(&mut self, node: usize, point: KillPoint, was_hit: bool) {
         fs::remove_file(failpoint(&self.town.nodes[node])).unwrap();
         self.delays.entry(point).and_modify(|longest| {
@@ -342,8 +336,7 @@ impl Harness {
         self.check_invariants(node);
     }
 
-    /// Asserts that the node has lost no acknowledged write, that none of its catalogs reverted to
-    /// an older version, and that no county signed conflicting heads.
+    /// Asserts that no acknowledged write was lost and no catalog was reverted or forked.
     fn check_invariants(&mut self, node: usize) {
         for ((_, entry), seq) in self.acknowledged.range((node, 0)..(node + 1, 0)) {
             assert!(
@@ -378,8 +371,7 @@ impl Harness {
         shown.ok().map(|shown| shown.data.entry.seq)
     }
 
-    /// Returns the epoch and sequence number of the county's newest head on `node`. Also checks the
-    /// node's heads against those seen before.
+    /// Returns the newest version of the county's catalog on `node`, as epoch and sequence number.
     fn newest(&mut self, node: usize, county: usize) -> (u64, u64) {
         self.try_newest(node, county)
             .expect("node should be running")
@@ -501,7 +493,7 @@ fn client(node: &Node) -> Client {
     )
 }
 
-/// Path of the file that selects the write during which the node is killed.
+/// Returns the path of the node's failpoint control file.
 fn failpoint(node: &Node) -> std::path::PathBuf {
     node.home.join("kill")
 }

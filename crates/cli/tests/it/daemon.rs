@@ -182,8 +182,7 @@ fn root_runs_commands_as_owner_but_not_node() {
     assert_eq!(foreign, []);
 }
 
-/// Runs in a mount namespace with systemd's directory layout, so that the home and the sockets are
-/// at their default paths.
+/// Runs in a mount namespace that has systemd's default paths.
 #[test]
 #[ignore = "needs root and namespaces"]
 fn group_has_read_only_access_under_systemd() {

@@ -98,8 +98,7 @@ fn full_disk_allows_withdrawal_and_recovers() {
     assert_eq!(town.nodes[0].stop(), 0);
 }
 
-/// Puts the store on a different disk than the home. The node monitors only the home's disk, so the
-/// store runs out of space without warning.
+/// The store is on a separate disk, so it fills up without warning.
 #[test]
 #[ignore = "needs user namespaces"]
 fn exits_when_store_is_full_and_recovers() {

@@ -13,8 +13,7 @@ use crate::interop::curl;
 use crate::portals::get;
 use crate::town::{Node, Town, free_port, service, wait_for, wait_until};
 
-/// A test asset whose title, description, file name and file content all contain a unique name that
-/// the tests search for.
+/// A test asset that contains a unique name to search for.
 struct MarkedAsset {
     reference: &'static str,
     name: &'static str,
@@ -35,8 +34,7 @@ lessons = ["Ein Verein als Gastgeber zählt mehr als Werbung."]
 limitations = "Ein Kreis, kein Vergleichskreis."
 "#;
 
-/// Starts all nodes with the web interface enabled, and returns its port on each node. The nodes
-/// keep copies of each other's files.
+/// Starts all nodes with the web interface enabled, and returns their web ports.
 fn start(town: &mut Town) -> Vec<u16> {
     let mut ports = Vec::new();
     for node in &mut town.nodes {
@@ -101,7 +99,7 @@ impl MarkedAsset {
         }
     }
 
-    /// Returns the commands that leak the name, either in their output or in the files they write.
+    /// Returns the commands that still reveal the erased name.
     fn leaking_commands(&self, node: &Node) -> Vec<String> {
         let (name, reference) = (self.name, self.reference);
         let county = reference.split('/').next().unwrap();
@@ -149,7 +147,7 @@ impl MarkedAsset {
         found
     }
 
-    /// Returns the web and control API paths whose response contains the name.
+    /// Returns the URL paths that still reveal the erased name.
     fn leaking_responses(&self, node: &Node, port: u16) -> Vec<String> {
         let (name, reference, digest) = (self.name, self.reference, &self.digest);
         let county = reference.split('/').next().unwrap();

@@ -5,7 +5,7 @@ use serde_json::Value;
 use crate::assets::{adopt, wait_known, write_asset};
 use crate::town::{Node, Town, wait_for};
 
-/// Founds a town in which only the nodes at the indices in `open` can be dialled.
+/// Creates a test network in which only the nodes in `open` accept connections.
 fn town(count: usize, open: &[usize]) -> Town {
     let town = Town::founded(count);
     let closed: Vec<&Node> = (0..count)

@@ -6,11 +6,9 @@ use std::time::Duration;
 
 use crate::town::Town;
 
-/// Two QUIC v1 Initial packets of 1200 bytes each.
+/// Two QUIC Initial packets of 1200 bytes each. The second triggers a log message.
 ///
-/// The first starts a handshake. The second has reserved bits set, so the QUIC library logs a
-/// message each time it arrives. Both packets can be replayed, because Initial keys derive from a
-/// connection id chosen by the sender (RFC 9001, section 5.2).
+/// Both can be replayed (RFC 9001, section 5.2).
 const PACKETS: &[u8; 2400] = include_bytes!("../data/quic-flood.bin");
 
 #[test]

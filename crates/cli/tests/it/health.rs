@@ -6,7 +6,7 @@ use serde_json::Value;
 use crate::portals::get;
 use crate::town::{Node, Town, free_port, service, wait_for};
 
-/// Settings and clock offset that trigger one warning.
+/// A misconfiguration that triggers one health warning.
 struct Fault {
     id: &'static str,
     settings: &'static [(&'static str, &'static str)],
@@ -79,8 +79,7 @@ fn check_level(checks: &Value, id: &str) -> u64 {
     })
 }
 
-/// Waits until `status` reports check `id` at `level`, then asserts that `/health/ready` and the
-/// metrics agree.
+/// Waits until the health check `id` has the given `level` in all outputs.
 pub(crate) fn wait_check_level(node: &Node, port: u16, id: &str, level: u64) {
     wait_for(&format!("{id} to have the level {level}"), || {
         let status = node.run(&["status", "--json"]).json();
@@ -89,8 +88,8 @@ pub(crate) fn wait_check_level(node: &Node, port: u16, id: &str, level: u64) {
     assert_check_level(port, id, level);
 }
 
-/// Asserts that `/health/ready` and the metrics report check `id` at `level`. Returns the HTTP
-/// status and the node state.
+/// Asserts that the health check `id` has the given `level`. Returns the HTTP status and node
+/// state.
 pub(crate) fn assert_check_level(port: u16, id: &str, level: u64) -> (u16, Value) {
     // Retry if readiness changes between the requests, since other components may fail or recover.
     let (code, ready, metrics) = loop {

@@ -10,7 +10,7 @@ use serde_json::Value;
 use crate::prerequisites::publiccode_files;
 use crate::town::{Node, Town, wait_for};
 
-/// Uses the lint errors to find and fill in the fields that a publiccode.yml cannot supply.
+/// Fills in the fields that are missing from an imported draft.
 fn complete_draft(node: &Node, draft: &Path) {
     let text = fs::read_to_string(draft).unwrap();
     let mut table: toml_edit::DocumentMut = text.parse().unwrap();

@@ -3,11 +3,11 @@
 
 use crate::town::{Node, Town, wait_for};
 
-/// Values that an author fills into the template of one kind, in template order.
+/// Example values for the template of one entry kind.
 struct Example {
     kind: &'static str,
     slug: &'static str,
-    /// Keys and TOML values for the fields that the template leaves open.
+    /// Keys and TOML values to fill into the template.
     filled: &'static [(&'static str, &'static str)],
     /// Name of the kind in German and English.
     label: [&'static str; 2],
@@ -330,7 +330,7 @@ const EXAMPLES: [Example; 13] = [
     },
 ];
 
-/// An asset of Lüchow-Dannenberg that the examples refer to.
+/// Draft of an asset that the examples refer to.
 const KIT: &str = r#"kind = "asset"
 title = { de = "Baukasten für Anträge", en = "Kit for forms" }
 summary = { de = "Bausteine für Formulare.", en = "Parts from which forms are made." }
@@ -359,7 +359,7 @@ fn soon(node: &Node) -> String {
     }
 }
 
-/// Fills in only the fields that the template leaves open.
+/// Fills in the missing fields of `template`.
 fn fill_template(template: &str, example: &Example, soon: &str) -> String {
     let mut open: Vec<&str> = Vec::new();
     let lines: Vec<String> = template

@@ -11,7 +11,7 @@ use crate::recipes::Recipe;
 use crate::town::{CommandOutput, Node, PROGRAM, Town, wait_for};
 
 const AGS: &str = "03360002";
-/// GitHub's limit on the size of a secret.
+/// Maximum size of a GitHub Actions secret.
 const SECRET_BYTES_MAX: usize = 48_000;
 
 /// Returns a shell command that runs `script` in `folder`, with `kreisnetz` in its `PATH`.

@@ -10,8 +10,7 @@ use crate::town::{CommandOutput, Node, Town, wait_for, wait_until};
 
 const MIRROR: &str = "uelzen/rufbus";
 
-/// A draft by the software's original publisher. It spells the repository URL differently than the
-/// mirrored file does.
+/// The original publisher's draft for a piece of software that is also mirrored.
 const ORIGINAL: &str = r#"
 kind = "asset"
 title = "Rufbus"
@@ -279,7 +278,6 @@ fn unchanged_mirror_gets_a_new_date_quarterly() {
     assert_ne!(second, third);
 }
 
-/// Publishes enough drafts to need the raised request size limit of `publish`. The variable
 /// `TEST_MIRRORED` sets the number of drafts.
 #[test]
 fn mirrors_large_archive() {

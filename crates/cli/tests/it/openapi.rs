@@ -10,8 +10,7 @@ use crate::prerequisites::python;
 use crate::synthetic::address_of;
 use crate::town::Town;
 
-/// Default options for Schemathesis, which keep the run short enough for CI. The variable
-/// `SCHEMATHESIS_OPTIONS` overrides them.
+/// Default options for Schemathesis. `SCHEMATHESIS_OPTIONS` overrides them.
 const SHORT_RUN: &str = "--seed 1 --max-examples 3";
 
 #[test]

@@ -12,7 +12,7 @@ fn run(node: &Node, words: &[&str], more: &[&str]) -> CommandOutput {
     node.run(&[words, more, &["--yes", "--json"]].concat())
 }
 
-/// Runs writing commands against a control socket that hands each connection to `serve`.
+/// Asserts that write commands report an unknown outcome when `serve` handles their connections.
 fn assert_outcomes_unknown(timeout: &str, serve: fn(UnixStream)) {
     let mut town = Town::started(2);
     let bundle = town.folder().join("own.bundle");

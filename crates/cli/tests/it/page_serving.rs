@@ -76,7 +76,7 @@ fn set(node: &Node, key: &str, value: &str) {
     node.run(&["config", "set", key, value]).ok();
 }
 
-/// Starts a town with `web.socket` set and stewardship disabled.
+/// Starts a test network whose nodes serve web pages on a socket.
 fn town(count: usize) -> Town {
     let mut town = Town::founded(count);
     for node in &mut town.nodes {

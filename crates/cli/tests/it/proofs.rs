@@ -26,8 +26,7 @@ fn verify(folder: &Path, arguments: &[&str]) -> CommandOutput {
         .into()
 }
 
-/// Starts two counties. The second one publishes after receiving the first one's catalog, and
-/// thereby attests that it has seen that catalog.
+/// Starts two counties. The second has attested the catalog of the first.
 fn witnessed_town() -> Town {
     let town = Town::started(2);
     for node in &town.nodes {
@@ -220,8 +219,7 @@ fn flip(bytes: &[u8], offset: usize, bit: u32, folder: &Path) -> PathBuf {
     file
 }
 
-/// Returns pseudorandom byte offsets and bits to flip, deterministic for a given length (xorshift,
-/// Marsaglia 2003).
+/// Returns deterministic pseudorandom bit positions to flip (xorshift, Marsaglia 2003).
 fn flip_positions(length: usize) -> std::collections::BTreeMap<usize, u32> {
     let mut state = 0x2026_1123_u64;
     let mut flip_positions = std::collections::BTreeMap::new();

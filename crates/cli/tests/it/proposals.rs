@@ -16,7 +16,7 @@ const APPROVER: &str = "Remote-User: k.meier\r\nRemote-Groups: it, Leitung\r\n";
 const PROPOSAL: &str = "/edit/proposals/0123456789abcdef";
 const MIB: usize = 1024 * 1024;
 
-/// A multipart form whose last part is padded with `filling` extra bytes.
+/// A multipart form with optional padding.
 #[derive(Default)]
 struct Form {
     parts: String,

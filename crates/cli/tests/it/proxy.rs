@@ -20,15 +20,12 @@ use tokio_util::compat::{FuturesAsyncReadCompatExt, TokioAsyncReadCompatExt};
 use crate::assets::write_asset;
 use crate::town::{Node, Town, free_port, wait_for};
 
-/// Host name of the reachable county. Only the proxy can resolve it.
+/// Host name that only the test proxy can resolve.
 pub(crate) const NAME: &str = "kreisnetz.landkreis-uelzen.de";
-/// The credentials that the proxy requires: `luechow:geheim` in HTTP Basic encoding.
+/// The `Proxy-Authorization` value that the test proxy requires. It encodes `luechow:geheim`.
 const PASSWORD: &str = "Basic bHVlY2hvdzpnZWhlaW0=";
 
-/// A county's TLS-intercepting proxy, as required by BSI IT-Grundschutz NET.3.2.A21.
-///
-/// It terminates TLS with its own certificate and forwards the plaintext directly to the target
-/// node.
+/// A TLS-intercepting proxy, as required by BSI IT-Grundschutz NET.3.2.A21.
 struct Proxy {
     runtime: Runtime,
     address: SocketAddr,
@@ -64,7 +61,7 @@ impl Proxy {
     }
 }
 
-/// Writes a CA certificate to `authority` and returns a TLS acceptor for `NAME` signed by that CA.
+/// Returns a TLS acceptor for the test host. Writes its CA certificate to `authority`.
 pub(crate) fn tls_acceptor(authority: &Path) -> TlsAcceptor {
     tls_acceptor_with(
         authority,
@@ -144,7 +141,7 @@ async fn forward_truncated(client: impl AsyncRead + AsyncWrite, node: TcpStream,
     }
 }
 
-/// Returns the `peers` row of the node's only peer.
+/// Returns the JSON description of the node's only peer.
 fn peer(node: &Node) -> Value {
     let peers = node.run(&["peers", "--json"]).ok().json();
     peers["data"]["items"][0].clone()

@@ -21,8 +21,7 @@ fn get(port: u16, path: &str, headers: &str) -> (u16, String) {
     (response[9..12].parse().unwrap(), response)
 }
 
-/// Crawls the pages below `base`, and asserts that every link works and stays below `base`. Links
-/// with the same path and first parameter name are visited only once.
+/// Crawls the pages below `base`, and asserts that every link works and stays below `base`.
 fn crawl(port: u16, base: &str, starts: &[&str]) -> BTreeMap<String, String> {
     let mut queue: Vec<_> = starts.iter().map(|path| format!("{base}{path}")).collect();
     let mut pages = BTreeMap::new();

@@ -6,7 +6,7 @@ use std::path::Path;
 pub(crate) struct Recipe(String);
 
 impl Recipe {
-    /// Loads the section `heading` from the file `manual`, whose path is relative to the repository
+    /// Loads the section `heading` of a manual. The path `manual` is relative to the repository
     /// root.
     pub(crate) fn load(manual: &str, heading: &str) -> Self {
         let path = Path::new(env!("CARGO_MANIFEST_DIR"))

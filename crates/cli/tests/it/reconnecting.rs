@@ -20,8 +20,7 @@ fn connected_peers(node: &Node) -> BTreeMap<String, String> {
         .collect()
 }
 
-/// Founds a network in which each node has one address. Starts the nodes and publishes their
-/// initial drafts.
+/// Creates and starts a test network with one address per node.
 fn found_and_start(town: &mut Town, address: impl Fn(usize, &Node) -> String) {
     town.found(address);
     for node in &mut town.nodes {
@@ -84,8 +83,7 @@ fn founders_reconnect_after_outage() {
     }
 }
 
-/// Suspends the peers, so that they stop responding while their connections stay open. This
-/// simulates a power loss or a firewall that dropped its state.
+/// Simulates a power loss by suspending the peers, whose connections stay open.
 #[test]
 fn unresponsive_peer_is_dropped_and_redialled() {
     let mut town = Town::unfounded(3);

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-/// Creates keys for three maintainers and an outsider, and a release signed by Uelzen's maintainer.
+/// Shell script that creates test keys and a release with one signature.
 const SETUP: &str = r#"
     for name in uelzen coesfeld loerrach stranger; do ssh-keygen -q -t ed25519 -N "" -f $name; done
     for name in uelzen coesfeld loerrach; do
@@ -15,8 +15,7 @@ const SETUP: &str = r#"
     sign uelzen
 "#;
 
-/// Runs the setup and `steps`, then verifies the release. On failure, returns the last line of
-/// stderr.
+/// Runs the shell commands `steps`, then verifies the release.
 fn verify_after(steps: &str) -> Result<(), String> {
     let folder = tempfile::tempdir().unwrap();
     let output = Command::new("bash")

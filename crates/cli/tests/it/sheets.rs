@@ -14,7 +14,7 @@ use crate::town::{CommandOutput, Node, Town, wrap_command};
 
 const LEAVE_ALTERNATE_SCREEN: &str = "\u{1b}[?1049l";
 
-/// Returns an uninitialised county and its `init` command, without the sheet flags.
+/// Returns an uninitialised test county and its `init` command.
 fn uninitialised_county() -> (Town, Command) {
     let town = Town::unfounded(1);
     let network = town.folder().join("charter.cbor");
@@ -41,7 +41,7 @@ fn recover(node: &Node, sheets: &[&Path]) -> CommandOutput {
     command.output().unwrap().into()
 }
 
-/// Starts a command in a terminal, with its stdout and stderr in the returned file.
+/// Starts a command in a terminal, and redirects its output to a file.
 fn spawn_in_terminal(town: &Town, command: &Command) -> (Terminal, Child, PathBuf) {
     let path = town.folder().join("output");
     let log = File::create(&path).unwrap();
@@ -49,7 +49,8 @@ fn spawn_in_terminal(town: &Town, command: &Command) -> (Terminal, Child, PathBu
     (terminal, child, path)
 }
 
-/// Asserts that no file contains the recovery key, or the root key's seed in raw or hex form.
+/// Asserts that none of `files` contains the recovery key, or the root key's seed in raw or hex
+/// form.
 fn assert_key_absent(key: &str, files: impl IntoIterator<Item = PathBuf>) {
     let seed = key.parse::<RecoveryKey>().unwrap().root_key().seed();
     let raw: String = seed.iter().map(|byte| format!("\\x{byte:02x}")).collect();

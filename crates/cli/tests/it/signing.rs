@@ -115,8 +115,7 @@ fn signing_is_aborted_if_data_changes_during_the_prompt() {
     uelzen.run(&["show", "uelzen/raeume", "--json"]).ok();
 }
 
-/// Runs a command in a terminal, calls `change` while the prompt is open, then confirms. Returns
-/// the terminal output.
+/// Runs a command in a terminal and calls `change` before confirming. Returns the output.
 fn confirm_after_change(node: &Node, arguments: &[&str], change: impl FnOnce()) -> String {
     let log = node.home.join("colleague.log");
     let seen = || String::from_utf8_lossy(&std::fs::read(&log).unwrap_or_default()).into_owned();

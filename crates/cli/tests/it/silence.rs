@@ -11,7 +11,7 @@ use crate::town::{COUNTIES, Node, Town, copy_home, free_port, wait_for};
 
 const KUUBU: &str = "uelzen/kuubu";
 
-/// Copies a county's demo drafts to a node, except those that refer to other counties.
+/// Copies a county's self-contained demo drafts to a node.
 fn copy_demo_content(node: &Node, county: &str) {
     let content = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testnet/content");
     for file in fs::read_dir(content.join(county)).unwrap() {

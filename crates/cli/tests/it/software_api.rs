@@ -10,7 +10,7 @@ use crate::portals::{SOFTWARE, get, restart_with_web};
 use crate::prerequisites::python;
 use crate::town::{Town, wait_for};
 
-/// The API's response schemas, with a note on their source.
+/// The response schemas of the software API.
 const API: &str = include_str!("../data/software-api.json");
 
 /// Slug, state and links of each software entry that the second node publishes.
@@ -32,13 +32,11 @@ const OTHER: [(&str, &str, &str); 3] = [
     ),
 ];
 
-/// A client for the software API. Contains the port, and the path, schema name and body of every
-/// response received.
+/// A client for the software API that records every response.
 struct Portal(u16, RefCell<Vec<(String, String, Value)>>);
 
 impl Portal {
-    /// Requests `path`, asserts the status and records the response for validation against
-    /// `schema`.
+    /// Requests `path`, asserts the status and records the response.
     #[track_caller]
     fn request(&self, path: &str, status: u16, schema: &str, more: &[&str]) -> Value {
         let (code, kind, body) = get(self.0, &format!("/api/v1{path}"), more);

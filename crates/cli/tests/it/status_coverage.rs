@@ -77,8 +77,7 @@ impl Observed {
     }
 }
 
-/// Starts a second identity that claims the first node's county. Returns its publisher id and peer
-/// id.
+/// Starts a node that impersonates a county. Returns its publisher ID and peer ID.
 fn start_impostor(town: &Town, node: &mut Node) -> (String, String) {
     let made = node.init("03360", &town.folder().join("charter.cbor"));
     let made = made.ok().json();

@@ -10,7 +10,7 @@ use crate::town::{CommandOutput, Node, Town, wait_for};
 const FORGED: &str = "uelzen/loot";
 const HONEST: &str = "uelzen/honest";
 
-/// Publishes an asset whose only file contains its version.
+/// Publishes an asset with a single file that contains `version`.
 fn publish_asset(node: &Node, slug: &str, version: &str) {
     let folder = node.home.join("drafts").join(slug);
     fs::create_dir_all(&folder).unwrap();
@@ -46,7 +46,7 @@ fn items(node: &Node, command: &str) -> Vec<Value> {
     answer["data"]["items"].as_array().unwrap().clone()
 }
 
-/// Returns the entry reference and version from each inbox message of the type `files_unconfirmed`.
+/// Returns the entry and version of each inbox warning about unconfirmed files.
 fn unconfirmed_reports(node: &Node) -> Vec<[Value; 2]> {
     let items = items(node, "inbox").into_iter();
     items

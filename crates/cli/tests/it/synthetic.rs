@@ -23,7 +23,7 @@ pub(crate) fn network_of(home: &Path) -> NetworkId {
     charter_of(home).network()
 }
 
-/// Returns the TCP address of a trustee's node, which ends in its peer id.
+/// Returns the node's TCP address, including its peer ID.
 pub(crate) fn address_of(node: &crate::town::Node) -> String {
     let charter = charter_of(&node.home);
     let mut addresses = charter.trustees.iter().flat_map(|it| &it.addresses);
@@ -31,8 +31,7 @@ pub(crate) fn address_of(node: &crate::town::Node) -> String {
     addresses.find(|it| it.contains(&own)).unwrap().clone()
 }
 
-/// Replaces the charter of a stopped node with a new initial charter, whose terms are modified by
-/// `edit`.
+/// Replaces the charter of a stopped node with a new initial charter. `edit` modifies its terms.
 pub(crate) fn edit_charter(home: &Path, edit: impl FnOnce(&mut Terms)) {
     let charter = refounded(&charter_of(home), edit);
     std::fs::write(home.join("charter.cbor"), charter.encode()).unwrap();
@@ -61,7 +60,7 @@ pub(crate) fn counties(network: NetworkId, count: usize, entries: usize) -> Vec<
     counties
 }
 
-/// Makes `counties` members by listing them as former trustees in the charter of a stopped node.
+/// Adds `counties` as members to the charter of a stopped node.
 pub(crate) fn add_members(home: &Path, counties: &[County]) {
     let ids = counties.iter().map(County::publisher);
     edit_charter(home, |terms| terms.former_trustees.extend(ids));

@@ -18,7 +18,7 @@ struct Systemd(UnixDatagram);
 
 impl Systemd {
     /// Starts a node that sends its systemd notifications to the socket `name`. The watchdog
-    /// timeout is 0.6 s. The file `failpoint` in the node's home controls fault injection.
+    /// timeout is 0.6 s.
     fn start(node: &mut Node, name: &str) -> Self {
         let address = match name.strip_prefix('@') {
             Some(name) => SocketAddr::from_abstract_name(name),

@@ -15,18 +15,17 @@ use kreisnetz_catalog::{Chain, Trustee};
 use serde_json::Value;
 use tempfile::TempDir;
 
-/// Maximum time without progress. Longer than the reconciliation interval of five minutes.
+/// Maximum time without progress. Must exceed the five-minute sync interval.
 pub(crate) const STALL_TIMEOUT: Duration = Duration::from_secs(400);
 /// `STALL_TIMEOUT` in seconds, for `curl --speed-time`.
 pub(crate) const CURL_STALL: &str = "400";
-/// Minimum polling interval. The interval grows while nothing changes, because most polls spawn a
-/// process.
+/// Minimum polling interval.
 const POLL_MIN: Duration = Duration::from_millis(50);
 const POLL_MAX: Duration = Duration::from_secs(1);
 /// The uid of `nobody`.
 pub(crate) const NOBODY: u32 = 65_534;
 pub(crate) const PROGRAM: &str = env!("CARGO_BIN_EXE_kreisnetz");
-/// AGS and slug of the test counties, in the order that towns use them.
+/// Official code and slug of each test county.
 pub(crate) const COUNTIES: [(&str, &str); 8] = [
     ("03360", "uelzen"),
     ("03354", "luechow-dannenberg"),
@@ -43,7 +42,7 @@ pub(crate) struct Town {
     folder: Folder,
 }
 
-/// Temporary folder for the homes. Kept after a failed test, so that the logs can be inspected.
+/// Temporary folder for the test nodes. It is kept if the test fails.
 struct Folder(TempDir);
 
 impl Folder {
@@ -181,8 +180,7 @@ impl Town {
         }
     }
 
-    /// Founds a network in which `address` supplies the multiaddress of each node. Each county
-    /// creates its identity, and the first county then assembles the charter.
+    /// Founds a network in which `address` supplies each node's multiaddress.
     pub(crate) fn found(&mut self, address: impl Fn(usize, &Node) -> String) {
         let file = self.folder.path().join("charter.cbor");
         std::fs::write(
@@ -220,7 +218,7 @@ impl Town {
         }
     }
 
-    /// Returns a node whose home does not exist yet, for testing `connect`.
+    /// Returns a node that has no home folder yet.
     pub(crate) fn visitor(&self, name: &'static str) -> Node {
         Node::new(name, self.folder().join(name))
     }
@@ -230,8 +228,7 @@ impl Town {
         self.folder.path()
     }
 
-    /// Copies a node's home like a machine image. The clone gets its own port and can run alongside
-    /// the original.
+    /// Returns a clone of a node that listens on a different port.
     pub(crate) fn clone_node(&self, index: usize) -> Node {
         let node = &self.nodes[index];
         let home = node.home.with_extension("clone");
@@ -243,7 +240,7 @@ impl Town {
         clone
     }
 
-    /// Adds a county that is not in the charter, starts its node and waits until it is ready.
+    /// Adds a non-member county, and waits until its node is ready.
     pub(crate) fn join(&mut self, ags: &str, slug: &'static str) {
         self.join_with(ags, slug, |_| ());
     }
@@ -287,7 +284,7 @@ impl Node {
         command.output().unwrap().into()
     }
 
-    /// Returns the `init` command without the sheet flags.
+    /// Returns the `init` command for this node.
     pub(crate) fn init_command(&self, ags: &str, network: &Path) -> Command {
         let contact = format!("digital@{}.example", self.slug);
         let mut command = self.command(&["init", "--county", ags, "--contact", &contact]);
@@ -295,12 +292,12 @@ impl Node {
         command
     }
 
-    /// Returns the path of the recovery sheet, which is outside the home.
+    /// Returns the path of the recovery sheet.
     pub(crate) fn sheet(&self) -> String {
         self.home.with_extension("txt").display().to_string()
     }
 
-    /// Runs `recover` with the county's sheet and further arguments. The node must be stopped.
+    /// Runs `recover` with the `extra` arguments. The node must be stopped.
     pub(crate) fn recover(&self, extra: &[&str]) -> CommandOutput {
         let args = ["recover", "--sheet", &self.sheet(), "--yes", "--json"];
         let mut command = self.command(&[&args, extra].concat());
@@ -322,7 +319,7 @@ impl Node {
         copy_home(snapshot, &self.home);
     }
 
-    /// Returns `data` of `status --json`.
+    /// Returns the node's status as JSON.
     pub(crate) fn status(&self) -> Value {
         self.run(&["status", "--json"]).json()["data"].take()
     }
@@ -337,7 +334,7 @@ impl Node {
             .collect()
     }
 
-    /// Returns `data` of `publisher show --json`, or null for an unknown county.
+    /// Returns a county's details as JSON, or null for an unknown county.
     pub(crate) fn publisher(&self, county: &str) -> Value {
         self.run(&["publisher", "show", county, "--json"]).json()["data"].take()
     }
@@ -357,7 +354,7 @@ impl Node {
         );
     }
 
-    /// Waits until a search returns exactly `expected`. The index can lag behind `show`.
+    /// Waits until a search returns exactly `expected`.
     #[track_caller]
     pub(crate) fn wait_hits(&self, query: &str, expected: &[&str]) {
         wait_for(&format!("{expected:?} at {}", self.slug), || {
@@ -370,15 +367,13 @@ impl Node {
             .ok();
     }
 
-    /// Publishes a service, and returns `data` of the response.
+    /// Publishes a service, and returns the response data.
     pub(crate) fn publish_service(&self, slug: &str, title: &str) -> Value {
         self.write_draft(slug, &service(title));
         self.publish()["data"].take()
     }
 
-    /// Configures the node to listen on its port and allows it to dial loopback addresses.
-    ///
-    /// Edits the file directly, which saves two processes for each node.
+    /// Configures the node to listen on its port and to dial loopback addresses.
     pub(crate) fn listen(&self) {
         let (path, port) = (self.home.join("config.toml"), self.port);
         let text = std::fs::read_to_string(&path).unwrap_or_default();
@@ -472,7 +467,7 @@ impl Node {
         self.process = Some(command.spawn().unwrap());
     }
 
-    /// Starts the node through a wrapper program, appending the node's command line to `wrapper`.
+    /// Starts the node through the program `wrapper`.
     pub(crate) fn start_wrapped(&mut self, wrapper: &[&str], variables: &[(&str, &str)]) {
         let log = std::fs::OpenOptions::new()
             .create(true)
@@ -487,14 +482,13 @@ impl Node {
         self.process = Some(command.spawn().unwrap());
     }
 
-    /// Moves a folder of the home to a tmpfs of the given size. `None` moves the entire home. The
-    /// tmpfs is visible only to this node's commands.
+    /// Moves a folder of the home to a private tmpfs. `None` moves the entire home.
     pub(crate) fn mount_tmpfs(&mut self, folder: Option<&str>, mebibytes: u32) {
         let folder = folder.map_or_else(|| self.home.clone(), |folder| self.home.join(folder));
         self.tmpfs = Some(Tmpfs::mount(&folder, mebibytes));
     }
 
-    /// Returns the path by which the test can access a file in the home after `mount_tmpfs`.
+    /// Returns the path of a file in the node's tmpfs, as seen from the test.
     pub(crate) fn tmpfs_path(&self, path: &str) -> PathBuf {
         self.tmpfs
             .as_ref()
@@ -502,8 +496,7 @@ impl Node {
             .host_path(&self.home.join(path))
     }
 
-    /// Waits up to five seconds for a starting node to open its default socket. Polling with
-    /// `status` instead would be expensive and would delay the start.
+    /// Waits up to five seconds for the node to open its socket.
     fn await_socket(&self) {
         let socket = match self.tmpfs {
             Some(_) => self.tmpfs_path("run/read.sock"),
@@ -700,8 +693,7 @@ impl Tmpfs {
         )
     }
 
-    /// Runs `unshare` with `args` and `folder` as arguments, and waits for its first line of
-    /// output.
+    /// Runs `unshare` and waits until it prints something.
     pub(crate) fn unshare(args: &[&str], folder: &Path) -> Self {
         let mut command = Command::new("unshare");
         let mut holder = command
@@ -811,8 +803,7 @@ pub(crate) fn wait_until<T: PartialOrd + std::fmt::Debug>(
     }
 }
 
-/// Returns a pseudorandom number less than `bound` (xorshift64). The caller supplies the seed, so
-/// that failures are reproducible.
+/// Returns a pseudorandom number less than `bound` (xorshift64).
 pub(crate) fn random_below(state: &mut u64, bound: usize) -> usize {
     *state ^= *state << 13;
     *state ^= *state >> 7;
@@ -820,8 +811,7 @@ pub(crate) fn random_below(state: &mut u64, bound: usize) -> usize {
     usize::try_from(*state % bound as u64).unwrap()
 }
 
-/// Copies a home, even while its node is running. Errors on index files are ignored, since a
-/// damaged index is rebuilt.
+/// Copies a home, even while its node is running. Ignores errors on index files.
 pub(crate) fn copy_home(from: &Path, to: &Path) {
     let copied = Command::new("cp")
         .arg("-a")
@@ -835,9 +825,8 @@ pub(crate) fn copy_home(from: &Path, to: &Path) {
 
 /// Returns a port that is currently free for TCP and UDP.
 ///
-/// The port must stay free while its node is not running. It is therefore chosen below Linux's
-/// ephemeral range and above the range of `cargo testnet`. Each test process starts at a different
-/// offset.
+/// The port must stay free while its node is stopped. It is therefore below Linux's ephemeral range
+/// and above the range of `cargo testnet`.
 pub(crate) fn free_port() -> u16 {
     const FIRST: u32 = 20_000;
     const COUNT: u32 = 12_000;

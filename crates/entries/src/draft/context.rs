@@ -11,7 +11,7 @@ use crate::path::SafePath;
 use crate::reference::Reference;
 use crate::{LocalNode, Slug};
 
-/// Provides the data from outside a draft that is needed to convert the draft into an entry.
+/// The external data needed to convert a draft into an entry.
 pub trait Context {
     /// Returns the publisher of the draft.
     fn author(&self) -> Writer;
@@ -19,15 +19,12 @@ pub trait Context {
     /// Returns the current date in UTC.
     fn today(&self) -> Date;
 
-    /// Returns the currently published entry for `slug`, or `None` if there is none or it was
-    /// withdrawn.
+    /// Returns the currently published entry for `slug`, if any.
     fn previous(&self, slug: &Slug) -> Option<Entry>;
 
-    /// Resolves a reference. The target is a known entry, or another draft that is being published
-    /// at the same time.
+    /// Resolves a reference to a known entry or to another draft, keeping any `#part`.
     ///
-    /// `kinds` lists the allowed kinds; an empty list allows any. If the reference has a `#part`,
-    /// the result must keep it.
+    /// `kinds` lists the allowed kinds. An empty list allows all kinds.
     ///
     /// # Errors
     ///
@@ -44,17 +41,16 @@ pub trait Context {
     /// Returns [`FilesError`] if the files cannot be listed.
     fn files(&self, slug: &Slug, path: &SafePath) -> Result<FileListing, FilesError>;
 
-    /// Returns the files and folders in the entry's folder that the draft does not list. The result
-    /// is sorted and omits hidden files.
+    /// Returns the visible files in the entry's folder that the draft does not list, sorted by
+    /// name.
     fn unlisted_files(&self, _slug: &Slug, _listed: &[&str]) -> Vec<String> {
         Vec::new()
     }
 
-    /// Returns the five-digit codes of former counties that have been merged into current counties.
+    /// Returns the five-digit codes of former counties.
     fn predecessors(&self) -> &BTreeSet<Ags>;
 
-    /// Returns the peer id and addresses of the local node. They override the values in the draft
-    /// of the `node` entry. If this returns `None`, the draft's values are used.
+    /// Returns the local node's peer id and addresses, which override those in the `node` draft.
     fn local_node(&self) -> Option<&LocalNode> {
         None
     }
@@ -84,11 +80,11 @@ pub enum RefError {
     /// The entry has the wrong kind. Contains its actual kind.
     #[error("wrong kind of entry: {0}")]
     Kind(String),
-    /// The entry does not have the part that the reference names after `#`.
+    /// The entry has no part with the requested name.
     #[error("no such part")]
     Part,
-    /// The reference could not be looked up. Linting reports this as a note, and publishing reports
-    /// it as an error.
+    /// The reference could not be looked up. Linting reports a note, and publishing reports an
+    /// error.
     #[error("reference not checked")]
     Unchecked,
 }
@@ -117,8 +113,7 @@ pub enum FilesError {
     /// The file at this path names a person.
     #[error("names a person: {0}")]
     Person(String),
-    /// The files could not be checked. Linting reports this as a note, and publishing reports it as
-    /// an error.
+    /// The files could not be checked. Linting reports a note, and publishing reports an error.
     #[error("files not checked")]
     Unchecked,
 }

@@ -51,14 +51,12 @@ const SECRET_EXTENSIONS: &[&str] = &[
 ];
 /// Prefixes of well-known access tokens.
 const TOKEN_PREFIXES: &[&[u8]] = &[b"github_pat_", b"ghp_", b"glpat-", b"xoxb-"];
-/// Minimum number of characters that must follow an access token's prefix. A shorter string is
-/// taken to be a mention of the prefix, not a real token.
+/// Minimum length of an access token after its prefix. A shorter string is taken to be a mere
+/// mention of the prefix.
 const TOKEN_CHARS_MIN: usize = 16;
 
-/// Returns whether a file or folder with this name is left out when its parent folder is published.
-///
-/// This applies to hidden files, version control data, lock files of office programs, and system
-/// files.
+/// Returns whether `name` is a hidden, system or tool file. Such files are left out when their
+/// folder is published.
 #[must_use]
 pub fn is_excluded(name: &str) -> bool {
     let name = name.to_lowercase();
@@ -79,8 +77,7 @@ pub fn is_secret_name(name: &str) -> bool {
             .any(|extension| name.ends_with(extension))
 }
 
-/// Returns whether `bytes`, the start of a file, contain a private key (RFC 7468) or an access
-/// token.
+/// Returns whether `bytes` contain a private key (RFC 7468) or an access token.
 #[must_use]
 pub fn contains_secret(bytes: &[u8]) -> bool {
     let has = |needle: &[u8]| memmem::find(bytes, needle).is_some();

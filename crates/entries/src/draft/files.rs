@@ -14,11 +14,10 @@ use crate::tree::{Tree, TreeMap};
 /// File roles that are displayed as images.
 const IMAGE_ROLES: &[&str] = &["screenshot", "logo"];
 
-/// Builds the manifest of the draft's files, and inserts its digest, size and file count into the
-/// entry.
+/// Builds the manifest of the draft's files and adds its summary to the entry.
 ///
-/// On failure, inserts a placeholder instead, so that the later schema check does not report the
-/// same problem again.
+/// On failure, a placeholder is added. This keeps the schema check from reporting the same problem
+/// again.
 pub(super) fn add_manifest(
     root: &mut TreeMap,
     slug: &Slug,
@@ -143,7 +142,7 @@ fn list_files(
     Vec::new()
 }
 
-/// Returns a warning about the files in `folder` that were skipped, or `None` if there are none.
+/// Returns a warning about the skipped files in `folder`, if any.
 fn skipped_warning(at: &Path, folder: &SafePath, skipped: &[String]) -> Option<Issue> {
     let args = [
         ("path", folder.to_string()),

@@ -21,7 +21,7 @@ pub(super) type Resolve<'r> =
 /// State used while converting a draft's TOML values into an entry.
 pub(super) struct Lowering<'r> {
     resolve: &'r mut Resolve<'r>,
-    /// Whether a reference that cannot be looked up counts as an error.
+    /// Whether a failed reference lookup is an error.
     strict: bool,
     issues: Vec<Issue>,
     failed: Vec<Path>,
@@ -40,7 +40,7 @@ pub(super) struct Lowered {
 /// The result of converting one value.
 enum Converted {
     Tree(Tree),
-    /// An empty string, list or table. Entries never contain these.
+    /// An empty string, list or table.
     Empty,
     /// The conversion failed and the error has been recorded.
     Failed,
@@ -209,8 +209,7 @@ impl<'r> Lowering<'r> {
         }
     }
 
-    /// Converts a decimal number or a euro amount. It parses the digits directly, to avoid
-    /// floating-point rounding.
+    /// Converts a decimal number or a euro amount without rounding.
     fn amount(&mut self, path: &Path, shape: &Shape, raw: &RawValue) -> Converted {
         let digits = match raw {
             RawValue::Integer(number) => number.to_string(),
@@ -406,8 +405,7 @@ fn is_optional_table(shape: &Shape) -> bool {
     matches!(shape, Shape::Table(fields) if fields.iter().all(|field| field.presence == Presence::Optional))
 }
 
-/// Returns the vocabulary value whose label is `text`. Returns `text` unchanged if no label
-/// matches.
+/// Returns the vocabulary value with the label `text`, falling back to `text` itself.
 fn value_of<'t>(vocabulary: &Vocabulary, text: &'t str) -> &'t str {
     vocabulary.by_label(text).map_or(text, |term| term.value)
 }

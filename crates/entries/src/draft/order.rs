@@ -12,20 +12,18 @@ struct Edge {
     path: Path,
     to: usize,
     /// Whether this edge can be ignored to break a cycle. That is possible if the target draft
-    /// already has a published version to refer to.
+    /// already has a published version.
     breakable: bool,
 }
 
-/// Returns the indices of `drafts`, ordered so that each draft comes after the drafts that it
-/// refers to.
+/// Returns the indices of `drafts` in dependency order, with referenced drafts first.
 ///
-/// `is_own` must return whether a publisher name refers to the author of the drafts. `is_published`
-/// must return whether a slug is currently published.
+/// `is_own` tests whether a publisher name means the drafts' author. `is_published` tests whether a
+/// slug is already published.
 ///
 /// # Errors
 ///
-/// If unpublished drafts refer to each other in a cycle, returns one problem for each draft in the
-/// cycle.
+/// Fails if unpublished drafts refer to each other in a cycle.
 pub fn order(
     drafts: &[Draft],
     is_own: impl Fn(&str) -> bool,

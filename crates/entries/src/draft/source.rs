@@ -157,8 +157,7 @@ impl Source {
         self.text(key).or_else(from_table)
     }
 
-    /// Returns the position of the value at `path`, or the position of its key if `at_key` is true.
-    /// If the path does not exist, uses the nearest parent that does.
+    /// Returns the position of the key or value at `path`, falling back to its nearest parent.
     pub(super) fn position(&self, path: &Path, at_key: bool) -> SourcePosition {
         if let Some((key, value)) = self.positions.get(path) {
             return if at_key { *key } else { *value };
@@ -219,8 +218,7 @@ impl Source {
     }
 }
 
-/// Returns the value at or before `column` in `line` if it looks like a string that lacks its
-/// quotes.
+/// Returns the unquoted string near `column` in `line`, if there is one.
 fn unquoted(line: &str, column: usize) -> Option<&str> {
     let (equals, _) = line
         .char_indices()

@@ -17,8 +17,7 @@ pub struct EvaluationView<'a>(&'a TreeMap);
 #[derive(Clone, Copy, Debug)]
 pub struct PilotView<'a>(&'a TreeMap);
 
-/// Typed view of a feedback entry. It contains either aggregated user feedback on another
-/// publisher's entry, or a reply.
+/// Typed view of a feedback entry, which contains user feedback or a reply.
 #[derive(Clone, Copy, Debug)]
 pub struct FeedbackView<'a>(&'a TreeMap);
 
@@ -31,15 +30,13 @@ impl<'a> EvaluationView<'a> {
         body.get("limitations").map(|_| Self(body))
     }
 
-    /// Returns the organisation that commissioned the evaluation, if it is given as a reference to
-    /// an entry.
+    /// Returns a reference to the organisation that commissioned the evaluation.
     #[must_use]
     pub fn commissioned_by(&self) -> Option<EntryRef> {
         EntryRef::from_map(self.0.map("commissioned_by")?.map("ref")?)
     }
 
-    /// Returns the name of the organisation that commissioned the evaluation, if it is given as
-    /// plain text.
+    /// Returns the name of the organisation that commissioned the evaluation.
     #[must_use]
     pub fn commissioned_by_name(&self) -> Option<&'a str> {
         self.0.map("commissioned_by")?.text("name")

@@ -5,7 +5,7 @@ use crate::language::LangMap;
 use crate::schema::{self, Field, Shape};
 use crate::tree::{Tree, TreeMap};
 
-/// Fields that the search index skips, because their texts describe costs rather than the entry.
+/// The fields that describe costs. The search index skips them.
 const COST_FIELDS: [&str; 2] = ["costs", "fees"];
 
 /// The texts and organisation names that have been found in an entry.
@@ -16,11 +16,9 @@ struct TextCollector<'a> {
 }
 
 impl Entry {
-    /// Returns the texts in the entry's kind-specific fields, such as the goals of a strategy. They
-    /// are in schema order.
+    /// Returns the searchable texts in the entry's kind-specific fields.
     ///
-    /// Cost descriptions are excluded. So are the features of an asset, which
-    /// [`super::AssetView::features`] returns.
+    /// Cost descriptions and [`super::AssetView::features`] are excluded.
     #[must_use]
     pub fn body_texts(&self) -> Vec<LangMap<'_>> {
         self.collect_texts().texts

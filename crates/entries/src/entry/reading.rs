@@ -6,10 +6,7 @@ use crate::schema::{self, Issue, ValidationContext, tolerant};
 /// A received entry with unknown and invalid fields removed.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct SanitisedEntry {
-    /// The entry with unknown and invalid fields removed. It keeps the original bytes and digest.
-    ///
-    /// It may still contain unknown terms, languages and licences, which are safe to display as
-    /// text.
+    /// The sanitised entry. It keeps its original bytes and digest.
     pub entry: Entry,
     /// Whether this node can use the entry in search results and statistics.
     pub status: Status,
@@ -19,14 +16,12 @@ pub struct SanitisedEntry {
 /// status.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Status {
-    /// The entry is included in search results and statistics. This applies even if its kind is
-    /// unknown.
+    /// The entry is included in search results and statistics.
     Readable {
         /// Errors that caused optional values to be removed.
         hidden: Vec<Issue>,
     },
-    /// The entry is ignored because it requires a newer program. Either its format version is
-    /// newer, or it marks an unknown field as critical (`crit`).
+    /// The entry requires a newer version of the program.
     NeedsUpgrade,
     /// The entry is ignored because a required field is missing or invalid.
     Invalid(Vec<Issue>),

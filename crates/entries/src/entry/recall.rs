@@ -5,8 +5,7 @@ use super::views::getters;
 use crate::language::LangMap;
 use crate::tree::TreeMap;
 
-/// Typed view of a recall, in which a publisher warns against using certain versions of its own
-/// entry.
+/// Typed view of a recall, which warns against certain versions of an entry.
 #[derive(Clone, Copy, Debug)]
 pub struct RecallView<'a>(pub(super) &'a TreeMap);
 
@@ -19,9 +18,9 @@ impl<'a> RecallView<'a> {
         reason: lang;
         /// Returns the text that lifts the recall.
         all_clear: lang;
-        /// Returns the title that the recalled entry had at the time of the recall.
+        /// Returns the title of the recalled entry at the time of the recall.
         product: text;
-        /// Returns the repository and homepage URLs that the recalled entry had at the time of the
+        /// Returns the repository and homepage URLs of the recalled entry at the time of the
         /// recall.
         addresses: texts;
     }

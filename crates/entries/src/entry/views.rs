@@ -10,7 +10,7 @@ use crate::language::LangMap;
 use crate::scalar;
 use crate::tree::{Tree, TreeMap};
 
-/// Generates getters that each read the entry field with the same name as the getter.
+/// Generates a getter for each listed entry field.
 macro_rules! getters {
     ($($(#[doc = $doc:literal])* $name:ident: $get:ident;)*) => {
         $($(#[doc = $doc])* #[must_use] pub fn $name(&self) -> getters!(@type $get) { getters!(@read self, $name, $get) })*
@@ -124,7 +124,7 @@ impl<'a> Cost<'a> {
     }
 }
 
-/// Typed view of a `county` entry, which is the profile of a county or another publisher.
+/// Typed view of a county's profile.
 #[derive(Clone, Copy, Debug)]
 pub struct CountyView<'a>(&'a TreeMap);
 
@@ -140,8 +140,7 @@ impl<'a> CountyView<'a> {
         short_name: text;
         /// Returns the area in km², as a decimal string.
         area_km2: text;
-        /// Returns the day on which the publisher last confirmed that its entries are still
-        /// accurate.
+        /// Returns the day on which the publisher last confirmed its entries.
         confirmed_on: date;
     }
 
@@ -156,7 +155,7 @@ impl<'a> CountyView<'a> {
         self.0.map("nuts3")?.text("code")
     }
 
-    /// Returns the number of inhabitants, and the date for which that number is valid.
+    /// Returns the number of inhabitants and the date of that count.
     #[must_use]
     pub fn population(&self) -> Option<(u64, Date)> {
         let population = self.0.map("population")?;
@@ -166,8 +165,7 @@ impl<'a> CountyView<'a> {
         ))
     }
 
-    /// Returns the type of rural area as a pair of the classification scheme and the code within
-    /// that scheme.
+    /// Returns the type of rural area as `(scheme, code)`.
     #[must_use]
     pub fn rural_type(&self) -> Option<(&'a str, &'a str)> {
         let rural = self.0.map("rural_type")?;
@@ -188,8 +186,7 @@ impl<'a> CountyView<'a> {
             .filter_map(|ags| ags.parse().ok())
     }
 
-    /// Returns the funding programmes that the publisher takes part in, each with the publisher's
-    /// role.
+    /// Returns the publisher's funding programmes and its role in each.
     pub fn programmes(&self) -> impl Iterator<Item = (EntryRef, &'a str)> {
         let body: &'a TreeMap = self.0;
         body.items("programmes").iter().filter_map(|item| {
@@ -229,8 +226,8 @@ impl<'a> NodeView<'a> {
 }
 
 impl<'a> PeerView<'a> {
-    /// Returns the node's signature, which proves that the node belongs to the publisher. See
-    /// [`LocalNode::statement`](crate::LocalNode::statement).
+    /// Returns the node's signed [statement](crate::LocalNode::statement) that it belongs to the
+    /// publisher.
     #[must_use]
     pub fn proof(&self) -> Option<Signature> {
         let Tree::Bytes(bytes) = self.0.get("proof")? else {
@@ -269,8 +266,8 @@ impl<'a> ServiceView<'a> {
         operating_model: text;
         /// Returns the assets that the service uses.
         uses: refs;
-        /// Returns the municipality codes of the areas where the service is available. An empty
-        /// list means the publisher's own area.
+        /// Returns the municipality codes of the service area. Empty means the publisher's own
+        /// area.
         area: texts;
         /// Returns the fees charged to users.
         fees: costs;
@@ -301,7 +298,7 @@ pub struct AssetView<'a>(&'a TreeMap);
 #[derive(Clone, Copy, Debug)]
 pub struct FileView<'a>(&'a TreeMap);
 
-/// Digest, total size and file count of an asset. The manifest itself is fetched by its digest.
+/// Digest, total size and file count of an asset.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct ManifestSummary {
     digest: Digest,
@@ -454,7 +451,7 @@ impl ManifestSummary {
     }
 }
 
-/// An adopter's description of a third-party product that has no entry of its own.
+/// Typed view of a third-party product, as described by an adopter.
 #[derive(Clone, Copy, Debug)]
 pub struct ProductView<'a>(&'a TreeMap);
 
@@ -476,8 +473,7 @@ impl<'a> ProductView<'a> {
     }
 }
 
-/// Typed view of an adoption, in which a publisher states that it uses another publisher's entry or
-/// a third-party product.
+/// Typed view of an adoption, which states that a publisher uses an entry or a product.
 #[derive(Clone, Debug)]
 pub struct AdoptionView<'a>(&'a TreeMap, Option<EntryRef>, &'a str);
 
@@ -488,7 +484,7 @@ impl<'a> AdoptionView<'a> {
         (view.about().is_some() != view.product().is_some()).then_some(view)
     }
 
-    /// Returns the adopted entry, or `None` if the adoption is for a product that has no entry.
+    /// Returns the adopted entry, or `None` for a third-party product.
     #[must_use]
     pub const fn about(&self) -> Option<&EntryRef> {
         self.1.as_ref()
@@ -517,7 +513,7 @@ impl<'a> AdoptionView<'a> {
     getters! {
         /// Returns the version in use, if the adopter chose to publish it.
         version: text;
-        /// Returns the date on which the adopter last confirmed that it still uses the solution.
+        /// Returns the date on which the adopter last confirmed its use.
         confirmed_on: date;
         /// Returns the operating model (vocabulary `operating-model`).
         operating_model: text;

@@ -10,12 +10,10 @@ use super::role::is_organisation_word;
 
 /// Honorifics that precede a surname.
 const HONORIFICS: &str = "Herr Herrn Frau Hr. Fr. Dr Dr. Prof Prof. Mr Mr. Mrs Mrs. Ms Ms.";
-/// Words after which `Frau` or `Fr.` is not an honorific, as in `jede Frau` (every woman) or `bis
-/// Fr.` (until Friday).
+/// Words after which `Frau` or `Fr.` is not an honorific, as in `jede Frau`.
 const NOT_BEFORE_HONORIFIC: &str =
     "eine einer jede jeder keine keiner als mo. di. mi. do. bis jeden am";
-/// Role titles, such as `Ansprechpartner` (contact person), that are usually followed by a person's
-/// full name.
+/// Role titles that usually precede a name, such as `Ansprechpartner`.
 const ROLES: &str = "Ansprechpartner Ansprechpartnerin Ansprechperson Kontakt Kontaktperson Autor \
     Autorin Projektleitung Projektleiter Projektleiterin Amtsleiter Amtsleiterin Sachbearbeiter \
     Sachbearbeiterin Landrat Landrätin Bürgermeister Bürgermeisterin Oberbürgermeister \
@@ -35,10 +33,9 @@ const GIVEN_NAMES: &str = "Ahmet Alexander Alexandra Ali Andrea Andreas Angelika
     Susanne Sven Tanja Thomas Thorsten Tim Tobias Torsten Ulrich Ulrike Ursula Ute Uwe Volker \
     Werner Wolfgang Yvonne";
 const PARTICLES: &str = "von van de zu";
-/// Words such as `straße` or `schule`, which indicate a street or an institution that is named
-/// after a person.
+/// Endings of places named after a person, such as `straße` or `schule`.
 const EPONYM_SUFFIXES: &str = "straße str. allee platz schule gymnasium klinik haus preis";
-/// Maximum number of words in a personal name, not counting the honorific or role title before it.
+/// Maximum number of words in a personal name.
 const WORDS_MAX: usize = 4;
 
 /// The honorifics, role titles and given names that can start a personal name.
@@ -83,8 +80,7 @@ fn name_at(previous: &str, word: &str, rest: &[&str]) -> Option<String> {
     is_person.then(|| format!("{word} {}", name.join(" ")))
 }
 
-/// Returns the words at the start of `words` that could form a personal name. Stops at the first
-/// punctuation mark.
+/// Returns the leading `words` that could form a personal name.
 fn name_words<'a>(words: &[&'a str]) -> Vec<&'a str> {
     let mut name = Vec::new();
     for &word in words.iter().take(WORDS_MAX) {

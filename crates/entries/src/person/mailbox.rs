@@ -43,12 +43,11 @@ const CONSUMER_NAMES: &[&str] = &["aol", "gmx", "hotmail", "live", "outlook", "y
 /// The likely owner of an email address.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Owner {
-    /// The address belongs to an office, because the part before the `@` contains a word that
-    /// indicates one.
+    /// An office, recognised by a keyword in the address.
     Role,
-    /// The address belongs to a person, because the part before the `@` has the form `first.last`.
+    /// A person, recognised by the form `first.last`.
     Person,
-    /// The address belongs to a person, because its domain is that of a consumer email provider.
+    /// A person, recognised by a consumer email provider.
     Consumer,
     /// The owner cannot be determined, as with `muster@kreis.example`.
     Unknown,
@@ -117,9 +116,9 @@ fn is_consumer(domain: &str) -> bool {
             .is_some_and(|name| CONSUMER_NAMES.contains(&name))
 }
 
-/// Finds the email addresses in `text`, including those written with `(at)` or `[at]`.
+/// Returns the byte range and normalised form of each email address in `text`.
 ///
-/// Returns the byte range of each address and its normalised form (lowercase, with `@`), in order.
+/// The spellings `(at)` and `[at]` are recognised too.
 #[must_use]
 pub fn find_emails(text: &str) -> Vec<(Range<usize>, String)> {
     let is_domain = |c: char| c.is_alphanumeric() || matches!(c, '.' | '-');
@@ -146,8 +145,7 @@ pub fn find_emails(text: &str) -> Vec<(Range<usize>, String)> {
     found
 }
 
-/// Returns the byte ranges of each `@`, `(at)` and `[at]` in `text`. The ranges of `(at)` and
-/// `[at]` include an adjacent space on either side.
+/// Returns the byte ranges of each `@`, `(at)` and `[at]` in `text`.
 fn at_signs(text: &str) -> impl Iterator<Item = Range<usize>> {
     text.match_indices(['@', '(', '['])
         .filter_map(|(start, marker)| {

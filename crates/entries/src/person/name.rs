@@ -13,12 +13,7 @@ pub(super) fn honorific(text: &str) -> Option<&str> {
         .find(|word| HONORIFICS.contains(&word.to_lowercase().as_str()))
 }
 
-/// Returns whether `name` looks like a person's name. That is the case if one of these conditions
-/// holds:
-///
-/// - The name contains an honorific.
-/// - The name consists of two to five capitalised words, and none of them indicates an organisation
-///   or a role.
+/// Returns whether `name` looks like a person's name.
 #[must_use]
 pub fn is_person_name(name: &str) -> bool {
     let words = words(name);

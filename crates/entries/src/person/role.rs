@@ -288,11 +288,9 @@ pub(super) fn is_role(word: &str) -> bool {
     ROLE_WORDS.contains(&word) || ROLE_SUFFIXES.iter().any(|suffix| word.ends_with(suffix))
 }
 
-/// Returns whether `part` of an email address names an office. A keyword inside a compound word,
-/// such as `kreisentwicklung`, counts too.
+/// Returns whether `part` of an email address contains an office keyword.
 ///
-/// Do not call this function with personal names, because a surname such as `Stadtler` would match
-/// the keyword `stadt`.
+/// Substrings match too, so this test is unsuitable for surnames.
 pub(super) fn is_office_in_mailbox(part: &str) -> bool {
     is_role(part)
         || ROLE_WORDS

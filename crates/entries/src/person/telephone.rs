@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-/// Minimum number of significant digits in a phone number. With a lower limit, years and version
-/// numbers would be mistaken for phone numbers.
+/// Minimum number of significant digits in a phone number. A lower limit would match years and
+/// version numbers.
 const DIGITS_MIN: usize = 6;
 
 /// Returns whether `text` is an international phone number: `^\+[1-9]\d{6,14}$`.
@@ -16,8 +16,7 @@ pub fn is_phone(text: &str) -> bool {
     })
 }
 
-/// Returns the byte ranges of likely phone numbers in `text`. Dates, municipality codes and amounts
-/// are not included.
+/// Returns the byte ranges of likely phone numbers in `text`.
 #[must_use]
 pub fn find_phone_numbers(text: &str) -> Vec<Range<usize>> {
     let mut found = runs(text, |c| matches!(c, '+' | ' ' | '/' | '-' | '(' | ')'));
@@ -25,8 +24,7 @@ pub fn find_phone_numbers(text: &str) -> Vec<Range<usize>> {
     found
 }
 
-/// Returns the byte ranges of all digit sequences in `text`. A sequence may contain separators,
-/// including dots.
+/// Returns the byte ranges of all digit sequences in `text`, including their separators.
 #[must_use]
 pub fn find_digit_runs(text: &str) -> Vec<Range<usize>> {
     runs(text, |c| {
@@ -34,7 +32,7 @@ pub fn find_digit_runs(text: &str) -> Vec<Range<usize>> {
     })
 }
 
-/// Returns the digits of the phone `number` without the country code and leading zeros. Returns
+/// Returns the digits of a phone `number` without its country code and leading zeros. Returns
 /// `None` if too few digits remain.
 #[must_use]
 pub fn significant_digits(number: &str) -> Option<String> {
@@ -56,8 +54,7 @@ pub fn significant_digits(number: &str) -> Option<String> {
     (national.len() >= DIGITS_MIN).then(|| national.to_owned())
 }
 
-/// Returns the maximal runs of digits and separators. Each run starts with a digit, `+` or `(`, and
-/// ends with a digit.
+/// Returns the byte ranges of the runs of digits and separators in `text`.
 fn runs(text: &str, is_separator: fn(char) -> bool) -> Vec<Range<usize>> {
     let mut found: Vec<Range<usize>> = Vec::new();
     let mut run: Option<Range<usize>> = None;

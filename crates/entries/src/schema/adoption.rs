@@ -197,8 +197,7 @@ fn rules(check: &mut Check<'_>) {
     }
 }
 
-/// Checks that the adoption names either an entry or a product, but not both. A product must have a
-/// URL or a vendor.
+/// Checks that the adoption names either an entry or a product.
 fn check_subject(check: &mut Check<'_>) {
     let body = check.body();
     if body.get("about").is_some() == body.get("product").is_some() {
@@ -229,8 +228,7 @@ fn check_stage_date(check: &mut Check<'_>, stage: &str) {
     }
 }
 
-/// Checks that the stage dates are in lifecycle order, and that the last confirmation is on or
-/// after the start of operation.
+/// Checks that the adoption's dates are in chronological order.
 fn check_date_order(check: &mut Check<'_>, stage: &str) {
     let Some(dates) = check.body().map("dates") else {
         return;
@@ -280,8 +278,7 @@ fn check_date_order(check: &mut Check<'_>, stage: &str) {
     }
 }
 
-/// Checks that the adoption states an operating model if it has ever reached the `agreed` stage or
-/// a later one.
+/// Checks that an adoption has an operating model from the `agreed` stage onwards.
 fn check_operating_model(check: &mut Check<'_>, stage: &str) {
     let was_agreed = check
         .body()

@@ -257,8 +257,7 @@ const SOFTWARE: Shape = Shape::Table(&[
     ),
 ]);
 
-/// Compares an asset with its previous version. Warns if the files changed but the version number
-/// did not, or if the version number changed but the release notes did not.
+/// Warns about a release that reuses the previous version number or release notes.
 fn check_release(body: &TreeMap, before: &TreeMap) -> Vec<Issue> {
     let Some((version, previous)) = body.text("version").zip(before.text("version")) else {
         return Vec::new();

@@ -16,8 +16,8 @@ use crate::scalar;
 use crate::tree::{Tree, TreeMap};
 use crate::writer::Writer;
 
-/// Returns all rule violations in an entry. The caller must already have validated the entry's
-/// format version and kind.
+/// Returns all rule violations in an entry. The caller must have validated the entry's kind and
+/// format version.
 pub(crate) fn check(schema: &Schema, root: &TreeMap, context: ValidationContext<'_>) -> Vec<Issue> {
     let empty = TreeMap::default();
     let body = root.map("body").unwrap_or(&empty);
@@ -78,7 +78,7 @@ impl<'a> Check<'a> {
         self.context.author
     }
 
-    /// Whether the entry was received from a peer, as opposed to being written locally.
+    /// Whether the entry was received from a peer.
     pub(super) const fn is_reader(&self) -> bool {
         self.context.is_reader
     }
@@ -102,17 +102,15 @@ impl<'a> Check<'a> {
         self.report_at(self.path.clone(), slug, args);
     }
 
-    /// Returns the latest date that the entry may give for a past event. This is one day after the
-    /// entry's modification date.
+    /// Returns the latest date allowed for a past event.
     pub(super) fn latest_past_date(&self) -> Option<Date> {
         self.modified?.checked_add(1.day()).ok()
     }
 
-    /// Returns whether the code `ags` belongs to a county in the official list or to a known former
-    /// county.
+    /// Returns whether `ags` is the code of a current or former county.
     ///
-    /// Always returns `true` if the context has no list of former counties. That is the case for
-    /// received entries, whose validity must not depend on which other catalogs a node has.
+    /// Without a list of former counties, every code is accepted. Received entries are checked
+    /// without that list, because their validity must not depend on other catalogs.
     pub(super) fn is_known_ags(&self, ags: Ags) -> bool {
         crate::county::by_ags(ags).is_some()
             || self
@@ -121,8 +119,7 @@ impl<'a> Check<'a> {
                 .is_none_or(|former| former.contains(&ags.county()))
     }
 
-    /// Checks that the reference in the field `key` points to a part of an entry, such as one file
-    /// of an asset.
+    /// Checks that the reference in the field `key` has a `#part`.
     pub(super) fn require_part(&mut self, key: &'static str) {
         if self
             .body
@@ -133,8 +130,7 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// Checks that the date in the field `first` is not later than the date in the field `last`.
-    /// Both fields are in `table`, which is located at `path`.
+    /// Checks that the date fields `first` and `last` of `table` are in order.
     pub(super) fn require_date_order(
         &mut self,
         table: &TreeMap,
@@ -176,8 +172,7 @@ impl<'a> Check<'a> {
         self.path = before;
     }
 
-    /// Checks a table for unknown keys, missing fields and invalid values. The keys in `skip` are
-    /// ignored.
+    /// Checks a table against `fields`, ignoring the keys in `skip`.
     pub(super) fn table(&mut self, table: &'a TreeMap, fields: &[Field], skip: &[&str]) {
         for (key, value) in table.iter().filter(|(key, _)| !skip.contains(key)) {
             let field = fields.iter().find(|field| field.name == key);
@@ -237,8 +232,7 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// Returns whether a field with the presence rule `need` is required in `table`, whether it is
-    /// allowed, and the condition that decided this.
+    /// Evaluates a field's presence rule. Returns `(is_required, is_allowed, condition)`.
     fn evaluate_presence(
         &self,
         table: &TreeMap,
@@ -266,7 +260,7 @@ impl<'a> Check<'a> {
             .or_else(|| self.root.text(key))
     }
 
-    /// Checks the rules that involve several of the fields that all entry kinds share.
+    /// Checks the cross-field rules shared by all entry kinds.
     fn envelope_rules(&mut self, schema: &Schema) {
         let (issued, modified) = (self.root.text("issued"), self.root.text("modified"));
         if issued

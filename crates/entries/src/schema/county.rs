@@ -168,8 +168,7 @@ fn rules(check: &mut Check<'_>) {
     }
 }
 
-/// Checks that a profile's administrative level, municipality code and short name agree with each
-/// other and with the official county list.
+/// Checks a profile against the official county list.
 fn check_level_and_ags(check: &mut Check<'_>) {
     let (Some(level), Some(ags)) = (check.body().text("level"), own_ags(check)) else {
         return;
@@ -214,8 +213,7 @@ fn check_level_and_ags(check: &mut Check<'_>) {
     }
 }
 
-/// Checks that a profile's administrative level and municipality code match the identity of its
-/// author.
+/// Checks that a profile matches its author's identity.
 fn author(check: &mut Check<'_>) {
     let Some(author) = check.author() else { return };
     let levels: &[&str] = match author.class() {

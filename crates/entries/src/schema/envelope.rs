@@ -65,8 +65,7 @@ pub(super) const COSTS_8: Shape = Shape::list(&COST, 8);
 pub(super) const COSTS_4: Shape = Shape::list(&COST, 4);
 pub(super) const COSTS_6: Shape = Shape::list(&COST, 6);
 
-/// Returns the fields that all entry kinds share, configured for `schema` and in display order. The
-/// `body` field is excluded.
+/// Returns the fields shared by all entry kinds, configured for `schema`.
 #[must_use]
 pub fn envelope(schema: &Schema) -> Vec<Field> {
     // An optional summary can be a single word, such as the purpose of a product.
@@ -180,8 +179,7 @@ pub fn envelope(schema: &Schema) -> Vec<Field> {
     fields
 }
 
-/// Returns the top-level fields that a draft may set. The fields that all kinds share come first,
-/// followed by the kind-specific ones.
+/// Returns the top-level fields that a draft may set.
 pub(crate) fn draft_fields(schema: &Schema) -> Vec<Field> {
     let mut fields = envelope(schema);
     fields.extend(schema.body);

@@ -7,8 +7,7 @@ use crate::vocabulary::Vocabulary;
 /// Number of German federal states. Their codes start at 1.
 const LAND_COUNT: u8 = 16;
 
-/// A search facet of one entry kind. If several kinds declare a facet with the same name, they
-/// share that facet.
+/// A search facet of one entry kind.
 #[derive(Clone, Copy, Debug)]
 pub struct Facet {
     /// The name used with `--where`.
@@ -43,8 +42,7 @@ impl Facet {
         }
     }
 
-    /// Creates a facet that has the value `yes` if the entry's state is `open`, and no value
-    /// otherwise.
+    /// Creates a facet that matches entries in the state `open`.
     pub(super) const fn if_open(name: &'static str) -> Self {
         Self {
             name,
@@ -52,8 +50,7 @@ impl Facet {
         }
     }
 
-    /// Creates a facet whose values are computed from the entry's body. `codes` lists the possible
-    /// values, or is empty if any value is possible.
+    /// Creates a facet with computed values. An empty `codes` list allows any value.
     pub(super) const fn computed(
         name: &'static str,
         codes: &'static [&'static str],
@@ -77,7 +74,7 @@ impl Facet {
         schema.shape_at(self.path()?)
     }
 
-    /// Returns the values that this facet can have for entries of the kind that `schema` describes.
+    /// Returns the possible values of this facet for `schema`.
     #[must_use]
     pub fn values(&self, schema: &Schema) -> FacetValues {
         match (self.source, self.shape(schema)) {
@@ -90,7 +87,7 @@ impl Facet {
         }
     }
 
-    /// Returns the values that this facet has for an entry with the given `body` and `state`.
+    /// Returns an entry's values for this facet.
     pub(crate) fn extract(
         &self,
         schema: &Schema,

@@ -15,8 +15,7 @@ pub struct Field {
     pub presence: Presence,
     /// Whether the author or the program sets the value.
     pub set_by: SetBy,
-    /// German label of the field. It may be followed by a hint for authors, after a comma,
-    /// semicolon or colon.
+    /// German label of the field. A hint for authors may follow after a comma, semicolon or colon.
     pub de: &'static str,
     /// English label, in the same format as `de`.
     pub en: &'static str,
@@ -35,8 +34,8 @@ pub enum Presence {
     ExactlyWhen(Condition),
 }
 
-/// A condition on the value of another field. That field is searched for first in the same table,
-/// then in the entry's body, and finally at the top level.
+/// A condition on the value of another field. The field is looked up in the same table, then in the
+/// body, then at the top level.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Condition {
     /// Name of the field to test.
@@ -54,8 +53,9 @@ pub enum SetBy {
     Publish,
 }
 
-/// The type of a field's value. Each variant's comment gives the notation of the format
-/// specification in parentheses.
+/// The type of a field's value.
+///
+/// The variants give their notation from the format specification in parentheses.
 #[derive(Clone, Copy, Debug)]
 pub enum Shape {
     /// One line of text (`s(max)`).

@@ -14,8 +14,7 @@ pub enum PathStep {
     Index(usize),
 }
 
-/// The location of a value in a draft, such as `channels[0].url`. Kind-specific fields are written
-/// without a `body` prefix, as in drafts.
+/// The location of a value in a draft, such as `channels[0].url`.
 #[derive(Clone, Debug, Default, Eq, Ord, PartialEq, PartialOrd)]
 pub struct Path(Vec<PathStep>);
 
@@ -75,8 +74,7 @@ impl fmt::Display for Path {
     }
 }
 
-/// A validation problem with its location and message arguments. The message is rendered later, in
-/// the user's language.
+/// A validation problem with its location and message arguments.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Issue {
     pub(crate) level: Level,
@@ -124,8 +122,7 @@ impl Issue {
         self.slug
     }
 
-    /// Returns the message arguments, as listed by [`super::problem_args`]. They come from the
-    /// entry and must be treated as untrusted text.
+    /// Returns the message arguments, which are untrusted text. See [`super::problem_args`].
     #[must_use]
     pub const fn args(&self) -> &BTreeMap<&'static str, String> {
         &self.args

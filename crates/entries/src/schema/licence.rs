@@ -5,10 +5,9 @@ use spdx::{Expression, ParseMode, identifiers};
 /// Maximum length of an expression in bytes.
 pub const LICENCE_BYTES_MAX: usize = 300;
 
-/// The licence value for commercial products. It is not an SPDX id and cannot be combined with
-/// other licences in an expression.
+/// The licence value for commercial products. It is not an SPDX id.
 pub const PROPRIETARY: &str = "proprietary";
-/// The words that authors may write instead of [`PROPRIETARY`], in slug form.
+/// Accepted synonyms of [`PROPRIETARY`].
 const PROPRIETARY_NAMES: [&str; 4] = [PROPRIETARY, "proprietaer", "commercial", "kommerziell"];
 
 /// A coarse licence category, used as a search facet.
@@ -48,16 +47,14 @@ pub struct LicenceError {
     pub nearest: Option<&'static str>,
 }
 
-/// Settings for parsing SPDX expressions. Deprecated licence ids are accepted, because published
-/// files still use them.
+/// Settings for parsing SPDX expressions. Deprecated licence ids are accepted.
 const MODE: ParseMode = ParseMode {
     allow_deprecated: true,
     allow_postfix_plus_on_gpl: true,
     ..ParseMode::STRICT
 };
 
-/// Returns an SPDX expression with normalised case and spacing. Any synonym of [`PROPRIETARY`] is
-/// converted to that value.
+/// Returns the canonical spelling of an SPDX expression.
 ///
 /// # Errors
 ///
@@ -98,8 +95,7 @@ fn canonical_word(word: &str) -> String {
     }
 }
 
-/// Returns a licence id to suggest for `text`. If `text` is a licence name without a version, this
-/// is its newest version. Otherwise it is the most similar id.
+/// Returns a licence id to suggest for `text`.
 fn nearest(text: &str) -> Option<&'static str> {
     let wanted = text.trim().to_ascii_lowercase();
     let names = || {
@@ -117,14 +113,13 @@ fn nearest(text: &str) -> Option<&'static str> {
         .or_else(|| crate::vocabulary::nearest(&wanted, names()))
 }
 
-/// Returns whether the expression contains a custom licence, whose text must be shipped with the
-/// asset.
+/// Returns whether the expression contains a custom licence.
 #[must_use]
 pub fn has_custom_licence(expression: &str) -> bool {
     expression.contains("LicenseRef-")
 }
 
-/// Whether the licence is [`PROPRIETARY`], or a custom licence that is not known to be open.
+/// Whether the licence is [`PROPRIETARY`] or an unknown custom licence.
 #[must_use]
 pub fn is_proprietary(expression: &str) -> bool {
     expression == PROPRIETARY
@@ -140,10 +135,10 @@ pub fn to_spdx(expression: &str) -> &str {
     }
 }
 
-/// Returns the licence family of an SPDX expression. `AND` yields the stricter family of its
-/// operands, and `OR` yields the more permissive one.
+/// Returns the licence family of an SPDX expression.
 ///
-/// Returns [`Family::NotOpen`] if the expression is invalid.
+/// `AND` yields the stricter family, and `OR` the more permissive one. An invalid expression yields
+/// [`Family::NotOpen`].
 #[must_use]
 pub fn family(expression: &str) -> Family {
     let Ok(expression) = Expression::parse_mode(expression, MODE) else {

@@ -30,8 +30,7 @@ pub(super) fn check_period(check: &mut Check<'_>) {
     check_period_in(check, check.body(), &Path::default());
 }
 
-/// Checks that the period in `table` does not end before it starts. `at` is the location of the
-/// table.
+/// Checks that the period in `table` does not end before it starts.
 pub(super) fn check_period_in(check: &mut Check<'_>, table: &TreeMap, at: &Path) {
     if let Some(period) = table.map("period") {
         check.require_date_order(period, &at.key("period"), "from", "until");
@@ -43,8 +42,7 @@ pub(super) fn check_metrics(check: &mut Check<'_>, key: &'static str) {
     check_metrics_in(check, check.body(), &Path::default(), key);
 }
 
-/// Checks that every metric under `key` in `table` has at least one value. `at` is the location of
-/// the table.
+/// Checks that every metric under `key` in `table` has a value.
 pub(super) fn check_metrics_in(
     check: &mut Check<'_>,
     table: &TreeMap,

@@ -53,8 +53,8 @@ pub(crate) fn is_mirrored(root: &TreeMap) -> bool {
     root.map("body").is_some_and(|body| body.map(KEY).is_some())
 }
 
-/// Applies the rules for mirrored assets to `issues`. Removes the issues that do not apply to
-/// mirrored assets, and adds one if the repository is missing.
+/// Adjusts `issues` to the rules for mirrored assets. Some rules are dropped, but a repository is
+/// required.
 pub(super) fn adjust(body: &TreeMap, issues: &mut Vec<Issue>) {
     let is_optional = |path: &Path| {
         OPTIONAL

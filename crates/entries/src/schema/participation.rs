@@ -6,8 +6,7 @@ use super::{Expiry, Facet, Field, Kind, Label, Presence, Schema, Shape, Targets,
 use crate::lifecycle;
 use crate::vocabulary::{AUDIENCE, METHOD};
 
-/// Smallest number of participants that an entry may report. Authors must round smaller numbers up,
-/// so that individuals cannot be identified.
+/// Minimum reported number of participants. Smaller numbers could identify individuals.
 const PARTICIPANTS_MIN: u64 = 5;
 /// States in which all responses have been collected.
 const CLOSED: &[&str] = &["closed", "answered"];

@@ -12,8 +12,7 @@ macro_rules! problems {
         /// All problem identifiers. Each has a message in every language.
         pub const PROBLEM_SLUGS: &[&str] = &[$($slug),*];
 
-        /// Returns the names of the message arguments for the problem identifier `slug`, or `None`
-        /// if the identifier is unknown. The problem's location is not one of the arguments.
+        /// Returns the names of the message arguments for the problem `slug`.
         #[must_use]
         pub fn problem_args(slug: &str) -> Option<&'static [&'static str]> {
             match slug {
@@ -193,8 +192,7 @@ problems! {
 /// The severity of a problem.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Level {
-    /// A rule violation, which prevents publishing. If a received entry has such a problem, the
-    /// node may hide the field or the whole entry.
+    /// A rule violation that prevents publishing.
     Error,
     /// Allowed, but probably unintended.
     Warning,

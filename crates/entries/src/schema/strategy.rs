@@ -162,8 +162,7 @@ fn rules(check: &mut Check<'_>) {
     }
 }
 
-/// Checks that the ids of goals and measures are unique. A goal and a measure must not have the
-/// same id, because a reference to either is written as `#id`.
+/// Checks that no two goals or measures have the same id.
 fn check_unique_ids(check: &mut Check<'_>, list: &'static str) {
     let mut seen: BTreeSet<&str> = if list == "measures" {
         ids(check.body(), "goals")
@@ -181,8 +180,8 @@ fn check_unique_ids(check: &mut Check<'_>, list: &'static str) {
     }
 }
 
-/// Reports each measure that was in the previous version but is now missing. Removing a measure is
-/// not allowed, because other entries may refer to its id.
+/// Reports the measures that were removed since the previous version. Removal is not allowed,
+/// because other entries may refer to a measure.
 fn check_removed_measures(body: &TreeMap, before: &TreeMap) -> Vec<Issue> {
     ids(before, "measures")
         .difference(&ids(body, "measures"))

@@ -15,7 +15,7 @@ use crate::{lifecycle, scalar};
 
 /// Maximum validity period in months.
 const MONTHS_MAX: i64 = 12;
-/// States in which a support request must refer to the offer that it accepted.
+/// States in which a support request must name the accepted offer.
 const MATCHED: &[&str] = &["agreed", "fulfilled"];
 
 const ABOUT: Field = Field::optional(
@@ -130,8 +130,10 @@ fn deadline_month(body: &TreeMap) -> Vec<String> {
         .collect()
 }
 
-/// Checks that the date in the field `key` is at most a year after the entry's modification date.
-/// If the entry's state is in `active`, the date also must not be before the modification date.
+/// Checks that the expiry date in the field `key` is at most a year after the entry's modification
+/// date.
+///
+/// In the `active` states, it must not be before the modification date.
 fn check_expiry_date(check: &mut Check<'_>, key: &'static str, active: &[&str]) {
     let Some((end, today)) = check
         .body()

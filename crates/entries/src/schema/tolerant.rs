@@ -11,8 +11,7 @@ use super::{
 };
 use crate::tree::{Tree, TreeMap};
 
-/// Fallback schema for entries of an unknown kind or version. It contains only the fields that can
-/// be read in any entry.
+/// Fallback schema for entries of an unknown kind or version.
 pub(crate) const ANY_KIND: Schema = Schema {
     summary: Presence::Optional,
     topics: Presence::Optional,
@@ -25,8 +24,8 @@ pub(crate) const ANY_KIND: Schema = Schema {
     ..Schema::DEFAULT
 };
 
-/// Problems that prevent publishing but are ignored in received entries. The rules behind these
-/// problems may change between versions of the program.
+/// Problems that prevent publishing but are ignored in received entries. Their rules may change
+/// between versions of the program.
 const AUTHORS_ONLY: &[&str] = &[
     slug::PERSON_MAILBOX,
     slug::PERSON_DOMAIN,
@@ -49,8 +48,7 @@ fn errors(schema: &Schema, root: &TreeMap, context: ValidationContext<'_>) -> Ve
     issues
 }
 
-/// Returns whether every field that the entry marks as critical (`crit`) is known to this program
-/// and has a valid value. The mechanism is modelled on RFC 9052 §3.1.
+/// Returns whether all of the entry's critical fields are known and valid (cf. RFC 9052 §3.1).
 pub(crate) fn understands_critical_fields(schema: &Schema, root: &TreeMap) -> bool {
     let Some(crit) = root.get("crit") else {
         return true;
@@ -68,9 +66,9 @@ pub(crate) fn understands_critical_fields(schema: &Schema, root: &TreeMap) -> bo
     matches!(crit, Tree::List(names) if names.iter().all(|name| name.as_text().is_some_and(is_understood)))
 }
 
-/// Removes unknown and invalid values from an entry, and returns the problems that were found.
+/// Removes unknown and invalid values from an entry, and returns the problems found.
 ///
-/// The problems are returned in `Ok` if the remaining entry is valid, and in `Err` if it is not.
+/// The result is `Err` if the entry is still invalid.
 pub(crate) fn prune(
     schema: &Schema,
     root: &mut TreeMap,

@@ -184,8 +184,7 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// Checks the characters and length of free text. Unless the entry was received from a peer,
-    /// also checks the text for personal data.
+    /// Checks the characters and length of free text. Local text is also checked for personal data.
     fn prose(&mut self, value: &str, min: usize, max: usize, form: TextFormat) {
         if let Err(error) = text::check(value, form) {
             self.text_error(error);
@@ -383,8 +382,7 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// Checks the structure of a reference to another entry. Does not check that the other entry
-    /// exists, because this node may not have received it.
+    /// Checks that a reference is well-formed. Its target need not exist.
     fn reference(&mut self, map: &'a TreeMap) {
         if let Some((key, _)) = map.iter().find(|(key, _)| !REF_KEYS.contains(key)) {
             self.descend(&PathStep::Key(key.to_owned()), |check| {

@@ -6,8 +6,7 @@ const fn term(value: &'static str, de: &'static str, en: &'static str) -> Term {
     Term { value, de, en }
 }
 
-/// The topics that an entry can have. The first four come from the Smarte.Land.Regionen funding
-/// programme.
+/// The topics that an entry can have.
 pub const TOPIC: Vocabulary = Vocabulary {
     name: "topic",
     terms: &[
@@ -87,8 +86,7 @@ pub const LEVEL: Vocabulary = Vocabulary {
     ],
 };
 
-/// Types of rural area, as classified by the Thünen Institute and by the federal research institute
-/// BBSR.
+/// Types of rural area, as classified by the Thünen Institute and the BBSR.
 pub const RURAL_TYPE: Vocabulary = Vocabulary {
     name: "rural-type",
     terms: &[
@@ -170,7 +168,7 @@ pub const FILE_ROLE: Vocabulary = Vocabulary {
     ],
 };
 
-/// The roles of files that another county can reuse for its own procurement, such as a tender.
+/// The file roles of procurement documents, such as tenders.
 pub const PAPER_ROLES: &[&str] = &[
     "impact-assessment",
     "tender",
@@ -493,7 +491,7 @@ pub const FUNDER_LEVEL: Vocabulary = Vocabulary {
     ],
 };
 
-/// The degrees to which a funding programme requires something from its recipients.
+/// How strictly a funding programme imposes a duty.
 pub const DUTY: Vocabulary = Vocabulary {
     name: "duty",
     terms: &[
@@ -514,7 +512,7 @@ pub const PROGRAMME_ROLE: Vocabulary = Vocabulary {
     ],
 };
 
-/// The possible authors of an entry about a funding programme: the funder itself or a third party.
+/// Who wrote a programme entry: the funder or a third party.
 pub const AUTHORITY: Vocabulary = Vocabulary {
     name: "authority",
     terms: &[

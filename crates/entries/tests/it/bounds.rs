@@ -38,8 +38,7 @@ fn assert_text_limit(
     );
 }
 
-/// Returns a function that inserts a text into the draft `toml`, as the value of `key`. The text is
-/// quoted and placed between `start` and `end`.
+/// Returns a function that sets `key` in the draft `toml` to a given text.
 fn set(
     toml: &'static str,
     key: &'static str,
@@ -645,8 +644,7 @@ fn amounts_are_parsed_without_rounding() {
     author.assert_problem("county", &area("0.0"), "not_positive", "area_km2");
 }
 
-/// Sets `key` to each of four values in turn. Asserts that the first value is accepted and that the
-/// other three cause `problem`.
+/// Asserts that `key` accepts the first value and rejects the other three with `problem`.
 #[track_caller]
 fn assert_format(
     draft: (&str, &str, &'static str),

@@ -321,8 +321,7 @@ fn examples() -> [(&'static str, &'static str, Author, &'static [&'static str]);
     ]
 }
 
-/// Returns `(slug, draft, author, required keys)` for the entry kinds that `examples` does not
-/// cover.
+/// Returns `(slug, draft, author, required keys)` for the remaining entry kinds.
 fn programme_examples() -> [(&'static str, &'static str, Author, &'static [&'static str]); 7] {
     [
         (
@@ -468,7 +467,7 @@ fn reports_missing_required_field() {
     county("coesfeld").assert_problem("node", without_nodes, "missing", "nodes");
 }
 
-/// Keys in nested tables that can be removed from an example draft without causing an error.
+/// The optional keys in the nested tables of the example drafts.
 const OPTIONAL_NESTED_KEYS: &[&str] = &[
     "confidence",
     "url",

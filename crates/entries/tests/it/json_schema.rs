@@ -24,7 +24,7 @@ fn drafts_folder(name: &str) -> PathBuf {
     folder
 }
 
-/// Runs `taplo lint` on the drafts. Returns taplo's output as the error if any draft is rejected.
+/// Runs `taplo lint` on the drafts.
 fn taplo(folder: &Path, drafts: &[String]) -> Result<(), String> {
     let names: Vec<String> = (0..drafts.len())
         .map(|index| format!("{index}.toml"))

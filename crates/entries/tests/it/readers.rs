@@ -25,8 +25,7 @@ fn entries() -> Vec<Entry> {
     ]
 }
 
-/// Returns a modified copy of `entry` without validating it. This simulates an entry from another
-/// implementation.
+/// Returns a modified copy of `entry` without validating it.
 fn forged(entry: &Entry, change: impl FnOnce(&mut TreeMap)) -> Entry {
     let mut root = entry.root().clone();
     change(&mut root);

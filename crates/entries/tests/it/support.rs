@@ -16,8 +16,7 @@ use kreisnetz_identity::{Ags, Class, Digest, PublisherId};
 /// Publication date of all examples.
 pub(crate) const TODAY: Date = date(2026, 11, 23);
 
-/// A fake publisher that serves as the context for drafts. Every reference resolves and every file
-/// exists, except for a few special names.
+/// A fake publisher that serves as the context for drafts.
 pub(crate) struct Author {
     pub(crate) writer: Writer,
     pub(crate) today: Date,
@@ -25,7 +24,7 @@ pub(crate) struct Author {
     pub(crate) predecessors: BTreeSet<Ags>,
     /// Size reported for every file, in bytes.
     pub(crate) file_size: u64,
-    /// The sequence number to use when resolving a reference that names no version.
+    /// Sequence number of the newest version of every referenced entry.
     pub(crate) newest_seq: u64,
     /// Whether references and files can be looked up.
     pub(crate) connected: bool,

@@ -14,8 +14,7 @@ fn published(author: &Author, toml: &str) -> Entry {
     author.publish(SLUG, toml).entry().clone()
 }
 
-/// Returns the example vouch with the field `key` set to `value`. `is_in_body` selects whether the
-/// field is in the body or at the top level.
+/// Returns the example vouch with the field `key` set to `value`.
 fn with(key: &str, value: Tree, is_in_body: bool) -> Entry {
     let mut root = published(&county("uelzen"), VOUCH).root().clone();
     match root.get_mut("body") {

@@ -8,8 +8,7 @@ use super::load::LoadedConfig;
 use super::settings::SECTIONS;
 
 impl LoadedConfig {
-    /// Returns the value of every setting and where it was set. If `only` is given, returns just
-    /// that setting.
+    /// Returns the value and origin of every setting, or of the setting `only`.
     #[must_use]
     pub fn describe(&self, only: Option<&Key>) -> ConfigData {
         let entries = self.entries.iter();

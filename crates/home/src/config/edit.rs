@@ -117,8 +117,7 @@ fn read(path: &Path) -> Result<String, Failure> {
     }
 }
 
-/// Atomically replaces the file at `path`. An existing file keeps its permissions, and a new file
-/// gets `mode`.
+/// Atomically replaces the file at `path`. `mode` applies only to a new file.
 fn write(path: &Path, text: &str, mode: u32) -> Result<(), Failure> {
     let mode = path
         .metadata()
@@ -130,8 +129,8 @@ fn write(path: &Path, text: &str, mode: u32) -> Result<(), Failure> {
     set_mode(path, mode)
 }
 
-/// Sets the mode regardless of the umask. A strict umask could otherwise make the system-wide
-/// settings unreadable for the service.
+/// Sets the permissions of `path`, regardless of the umask. A strict umask could make the
+/// system-wide settings unreadable for the service.
 fn set_mode(path: &Path, mode: u32) -> Result<(), Failure> {
     std::fs::set_permissions(path, PermissionsExt::from_mode(mode))
         .map_err(|error| io_failure(path, &error))

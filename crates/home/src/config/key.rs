@@ -87,11 +87,10 @@ pub(super) enum Kind {
 /// A rule that a string setting must satisfy.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Format {
-    /// ID of the localised message for an invalid value, without the prefix `problem-`.
+    /// ID of the error message for an invalid value, without the prefix `problem-`.
     problem: &'static str,
     accepts: fn(&str) -> bool,
-    /// Regular expression that describes the format in the JSON Schema. Only numbers with a unit,
-    /// such as `64MiB`, have one.
+    /// Regular expression for the JSON Schema, if the format has one.
     pub(super) pattern: Option<&'static str>,
 }
 
@@ -129,7 +128,7 @@ pub(super) const MAILBOX: Format = Format::new("config_wrong_mailbox", |text| {
     text.is_empty() || parts.is_some_and(|(name, domain)| is_part(name) && is_part(domain))
 });
 
-/// Accepts an email address unless it appears to belong to an individual person.
+/// Accepts a non-personal email address.
 pub(super) const ROLE_MAILBOX: Format = Format::new("config_wrong_role_mailbox", |text| {
     is_email(&text.to_ascii_lowercase()) && matches!(owner(text), Owner::Role | Owner::Unknown)
 });
@@ -159,8 +158,7 @@ pub(super) const LISTEN_ADDRESS: Format = Format::new("config_wrong_address", |t
 pub(super) const PEER: Format =
     Format::new("config_wrong_peer", |text| Contact::parse(text).is_ok());
 
-/// Accepts a CIDR range. Rejects a range with host bits set, such as `10.1.0.0/8`, because that is
-/// probably a typo.
+/// Accepts a CIDR range without host bits. A range such as `10.1.0.0/8` is probably a typo.
 pub(super) const RANGE: Format = Format::new("config_wrong_range", |text| {
     text.parse().is_ok_and(|net: IpNet| net == net.trunc())
 });
@@ -188,7 +186,7 @@ pub(super) const SITE: Format = Format::new("config_wrong_site", |text| {
     text.is_empty() || split_url(text).is_some_and(|(_, path)| is_base_path(path))
 });
 
-/// A URL without a path. It is safe to use in a `Content-Security-Policy` header.
+/// Accepts a URL without a path. The value is safe to use in a `Content-Security-Policy` header.
 pub(super) const ORIGIN: Format = Format::new("config_wrong_origin", |text| {
     split_url(text).is_some_and(|(_, path)| matches!(path, "" | "/"))
 });
@@ -203,7 +201,7 @@ pub(super) fn split_url(text: &str) -> Option<(&str, &str)> {
     (!host.is_empty() && host.chars().all(is_plain)).then(|| text.split_at(text.len() - path.len()))
 }
 
-/// Whether `text` is empty, or an absolute path that needs no escaping or normalisation.
+/// Whether `text` is empty or a plain absolute URL path.
 fn is_base_path(text: &str) -> bool {
     let is_plain = |c: char| c.is_ascii_alphanumeric() || "-._~".contains(c);
     let mut segments = text.strip_suffix('/').unwrap_or(text).split('/');
@@ -212,8 +210,7 @@ fn is_base_path(text: &str) -> bool {
 }
 
 impl Key {
-    /// Whether the setting's value may be confidential. Any free text counts, because it can
-    /// contain a name, an address or a password.
+    /// Whether the setting's value may be confidential. This is true for all free text.
     #[must_use]
     pub const fn is_private(&self) -> bool {
         matches!(self.kind, Kind::Text(format) | Kind::List(format) if format.pattern.is_none())
@@ -234,8 +231,8 @@ impl Key {
         self.parse(self.default)
     }
 
-    /// Parses a value for this setting from an environment variable or a command-line argument. The
-    /// syntax is TOML, but strings need no quotes and a single list item needs no brackets.
+    /// Parses a value for this setting. The syntax is TOML, but strings need no quotes and a single
+    /// list item needs no brackets.
     pub(super) fn parse(&self, text: &str) -> Value {
         let literal = text.trim().parse::<Value>().ok();
         match self.kind {
@@ -265,7 +262,7 @@ impl Key {
         }
     }
 
-    /// Returns the ID and the arguments of a localised message that describes the accepted values.
+    /// Returns the ID and arguments of a message that describes the accepted values.
     pub(super) fn expectation(&self) -> (&'static str, Vec<(&'static str, String)>) {
         let bounds = |min, max| vec![("least", min), ("limit", max)];
         match self.kind {

@@ -44,7 +44,7 @@ pub(super) struct Entry {
     pub(super) origin: ConfigOrigin,
 }
 
-/// The settings merged from all sources read so far, and the validation errors found in them.
+/// The settings merged so far, and their validation errors.
 #[derive(Debug)]
 pub(super) struct Layers {
     /// The current value of each setting, in declaration order.
@@ -69,7 +69,7 @@ impl Default for Layers {
 }
 
 impl Layers {
-    /// Reads a config file, whose values override those read before. A missing file is ignored.
+    /// Reads a config file and applies its values. A missing file is ignored.
     pub(super) fn read(&mut self, path: &Path, layer: &str) -> Result<(), Failure> {
         let file = path.display().to_string();
         match read_text(path, CONFIG_BYTES_MAX) {
@@ -90,7 +90,7 @@ impl Layers {
         Ok(())
     }
 
-    /// Parses the text of a config file, whose values override those read before.
+    /// Parses the text of a config file and applies its values.
     pub(super) fn parse(&mut self, path: &Path, text: &str, layer: &str) {
         let file = &path.display().to_string();
         let document = match Document::parse(text) {
@@ -186,7 +186,7 @@ pub(super) fn unreadable(path: &Path, error: &io::Error) -> Failure {
     }
 }
 
-/// Returns the name closest to `input` by edit distance, if it is close enough to suggest a typo.
+/// Returns the name that `input` is most likely a typo of, if any.
 pub fn nearest(input: &str, names: impl Iterator<Item = String>) -> Option<String> {
     let near = names
         .map(|name| (strsim::osa_distance(input, &name), name))

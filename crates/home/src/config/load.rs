@@ -16,9 +16,9 @@ use crate::{Home, Instance, SYSTEM_HOME, is_absent};
 
 /// Maximum length of a Unix socket path (`sun_path` in unix(7), excluding the trailing NUL).
 const SOCKET_PATH_BYTES_MAX: usize = 107;
-/// Runtime directory of the system-wide node, created by systemd for `RuntimeDirectory=kreisnetz`.
+/// Runtime directory of the system-wide node.
 const SYSTEM_RUNTIME_DIR: &str = "/run/kreisnetz";
-/// File name of the read-only socket that users in the node's Unix group can use.
+/// File name of the read-only socket for the node's Unix group.
 const GROUP_SOCKET: &str = "read.sock";
 
 /// Sources from which settings are loaded.
@@ -48,8 +48,7 @@ impl Sources {
         }
     }
 
-    /// Returns the folder with the system-wide settings for this instance of `kreisnetz@.service`.
-    /// Returns `None` if the node is not such an instance.
+    /// Returns the settings folder of this systemd instance, if the node is one.
     pub(super) fn instance_folder(&self) -> Option<PathBuf> {
         Instance::of_home(&self.location.home).map(|it| it.settings_folder(&self.system))
     }
@@ -78,7 +77,7 @@ pub struct ReloadOutcome {
 
 /// Loads the settings from the defaults, the config files and the environment.
 ///
-/// When running as root, skips the config file of a home folder that another user owns.
+/// Root does not read the config file in another user's home.
 ///
 /// # Errors
 ///
@@ -88,8 +87,7 @@ pub fn load(sources: Sources) -> Result<LoadedConfig, Failure> {
     finish(layers(&sources)?, sources)
 }
 
-/// Loads only the defaults and the environment. Used to reach a running node when the config files
-/// are invalid.
+/// Loads the settings from the defaults and the environment only.
 ///
 /// # Errors
 ///
@@ -100,8 +98,7 @@ pub fn load_without_files(sources: Sources) -> Result<LoadedConfig, Failure> {
     finish(layers, sources)
 }
 
-/// Returns the language set in `ui.lang`. This works even if other settings are invalid, so that
-/// error messages about them can be localised.
+/// Returns the language set in `ui.lang`, even if other settings are invalid.
 #[must_use]
 pub fn language(sources: &Sources) -> Option<Language> {
     let entries = layers(sources).ok()?.entries;
@@ -142,8 +139,7 @@ fn layers_with_home(sources: &Sources, home: &Path) -> Result<Layers, Failure> {
     Ok(layers)
 }
 
-/// Converts the merged values into typed settings. Fails with a list of all validation errors, if
-/// there are any.
+/// Converts the merged values into typed settings. Fails with a list of all validation errors.
 pub(super) fn finish(layers: Layers, sources: Sources) -> Result<LoadedConfig, Failure> {
     let loaded = LoadedConfig {
         config: deserialize_config(&layers.entries)?,
@@ -197,15 +193,13 @@ impl LoadedConfig {
         })
     }
 
-    /// Returns the settings that would result from using the `config.toml` in `folder`. Fails like
-    /// [`load`].
+    /// Loads the settings with the `config.toml` in `folder`. Fails like [`load`].
     pub fn config_for_home(&self, folder: &Path) -> Result<Config, Failure> {
         let layers = layers_with_home(&self.sources, folder)?;
         Ok(finish(layers, self.sources.clone())?.config)
     }
 
-    /// Returns the settings that would result from using `text` as the home's `config.toml`. Fails
-    /// like [`load`].
+    /// Loads the settings with `text` as the home's `config.toml`. Fails like [`load`].
     pub fn with_home_config(&self, text: &str) -> Result<Self, Failure> {
         let mut layers = system_layers(&self.sources)?;
         layers.parse(&Home::new(self.home()).config(), text, HOME);
@@ -213,8 +207,7 @@ impl LoadedConfig {
         finish(layers, self.sources.clone())
     }
 
-    /// Returns the path of the system-wide `charter.cbor`, if it exists and system-wide settings
-    /// apply.
+    /// Returns the path of the system-wide charter, if it applies to this home.
     #[must_use]
     pub fn system_charter_file(&self) -> Option<PathBuf> {
         let file = self.sources.system.join(crate::charter_file::FILE_NAME);
@@ -247,7 +240,7 @@ impl LoadedConfig {
         (!path.as_os_str().is_empty()).then(|| self.home().join(path))
     }
 
-    /// Returns the path of the public page's socket, if that page is enabled and uses one.
+    /// Returns the path of the public page's socket, if there is one.
     #[must_use]
     pub fn public_socket(&self) -> Option<PathBuf> {
         let web = &self.config.web;
@@ -255,8 +248,8 @@ impl LoadedConfig {
             .then(|| PathBuf::from(&web.public_listen))
     }
 
-    /// Checks that a legal notice and a privacy statement are configured if the public page is
-    /// enabled. The law requires both.
+    /// Checks that an enabled public page has a legal notice and a privacy statement. The law
+    /// requires both.
     ///
     /// # Errors
     ///
@@ -276,8 +269,7 @@ impl LoadedConfig {
         }
     }
 
-    /// Returns the path of the read-only socket for users in the node's Unix group, who cannot
-    /// access the home folder.
+    /// Returns the path of the read-only socket for the node's Unix group.
     ///
     /// Returns `None` unless the node is system-wide or systemd sets `RUNTIME_DIRECTORY`. Also
     /// returns `None` if the user chose the home folder explicitly.

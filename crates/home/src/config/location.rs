@@ -12,8 +12,8 @@ use crate::{Home, Instance, SYSTEM_HOME};
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct HomeLocation {
     pub home: PathBuf,
-    /// Whether the user chose the folder with `--home` or `KREISNETZ_HOME`. If so, the system-wide
-    /// config files are ignored. Choosing an [`Instance`] does not count.
+    /// Whether the user chose the folder with `--home` or `KREISNETZ_HOME`. If so, system-wide
+    /// settings are ignored. Choosing an [`Instance`] does not count.
     pub explicit: bool,
 }
 
@@ -67,8 +67,7 @@ pub fn find_home(
 }
 
 impl HomeLocation {
-    /// Switches from the system-wide home folder to the per-user one if the user cannot write to
-    /// the system-wide folder.
+    /// Falls back to the per-user home folder if the system-wide one is not writable.
     pub fn prefer_writable(&mut self, variables: &BTreeMap<String, String>) {
         let is_system = !self.explicit && self.home == Path::new(SYSTEM_HOME);
         if is_system && !geteuid().is_root() && !Home::new(&self.home).is_own() {
@@ -77,7 +76,7 @@ impl HomeLocation {
     }
 }
 
-/// Returns the per-user home folder of the node, which is in the XDG data directory.
+/// Returns the per-user home folder in the XDG data directory.
 fn user_home(variables: &BTreeMap<String, String>) -> PathBuf {
     let variable = |name: &str| {
         let value = variables.get(name).filter(|value| !value.is_empty());

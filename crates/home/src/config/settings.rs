@@ -257,15 +257,15 @@ pub enum LogAddresses {
 }
 
 impl Web {
-    /// Whether the editing pages are enabled and at least one editor or approver is configured.
+    /// Whether the editing pages are enabled and have at least one user.
     #[must_use]
     pub fn is_editing(&self) -> bool {
         let has_users = !self.editors.is_empty() || !self.approvers.is_empty();
         has_users && !self.proposals.as_os_str().is_empty()
     }
 
-    /// Splits the URL of the public page into its origin and its path. The path has no trailing
-    /// slash. Returns `None` if the page is disabled.
+    /// Returns the origin and path of the public page, if it is enabled. The path has no trailing
+    /// slash.
     #[must_use]
     pub fn public_site(&self) -> Option<(&str, &str)> {
         split_url(self.public.trim_end_matches('/'))

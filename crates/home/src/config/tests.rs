@@ -19,7 +19,7 @@ const SAMPLE_HEADER: &str = "\
 # \"(reload)\": a change takes effect on SIGHUP. All others need a restart.
 ";
 
-/// Renders the sample file, with `prefix` before each assignment.
+/// Renders the sample config file, with `prefix` before each setting.
 fn sample(prefix: &str) -> String {
     let comment = |text: &str| {
         let options = textwrap::Options::new(120).initial_indent("# ");
@@ -394,7 +394,7 @@ fn applies_only_reloadable_settings() {
     assert_eq!((again.changed, again.needs_restart), (vec![], vec![]));
 }
 
-/// Returns the ID of the error message if the setting `name` rejects the value `literal`.
+/// Returns the error ID if the setting `name` rejects the value `literal`.
 fn rejection(name: &str, literal: &str) -> Option<&'static str> {
     let key = find(name).unwrap();
     (!key.accepts(&literal.parse().unwrap())).then(|| key.expectation().0)

@@ -10,16 +10,14 @@ use kreisnetz_api::{PendingData, PendingItem, TrustData};
 /// Number of days for which a postponed membership request is hidden.
 const POSTPONE_DAYS: i64 = 30;
 
-/// The administrator's notes about publishers. They are stored in the policy file, but do not
-/// affect admission.
+/// The administrator's notes about publishers. They do not affect admission.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Notes {
-    /// Publishers whose ID the administrator has verified out of band, by comparing check digits.
+    /// Publishers whose identity the administrator has verified.
     pub(super) confirmed: BTreeSet<String>,
-    /// Publishers that are left out of the list of pending membership requests.
+    /// Publishers whose membership requests are hidden.
     pub(super) ignored: BTreeSet<String>,
-    /// Publishers that are left out of the list of pending membership requests, each until the
-    /// given date.
+    /// Publishers whose membership requests are postponed, each with an end date.
     pub(super) later: BTreeMap<String, Date>,
 }
 
@@ -37,8 +35,8 @@ impl Notes {
             .map(Into::into);
     }
 
-    /// Removes the ignored and postponed membership requests from `data`, and stores their number
-    /// there. The request of the publisher `own` is never removed.
+    /// Removes the hidden membership requests from `data`, and counts them. Our `own` request
+    /// always stays.
     pub fn filter_hidden(&self, data: &mut PendingData, own: &str, today: Date) {
         let before = data.items.len();
         data.items
@@ -51,7 +49,7 @@ impl Notes {
     }
 }
 
-/// Returns the date on which a membership request that is postponed `today` becomes visible again.
+/// Returns the date until which a request is hidden if it is postponed `today`.
 pub(super) fn postponed_until(today: Date) -> Date {
     today.saturating_add(Span::new().days(POSTPONE_DAYS))
 }

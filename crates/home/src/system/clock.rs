@@ -50,8 +50,7 @@ impl Clock {
         value.map_or(Ok(Self::System), read)
     }
 
-    /// Returns the system clock shifted by a span in jiff's friendly format. The largest unit is a
-    /// day of 24 hours.
+    /// Returns the system clock shifted by a span such as `+180d` or `-3h`.
     ///
     /// # Errors
     ///

@@ -7,8 +7,7 @@ use kreisnetz_identity::{Digest, SecretKey};
 use rand_core::{Rng, TryCryptoRng, TryRng};
 use zeroize::Zeroizing;
 
-/// Environment variable with a seed for reproducible keys. Only read in builds with debug
-/// assertions.
+/// Environment variable with a seed for reproducible keys. Only debug builds read it.
 const SEED_VARIABLE: &str = "KREISNETZ_TEST_SEED";
 /// Domain separation tag.
 const DOMAIN: &[u8] = b"kreisnetz/test-entropy/1";
@@ -42,10 +41,9 @@ pub struct SeededStream {
 }
 
 impl Entropy {
-    /// Returns the operating system's random source, or a deterministic one if a test has set a
-    /// seed.
+    /// Returns the operating system's random source, unless a test has set a seed.
     ///
-    /// `label` is mixed into the seed, so that each node of a test network gets different keys.
+    /// `label` is mixed into the seed, so that each test node gets different keys.
     ///
     /// # Errors
     ///

@@ -2,11 +2,9 @@
 
 use rustix::process::{DumpableBehavior, Resource, Rlimit, set_dumpable_behavior, setrlimit};
 
-/// Disables core dumps and prevents other processes of the same user from reading our memory.
+/// Disables core dumps, and prevents the user's other processes from reading our memory.
 ///
-/// `RLIMIT_CORE` alone is not enough: the kernel ignores it if `kernel.core_pattern` pipes to a
-/// program (core(5)). A non-dumpable process is never dumped, and only root can inspect it
-/// (PR_SET_DUMPABLE(2const)).
+/// Also marks the process as non-dumpable, because piped core dumps ignore `RLIMIT_CORE` (core(5)).
 ///
 /// # Errors
 ///

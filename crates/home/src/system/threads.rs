@@ -21,8 +21,7 @@ pub fn cpu_time(prefixes: &[&str]) -> u64 {
         .sum()
 }
 
-/// Reads a thread's CPU time in nanoseconds. The format is described in Linux's
-/// `Documentation/scheduler/sched-stats.rst`.
+/// Reads a thread's CPU time in nanoseconds from its `schedstat` file.
 fn thread_cpu_time(thread: &Path) -> Option<u64> {
     read(thread, "schedstat")?.split(' ').next()?.parse().ok()
 }

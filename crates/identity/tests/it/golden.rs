@@ -46,8 +46,8 @@ fn recovery_key_derives_its_golden_root_key() {
     );
 }
 
-/// Checks signature verification against test vectors that were generated in Python from RFC 8032.
-/// libsodium gives the same results. OpenSSL does not, because it accepts small-order points.
+/// Checks signature verification against independently generated RFC 8032 test vectors. libsodium
+/// gives the same results. OpenSSL differs, because it accepts small-order points.
 #[test]
 fn verification_matches_vectors() {
     let vectors: serde_json::Value =

@@ -33,8 +33,7 @@ pub(super) fn add(graph: &mut Graph, catalog: &Catalog<'_>) {
     }
 }
 
-/// Returns the IRIs of the publisher's location, derived from its municipality code and its NUTS
-/// region code. Returns the IRI of Germany if the publisher has neither code.
+/// Returns the IRIs of the publisher's location, falling back to Germany.
 pub(super) fn locations(catalog: &Catalog<'_>) -> Vec<String> {
     let nuts3 = catalog.county.and_then(|entry| entry.county()?.nuts3());
     let key = catalog.ags.map(names::geocoding);

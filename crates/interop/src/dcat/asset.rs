@@ -26,8 +26,7 @@ struct Distribution {
 }
 
 impl Distribution {
-    /// Whether the distribution can be accessed through an HTTP(S) URL. If its publisher has no
-    /// export URL, a file has only a URN.
+    /// Whether the distribution has an HTTP(S) URL.
     fn is_reachable(&self) -> bool {
         self.access.starts_with("https://") || self.access.starts_with("http://")
     }
@@ -35,8 +34,8 @@ impl Distribution {
 
 /// Adds the catalog and its datasets to the graph.
 ///
-/// An entry is skipped if it has no accessible files and no repository. The `Full` profile exports
-/// every asset regardless.
+/// Entries without a public file or repository are skipped. The `Full` profile exports every asset
+/// regardless.
 pub(super) fn add(graph: &mut Graph, catalog: &Catalog<'_>, profile: Profile) {
     let iri = names::catalog(catalog);
     let is_exported = |item: &Item<'_>, found: &[Distribution]| {
@@ -333,13 +332,12 @@ fn add_status(graph: &mut Graph, catalog: &Catalog<'_>, entry: &Entry) {
     graph.concept(&status, state, "en");
 }
 
-/// Whether the entry is exported as a dataset. This requires a file or a repository that is
-/// accessible through HTTP(S).
+/// Whether the entry has a public file or repository, which makes it a dataset.
 pub(super) fn is_dataset(catalog: &Catalog<'_>, item: &Item<'_>) -> bool {
     !distributions(catalog, item).is_empty()
 }
 
-/// Counts the entry's files that are unreachable because their publisher has no export URL.
+/// Counts the entry's files that have no public URL.
 pub(super) fn count_unreachable(catalog: &Catalog<'_>, item: &Item<'_>) -> usize {
     all_distributions(catalog, item)
         .iter()
@@ -347,7 +345,7 @@ pub(super) fn count_unreachable(catalog: &Catalog<'_>, item: &Item<'_>) -> usize
         .count()
 }
 
-/// Adds a comment to the catalog if files are omitted for lack of a public address.
+/// Adds a comment about omitted files to the catalog.
 pub(super) fn note_omissions(graph: &mut Graph, catalog: &Catalog<'_>, files: usize) {
     if files == 0 {
         return;
@@ -365,17 +363,14 @@ pub(super) fn note_omissions(graph: &mut Graph, catalog: &Catalog<'_>, files: us
     graph.lang_text(&iri, rdfs::COMMENT, &english, "en");
 }
 
-/// Returns the entry's files and repository that are accessible through HTTP(S).
+/// Returns the entry's distributions that have an HTTP(S) URL.
 fn distributions(catalog: &Catalog<'_>, item: &Item<'_>) -> Vec<Distribution> {
     let mut found = all_distributions(catalog, item);
     found.retain(Distribution::is_reachable);
     found
 }
 
-/// Returns all DCAT distributions of an entry, including those that have no HTTP(S) URL.
-///
-/// The distributions of an asset are its files and its repository. Those of any other entry are the
-/// asset files that the entry refers to.
+/// Returns all of the entry's distributions, even those without an HTTP(S) URL.
 fn all_distributions(catalog: &Catalog<'_>, item: &Item<'_>) -> Vec<Distribution> {
     let entry = item.entry;
     let iri = names::entry_in(catalog, entry.slug().as_str());

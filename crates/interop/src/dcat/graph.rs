@@ -31,8 +31,8 @@ impl Graph {
         self.lang_text(iri, skos::PREF_LABEL, label, language);
     }
 
-    /// Adds a triple whose object is an IRI. Does nothing if the IRI is invalid, which can happen
-    /// because entries allow some URLs that RFC 3987 forbids.
+    /// Adds a triple whose object is an IRI. Invalid IRIs are skipped, because entries allow some
+    /// URLs that RFC 3987 forbids.
     pub(super) fn link(&mut self, subject: &str, predicate: &str, object: &str) {
         if let Ok(object) = NamedNode::new(object) {
             self.add(subject, predicate, object.into());
@@ -51,8 +51,7 @@ impl Graph {
         }
     }
 
-    /// Adds the entry's title. If `is_recalled` is true, appends "(recalled)" to the title, because
-    /// data portals show little besides the title.
+    /// Adds the entry's title, with a suffix if the entry is recalled.
     pub(super) fn title(&mut self, subject: &str, entry: &Entry, is_recalled: bool) {
         let Some(title) = entry.title() else {
             return;

@@ -28,8 +28,7 @@ pub(super) fn to_dcat_ap_de(spdx: &str) -> (String, bool) {
     )
 }
 
-/// Returns the generic DCAT-AP.de licence for a licence family, and whether that licence requires
-/// attribution.
+/// Returns the DCAT-AP.de licence for `family`, and whether it requires attribution.
 const fn from_family(family: Family) -> (&'static str, bool) {
     match family {
         Family::Permissive | Family::Copyleft | Family::PublicDomain => ("other-opensource", false),

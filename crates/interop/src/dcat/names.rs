@@ -5,8 +5,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 use super::Catalog;
 
-/// The bytes that must be percent-encoded in a path. Only `/` and the unreserved characters of RFC
-/// 3986, section 2.3, are left unencoded.
+/// The bytes to percent-encode in a path (RFC 3986, section 2.3).
 const PATH: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'-')
     .remove(b'.')

@@ -12,8 +12,8 @@ pub const PAGE_ENTRIES: usize = 100;
 
 /// One page of a catalog, with links to the other pages.
 ///
-/// A page is identified by the last slug of the previous page, not by a number. With page numbers,
-/// withdrawing an entry would shift the pages, and a data portal could miss an entry.
+/// A page is identified by the last slug of the previous page. With page numbers, a withdrawal
+/// would shift the pages and a data portal could miss an entry.
 #[derive(Clone, Debug)]
 pub struct Page<'a> {
     /// The catalog, restricted to this page's entries.
@@ -24,8 +24,7 @@ pub struct Page<'a> {
     omitted: usize,
 }
 
-/// The cursors of a page and its neighbours. A cursor is the last slug of the previous page, or is
-/// empty for the first page.
+/// The cursors of a page and its neighbours.
 #[derive(Clone, Debug)]
 struct PageLinks {
     current: String,
@@ -36,11 +35,10 @@ struct PageLinks {
 }
 
 impl<'a> Page<'a> {
-    /// Returns the page that starts after the slug `after`, or the first page if `after` is empty.
-    /// The catalog's entries must be sorted by slug.
+    /// Returns the page that starts after the slug `after`. An empty slug selects the first page.
     ///
-    /// If the pages would have no URLs, the first page contains all entries. That is the case if
-    /// the catalog has no export URL, or if the node does not serve `profile` as a file.
+    /// The catalog's entries must be sorted by slug. There is only one page if the catalog has no
+    /// public URL, or if `profile` is not served as a file.
     #[must_use]
     pub fn after(after: &str, mut catalog: Catalog<'a>, profile: Profile) -> Self {
         let omitted = count_omitted_files(std::slice::from_ref(&catalog), profile);

@@ -74,8 +74,7 @@ fn add_service(graph: &mut Graph, catalog: &Catalog<'_>, item: &Item<'_>) {
     add_contact(graph, catalog, entry, &iri);
 }
 
-/// Adds the service's status. The EU status vocabulary is coarser than the states of a service, so
-/// the exact state is added as a separate kreisnetz property.
+/// Adds the service's EU status and its exact state.
 fn add_status(graph: &mut Graph, entry: &Entry, iri: &str) {
     let Some(state) = entry.state() else { return };
     let code = match state {

@@ -13,8 +13,7 @@ use super::reader::Reader;
 
 /// Returns whether the entry still contains every value imported from `file`.
 ///
-/// The entry may have additional values, such as a German translation. Topics and keywords are
-/// ignored, since publiccode.yml has no equivalent. Returns `false` if the file cannot be parsed.
+/// Topics, keywords and added values are ignored. Returns `false` if the file cannot be parsed.
 #[must_use]
 pub fn matches_file(entry: &Entry, file: &[u8]) -> bool {
     let (Ok((root, _)), Some(asset)) = (Node::parse(file), entry.asset()) else {
@@ -47,8 +46,7 @@ fn texts_match(entry: &Entry, imported: &Draft) -> bool {
             .all(|(imported, feature)| text_matches(Some(feature), imported))
 }
 
-/// Whether `text` contains every translation in `imported`. The comparison treats `[…]` and `…` as
-/// equal, because both mark removed personal data.
+/// Whether `text` contains every translation in `imported`.
 fn text_matches(text: Option<LangMap<'_>>, imported: &Translations) -> bool {
     let unify_markers = |text: &str| text.replace("[…]", "…");
     imported.iter().all(|(language, imported)| {

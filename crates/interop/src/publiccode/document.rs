@@ -40,7 +40,7 @@ pub(crate) enum Style {
 pub(crate) struct Pair {
     pub(crate) key: Node,
     pub(crate) value: Node,
-    /// Whether the same key appears earlier in the mapping. Only the first occurrence is used.
+    /// Whether the same key appears earlier in the mapping.
     pub(crate) is_duplicate: bool,
 }
 

@@ -22,8 +22,7 @@ const VERSION: &str = "0.5";
 /// Maximum length of the `usedBy` list.
 const USED_BY_MAX: usize = 100;
 
-/// Data that a publiccode.yml needs but that the entry does not contain, such as the publisher and
-/// the users.
+/// Additional data needed to export an entry as publiccode.yml.
 #[derive(Clone, Copy, Debug)]
 pub struct ExportContext<'a> {
     pub id: PublisherId,
@@ -35,8 +34,7 @@ pub struct ExportContext<'a> {
     pub contact: Option<Contact<'a>>,
     /// Names of the organisations that confirmed using the software.
     pub used_by: &'a [String],
-    /// Name of the maintenance contractor. It is needed only if the asset refers to the
-    /// contractor's entry instead of giving the name.
+    /// Name of the maintenance contractor, if the asset only has a reference to it.
     pub contractor: Option<&'a str>,
 }
 
@@ -46,8 +44,8 @@ pub enum ExportError {
     /// The entry is not a software asset.
     #[error("only software has a publiccode.yml")]
     NotSoftware,
-    /// The entry was copied from a public directory. An export would wrongly present the entry's
-    /// publisher as the software's author.
+    /// The entry is a copy from a public directory. An export would wrongly present its publisher
+    /// as the software's author.
     #[error("entry is a mirror; the original file is in its repository")]
     Mirrored,
     /// The entry has no repository, which the standard requires.
@@ -165,7 +163,7 @@ struct Contractor<'a> {
     until: String,
 }
 
-/// A maintenance contact. The standard expects a person, but we export an office.
+/// An office that serves as the maintenance contact.
 #[derive(Serialize)]
 struct Office<'a> {
     name: &'a str,
@@ -251,8 +249,7 @@ fn file<'a>(entry: &'a Entry, context: &ExportContext<'a>) -> Result<File<'a>, E
     })
 }
 
-/// Returns the URI that identifies the publisher. This is the DCAT-AP.de IRI for a county or
-/// municipality, and a kreisnetz URN for a partner organisation.
+/// Returns the URI that identifies the publisher.
 fn organisation(context: &ExportContext<'_>) -> String {
     match context.ags {
         Some(ags) => crate::dcat::names::geocoding(ags),
@@ -283,8 +280,7 @@ fn files_with_role<'a>(
         .filter(|path| formats::has_extension(path, extensions))
 }
 
-/// Returns a `description` section for each language in which the entry has both a summary and a
-/// description. The standard does not allow incomplete sections.
+/// Returns the complete `description` sections, by language.
 fn descriptions<'a>(entry: &'a Entry, name: &'a str) -> BTreeMap<&'a str, Description<'a>> {
     let (summary, description) = (entry.summary(), entry.description());
     let links = |rel: &'static str| {

@@ -6,8 +6,7 @@ use kreisnetz_entries::text::clean_line;
 
 use super::error::Mark;
 
-/// Maximum number of findings per file. Further findings are replaced by a single `findings_more`
-/// finding that gives their number.
+/// Maximum number of diagnostics per file. A single `findings_more` diagnostic counts the rest.
 pub const FINDINGS_MAX: usize = 500;
 
 /// Severity of a finding.
@@ -17,7 +16,7 @@ pub enum Level {
     Note,
     /// A value was dropped, changed or is doubtful. The draft should be reviewed.
     Warning,
-    /// A violation of the standard. Only reported by strict linting, never by imports.
+    /// A violation of the standard. Only strict linting reports this level.
     Error,
 }
 
@@ -29,19 +28,18 @@ pub struct Finding {
     /// 1-based column, in characters.
     pub column: u32,
     pub level: Level,
-    /// Path of the YAML key that the finding is about, such as `description.de.features[2]`.
+    /// Path of the affected YAML key, such as `description.de.features[2]`.
     pub key: String,
     /// Identifier of the type of finding. It is one of [`FINDING_SLUGS`].
     pub slug: &'static str,
-    /// Arguments for the localized message. Values that come from the file are truncated to 80
-    /// characters. An import also removes control characters and personal data from them.
+    /// Arguments for the localized message. Values from the file are truncated to 80 characters. An
+    /// import also removes control characters and personal data from them.
     pub args: BTreeMap<&'static str, String>,
 }
 
 macro_rules! slugs {
     ($($(#[$doc:meta])* $name:ident = $text:literal,)*) => {
-        /// Identifiers of all types of finding. Each one's comment gives its level and its message
-        /// arguments.
+        /// Identifiers of all diagnostics.
         pub mod slug {
             $($(#[$doc])* pub const $name: &str = $text;)*
         }
@@ -73,8 +71,7 @@ slugs! {
     KEY_UNKNOWN = "key_unknown",
     /// Warning: `publiccodeYmlVersion` is missing.
     VERSION_MISSING = "version_missing",
-    /// Warning: the file uses a newer version of the standard than this program supports. Args:
-    /// `value`, `known`.
+    /// Warning: the file uses an unsupported newer version of the standard. Args: `value`, `known`.
     VERSION_NEWER = "version_newer",
     /// Warning: the file declares an unrecognized version of the standard. Args: `value`.
     VERSION_UNKNOWN = "version_unknown",
@@ -84,11 +81,9 @@ slugs! {
     URL_MISSING = "url_missing",
     /// Warning: dropped a value that is not an absolute HTTP(S) URL. Args: `value`.
     URL_INVALID = "url_invalid",
-    /// Note: the file was imported from a fork, because its `url` names a different repository.
-    /// Args: `url`, `place`.
+    /// Note: the file was imported from a fork. Args: `url`, `place`.
     FORK = "fork",
-    /// Note: the software is based on other software. Args: `count` (the number of `isBasedOn`
-    /// URLs).
+    /// Note: the software is based on other software. Args: `count`.
     VARIANT = "variant",
     /// Warning: dropped an invalid date. Args: `value`.
     DATE_INVALID = "date_invalid",
@@ -106,11 +101,9 @@ slugs! {
     LANGUAGE_KEPT = "language_kept",
     /// Warning: dropped an invalid language tag. Args: `value`.
     LANGUAGE_INVALID = "language_invalid",
-    /// Warning: two sections have the same language, such as `de` and `de-CH`. The section without
-    /// a region is preferred. Otherwise the first section is used. Args: `language`.
+    /// Warning: two sections have the same language, such as `de` and `de-CH`. Args: `language`.
     LANGUAGE_REPEATED = "language_repeated",
-    /// Warning: the feature lists of different languages differ in length, so only one list was
-    /// imported. Args: `language`.
+    /// Warning: the translated feature lists differ in length. Args: `language`.
     FEATURES_UNPAIRED = "features_unpaired",
     /// Note: the file lists no features.
     FEATURES_MISSING = "features_missing",
@@ -126,13 +119,11 @@ slugs! {
     LIST_CUT = "list_cut",
     /// Warning: redacted a personal name, email address or phone number. Args: `count`.
     PERSON_REMOVED = "person_removed",
-    /// Note: the file's contacts were replaced by the email address of the publisher's office.
-    /// Args: `count`.
+    /// Note: the file's contacts were replaced with an office address. Args: `count`.
     CONTACTS_DROPPED = "contacts_dropped",
-    /// Warning: the owner was not imported, because the name may be that of a person.
+    /// Warning: dropped an owner name that may be personal data.
     OWNER_UNCLEAR = "owner_unclear",
-    /// Warning: the contractor's name may be personal data. It was dropped, or reduced to the name
-    /// of the organisation.
+    /// Warning: dropped or shortened a contractor name that may be personal data.
     CONTRACTOR_UNCLEAR = "contractor_unclear",
     /// Warning: the maintenance type is `contract`, but no contractor is listed.
     CONTRACTORS_MISSING = "contractors_missing",
@@ -146,8 +137,7 @@ slugs! {
     LICENCE_ALIAS = "licence_alias",
     /// Warning: the licence version was guessed and needs confirmation. Args: `value`, `used`.
     LICENCE_CONFIRM = "licence_confirm",
-    /// Warning: a deprecated SPDX identifier does not say whether later licence versions are
-    /// allowed. Args: `value`.
+    /// Warning: the licence has a deprecated SPDX identifier. Args: `value`.
     LICENCE_DEPRECATED = "licence_deprecated",
     /// Warning: a custom licence requires a file with the role `licence`. Args: `value`.
     LICENCE_FILE_NEEDED = "licence_file_needed",
@@ -169,25 +159,20 @@ slugs! {
     FILE_NOT_FETCHED = "file_not_fetched",
     /// Warning: a referenced file was not found next to the publiccode.yml. Args: `value`.
     FILE_NOT_BESIDE = "file_not_beside",
-    /// Warning: the caller excluded a referenced file, e.g. because it is not an image. Args:
-    /// `value`.
+    /// Warning: the caller excluded a referenced file. Args: `value`.
     FILE_NOT_TAKEN = "file_not_taken",
     /// Warning: the path of a referenced file is not allowed in an asset. Args: `value`.
     FILE_PATH_INVALID = "file_path_invalid",
     /// Warning: dropped a `supports` identifier that is too long. Args: `value`, `limit` (in
     /// characters).
     STANDARD_TOO_LONG = "standard_too_long",
-    /// Warning: dropped a LeiKa key (the id of a German public service) that does not have 14
-    /// digits. Args: `value`.
+    /// Warning: dropped a public service id (LeiKa) that does not have 14 digits. Args: `value`.
     LEIKA_INVALID = "leika_invalid",
-    /// Warning: a LeiKa key (the id of a German public service) does not start with 99. Args:
-    /// `value`.
+    /// Warning: a public service id (LeiKa) does not start with 99. Args: `value`.
     LEIKA_PREFIX = "leika_prefix",
-    /// Warning: in the published copy of the file, personal data was replaced by the contact
-    /// details of an office.
+    /// Warning: personal data was redacted in the published copy of the file.
     COPY_REDACTED = "copy_redacted",
-    /// Warning: no copy of the file is published. Either its personal data could not be removed, or
-    /// the import mirrors third-party software.
+    /// Warning: no copy of the file is published.
     COPY_WITHHELD = "copy_withheld",
     /// Error: a required key is missing or empty.
     MANDATORY_MISSING = "mandatory_missing",
@@ -216,22 +201,17 @@ slugs! {
     PHONE_UNQUOTED = "phone_unquoted",
     /// Error: invalid SPDX expression. Args: `value`.
     LICENCE_INVALID = "licence_invalid",
-    /// Warning: the key is deprecated in the version of the standard that the file declares. Args:
-    /// `since`.
+    /// Warning: the key is deprecated. Args: `since`.
     KEY_DEPRECATED = "key_deprecated",
-    /// Error: the key does not exist yet in the version of the standard that the file declares.
-    /// Args: `since`.
+    /// Error: the key requires a newer version of the standard. Args: `since`.
     KEY_NEWER = "key_newer",
     /// Warning (strict mode only): the key is an extension to the standard.
     KEY_EXTENSION = "key_extension",
-    /// Error: the key is allowed only under a condition that the file does not meet. Args:
-    /// `condition`.
+    /// Error: the key is not allowed here. Args: `condition`.
     KEY_UNWANTED = "key_unwanted",
-    /// Error: the value does not exist yet in the version of the standard that the file declares.
-    /// Args: `value`, `since`.
+    /// Error: the value requires a newer version of the standard. Args: `value`, `since`.
     VALUE_NEWER = "value_newer",
-    /// Warning: this spelling of the value is deprecated in the version of the standard that the
-    /// file declares. Args: `value`, `used`.
+    /// Warning: the value is deprecated. Args: `value`, `used`.
     VALUE_DEPRECATED = "value_deprecated",
     /// Warning: further findings were omitted. Args: `count`.
     FINDINGS_MORE = "findings_more",
@@ -291,8 +271,7 @@ impl Findings {
     }
 }
 
-/// Removes control and invisible characters from `text`. Text without such characters is returned
-/// unchanged, including its whitespace.
+/// Removes control and invisible characters from `text`.
 fn sanitize(text: &str) -> String {
     let cleaned = clean_line(text);
     if cleaned.removed > 0 || text.contains(char::is_control) {

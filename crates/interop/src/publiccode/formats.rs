@@ -35,8 +35,7 @@ pub(super) fn is_http_url(text: &str) -> bool {
     matches!(scheme(text), Some("http" | "https" | "HTTP" | "HTTPS")) && is_absolute_url(text)
 }
 
-/// Whether `text` is an absolute URL whose host is a dotted name or an IP address. Accepts any
-/// scheme, since repositories also use `git`, `ssh` or `svn`.
+/// Whether `text` is an absolute URL with any scheme and a qualified host.
 pub(super) fn is_absolute_url(text: &str) -> bool {
     let Some((_, rest)) = text.split_once("://").filter(|_| scheme(text).is_some()) else {
         return false;
@@ -52,8 +51,7 @@ pub(super) fn is_absolute_url(text: &str) -> bool {
     (is_dotted_name || host.starts_with('[')) && !rest.contains(char::is_whitespace)
 }
 
-/// Whether `text` is a URI (RFC 3986). An HTTP(S) URI must have a host. A URN must have a namespace
-/// and a name (RFC 8141).
+/// Whether `text` is a URI (RFC 3986) or a URN (RFC 8141).
 pub(super) fn is_uri(text: &str) -> bool {
     let specific = match scheme(text).map(str::to_ascii_lowercase).as_deref() {
         Some("http" | "https") => is_http_url(text),
@@ -69,8 +67,7 @@ pub(super) fn is_uri(text: &str) -> bool {
     specific && text.is_ascii() && NamedNode::new(text).is_ok()
 }
 
-/// Whether `text` is a BCP 47 language tag with registered subtags. The standard requires a primary
-/// language, so `x-kreis` is rejected.
+/// Whether `text` is a valid BCP 47 language tag with a primary language.
 pub(super) fn is_language(text: &str) -> bool {
     let Ok(tag) = LanguageTag::parse(text) else {
         return false;

@@ -21,8 +21,7 @@ use super::render::{self, Missing};
 pub struct Imported {
     /// Slug of the draft: `drafts/<slug>.toml`.
     pub slug: String,
-    /// The asset draft as TOML. Its comments state where the file came from, the file's digest, and
-    /// which fields are missing.
+    /// The asset draft as TOML.
     pub draft: String,
     /// Required fields that could not be imported, in draft order.
     pub missing: Vec<Missing>,
@@ -30,11 +29,10 @@ pub struct Imported {
     pub findings: Vec<Finding>,
     /// The original file.
     pub verbatim: Vec<u8>,
-    /// Number of users that the file lists in `usedBy`. They are unverified and do not count as
-    /// adopters.
+    /// Number of users listed in `usedBy`. They are unverified and do not count as adopters.
     pub used_by_count: usize,
-    /// The copy of the file that is published with the asset. The caller stores it as
-    /// `publiccode.yml` in the draft's folder.
+    /// The copy of the file to publish with the asset. The caller stores it as `publiccode.yml` in
+    /// the draft's folder.
     pub replica: Replica,
     /// Referenced files to copy into the draft folder, keeping their relative paths.
     pub local_files: Vec<LocalFile>,
@@ -47,7 +45,7 @@ pub struct Imported {
 }
 
 impl Imported {
-    /// Returns the copy of the file that may be published, or `None` if no copy may be published.
+    /// Returns the publishable copy of the file, if there is one.
     #[must_use]
     pub fn replicated(&self) -> Option<&[u8]> {
         match &self.replica {
@@ -114,7 +112,7 @@ pub fn import(bytes: &[u8], origin: &Origin, context: &Context) -> Result<Import
     })
 }
 
-/// Removes the values from `draft` that the import only guessed, according to `findings`.
+/// Removes the guessed values from `draft`.
 fn drop_guesses(draft: &mut Draft, findings: &[Finding]) {
     for finding in findings {
         match finding.slug {
@@ -133,8 +131,7 @@ fn to_local_file(file: &File) -> LocalFile {
     }
 }
 
-/// Returns the slug for the draft. Uses the first of these that gives a valid slug: the slug
-/// suggested in `context`, the software's name, the repository name and the file name.
+/// Derives the slug for the draft.
 fn derive_slug(mapped: &Mapped, origin: &Origin, context: &Context) -> String {
     let suggested = context.slug.as_deref().and_then(|slug| slug.parse().ok());
     let repository = mapped

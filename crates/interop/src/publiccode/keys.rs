@@ -8,16 +8,14 @@ use super::{formats, standard};
 
 /// A key that the publiccode.yml standard defines.
 ///
-/// Versions of the standard are given by their minor number, so 5 means 0.5. By default, a nested
-/// key exists in every version in which its parent exists.
+/// Versions are minor numbers, so 5 means 0.5.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Key {
     pub(super) name: &'static str,
     pub(super) shape: Shape,
     /// Version that introduced the key.
     pub(super) since: u32,
-    /// The last version in which the key is required. A nested key is required only if its parent
-    /// is present.
+    /// The last version in which the key is required.
     required_until: Option<u32>,
     /// Version that deprecated the key.
     deprecated_since: Option<u32>,
@@ -74,7 +72,7 @@ impl Key {
         self.required_until.is_some_and(|last| minor <= last)
     }
 
-    /// If the key is deprecated in version `minor`, returns the version that deprecated it.
+    /// Returns the version that deprecated the key, unless it is later than `minor`.
     pub(super) fn deprecated_in(&self, minor: u32) -> Option<u32> {
         self.deprecated_since.filter(|since| minor >= *since)
     }
@@ -169,8 +167,8 @@ const AUDIENCE: &[Key] = &[
 
 /// The keys of the description in one language.
 ///
-/// `longDescription` and `features` are not marked as required, because they have to be present in
-/// only one language.
+/// `longDescription` and `features` are not marked as required, because only one language needs
+/// them.
 const DESCRIPTION: &[Key] = &[
     key("localisedName", One(ScalarFormat::Any)),
     key("genericName", One(ScalarFormat::Any))

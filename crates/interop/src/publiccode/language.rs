@@ -30,8 +30,7 @@ pub(crate) type Translations = BTreeMap<Language, String>;
 /// Result of parsing a language tag.
 #[derive(Debug, Eq, PartialEq)]
 pub(crate) enum Tag {
-    /// A supported language. The flag is true if the tag matches exactly, as `de` does, and false
-    /// for a regional variant such as `de-CH`.
+    /// A supported language. The flag is false for a regional variant such as `de-CH`.
     Known(Language, bool),
     /// A well-formed tag for an unsupported language.
     Unsupported,
@@ -48,7 +47,7 @@ impl Language {
             .unwrap_or_else(|| &MIRRORED_LANGUAGES[self.0 - CODES.len()])
     }
 
-    /// Parses `tag` as one of the additional languages that only mirrored entries may use.
+    /// Parses a language tag that only mirrored entries may use.
     pub(crate) fn mirrored(tag: &str) -> Option<Self> {
         let primary = tag.trim().split(['-', '_']).next()?;
         let index = MIRRORED_LANGUAGES
@@ -58,8 +57,7 @@ impl Language {
     }
 }
 
-/// Parses a BCP 47 tag, ignoring case and accepting `_` for `-`. The region is dropped, so `de-CH`
-/// maps to `de`.
+/// Parses a BCP 47 tag leniently and drops its region.
 pub(crate) fn parse_tag(text: &str) -> Tag {
     let text = text.trim().to_lowercase().replace('_', "-");
     if let Some(known) = lookup(&text) {

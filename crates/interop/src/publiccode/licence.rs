@@ -7,8 +7,7 @@ use kreisnetz_entries::schema::licence;
 pub(crate) enum Licence {
     /// A valid SPDX expression, with its case normalized.
     Spdx(String),
-    /// An expression with a deprecated identifier such as `AGPL-3.0`. Such an identifier does not
-    /// specify whether later licence versions are allowed.
+    /// An expression with a deprecated identifier such as `AGPL-3.0`.
     Deprecated(String),
     /// The SPDX expression for an informal but unambiguous licence name.
     Alias(String),

@@ -56,8 +56,7 @@ const KEYS: &[&str] = &[
     "supports",
 ];
 
-/// The result of converting a publiccode.yml: the draft, and information that the draft does not
-/// contain.
+/// The result of converting a publiccode.yml into a draft.
 #[derive(Debug)]
 pub(crate) struct Mapped {
     pub(crate) draft: Draft,
@@ -171,7 +170,7 @@ fn is_country(name: &str) -> bool {
     name.len() == 2 && name.bytes().all(|byte| byte.is_ascii_alphabetic())
 }
 
-/// Reports that the import replaced `value` from the file with the value `used`.
+/// Reports that `value` was replaced with `used`.
 pub(crate) fn report_substitution(
     reader: &mut Reader<'_>,
     entry: &Entry<'_>,

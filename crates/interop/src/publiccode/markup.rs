@@ -4,8 +4,7 @@
 //! `a < b` unchanged. Any remaining text that resembles an image or a tag is escaped, because
 //! [`kreisnetz_entries::text::check`] would reject it.
 
-/// Maximum number of bytes to search for the end of an image or tag. The limit prevents quadratic
-/// run time.
+/// Maximum length of an image or tag in bytes. The limit prevents quadratic run time.
 const SPAN_MAX: usize = 1_000;
 
 /// Elements whose tags are removed without inserting a space.
@@ -51,8 +50,7 @@ pub(crate) fn strip(text: &str) -> Option<String> {
     (plain != text).then_some(plain)
 }
 
-/// Changes any text that could be parsed as the start of an image or an HTML tag. For example,
-/// `<https://…>` loses its brackets, and `a<b` becomes `a< b`.
+/// Escapes text that looks like an image or an HTML tag.
 pub(crate) fn escape(text: &str) -> String {
     let mut plain = String::with_capacity(text.len());
     let mut rest = text;
@@ -135,8 +133,7 @@ fn lookahead(text: &str) -> &str {
     &text[..text.floor_char_boundary(SPAN_MAX)]
 }
 
-/// If the text starts with an HTML tag or comment, returns the length of that markup and the string
-/// that replaces it.
+/// Returns the length and the replacement of the HTML tag at the start of `text`.
 fn tag(text: &str) -> Option<(usize, &'static str)> {
     let text = lookahead(text);
     if text.starts_with("<!--") {

@@ -29,13 +29,11 @@ pub struct LocalFile {
 /// Publisher-specific import settings.
 #[derive(Clone, Debug, Default)]
 pub struct Context {
-    /// The publisher's municipality code, with 5 or 8 digits. It is `None` for a partner
-    /// organisation or if the code is unknown.
+    /// The publisher's municipality code, if known.
     pub ags: Option<String>,
     /// Suggested slug for the draft. If absent or invalid, it is derived from the software name.
     pub slug: Option<String>,
-    /// Contact details of the publisher's office. They replace personal contacts in the published
-    /// copy of the file.
+    /// The office contact that replaces personal contacts in the file.
     pub mailbox: Option<Mailbox>,
 }
 
@@ -56,10 +54,9 @@ impl Origin {
         }
     }
 
-    /// Sets the Git remote that the file came from. The import uses the remote to detect whether
-    /// the file comes from a fork.
+    /// Sets the Git remote that the file came from. The import uses it to detect forks.
     ///
-    /// Credentials in the remote are removed. A remote without a public host name is ignored.
+    /// Credentials are removed. A remote without a public host name is ignored.
     #[must_use]
     pub fn with_repository(mut self, repository: &str) -> Self {
         self.repository = web::from_git_remote(repository);
@@ -84,11 +81,9 @@ impl Origin {
         self
     }
 
-    /// Marks the import as an automatic copy of third-party software, whose draft nobody will
-    /// review.
+    /// Marks the import as an unreviewed copy of third-party software.
     ///
-    /// The draft then contains no guessed values and no files, and it may use any European
-    /// language.
+    /// The draft then contains no guessed values and no files.
     #[must_use]
     pub const fn mirrored(mut self) -> Self {
         self.is_mirrored = true;
@@ -125,8 +120,7 @@ impl fmt::Display for Origin {
 }
 
 impl Mailbox {
-    /// Creates a mailbox. The values come from the publisher's own data and must already be
-    /// validated.
+    /// Creates a mailbox from already validated values.
     #[must_use]
     pub fn new(role: &str, email: &str) -> Self {
         Self {

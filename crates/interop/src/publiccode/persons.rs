@@ -12,7 +12,7 @@ use kreisnetz_entries::person::{self, Owner};
 use super::document::{Node, Value};
 use super::origin::Mailbox;
 
-/// YAML keys whose values list people. They are recognized at any depth in the file.
+/// YAML keys whose values list people.
 const PEOPLE_KEYS: &[&str] = &[
     "contacts",
     "contact",
@@ -28,8 +28,7 @@ const PEOPLE_KEYS: &[&str] = &[
     "person",
 ];
 
-/// The YAML key that lists contractors. A one-word name in this list is treated as a company, not
-/// as a surname.
+/// The YAML key that lists contractors.
 const CONTRACTORS: &str = "contractors";
 
 /// Maximum number of words in a name when searching texts.
@@ -53,8 +52,7 @@ pub(crate) struct Scrubbed {
 }
 
 impl PersonalData {
-    /// Finds the personal data in a file. When the file is redacted later, `mailbox` replaces any
-    /// personal contacts.
+    /// Finds the personal data in a file. `mailbox` is the replacement for personal contacts.
     pub(crate) fn find(root: &Node, mailbox: Option<&Mailbox>) -> Self {
         let mut personal_data = Self::default();
         root.walk(&mut |node| {
@@ -87,8 +85,7 @@ impl PersonalData {
         Scrubbed { text, removed }
     }
 
-    /// Replaces personal data in `text` with `marker`, like [`Self::scrub`]. In addition, replaces
-    /// every phone number, because entry texts must not contain any.
+    /// Replaces personal data and all phone numbers in `text` with `marker`.
     pub(crate) fn scrub_for_entry(&self, text: &str, marker: &str) -> Scrubbed {
         let scrubbed = self.scrub(text, marker);
         let numbers = person::find_phone_numbers(&scrubbed.text);
@@ -127,8 +124,7 @@ impl PersonalData {
         }
     }
 
-    /// Checks one contact or contractor for personal data. If the name or email address is
-    /// personal, marks all fields for redaction, except those that describe the organisation.
+    /// Marks the personal data in one contact or contractor for redaction.
     fn collect_contact(&mut self, node: &Node, is_company: bool, mailbox: Option<&Mailbox>) {
         let text = |name: &str| {
             node.child(name)
@@ -182,8 +178,8 @@ impl PersonalData {
         }
     }
 
-    /// Marks the owner's name for redaction if it may be a person's name. The same name is not
-    /// redacted elsewhere in the file, because it could also be the name of an organisation.
+    /// Marks the owner's name for redaction if it may be personal. The name is not redacted
+    /// elsewhere in the file, because it could be an organisation's.
     fn collect_owner(&mut self, node: &Node) {
         if node
             .text()
@@ -249,8 +245,7 @@ pub(crate) fn strip_persons(name: &str) -> Option<String> {
     (!organisation_name.is_empty()).then(|| organisation_name.join(", "))
 }
 
-/// Returns the personal names that `name` contains. If `include_full` is true, the whole of `name`
-/// is returned as well.
+/// Returns the personal names in `name`. `include_full` adds the whole string.
 fn names_in(name: &str, include_full: bool) -> Vec<String> {
     let parts = parts(name).filter(|part| person::is_person_name(part));
     parts
@@ -266,8 +261,8 @@ fn is_lone_name(name: &str) -> bool {
         && !person::is_organisation(name)
 }
 
-/// Normalizes a personal name so that texts can be searched for it, and removes honorifics. Returns
-/// `None` for a one-word name, because searching for it would find too many false matches.
+/// Normalizes a personal name for searching. Returns `None` for a one-word name, which would cause
+/// too many false matches.
 fn full_name(name: &str) -> Option<String> {
     let words = words(name)
         .into_iter()

@@ -12,8 +12,8 @@ use super::web;
 /// Maximum length in characters of a value or key shown in a finding.
 const DISPLAY_CHARS_MAX: usize = 80;
 
-/// Maximum number of passes for removing personal data from one text. A text that needs more passes
-/// is assumed to be malicious and is discarded.
+/// Maximum number of redaction passes over one text. A text that needs more is discarded as
+/// malicious.
 const PASSES_MAX: usize = 8;
 
 /// Marker that replaces personal data.
@@ -155,8 +155,7 @@ impl Reader<'_> {
         }
     }
 
-    /// Returns the items of a list, like [`Self::items`]. A single value is treated as a one-item
-    /// list, without a warning.
+    /// Returns the items of a list, or a single value as one item.
     pub(crate) fn one_or_more<'n>(&mut self, entry: &Entry<'n>) -> Vec<Entry<'n>> {
         match entry.node.value {
             Value::Scalar { .. } if !entry.node.is_null() => vec![entry.clone()],
@@ -184,8 +183,7 @@ impl Reader<'_> {
         self.line_from(entry, raw, limits)
     }
 
-    /// Cleans `text` as a single line and truncates it to `limits`. Any findings are reported at
-    /// the position of `entry`.
+    /// Cleans `text` as a single line and truncates it to `limits`.
     pub(crate) fn line_from(
         &mut self,
         entry: &Entry<'_>,
@@ -243,10 +241,10 @@ impl Reader<'_> {
         (!text.is_empty()).then_some(text)
     }
 
-    /// Removes personal data from `text`, and returns the result and the number of removals.
+    /// Removes personal data from `text`. Returns the result and the number of removals.
     ///
-    /// Redaction and `reclean` are repeated until the text stops changing, because cleaning can
-    /// join fragments into new personal data.
+    /// Redaction and `reclean` repeat until the text stops changing. Cleaning can join fragments
+    /// into new personal data.
     fn redact(&self, mut text: String, reclean: fn(&str) -> text::Cleaned) -> (String, usize) {
         let mut removed = 0;
         for _ in 0..PASSES_MAX {

@@ -9,8 +9,7 @@ use super::persons::PersonalData;
 /// The text that replaces personal data. It is valid anywhere in a YAML file without quoting.
 const REDACTION_MARKER: &str = "…";
 
-/// Returns the version of the file that may be published, which contains no personal data.
-/// Withholds the file if the personal data cannot be removed.
+/// Returns a publishable copy of the file without personal data, if possible.
 pub(crate) fn replica(root: &Node, source: &str, personal_data: &PersonalData) -> Replica {
     let copy = rewrite(root, source, personal_data);
     if copy == source {
@@ -67,8 +66,7 @@ fn redact_scalar(node: &Node, text: &str, personal_data: &PersonalData) -> Optio
     (scrubbed.removed > 0).then_some(scrubbed.text)
 }
 
-/// Removes personal data from the source `lines` of a YAML block scalar, keeping their indentation.
-/// Returns `None` if nothing changes.
+/// Redacts the `lines` of a YAML block scalar. Returns `None` if nothing changes.
 fn redact_block(node: &Node, lines: &str, personal_data: &PersonalData) -> Option<String> {
     if let Some(replacement) = personal_data.replacement(node.bytes.start) {
         return Some(replacement.split_whitespace().collect::<Vec<_>>().join(" "));
@@ -116,10 +114,9 @@ fn quoted(text: &str) -> String {
 pub enum Replica {
     /// The original file, which contains no personal data.
     Verbatim,
-    /// A copy in which the contact details of an office replace all personal contacts.
+    /// A copy with the personal data redacted.
     Redacted(Vec<u8>),
-    /// No copy is published. Either the personal data could not be removed, or the import mirrors
-    /// third-party software.
+    /// No copy of the file may be published.
     Withheld,
 }
 

@@ -14,7 +14,7 @@ use super::language::{Language, Translations};
 pub struct Missing {
     /// Path of the field, such as `privacy` or `software.type`.
     pub key: &'static str,
-    /// The language whose translation is missing, if the field has a value in other languages.
+    /// The language of the missing translation, if only a translation is missing.
     pub language: Option<&'static str>,
 }
 
@@ -172,8 +172,7 @@ impl TomlWriter {
         }
     }
 
-    /// Writes the `version` field. Records the field as missing if the draft has no version and its
-    /// state requires one.
+    /// Writes the `version` field, or records it as missing.
     fn version(&mut self, draft: &Draft) {
         let required = matches!(draft.state, Some("operation" | "piloted"));
         match &draft.version {
@@ -216,8 +215,7 @@ impl TomlWriter {
         );
     }
 
-    /// Writes the `files` field, which lists the publiccode.yml and the files that it refers to.
-    /// Files that are not available are written as comments.
+    /// Writes the `files` field. Unavailable files are commented out.
     fn files(&mut self, files: &[File], with_copy: bool) {
         let own = File {
             path: "publiccode.yml".to_owned(),

@@ -31,8 +31,7 @@ pub(super) fn feature_max(minor: u32) -> Option<usize> {
     (minor == 2).then_some(100)
 }
 
-/// Software categories that were added after version 0.2 of the standard, each with the minor
-/// version that added it.
+/// Software categories added after version 0.2, each with the minor version that added it.
 const LATER_CATEGORIES: &[(&str, u32)] = &[
     ("educational-content", 3),
     ("whistleblowing", 3),

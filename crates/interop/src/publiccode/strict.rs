@@ -13,10 +13,9 @@ use super::keys::{Key, ScalarFormat, Shape, TOP_LEVEL};
 use super::licence::{self, Licence};
 use super::{categories, formats, standard};
 
-/// Validates a publiccode.yml against the version of the standard that the file declares. A
-/// declared version of `0` means the latest known version.
+/// Validates a publiccode.yml against its declared version of the standard.
 ///
-/// Violations of the standard are returned as findings with [`Level::Error`].
+/// Violations are returned as findings with [`Level::Error`].
 ///
 /// # Errors
 ///
@@ -89,8 +88,8 @@ impl Linter {
         );
     }
 
-    /// Reads the version of the standard that the file declares. The version must be quoted,
-    /// because YAML would otherwise parse `0.10` as the number 0.1.
+    /// Reads and checks the declared version of the standard. The version must be quoted, because
+    /// YAML would parse `0.10` as the number 0.1.
     fn version(&mut self, root: &Node) {
         let path = "publiccodeYmlVersion";
         let Some((node, text)) = root
@@ -131,8 +130,7 @@ impl Linter {
         }
     }
 
-    /// Returns the name and path of a mapping key. If the key is not a string or is a duplicate,
-    /// reports an error and returns `None`.
+    /// Returns the name and path of a mapping key, or reports it as invalid.
     fn key_name<'a>(&mut self, pair: &'a Pair, path: &str) -> Option<(&'a str, String)> {
         let Some(name) = pair.key.text() else {
             self.error(&pair.key, path, slug::KEY_NOT_TEXT, &[]);
@@ -168,10 +166,7 @@ impl Linter {
         }
     }
 
-    /// Reports an unknown key as an error. Two kinds of key only get a warning:
-    ///
-    /// - Extensions (`x-`).
-    /// - Top-level country sections whose name is all lowercase or all uppercase.
+    /// Reports an unknown key. Extensions and country sections get only a warning.
     fn unknown(&mut self, key: &Node, path: &str, name: &str, keys: &[Key]) {
         let upper = name.to_ascii_uppercase();
         let is_country =
@@ -315,8 +310,7 @@ impl Linter {
         }
     }
 
-    /// Checks a country code. Up to version 0.4 of the standard, the code must be lowercase. From
-    /// 0.5, it should be uppercase, and lowercase is deprecated. Mixed case is always an error.
+    /// Checks a country code and its letter case.
     fn country(&mut self, node: &Node, path: &str, text: &str) {
         let (lower, upper) = (text.to_ascii_lowercase(), text.to_ascii_uppercase());
         if !standard::is_country(&upper) {
@@ -465,7 +459,7 @@ impl Linter {
         }
     }
 
-    /// Reports an error if the file has the section for Italy twice, as both `it` and `IT`.
+    /// Reports an error if the file has both an `it` and an `IT` section.
     fn italy(&mut self, root: &Node) {
         if let (Some(lower), Some(_)) = (root.child("it"), root.child("IT")) {
             self.error(lower, "it", slug::KEY_REPEATED, &[]);

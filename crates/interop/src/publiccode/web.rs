@@ -15,8 +15,7 @@ pub fn same_location(url: &str, other: &str) -> bool {
     normalise_url(url) == normalise_url(other)
 }
 
-/// Normalizes a URL for comparison. Lowercases the host and strips the scheme, port, fragment,
-/// `.git` suffix and trailing slash.
+/// Normalizes a URL for comparison.
 #[must_use]
 pub fn normalise_url(text: &str) -> String {
     let text = text.trim().split('#').next().unwrap_or_default();

@@ -42,8 +42,7 @@ dependsOn: {open: [{name: PostgreSQL, versionMin: 14}]}
 de: {leika: ["99001001001000"]}
 "#;
 
-/// Text fragments from which the tests build malicious input. Alone or in combination, they violate
-/// the rules for texts, paths, personal data or dates.
+/// Text fragments for building malicious input.
 const PIECES: &[&str] = &[
     "Räume",
     " ",

@@ -232,12 +232,10 @@ fn full_description_is_required_in_one_language() {
     );
 }
 
-/// Table of test cases. Each row gives the versions of the standard to test, a YAML line to insert,
-/// and the expected findings.
+/// Table of test cases: versions, a YAML line and the expected findings.
 const RULES: &str = include_str!("../data/standard.txt");
 
-/// Returns a valid file for version `0.minor`, and replaces one top-level key in it with the YAML
-/// line `key`.
+/// Returns a valid file for version `0.minor` with the YAML line `key` substituted.
 fn with_key(minor: u32, key: &str) -> String {
     let generic = if minor == 2 {
         "genericName: Portal, "

@@ -9,7 +9,7 @@ use kreisnetz_identity::PublisherId;
 /// Maximum number of arrival times that are kept per publisher.
 const HEADS_MAX: usize = 16;
 
-/// The times at which each member's recent catalog updates arrived by gossip.
+/// The arrival times of recently gossiped catalog updates.
 #[derive(Debug, Default)]
 pub(super) struct Arrivals {
     publishers: BTreeMap<PublisherId, VecDeque<(Position, Duration)>>,

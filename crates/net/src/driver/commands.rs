@@ -118,8 +118,7 @@ impl Driver {
         peers.len()
     }
 
-    /// Dials a peer at the operator's request. Uses only the addresses in `contact`, so that the
-    /// result shows whether those addresses work.
+    /// Dials a peer at the operator's request, using only the addresses in `contact`.
     fn dial_by_hand(&mut self, contact: &Contact) -> Result<(), DialFailure> {
         let peer = contact.peer();
         self.dialler

@@ -16,10 +16,9 @@ use libp2p::swarm::ConnectionId;
 
 use crate::limits::HANDSHAKE_OUT_MAX;
 
-/// Maximum time between the two connections that result when both sides dial each other at once.
+/// Maximum gap between the two connections of a simultaneous dial.
 const CROSSED_WITHIN: Duration = Duration::from_secs(2);
-/// Maximum time between the TCP and the QUIC connection when one dial succeeds over both
-/// transports.
+/// Maximum gap between the TCP and QUIC connections of a single dial.
 const ONE_DIAL_WITHIN: Duration = HANDSHAKE_OUT_MAX;
 /// Grace period for the peer to close a redundant connection.
 const DROPPED_WITHIN: Duration = Duration::from_secs(3);
@@ -35,14 +34,12 @@ struct Held {
     connection: ConnectionId,
     since: Duration,
     is_inbound: bool,
-    /// The time by which the peer must close this connection. `None` unless the peer has opened a
-    /// newer one.
+    /// Deadline for the peer to close this connection, if it is redundant.
     grace_until: Option<Duration>,
 }
 
 impl Held {
-    /// Returns whether this connection should be presumed dead if the peer opens a new one at
-    /// `now`.
+    /// Returns whether a reconnect at `now` implies that this connection is dead.
     fn is_dead(&self, now: Duration) -> bool {
         let together = if self.is_inbound {
             ONE_DIAL_WITHIN
@@ -83,8 +80,7 @@ impl Connections {
         dead
     }
 
-    /// Removes and returns the redundant connections that the peer did not close in time. They are
-    /// presumed dead.
+    /// Removes and returns the redundant connections that the peer did not close in time.
     pub(super) fn take_dead(&mut self, now: Duration) -> Vec<ConnectionId> {
         let held = self
             .peers

@@ -24,12 +24,11 @@ use crate::probe::Probe;
 
 /// How long a result is cached.
 const VALID: Duration = Duration::from_secs(60);
-/// Maximum number of peers for which a dial-back is running or its result is cached.
+/// Maximum number of running or cached dial-backs.
 const PEERS_MAX: usize = 16;
-/// Retry delay that we send to a peer while we are still dialling it back, in milliseconds.
+/// Retry delay for a peer whose dial-back is still running, in milliseconds.
 const SOON_MS: u64 = 2_000;
-/// Retry delay that we send to a peer if too many dial-backs are running or cached, in
-/// milliseconds.
+/// Retry delay when there are too many dial-backs, in milliseconds.
 const LATER_MS: u64 = 30_000;
 
 /// Members that were dialled back in the last minute.
@@ -43,8 +42,8 @@ struct Attempt {
 }
 
 impl Driver {
-    /// Handles a peer's request that we dial it to test its reachability. Responds with `Busy`
-    /// until the result is available.
+    /// Handles a peer's request to test its reachability. Responds with `Busy` until the result is
+    /// available.
     pub(super) fn dial_back(&mut self, peer: PeerId, stream: StreamToken) {
         let now = self.clocks.waiting.now();
         self.dial_backs

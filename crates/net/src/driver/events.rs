@@ -141,8 +141,8 @@ impl Driver {
         }
     }
 
-    /// Handles a failed dial. Identifies the dialled peer by `connection`, because the peer ID in
-    /// libp2p's event may be that of another peer that responded.
+    /// Handles the failed dial of `connection`. The peer ID in libp2p's event is not used, because
+    /// it may name another peer that responded.
     fn dial_error(&mut self, connection: ConnectionId, error: &DialError) {
         let Some(peer) = self.dials.remove(&connection) else {
             return;
@@ -223,8 +223,7 @@ impl Driver {
         }
     }
 
-    /// Hands a newly opened stream to the request that is waiting for it. Drops the stream if the
-    /// request was cancelled.
+    /// Hands a newly opened stream to its waiting request.
     fn opened(&mut self, id: OpenId, stream: SyncStream) {
         if let Some(reply) = self.opening_direct.remove(&id) {
             let _ = reply.send(Ok(stream));

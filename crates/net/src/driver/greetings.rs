@@ -11,15 +11,14 @@ use libp2p::PeerId;
 
 use super::deadlines::Deadlines;
 
-/// How long we wait for a peer's gossip subscription before we start comparing catalogs with it
-/// anyway.
+/// Timeout for a peer's gossip subscription.
 const SUBSCRIBED_WITHIN: Duration = Duration::from_secs(2);
 
-/// Minimum interval between two rounds in which we compare catalogs with all peers. A peer accepts
-/// ten such requests per minute.
+/// Minimum interval between catalog comparisons with all peers. A peer accepts ten such requests
+/// per minute.
 const GREET_ALL_INTERVAL: Duration = Duration::from_secs(10);
 
-/// Schedules greetings. A greeting is the request that starts a comparison of catalogs with a peer.
+/// Schedules catalog comparisons with peers.
 #[derive(Debug, Default)]
 pub(super) struct Greetings {
     due: Deadlines,
@@ -42,14 +41,12 @@ impl Greetings {
         self.due.remove(peer)
     }
 
-    /// Records that a catalog update could not be gossiped, so that all peers must be contacted
-    /// directly.
+    /// Records that a catalog update could not be gossiped.
     pub(super) fn unannounced(&mut self) {
         self.is_pending = true;
     }
 
-    /// Returns whether it is time to compare catalogs with all peers. If so, records that this has
-    /// been done.
+    /// Returns whether a catalog comparison with all peers is due, and marks it as done.
     pub(super) fn take_greet_all(&mut self, now: Duration) -> bool {
         let is_due = self.is_pending
             && self.last_greet_all.is_none_or(|last_greet_all| {

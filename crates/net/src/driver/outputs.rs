@@ -114,8 +114,7 @@ impl Driver {
         self.store(StoreJob::Catalog { delta, reply });
     }
 
-    /// Sends a response. A large response to a non-member needs one of a limited number of slots,
-    /// and is aborted if another request takes over its slot.
+    /// Sends a response. Large responses to non-members are subject to a concurrency limit.
     fn respond<F>(&mut self, token: StreamToken, is_large: bool, send: impl FnOnce(SyncStream) -> F)
     where
         F: Future<Output = Result<(), FrameError>> + Send + 'static,
@@ -281,6 +280,5 @@ impl Driver {
 /// The retry delay that we send to a peer that has too many streams.
 const BUSY_MS: u64 = 5_000;
 
-/// Retry delay that we send to a non-member if too many large responses are in progress, in
-/// milliseconds.
+/// Retry delay when too many large responses are in progress, in milliseconds.
 const SLOT_BUSY_MS: u64 = 500;

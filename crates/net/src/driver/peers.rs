@@ -22,8 +22,8 @@ struct PeerState {
     version: Option<String>,
     round_trip: Option<Duration>,
     compared: Option<(usize, usize, Timestamp)>,
-    /// Whether the peer has sent any response since the handshake. The handshake alone proves
-    /// little, because even a peer that has banned us completes it.
+    /// Whether the peer has sent any response since the handshake. Even a peer that has banned us
+    /// completes the handshake.
     has_responded: bool,
 }
 
@@ -32,11 +32,11 @@ struct PeerState {
 pub(super) struct PeerTable {
     connected: BTreeMap<PeerId, PeerState>,
     own: Option<PublisherId>,
-    /// The peers that belong to other members. Health checks count only these peers.
+    /// The peers that belong to other members.
     members: BTreeSet<PeerId>,
     /// When we last compared catalogs with another member's node.
     reconciled_at: Option<Timestamp>,
-    /// For each number `n`, the last time at which the number of connected members dropped to `n`.
+    /// When the number of connected members last dropped to each value.
     dropped_to: BTreeMap<usize, Duration>,
 }
 
@@ -105,8 +105,7 @@ impl PeerTable {
         self.record_drop(before, now);
     }
 
-    /// Returns how many members' nodes are connected, and when that number dropped. `now` is the
-    /// time since start-up.
+    /// Returns the current and recent number of connected members. `now` is the uptime.
     pub(super) fn connectivity(&self, now: Duration) -> Connectivity {
         Connectivity::new(
             self.connected_members().count(),

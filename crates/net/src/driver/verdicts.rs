@@ -16,14 +16,14 @@ use libp2p::gossipsub::{MessageAcceptance, MessageId};
 use crate::gossip::VERDICT_HEARTBEATS;
 use crate::translate;
 
-/// Maximum time for which the validation of a gossip message is postponed. It is slightly shorter
-/// than the time for which gossipsub caches the message.
+/// Maximum time for which a message's validation is postponed. It must be shorter than the time for
+/// which gossipsub caches the message.
 const HELD_MAX: Duration = Duration::from_secs(VERDICT_HEARTBEATS as u64 - 3);
 
 /// Maximum number of gossip messages that are tracked in each state.
 const MESSAGES_MAX: usize = 1_024;
 
-/// The result of validating a gossip message, ready to be reported to gossipsub.
+/// The result of validating a gossip message.
 #[derive(Debug)]
 pub(super) struct Validation {
     pub(super) message: MessageId,
@@ -38,15 +38,14 @@ struct Held {
     due: Duration,
 }
 
-/// Tracks the gossip messages whose validation result has not been reported to gossipsub yet.
+/// Tracks the gossip messages that await validation.
 #[derive(Debug, Default)]
 pub(super) struct Verdicts {
-    /// Messages that the replication engine is validating, by token. The flag is `true` if the
-    /// message announces a catalog version without including its changes.
+    /// Messages under validation, by token. The flag marks bare catalog heads.
     awaited: BTreeMap<u64, (MessageId, bool)>,
     held: VecDeque<Held>,
-    /// Messages whose postponed validation timed out. If we publish one of them later, gossipsub
-    /// rejects it as a duplicate.
+    /// Messages whose postponed validation timed out. gossipsub rejects them as duplicates if we
+    /// publish them later.
     lapsed: VecDeque<MessageId>,
 }
 
@@ -59,10 +58,9 @@ impl Verdicts {
         }
     }
 
-    /// Converts the result of validating a message into a report for gossipsub.
+    /// Converts a `verdict` into a report for gossipsub.
     ///
-    /// Returns `None` if `token` is unknown, or if the report is postponed until the publisher's
-    /// identity has been fetched.
+    /// Returns `None` if `token` is unknown or the report is postponed.
     pub(super) fn resolve(
         &mut self,
         now: Duration,
@@ -87,8 +85,8 @@ impl Verdicts {
         })
     }
 
-    /// If the validation of `message` was postponed, returns a report that accepts the message. The
-    /// caller passes the report to gossipsub instead of publishing the message itself.
+    /// Accepts `message` if its validation was postponed. The caller must pass the returned report
+    /// to gossipsub instead of publishing the message.
     pub(super) fn announced(&mut self, message: &MessageId) -> Option<Validation> {
         let index = self.held.iter().position(|held| held.message == *message)?;
         let Held {
@@ -101,13 +99,12 @@ impl Verdicts {
         })
     }
 
-    /// Returns whether `message` was never forwarded because its postponed validation timed out.
+    /// Returns whether the postponed validation of `message` timed out.
     pub(super) fn is_lapsed(&self, message: &MessageId) -> bool {
         self.lapsed.contains(message)
     }
 
-    /// Removes the messages whose postponed validation has timed out, and returns a report that
-    /// ignores each of them.
+    /// Removes the messages whose validation timed out, and reports them as ignored.
     pub(super) fn take_overdue(&mut self, now: Duration) -> Vec<Validation> {
         let count = self.held.iter().take_while(|held| held.due <= now).count();
         self.lapsed.extend(

@@ -14,8 +14,8 @@ use super::Driver;
 /// Minimum time for which a temporary connection stays open.
 const VISIT: Duration = Duration::from_secs(60);
 
-/// The period after a dial in which a failed temporary connection is retried once. A peer without a
-/// free slot makes room for a prompt retry (see [`crate::eviction`]).
+/// The time window after a dial in which a failed connection is retried. A peer without a free slot
+/// makes room for a prompt retry (see [`crate::eviction`]).
 const RETRY_WINDOW: std::ops::Range<Duration> = Duration::from_secs(2)..Duration::from_secs(10);
 
 #[derive(Debug, Default)]
@@ -47,8 +47,7 @@ impl Visits {
             .collect()
     }
 
-    /// Returns the peers whose temporary connection has failed and should be retried now. Each peer
-    /// is returned only once.
+    /// Returns the peers whose failed connection is due for its one retry.
     fn repeated(&mut self, now: Duration, is_connected: impl Fn(&PeerId) -> bool) -> Vec<PeerId> {
         let is_due = |peer: &PeerId, visit: &Visit| {
             !visit.is_repeated
@@ -67,8 +66,10 @@ impl Visits {
 }
 
 impl Driver {
-    /// Opens a temporary connection to `peer`. Uses the addresses in `fallback` if no others are
-    /// known. Returns whether the peer is connected or being dialled.
+    /// Opens a temporary connection to `peer`. Returns whether the peer is connected or being
+    /// dialled.
+    ///
+    /// The `fallback` addresses are used if no others are known.
     pub(super) fn visit(&mut self, peer: PeerId, fallback: &[Multiaddr]) -> bool {
         let now = self.clocks.waiting.now();
         if let Some(visit) = self.visits.0.get_mut(&peer) {
@@ -92,7 +93,7 @@ impl Driver {
         }
     }
 
-    /// Redials the peers to which a temporary connection could not be established.
+    /// Retries failed temporary connections.
     pub(super) fn repeat_visits(&mut self) {
         let is_connected = |peer: &PeerId| self.swarm.is_connected(peer);
         let now = self.clocks.waiting.now();
@@ -101,7 +102,7 @@ impl Driver {
         }
     }
 
-    /// Closes expired temporary connections, provided that the node has enough other connections.
+    /// Closes expired temporary connections if the node has enough others.
     pub(super) fn end_visits(&mut self) {
         let files = &self.swarm.behaviour().files;
         let now = self.clocks.waiting.now();

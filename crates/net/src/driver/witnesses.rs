@@ -7,7 +7,7 @@ use std::time::Duration;
 use kreisnetz_identity::PublisherId;
 use tokio::sync::oneshot;
 
-/// Maximum number of publishers for which we collect attestations from peers at the same time.
+/// Maximum number of concurrent queries, one per publisher.
 const PUBLISHERS_MAX: usize = 16;
 
 #[derive(Debug, Default)]
@@ -15,7 +15,7 @@ pub(super) struct Witnesses {
     gathering: BTreeMap<PublisherId, Gathering>,
 }
 
-/// How long we wait for the peers to send their attestations.
+/// Timeout for collecting the peers' responses.
 const GATHERED_WITHIN: Duration = Duration::from_secs(2);
 
 #[derive(Debug, Default)]
@@ -26,10 +26,9 @@ struct Gathering {
 }
 
 impl Witnesses {
-    /// Registers a caller that wants the peers' attestations of `publisher`'s catalog. Returns
-    /// `true` if the caller must send the query to the peers.
+    /// Registers a caller waiting for attestations of `publisher`'s catalog.
     ///
-    /// Concurrent callers for the same publisher share one result. If too many queries are running,
+    /// Returns `true` if a new query must be sent to the peers. If too many queries are running,
     /// `reply` immediately gets an empty result.
     pub(super) fn wanted(
         &mut self,
@@ -61,7 +60,7 @@ impl Witnesses {
         }
     }
 
-    /// Ends the queries that have timed out. Their callers get the attestations received so far.
+    /// Completes the timed-out queries with their partial results.
     pub(super) fn complete_overdue(&mut self, now: Duration) {
         let is_over =
             |gathering: &Gathering| now.saturating_sub(gathering.since) >= GATHERED_WITHIN;
@@ -74,7 +73,7 @@ impl Witnesses {
         over.iter().for_each(|publisher| self.gathered(publisher));
     }
 
-    /// Ends the query for `publisher`, and sends the received attestations to the waiting callers.
+    /// Completes the query for `publisher` and replies to its callers.
     pub(super) fn gathered(&mut self, publisher: &PublisherId) {
         let Some(Gathering {
             received, waiting, ..

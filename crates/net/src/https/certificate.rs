@@ -56,8 +56,7 @@ impl Untrusted {
     }
 }
 
-/// Returns a TLS configuration that trusts the system's certificate authorities. These include the
-/// CA of a TLS-intercepting proxy, if one is installed.
+/// Returns a TLS configuration that trusts the system's certificate authorities.
 pub(super) fn tls_config() -> Result<Arc<ClientConfig>, Error> {
     let mut roots = RootCertStore::empty();
     let found = rustls_native_certs::load_native_certs();

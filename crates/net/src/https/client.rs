@@ -28,16 +28,14 @@ use crate::limits::TCP_SILENCE_MAX;
 use crate::proxy::AGENT;
 use crate::web_address::{PORT_HTTPS, WebAddress};
 
-/// Maximum size of a response body that is read into memory as a whole. Does not apply to tunnelled
-/// data, which is streamed.
+/// Maximum size of a response body that is buffered in memory. The limit does not apply to
+/// tunnelled data, which is streamed.
 const SMALL_BODY_MAX: usize = 1024;
 
-/// Minimum interval between long polls that return no data. Prevents a busy loop if the server
-/// responds immediately.
+/// Minimum interval between long polls that return no data.
 const EMPTY_POLL_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Timeout for resolving a host name locally, which is done to check the name before it is passed
-/// to the proxy.
+/// Timeout for the local DNS lookup that checks a host name.
 const PRECHECK_WITHIN: Duration = Duration::from_secs(1);
 
 /// Request timeout, allowing for a long poll.
@@ -140,11 +138,9 @@ impl Web {
         Ok(stream)
     }
 
-    /// Fails if the host name resolves locally to an address that must not be dialled. This keeps
-    /// the proxy from connecting to the intranet for us.
+    /// Fails if the host name resolves to a forbidden address, such as an intranet host.
     ///
-    /// A name that does not resolve is allowed, because in many networks only the proxy can resolve
-    /// public names.
+    /// Unresolvable names pass, because often only the proxy can resolve public names.
     async fn refuse_intranet_name(&self, address: &WebAddress) -> io::Result<()> {
         let WebAddress { name, port } = address;
         if !self.rules.proxy().is_for(name, *port) {
@@ -194,8 +190,8 @@ impl Web {
         Ok((requests, issuer.unwrap_or_default()))
     }
 
-    /// Connects to `address` without a proxy. Resolves the name only once, so that the IP address
-    /// that is dialled is the one that was checked.
+    /// Connects to `address` without a proxy, dialling only checked IP addresses. The name is
+    /// resolved only once, so the address cannot change after the check.
     async fn connect_directly(&self, address: &WebAddress) -> io::Result<TcpStream> {
         let unknown = || io::Error::other(HttpsError::Name(address.name.clone()));
         let found = tokio::net::lookup_host((address.name.as_str(), address.port)).await;
@@ -291,11 +287,10 @@ pub(super) fn request(
     request.body(Full::new(body)).unwrap_or_default()
 }
 
-/// Encodes `bytes` as a multipart form with one file, because web application firewalls reject
-/// other body types.
+/// Encodes `bytes` as a multipart form, so that web application firewalls accept them.
 ///
-/// The data is XORed with a random mask byte, which is sent as the first byte of the file. If the
-/// data matches a firewall rule by chance, a retry with another mask can then get through.
+/// The data is XORed with a random first byte. A retry thus avoids accidental matches with firewall
+/// rules.
 pub(super) fn form(boundary: &str, bytes: &[u8]) -> Bytes {
     let mask = masks()
         .find(|mask| !looks_like_boundary(bytes, *mask))
@@ -317,8 +312,7 @@ fn masks() -> impl Iterator<Item = u8> {
     (0..=u8::MAX).map(move |step| first.wrapping_add(step))
 }
 
-/// Returns whether `bytes`, XORed with `mask`, would contain a line that starts with `--`. The
-/// ModSecurity firewall rejects such a line as a stray multipart boundary.
+/// Returns whether the masked `bytes` resemble a multipart boundary, which ModSecurity rejects.
 fn looks_like_boundary(bytes: &[u8], mask: u8) -> bool {
     let line = [b'\n' ^ mask, b'-' ^ mask, b'-' ^ mask];
     memchr::memmem::find(bytes, &line).is_some()
@@ -381,8 +375,7 @@ impl Link {
         }
     }
 
-    /// Sends a request and retries it on failure. Gives up once the remote node would have closed
-    /// the session as idle.
+    /// Sends a request, retrying until the session would have timed out.
     async fn send(
         &mut self,
         direction: &str,

@@ -17,8 +17,9 @@ use crate::web_address::{PORT_HTTPS, WebAddress};
 /// Idle timeout.
 const SILENCE_MAX: Duration = Duration::from_secs(30);
 
-/// Downloads up to `limit` bytes from an `https:` URL, without following redirects. Returns the
-/// number of bytes written, or `limit + 1` if the file is too large.
+/// Downloads up to `limit` bytes from an `https:` URL, without following redirects.
+///
+/// Returns the number of bytes written, or `limit + 1` if the file is too large.
 ///
 /// # Errors
 ///

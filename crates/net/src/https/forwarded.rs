@@ -22,11 +22,10 @@ impl WebServers {
         Self(ranges.into())
     }
 
-    /// Returns the IP address of the client that sent a request. `from` is the address of the TCP
-    /// peer.
+    /// Returns the client's IP address for a request from the TCP peer `from`.
     ///
-    /// Follows `X-Forwarded-For` from right to left, and stops at the first address that is not a
-    /// trusted web server. Addresses further to the left may be forged.
+    /// Reads `X-Forwarded-For` from right to left, up to the first address that is not a trusted
+    /// web server. Addresses further left may be forged.
     pub(super) fn sender(&self, from: IpAddr, headers: &HeaderMap) -> IpAddr {
         let mut sender = from.to_canonical();
         let values = headers.get_all(FORWARDED_FOR).iter().rev();

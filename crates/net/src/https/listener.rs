@@ -27,19 +27,17 @@ use crate::ip_block::IpBlock;
 use crate::limits::{CONNECTIONS_IN_MAX, PENDING_PER_BLOCK_MAX};
 use crate::slots::{Slot, Slots};
 
-/// Maximum number of concurrent HTTP requests from clients that have not completed the libp2p
-/// handshake.
+/// Maximum number of concurrent requests from unauthenticated clients.
 const ANONYMOUS_MAX: usize = 64;
 
-/// Maximum number of concurrent HTTP requests per IP block from clients that have not completed the
-/// libp2p handshake. Each handshake needs two requests.
+/// Maximum number of concurrent requests from unauthenticated clients in one IP block.
 const ANONYMOUS_PER_BLOCK_MAX: usize = 2 * PENDING_PER_BLOCK_MAX;
 
 /// Maximum number of TCP connections from hosts other than trusted web servers.
 const DIRECT_MAX: usize = 64;
 
-/// Maximum number of TCP connections to the listener. Each session needs two, one for each
-/// direction. The total must stay below the process's limit of 1,024 file descriptors.
+/// Maximum number of TCP connections to the listener. Each session needs two. The total must stay
+/// below the process's limit of 1,024 file descriptors.
 const CONNECTIONS_MAX: usize = 2 * CONNECTIONS_IN_MAX as usize + ANONYMOUS_MAX + DIRECT_MAX;
 
 /// Timeout for reading request headers and for writing a response.
@@ -146,8 +144,7 @@ async fn accept(listener: TcpListener, shared: Arc<Shared>) {
     }
 }
 
-/// Serves a TCP connection. Connections that do not come from a trusted web server are limited in
-/// number, so that they cannot crowd out the web server.
+/// Serves a TCP connection, subject to the limit on direct clients.
 async fn admit(stream: TcpStream, from: SocketAddr, shared: &Shared) {
     let from = from.ip().to_canonical();
     if shared.servers.is_own(from) {
@@ -250,8 +247,7 @@ async fn handle(
     }
 }
 
-/// Completes if another client takes over `slot` before the session has finished its handshake.
-/// Otherwise never completes.
+/// Completes only if `slot` is lost before the session's handshake ends.
 async fn evicted_during_handshake(slot: Option<Slot>, session: &Session) {
     if let Some(slot) = slot {
         tokio::select! {
@@ -284,8 +280,7 @@ fn hello_response(shared: &Shared) -> Response<Full<Bytes>> {
     )
 }
 
-/// Discards the body and delays the response, so that `doctor` can test whether uploads and long
-/// polls get through.
+/// Answers a test request from `doctor` after a delay.
 async fn test_response(request: Request<Incoming>, shared: &Shared) -> Response<Full<Bytes>> {
     let held = request
         .uri()
@@ -303,8 +298,7 @@ async fn test_response(request: Request<Incoming>, shared: &Shared) -> Response<
     hello_response(shared)
 }
 
-/// Decodes the data in an upload request and passes it to `session`. `at` is the data's offset in
-/// the stream.
+/// Passes the uploaded data to `session`, at stream offset `at`.
 async fn receive(request: Request<Incoming>, session: &Session, at: u64) -> Result<(), Refused> {
     let kind = request.headers().get(CONTENT_TYPE);
     let boundary = kind

@@ -19,15 +19,13 @@ use tokio_util::sync::{CancellationToken, DropGuard};
 use super::{HELD, PIPE_BYTES, gather};
 use crate::limits::{CONNECTIONS_IN_MAX, HANDSHAKE_IN_MAX, PENDING_IN_MAX, TCP_SILENCE_MAX};
 
-/// Maximum number of sessions: one per connection or handshake, doubled to allow for sessions that
-/// are closing.
+/// Maximum number of sessions, including those that are closing.
 const SESSIONS_MAX: usize = 2 * (CONNECTIONS_IN_MAX as usize + PENDING_IN_MAX);
 
 /// How long the remaining data of a closed connection can still be fetched.
 const LINGERS: Duration = Duration::from_secs(5);
 
-/// Age at which an open connection is assumed to be established. A connection whose handshake has
-/// failed is closed before this age.
+/// Age at which an open connection is assumed to have passed its handshake.
 const ESTABLISHED_AFTER: Duration = Duration::from_secs(HANDSHAKE_IN_MAX.as_secs() + 1);
 
 /// Why a request is refused.
@@ -39,7 +37,7 @@ pub(super) enum Refused {
     /// The offset does not match the position in the stream.
     #[error("bytes are missing before this place")]
     Misplaced,
-    /// A newer request for the same direction of the stream has replaced this request.
+    /// A newer request has replaced this one.
     #[error("a later request took the place of this one")]
     Replaced,
     /// The body was truncated. The bytes received so far are kept.
@@ -48,13 +46,12 @@ pub(super) enum Refused {
     /// There are too many sessions.
     #[error("too many sessions")]
     Full,
-    /// The sender has too many concurrent requests and has not completed the libp2p handshake.
+    /// The unauthenticated sender has too many concurrent requests.
     #[error("too many requests")]
     Throttled,
 }
 
-/// The byte stream through which libp2p uses an HTTPS session. Dropping it ends the session's HTTP
-/// requests.
+/// The byte stream of an HTTPS session. Dropping it ends the session.
 #[derive(Debug)]
 pub(crate) struct SessionStream {
     pipe: DuplexStream,
@@ -105,8 +102,7 @@ pub(super) struct Session {
     closed: CancellationToken,
 }
 
-/// The state of either the upload or the download direction of a session. Only one HTTP request
-/// uses it at a time, and a new request cancels the previous one.
+/// The upload or download direction of a session. A new request cancels the previous one.
 #[derive(Debug)]
 struct Direction<T> {
     state: tokio::sync::Mutex<T>,
@@ -191,8 +187,7 @@ impl Session {
         }
     }
 
-    /// Writes `body`, which starts at offset `at`, to the connection. Skips bytes that were already
-    /// received.
+    /// Writes `body` to the connection at offset `at`, skipping duplicate bytes.
     pub(super) async fn receive(
         &self,
         at: u64,
@@ -221,8 +216,8 @@ impl Session {
         received.unwrap_or(Err(Refused::Ended))
     }
 
-    /// Returns the outgoing bytes from offset `at` onwards, and waits for a while if there are
-    /// none. The bytes before `at` count as acknowledged and are discarded.
+    /// Waits for the outgoing bytes from offset `at`. Earlier bytes are discarded. The wait is
+    /// limited, so the result may be empty.
     pub(super) async fn send(&self, at: u64) -> Result<Bytes, Refused> {
         self.touch();
         let sent = self.down.work(async |down| {
@@ -255,8 +250,8 @@ impl Session {
         *self.seen.lock().unwrap_or_else(PoisonError::into_inner) = Instant::now();
     }
 
-    /// Returns whether the session has timed out or finished. Only call this while no request is in
-    /// flight.
+    /// Returns whether an idle session has timed out or finished. Call this only while no request
+    /// is in flight.
     fn is_over(&self) -> bool {
         let seen = *self.seen.lock().unwrap_or_else(PoisonError::into_inner);
         if seen.elapsed() > TCP_SILENCE_MAX {
@@ -277,8 +272,9 @@ impl Session {
 }
 
 impl Sessions {
-    /// Returns the session with the ID `number`. If it does not exist and the offset `at` is 0,
-    /// creates it. A new session is returned together with its stream for libp2p.
+    /// Returns the session `number`, creating it if the offset `at` is 0.
+    ///
+    /// A new session comes with its stream.
     pub(super) fn get(
         &self,
         number: u128,

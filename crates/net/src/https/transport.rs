@@ -26,8 +26,7 @@ use crate::dial_rules::{Destination, DialRules};
 /// A byte stream tunnelled through a proxy or through HTTPS requests.
 pub(crate) type HttpStream = Compat<Either<TcpStream, Either<DuplexStream, SessionStream>>>;
 
-/// A libp2p transport that connects through an HTTP proxy (`/ip4/…/tcp/…/http`) or through HTTPS
-/// requests (`/dns/…/tcp/443/https`). It listens on `/ip4/…/tcp/…/http`.
+/// A libp2p transport that connects through an HTTP proxy or through HTTPS requests.
 #[derive(Debug)]
 pub(crate) struct HttpTransport {
     own: PeerId,

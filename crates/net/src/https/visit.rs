@@ -16,7 +16,7 @@ pub enum TestRequest {
     Greet,
     /// A request with a body of the maximum size.
     Upload,
-    /// A request that the node answers only after the maximum duration of a long poll.
+    /// A request that is answered only after a long delay.
     Wait,
 }
 

@@ -22,11 +22,9 @@ use crate::traffic::Traffic;
 #[derive(Debug, Default)]
 pub struct Streams {
     kind: StreamKind,
-    /// Established connections per peer. The connection that the peer most recently established or
-    /// used comes last.
+    /// Established connections per peer, with the most recently active one last.
     connections: BTreeMap<PeerId, Vec<ConnectionId>>,
-    /// A reference count for each peer. Every open stream holds a clone, so the count shows whether
-    /// the peer has open streams.
+    /// For each peer, a reference count of its open streams.
     used: BTreeMap<PeerId, Arc<()>>,
     /// Outbound streams that are being opened, up to [`Bounds::opened`] per connection.
     opening: BTreeMap<OpenId, ConnectionId>,
@@ -47,11 +45,9 @@ impl Streams {
         }
     }
 
-    /// Starts opening a stream to a connected peer. The result arrives as [`StreamEvent::Opened`]
-    /// or [`StreamEvent::OpenFailed`] with the returned ID.
+    /// Starts opening a stream to a connected peer.
     ///
-    /// If there are several connections to the peer, uses the most recently active one, because the
-    /// others may be dead.
+    /// The result arrives as [`StreamEvent::Opened`] or [`StreamEvent::OpenFailed`].
     ///
     /// # Errors
     ///
@@ -199,8 +195,7 @@ impl NetworkBehaviour for Streams {
         self.emit(event);
     }
 
-    /// Returns the next queued action. No waker is registered, because the swarm polls this
-    /// behaviour after every call that can queue an action.
+    /// Returns the next queued action. No waker is needed, because the swarm polls after each call.
     fn poll(&mut self, _: &mut Context<'_>) -> Poll<ToSwarm<Self::ToSwarm, THandlerInEvent<Self>>> {
         self.actions.pop_front().map_or(Poll::Pending, Poll::Ready)
     }

@@ -80,9 +80,9 @@ pub struct Handler {
     busy: Arc<Semaphore>,
     opened: PollSemaphore,
     traffic: Traffic,
-    /// Requests for outbound streams that are waiting until another stream has closed.
+    /// Outbound streams waiting for a free slot.
     pending_opens: VecDeque<OpenId>,
-    /// Events that are waiting to be passed to the behaviour. The stream limits bound their number.
+    /// Events waiting to be passed to the behaviour.
     events: VecDeque<HandlerEvent>,
 }
 
@@ -99,8 +99,7 @@ impl Handler {
         }
     }
 
-    /// Handles an inbound stream. Resets the stream if there is no capacity to either serve it or
-    /// respond with BUSY.
+    /// Handles an inbound stream.
     fn arrived(&mut self, stream: libp2p::Stream) {
         if let Ok(counted) = Arc::clone(&self.served).try_acquire_owned() {
             let stream = SyncStream::new(stream, self.traffic.clone(), counted);

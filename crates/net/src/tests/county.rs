@@ -115,8 +115,7 @@ impl Source for SharedStore {
 }
 
 impl SharedStore {
-    /// Spawns a task that runs store jobs in order, and returns its queue. The task is deliberately
-    /// slow, so that the network task sees backpressure.
+    /// Spawns a deliberately slow store task, and returns its job queue.
     fn owner(&self) -> mpsc::Sender<StoreJob> {
         let (jobs, mut queue) = mpsc::channel(1);
         let memory_store = self.clone();

@@ -19,8 +19,7 @@ use crate::test_peers::{COESFELD, UELZEN, numbered, peer};
 
 const EXEMPT: &str = "127.0.0.0/8";
 
-/// Creates limits with 40 inbound slots for members and 5 for non-members. The IP range `exempt`
-/// has no per-address limits.
+/// Creates connection limits that exempt the IP range `exempt`.
 fn limits(exempt: &str, clock: Clock) -> ConnectionLimits {
     let rules = DialRules::new(&[exempt.parse().unwrap()], &[]);
     ConnectionLimits::new(45, 40, usize::MAX, rules, Reputation::default(), clock)
@@ -284,8 +283,7 @@ fn long_term_peer_bypasses_only_the_total_limit() {
     assert!(!arrives(&mut limits, "127.0.0.9", 54, peer(COESFELD)));
 }
 
-/// Returns connection limits in which all 40 slots for members are taken, and the clock that they
-/// use. The connections were established one second apart.
+/// Returns limits filled with 40 member connections, and the test clock.
 fn full_of_members() -> (ConnectionLimits, Arc<AtomicU64>) {
     let seconds = Arc::new(AtomicU64::new(0));
     let source = Arc::clone(&seconds);

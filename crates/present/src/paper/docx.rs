@@ -31,8 +31,7 @@ const TEXT_WIDTH: usize = A4.0 as usize - (MARGIN.left + MARGIN.right) as usize;
 const BULLETS: usize = 2;
 
 impl Paper {
-    /// Renders the paper as an A4 document. The document uses named styles, which a county can
-    /// replace with its own.
+    /// Renders the paper as an A4 `.docx` document.
     ///
     /// # Errors
     ///
@@ -123,7 +122,7 @@ fn blank(language: Language) -> Docx {
     styles.into_iter().fold(docx, Docx::add_style)
 }
 
-/// The library escapes markup, but would write control characters, which XML forbids.
+/// Creates a text run without control characters, which XML forbids.
 fn run(text: &str) -> Run {
     Run::new().add_text(terminal::line(text))
 }
@@ -163,8 +162,7 @@ fn table(headings: &[String], rows: &[Vec<TableCell>]) -> Table {
         .set_grid(widths)
 }
 
-/// Returns the width of each table column. A column with longer text gets a larger share of the
-/// page.
+/// Returns the width of each table column, based on the length of its text.
 fn column_widths(headings: &[String], rows: &[Vec<TableCell>]) -> Vec<usize> {
     let weight = |column: usize| {
         let cells = rows.iter().filter_map(|row| row.get(column));
@@ -181,7 +179,7 @@ fn replace(xml: &[u8], from: &str, to: &str) -> Vec<u8> {
     String::from_utf8_lossy(xml).replace(from, to).into_bytes()
 }
 
-/// Returns the contents of `docProps/core.xml`. It replaces the default of docx-rs, which gives
+/// Returns the document's metadata file, `docProps/core.xml`. The default of docx-rs would give
 /// "unknown" as the author and 1970 as the year.
 fn properties(title: &str, locale: &str) -> String {
     let title = (terminal::line(title).replace('&', "&amp;"))

@@ -9,21 +9,21 @@ use kreisnetz_api::{Admission, Adopter, Contract, Costs, Moment, ShowData};
 
 /// Maximum number of quotations in a paper, across all solutions.
 const QUOTES_MAX: usize = 4;
-/// Number of quotations that each solution may have even if the total then exceeds `QUOTES_MAX`.
+/// Number of quotations that each solution is always allowed.
 const QUOTES_MIN: usize = 2;
 /// Maximum length of a quotation, in characters.
 const QUOTE_CHARS_MAX: usize = 200;
-/// Maximum number of former adopters named per solution. The rest are only counted.
+/// Maximum number of former adopters named per solution.
 const ENDED_MAX: usize = 3;
 
 /// Maximum number of entries that a paper cites as sources for costs or contracts.
 const FIGURE_SOURCES_MAX: usize = 12;
 
-/// The bullet points in which a paper quotes other counties, and the sources of those points.
+/// Quotations from other counties, with their sources.
 #[derive(Default)]
 pub(super) struct Quotations {
     pub(super) points: Vec<String>,
-    /// Sources of the quotations and figures, apart from the solutions' own entries.
+    /// Sources of the quotations and figures. The solutions' own entries are not included.
     pub(super) sources: Vec<String>,
     /// References of all cited entries.
     cited: BTreeSet<String>,
@@ -123,8 +123,7 @@ impl Quotations {
         points
     }
 
-    /// Adds up to `max` adoptions of `solution` to the list of sources. Only adds adoptions that
-    /// are not cited yet and that state costs, a contract or a note.
+    /// Cites up to `max` adoptions of `solution` as sources for its figures.
     fn cite_figures(&mut self, language: Language, name: &str, solution: &ShowData, max: usize) {
         let mut reports: Vec<_> = solution.all_adopters().map(|it| &it.experience).collect();
         reports.retain(|it| {
@@ -164,7 +163,7 @@ fn sentence(text: &str) -> String {
     capitalize(text) + if is_terminated { "" } else { "." }
 }
 
-/// Returns a digest prefix long enough to distinguish versions.
+/// Shortens a digest for display.
 pub(super) fn short_digest(digest: &str) -> &str {
     digest.get(..12).unwrap_or(digest)
 }

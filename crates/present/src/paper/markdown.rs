@@ -48,8 +48,7 @@ fn cell(TableCell { text, note }: &TableCell) -> String {
     })
 }
 
-/// Escapes Markdown syntax. Square brackets are left as they are for readability. Links are
-/// disabled by escaping the `(` or `:` that follows a bracket.
+/// Escapes Markdown syntax, including links.
 fn escape(text: &str) -> String {
     // Indented text would be a code block.
     let text = text.trim_start();
@@ -67,7 +66,7 @@ fn escape(text: &str) -> String {
     safe
 }
 
-/// Returns the offset of a character that would start a list, rule or checkbox.
+/// Returns the offset of the list marker at the start of `text`, if any.
 fn list_marker(text: &str) -> Option<usize> {
     let rest = text.trim_start_matches(|c: char| c.is_ascii_digit());
     let digits = text.len() - rest.len();

@@ -21,7 +21,7 @@ const REQUESTS: &str = "record-requests";
 const OTHERS: &str = "record-others";
 
 impl Paper {
-    /// Builds a paper that documents a search: what was searched for, and what was found.
+    /// Builds a printable record of a search and its hits.
     #[must_use]
     pub fn search_record(
         response: &ApiResponse<SearchData>,

@@ -49,7 +49,7 @@ pub struct TableCell {
 }
 
 impl Paper {
-    /// Builds the paper. The more solutions it covers, the fewer quotations each solution gets.
+    /// Builds a council paper from `data`.
     #[must_use]
     pub fn new(data: &PaperData, language: Language) -> Self {
         let names = short_names(data);
@@ -120,7 +120,7 @@ impl Paper {
     }
 }
 
-/// Returns a short name per solution, or its reference if the name is ambiguous.
+/// Returns a short, unambiguous name for each solution.
 fn short_names(data: &PaperData) -> Vec<String> {
     let short = |solution: &ShowData| {
         truncate_words(
@@ -150,8 +150,7 @@ fn short_names(data: &PaperData) -> Vec<String> {
         .collect()
 }
 
-/// Returns the publisher's name. For a mirrored entry, returns a phrase that names the source
-/// directory and says that the publisher only mirrors it.
+/// Returns the origin of an entry: its publisher, vendor or source directory.
 fn origin(language: Language, entry: &Entry) -> UntrustedText {
     let name = &entry.publisher.name;
     if let Some(product) = &entry.product {
@@ -170,7 +169,7 @@ fn origin(language: Language, entry: &Entry) -> UntrustedText {
     )
 }
 
-/// Returns a note that explains the proposed budget and names the sources that report higher costs.
+/// Returns notes that explain the proposed budget.
 fn budget_notes(language: Language, solution: &ShowData) -> Vec<Block> {
     let (summary, budget) = (&solution.costs, solution.costs.budget);
     let sources = solution
@@ -205,7 +204,7 @@ fn has_product(solutions: &[(&str, &ShowData)]) -> bool {
     solutions.iter().any(|(_, it)| it.entry.product.is_some())
 }
 
-/// Whether the county that issues the paper already operates the solution.
+/// Whether our county already operates the solution.
 fn is_in_use(solution: &ShowData) -> bool {
     let mut adopters = solution.adopters_list.iter();
     adopters.any(|it| it.stage == "operation" && it.publisher.admission == Admission::Own)
@@ -292,8 +291,7 @@ fn overview(language: Language, solutions: &[(&str, &ShowData)]) -> Vec<Block> {
     blocks
 }
 
-/// Builds the list that tells how to procure the solutions. Returns no blocks if nothing is known
-/// about that.
+/// Describes how to procure the solutions.
 fn procurement(language: Language, solutions: &[(&str, &ShowData)]) -> Vec<Block> {
     const NOTE_CHARS_MAX: usize = 200;
     let max = if solutions.len() == 1 { 2 } else { 1 };
@@ -383,8 +381,7 @@ fn unconfirmed_addresses(language: Language, solutions: &[(&str, &ShowData)]) ->
     points.collect()
 }
 
-/// Returns the bullet points for the open questions. Questions that concern the same solutions
-/// share one bullet point.
+/// Returns the open questions as bullet points.
 fn open_points(language: Language, data: &PaperData, names: &[String]) -> Vec<String> {
     let mut affected: BTreeMap<OpenPoint, Vec<String>> = BTreeMap::new();
     for (item, name) in data.items.iter().zip(names) {

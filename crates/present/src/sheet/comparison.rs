@@ -9,8 +9,7 @@ use serde_json::Value;
 use super::{Cell, Sheet, csv};
 use crate::wording::{comparison, costs, labels};
 
-/// Builds a localised sheet. Amounts are numeric cells. Each row of amounts is followed by a row
-/// that says how reliable they are.
+/// Converts a comparison to a localised sheet.
 #[must_use]
 pub fn sheet(data: &CompareData, language: Language) -> Sheet {
     let items = || data.items.iter();

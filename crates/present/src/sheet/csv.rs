@@ -19,7 +19,7 @@ pub(super) fn plain(value: &Value) -> String {
     }
 }
 
-/// Escapes a cell. Both `,` and `;` trigger quoting, because the reader may split at either.
+/// Escapes a CSV cell for both `,` and `;` as separators.
 fn escape(cell: &str) -> String {
     let mut text = terminal::line(cell);
     if text.trim_start().starts_with(['=', '+', '-', '@']) {

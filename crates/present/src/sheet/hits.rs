@@ -8,8 +8,7 @@ use super::{Cell, Sheet, csv};
 use crate::wording::text::{join_nonempty, line};
 use crate::wording::{costs, labels, solution};
 
-/// Returns the name and the value of each CSV column for `hit`. If `hit` is `None`, all values are
-/// null.
+/// Returns the CSV columns of `hit` as name-value pairs. If `hit` is `None`, all values are null.
 fn record(hit: Option<&SearchHit>) -> [(&'static str, Value); 31] {
     let entry = hit.map(|hit| &hit.entry);
     let usage = hit.map(|hit| &hit.usage);
@@ -147,8 +146,7 @@ fn equivalents(hit: &SearchHit) -> String {
     join_nonempty(hit.same_list.iter().map(|it| it.reference.clone()), "; ")
 }
 
-/// Returns the references of the other entries that describe the same solution as `hit`, separated
-/// by semicolons.
+/// Lists the other entries that were merged into `hit`.
 fn joined(hit: &SearchHit) -> String {
     let entries = hit.solution.iter().flat_map(|it| &it.entries);
     let others = entries.filter(|it| it.reference != hit.entry.reference);

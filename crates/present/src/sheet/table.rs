@@ -6,14 +6,13 @@ use kreisnetz_api::{Day, Entry, UntrustedText, terminal};
 use crate::wording::recalls;
 use crate::wording::text::line;
 
-/// A column definition: the message key of the heading, and a function that returns the cell for an
-/// item.
+/// A column: the message key of its heading, and a function that builds its cells.
 type Column<'a, T> = (&'a str, &'a dyn Fn(&T) -> Cell);
 
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Cell {
     Empty,
-    /// Text, even if it looks like a number.
+    /// A text cell. It is never converted to a number.
     Text(String),
     /// Highlighted text about a recall.
     Alert(String),
@@ -52,8 +51,7 @@ impl Cell {
         text.map_or(Self::Empty, |text| Self::Alert(terminal::line(&text)))
     }
 
-    /// Creates a cell with the name of a solution. If the solution is recalled, the cell says so
-    /// and is highlighted.
+    /// Creates a cell with a solution's name, highlighted if the solution is recalled.
     pub(crate) fn marked(language: Language, name: String, is_recalled: bool) -> Self {
         match is_recalled {
             true => Self::alert(Some(recalls::marked(language, name, true))),

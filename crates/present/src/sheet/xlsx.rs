@@ -14,14 +14,13 @@ use rust_xlsxwriter::{
 use super::{Cell, Sheet};
 use crate::wording::text::truncate_words;
 
-/// Maximum number of characters per cell. Stays below the format's limit of 32,767 UTF-16 code
-/// units.
+/// Maximum number of characters per cell. The format allows 32,767 UTF-16 code units.
 const CELL_CHARS_MAX: usize = 16_000;
 /// Minimum and maximum column width in characters. Longer text wraps.
 const COLUMN_CHARS: (usize, usize) = (11, 42);
 /// Maximum number of lines per row, given the format's height limit of 409 points.
 const ROW_LINES_MAX: usize = 27;
-/// Total column width that is printed on one page, in characters.
+/// Width of a printed page, in characters.
 const PAGE_CHARS: usize = 220;
 /// The code for the paper size A4 in the `.xlsx` format.
 const A4: u8 = 9;

@@ -10,8 +10,7 @@ use kreisnetz_api::{AdoptionCounts, Day, Experience, UntrustedText};
 /// Maximum number of counties named in a sentence.
 const NAMES_MAX: usize = 3;
 
-/// Formats the adopter counts, for example "in 3 Kreisen in Betrieb, von 1 beendet". `names` are
-/// the counties that operate the entry. Only the first few are shown.
+/// Formats the adopter counts, such as "in 3 Kreisen in Betrieb, von 1 beendet".
 #[must_use]
 pub fn usage_summary(
     language: Language,
@@ -52,8 +51,7 @@ fn count_phrase(language: Language, key: &str, count: u64) -> Option<String> {
     (count > 0).then(|| language.text(key, &args!["count" => count]))
 }
 
-/// Formats a stage with its start date, for example "in Betrieb seit 01.12.2022" for the current
-/// stage or "Einführung ab 01.06.2022" for a past one.
+/// Formats an adoption stage with its start date, such as "in Betrieb seit 01.12.2022".
 #[must_use]
 pub fn stage(language: Language, stage: &str, since: Option<Day>, is_current: bool) -> String {
     let Some(since) = since else {
@@ -115,8 +113,7 @@ pub fn operating_model(language: Language, experience: &Experience) -> Option<St
     ))
 }
 
-/// Returns an adopter's full report as lines: stages, operating model, contract, costs, note,
-/// lessons and contact.
+/// Formats an adopter's full report as lines of text.
 #[must_use]
 pub fn report(language: Language, experience: &Experience) -> Vec<String> {
     let mut lines = vec![join_nonempty(

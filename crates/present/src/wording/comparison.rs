@@ -6,8 +6,7 @@ use kreisnetz_entries::vocabulary::{STATE, TOPIC};
 
 use super::{fields, labels, value};
 
-/// Keys of the rows that appear only in machine-readable comparisons of solutions. Other rows give
-/// people the same information.
+/// Keys of the rows that appear only in machine-readable output.
 const MACHINE_ONLY: [&str; 11] = [
     "confirmed",
     "unconfirmed",
@@ -29,8 +28,7 @@ pub struct Row<'a> {
     pub label: String,
     pub values: &'a [Option<FactValue>],
     pub texts: Vec<String>,
-    /// The value of this row, if it is the same for all compared solutions and is understandable
-    /// without the label.
+    /// The value that all compared solutions have in common, if any.
     pub common: Option<String>,
 }
 
@@ -97,11 +95,10 @@ impl<'a> Row<'a> {
         }
     }
 
-    /// Returns the index of the best column in this row, and the message key of the badge to show
-    /// there. The best column has the most adopters or the lowest five-year cost.
+    /// Returns the index of the best column and the message key of its badge. The best column has
+    /// the most adopters or the lowest five-year cost.
     ///
-    /// Returns `None` if a figure is missing, is estimated or comes from a single source. Also
-    /// returns `None` if the lead over the second-best column is at most 10% of the highest value.
+    /// Returns `None` unless the figures are reliable and the lead exceeds 10%.
     #[must_use]
     pub fn best(&self) -> Option<(usize, &'static str)> {
         let bounds = |cell: &Option<FactValue>| match (self.key, cell.as_ref()?) {

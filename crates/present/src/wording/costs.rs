@@ -13,8 +13,8 @@ use kreisnetz_api::{
 /// Maximum number of sources named in one remark.
 const NAMES_MAX: usize = 5;
 
-/// Formats an amount, such as "27 500 €" or "mindestens 25 500 €". Amounts from two sources are
-/// shown as a range, such as "23 500–36 000 €". With more sources, the median is shown.
+/// Formats an amount of money, such as "27 500 €" or "23 500–36 000 €". With more than two sources,
+/// the median is shown.
 pub fn money(language: Language, range: impl Into<CostRange>) -> String {
     let range = range.into();
     let amount = match range.median() {
@@ -46,7 +46,7 @@ fn origin(language: Language, range: CostRange) -> Option<String> {
     }
 }
 
-/// Describes the spread around a median, such as "3 900–7 200 € ohne 1 Ausreißer".
+/// Formats the range of the reported amounts, such as "3 900–7 200 € ohne 1 Ausreißer".
 fn spread(language: Language, range: CostRange) -> Option<String> {
     range.median()?;
     let is_span = range.min_cents != range.max_cents;
@@ -69,7 +69,7 @@ pub fn sureness(language: Language, sureness: CostConfidence) -> String {
     })
 }
 
-/// Describes the sources of an amount, its reliability and its missing components.
+/// Describes how reliable and complete an amount is.
 pub fn caveat(language: Language, range: impl Into<CostRange>) -> String {
     let range = range.into();
     join_nonempty(
@@ -107,8 +107,8 @@ pub fn with_reliability(language: Language, range: impl Into<CostRange>) -> Stri
     phrase(language, "cost-plain", range.into())
 }
 
-/// Formats one county's yearly cost, one-off cost and unit prices. Returns an empty string if the
-/// county states no costs.
+/// Formats the yearly cost, the one-off cost and the unit prices. The result is empty if no costs
+/// are stated.
 #[must_use]
 pub fn payments(language: Language, costs: &Costs) -> String {
     let amounts = [("cost-year", costs.year), ("cost-once", costs.once)].into_iter();
@@ -159,8 +159,8 @@ pub fn bare_range(language: Language, range: ReportedRange) -> String {
     join_nonempty([min, Some(integer(language, range.max))], "–")
 }
 
-/// Formats the yearly cost for a list, such as "3 900–5 100 € im Jahr". Falls back to the unit
-/// prices, then to the one-off cost. Empty if the costs are unknown.
+/// Formats costs briefly, such as "3 900–5 100 € im Jahr". The result is empty if the costs are
+/// unknown.
 #[must_use]
 pub fn brief(language: Language, costs: &CostSummary) -> String {
     let formatted = |key, range: CostRange| {
@@ -179,8 +179,7 @@ pub fn brief(language: Language, costs: &CostSummary) -> String {
     }
 }
 
-/// Returns the lines of a cost summary: the yearly cost, the one-off cost and effort, the five-year
-/// total, and the [`remarks`].
+/// Formats a cost summary as lines of text.
 #[must_use]
 pub fn summary(language: Language, costs: &CostSummary) -> Vec<String> {
     let figures = lines(
@@ -195,8 +194,7 @@ pub fn summary(language: Language, costs: &CostSummary) -> Vec<String> {
         .collect()
 }
 
-/// Returns sentences that list the doubtful figures. There is one sentence each for outliers,
-/// disputed figures and unconfirmed figures.
+/// Returns remarks on outliers and on disputed or unconfirmed figures.
 #[must_use]
 pub fn remarks(language: Language, costs: &CostSummary) -> Vec<String> {
     let kinds = [
@@ -221,8 +219,7 @@ pub(super) fn named<'a>(
     by_source(language, figures)
 }
 
-/// Formats `value` together with its `basis`, such as "per year". `value` is in cents, unless
-/// `basis` is `person-days`.
+/// Formats a figure with its unit. `value` is in cents, unless `basis` is `person-days`.
 #[must_use]
 pub fn figure(language: Language, basis: &str, value: u64) -> String {
     let amount = labels::euros(language, value);
@@ -234,8 +231,7 @@ pub fn figure(language: Language, basis: &str, value: u64) -> String {
     }
 }
 
-/// Formats `(source, figure)` pairs, grouped by source. An example is "Lörrach (7 200 € im Jahr,
-/// 900 € einmalig)".
+/// Formats figures grouped by source, such as "Lörrach (7 200 € im Jahr, 900 € einmalig)".
 pub fn by_source(
     language: Language,
     figures: impl IntoIterator<Item = (String, String)>,
@@ -301,7 +297,7 @@ fn lines(
     .collect()
 }
 
-/// Describes the assumptions behind all amounts, such as "brutto, ohne eigenes Personal". Pass the
+/// Describes the assumptions behind the costs, such as "brutto, ohne eigenes Personal". Pass
 /// `population` if prices per inhabitant were scaled.
 #[must_use]
 pub fn basis(language: Language, population: Option<u64>) -> String {

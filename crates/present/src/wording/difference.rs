@@ -11,16 +11,13 @@ use serde_json::Value;
 use super::text::join_nonempty;
 use super::{fields, labels};
 
-/// Fields of an entry reference whose changes are not shown to users.
+/// Fields of a reference that are hidden from users.
 const REFERENCE_INTERNALS: [&str; 3] = ["publisher", "slug", "digest"];
 /// Number of unchanged words shown on each side of a change.
 const CONTEXT_WORDS: usize = 5;
 const TEXT: Shape = Shape::Line { max: 0 };
 
-/// Formats a change as `label: before → after`. A field that is not in the schema is labelled with
-/// its path.
-///
-/// Returns `None` for internal fields that only change together with another field.
+/// Formats a change as `label: before → after`. Returns `None` for internal fields.
 #[must_use]
 pub fn change_text(kind: &str, change: &Difference, language: Language) -> Option<String> {
     let path = change.field.as_str();
@@ -89,7 +86,7 @@ const fn is_reference(shape: &Shape) -> bool {
     matches!(shape, Shape::Ref(_) | Shape::RefOrUrl(_) | Shape::Org)
 }
 
-/// Elides the common prefix and suffix of two texts, keeping a few words of context.
+/// Shortens two texts to the part in which they differ.
 fn elide_common(texts: [String; 2]) -> [String; 2] {
     let [before, after] = texts
         .each_ref()

@@ -37,7 +37,7 @@ pub fn asset_type(language: Language, data: &ShowData) -> Option<String> {
     Some(term.label(language.tag()).to_owned())
 }
 
-/// Returns the state of an entry, or the stage of an adoption, worded for use inside a sentence.
+/// Returns the label of an entry's state, for use inside a sentence.
 #[must_use]
 pub fn state(language: Language, entry: &kreisnetz_api::Entry) -> Option<String> {
     let state = entry.state.as_ref()?;
@@ -46,8 +46,7 @@ pub fn state(language: Language, entry: &kreisnetz_api::Entry) -> Option<String>
     Some(labels::inline(vocabulary, language, state))
 }
 
-/// Returns the warnings to show for an entry. There are warnings for withdrawn, recalled and
-/// outdated entries, and for text from which unsafe characters were removed.
+/// Returns the warnings to show for an entry, such as a recall.
 #[must_use]
 pub fn warnings(language: Language, data: &ShowData) -> Vec<String> {
     let withdrawn = (data.entry.freshness == Freshness::Withdrawn).then(|| {
@@ -79,8 +78,7 @@ pub fn age_warnings(language: Language, entry: &kreisnetz_api::Entry) -> Vec<Str
     silence.into_iter().chain(age).collect()
 }
 
-/// Returns a `REFERENCE: note` line for each entry that is old, has expired or has an inactive
-/// publisher.
+/// Returns a `REFERENCE: note` line for each entry that may be outdated.
 #[must_use]
 pub fn age_notes(language: Language, entries: &[kreisnetz_api::Entry]) -> Vec<String> {
     let outdated = entries
@@ -94,8 +92,7 @@ pub fn age_notes(language: Language, entries: &[kreisnetz_api::Entry]) -> Vec<St
         .collect()
 }
 
-/// Formats the number of confirmed copies of the entry's files, such as "5 confirmed copies (3 Jan
-/// 2027)".
+/// Formats the number of confirmed copies of the entry's files.
 fn copies(language: Language, data: &ShowData) -> String {
     data.copies.map_or_else(
         || language.say("show-copies-unknown"),
@@ -109,10 +106,7 @@ fn copies(language: Language, data: &ShowData) -> String {
     )
 }
 
-/// Returns the labelled statements for the short view of an entry. They cover the entry's main
-/// fields and, for a solution, its adopters, costs and results.
-///
-/// `items` is the maximum length of each list within the overview.
+/// Returns a short overview of an entry. Each list is limited to `items` items.
 #[must_use]
 pub fn overview(language: Language, data: &ShowData, items: usize) -> Vec<Fact> {
     let kind = &data.entry.kind;
@@ -161,7 +155,7 @@ fn append_count_to_headings(facts: &mut [Fact], shown: usize, omitted: usize) {
     }
 }
 
-/// Returns the contacts: the most similar adopter first, then the publisher.
+/// Returns the people to contact about an entry.
 #[must_use]
 pub fn contacts(language: Language, data: &ShowData) -> Vec<Fact> {
     let adopter = data.closest_adopter().and_then(|adopter| {
@@ -206,8 +200,8 @@ pub fn contacts(language: Language, data: &ShowData) -> Vec<Fact> {
         .collect()
 }
 
-/// Returns the labelled statements for the full view of an entry. They do not include the
-/// description or the reports of individual adopters.
+/// Returns the details for the full view of an entry. The description and the adopters' reports are
+/// not included.
 #[must_use]
 pub fn all_facts(language: Language, data: &ShowData) -> Vec<Fact> {
     let entry = &data.entry;
@@ -294,8 +288,7 @@ fn usage_and_costs(language: Language, data: &ShowData) -> Vec<Fact> {
     facts
 }
 
-/// Returns the results of evaluations, pilots and feedback from up to `max` counties. Each result
-/// is followed by its limitations.
+/// Returns the results of evaluations, pilots and feedback from up to `max` counties.
 fn results(language: Language, data: &ShowData, max: Option<usize>) -> Vec<Fact> {
     let in_full = max.is_none();
     let fact = |text| Fact::new(language, "heading-results", text);
@@ -374,7 +367,7 @@ fn signature_text(language: Language, data: &ShowData) -> String {
     )
 }
 
-/// Whether an asset claims to be piloted or in operation without any supporting evidence.
+/// Whether an asset claims to be in use without any evidence.
 fn is_unproven(data: &ShowData) -> bool {
     let claims = matches!(data.entry.state.as_deref(), Some("piloted" | "operation"));
     data.entry.kind == "asset"

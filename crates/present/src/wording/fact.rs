@@ -5,11 +5,10 @@ use kreisnetz_api::i18n::Language;
 /// A statement under a short heading, such as "Wartung: durch den Kreis, bis 31.12.2027".
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Fact {
-    /// The heading. Consecutive facts may have the same heading.
     pub name: String,
     /// The statement, on one line.
     pub text: String,
-    /// `county/slug` of an entry with more information.
+    /// Reference to an entry with more information, as `county/slug`.
     pub see: Option<String>,
 }
 

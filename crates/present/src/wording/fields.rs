@@ -15,11 +15,10 @@ use super::{Fact, adopters, findings, labels};
 use kreisnetz_api::i18n::{Args, Language, args, day, decimal_from_str, integer};
 use kreisnetz_api::{Day, Entry, PublisherKind, ShowData, terminal};
 
-/// The upper bound that identifies an integer field as a year. Years are formatted without
-/// thousands separators.
+/// Largest valid year. Integer fields with this maximum are formatted as years.
 const YEAR_MAX: u64 = 2099;
 
-/// Returns the fields present in `body`, in schema order. Long list items become separate facts.
+/// Formats all fields in `body`, in schema order.
 #[must_use]
 pub fn all(language: Language, kind: &str, body: &Map<String, Value>) -> Vec<Fact> {
     let mut facts = Vec::new();
@@ -47,7 +46,7 @@ pub fn all(language: Language, kind: &str, body: &Map<String, Value>) -> Vec<Fac
     facts
 }
 
-/// Returns one fact for each field in `names` that is present in `body`.
+/// Formats the fields of `body` that are listed in `names`.
 #[must_use]
 pub fn selected(
     language: Language,
@@ -75,8 +74,8 @@ pub fn field_fact(language: Language, kind: &str, name: &str, raw: &Value) -> Op
 
 /// Returns the entry's `maintenance` field, adjusted for display.
 ///
-/// The type `internal` is displayed as "by the county". If the asset was not made by a county, the
-/// type is therefore replaced with `maker`.
+/// The type `internal` is displayed as "by the county". It is therefore replaced with `maker` if no
+/// county made the asset.
 pub(super) fn maintenance(entry: &Entry, raw: &Value) -> Value {
     let is_county_made = entry.publisher.kind == PublisherKind::County && entry.mirror.is_none();
     let mut field = raw.clone();
@@ -100,7 +99,7 @@ pub fn body(data: &ShowData) -> Map<String, Value> {
     body
 }
 
-/// Picks the best translation for the reader, returning its language tag and untrusted text.
+/// Returns the language tag and the untrusted text of the best translation.
 #[must_use]
 pub fn best_translation(language: Language, texts: &Value) -> Option<(&str, &str)> {
     let rank = |tag: &str| (tag != language.tag(), tag != "de", tag != "en");
@@ -134,8 +133,7 @@ pub(super) fn name(field: &Field, language: Language) -> &'static str {
     }
 }
 
-/// Formats the value of a field. If a localised message `phrase-{path}` exists, the value is
-/// inserted into that message.
+/// Formats the value of a field as a localised phrase.
 pub(super) fn phrase(language: Language, path: &str, field: &Field, raw: &Value) -> String {
     let text = value(language, field.name, &field.shape, raw);
     if text.is_empty() {
@@ -233,7 +231,7 @@ pub(super) fn value(language: Language, name: &str, shape: &Shape, raw: &Value) 
     }
 }
 
-/// Returns the name of a category or scope, or `word` in quotes if it is unknown.
+/// Returns the label of a software category, or `word` in quotes if it is unknown.
 fn field_of_use(language: Language, known: Option<&FieldOfUse>, word: &str) -> String {
     known.map_or_else(
         || language.text("quotation", &args!["text" => word]),
@@ -241,8 +239,7 @@ fn field_of_use(language: Language, known: Option<&FieldOfUse>, word: &str) -> S
     )
 }
 
-/// Returns a line that lists the categories and scopes of a piece of software, or `None` if `body`
-/// has none.
+/// Lists the fields of use of a piece of software.
 pub(super) fn fields_of_use(language: Language, body: &Map<String, Value>) -> Option<Fact> {
     let software = body.get("software")?;
     let names = ["categories", "scopes"].into_iter().flat_map(|name| {
@@ -322,8 +319,8 @@ fn table(language: Language, name: &str, fields: &[Field], map: &Map<String, Val
     }
 }
 
-/// Formats a phrase which says that the committee `body` gave its approval on `day`. The German
-/// gender of `body` is guessed from its ending.
+/// Formats a phrase such as "approved by the council on 1 May". `body` names the committee. Its
+/// German gender is guessed from its ending.
 fn approval(language: Language, body: &str, day: &str) -> String {
     let noun = body.split(' ').next().unwrap_or_default().to_lowercase();
     let ends = |endings: &[&str]| endings.iter().any(|ending| noun.ends_with(ending));

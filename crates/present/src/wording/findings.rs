@@ -8,8 +8,7 @@ use super::text::{join_nonempty, line, quoted, truncate_words};
 use kreisnetz_api::JudgementInfo;
 use kreisnetz_api::i18n::{Language, args};
 
-/// Formats the author and the result of an evaluation, a pilot or feedback. Quotes up to `max`
-/// characters.
+/// Summarises an evaluation, a pilot or feedback. Quotes up to `max` characters.
 #[must_use]
 pub fn finding(language: Language, note: &JudgementInfo, max: usize) -> String {
     let key = match (note.kind.as_str(), note.independent) {
@@ -40,8 +39,8 @@ pub fn finding(language: Language, note: &JudgementInfo, max: usize) -> String {
     )
 }
 
-/// Describes how far a result can be trusted. Returns the limitations of an evaluation, the number
-/// of responses behind feedback, or the period of a pilot. Limitations are cut to `max` characters.
+/// Describes the scope of a result, such as its limitations or its number of responses. Limitations
+/// are cut to `max` characters.
 #[must_use]
 pub fn scope(language: Language, note: &JudgementInfo, max: usize) -> Option<String> {
     if let Some(limitations) = &note.limits {
@@ -68,8 +67,7 @@ pub fn replies(language: Language, note: &JudgementInfo) -> impl Iterator<Item =
     })
 }
 
-/// Returns a sentence that says how many more judgements by the same county were left out, if any
-/// were.
+/// Says how many further reviews by the same county were omitted, if any.
 #[must_use]
 pub fn omitted(language: Language, note: &JudgementInfo) -> Option<String> {
     let args = args!["count" => note.more, "name" => &note.publisher.name];

@@ -5,8 +5,8 @@ use kreisnetz_api::{ConflictHead, ForeignHead, ForeignHeads};
 
 use super::Fact;
 
-/// Describes a head of our catalog that was signed on another machine. Returns a title, and lines
-/// that list what the head changed.
+/// Describes a version of our catalog that another machine signed. Returns a title and a list of
+/// changes.
 ///
 /// `unsaved` is the value of [`ForeignHeads::unsaved`].
 #[must_use]
@@ -53,15 +53,14 @@ pub fn foreign(language: Language, head: &ForeignHead, unsaved: u64) -> (String,
     (language.text("foreign-title", &title), lines)
 }
 
-/// Returns a line that says how many heads signed on other machines are missing from the list, if
-/// any are.
+/// Says how many catalog versions from other machines are not listed, if any.
 #[must_use]
 pub fn unlisted(language: Language, heads: &ForeignHeads) -> Option<String> {
     let count = heads.count.saturating_sub(heads.listed.len() as u64);
     (count > 0).then(|| language.text("foreign-unlisted", &args!["count" => count]))
 }
 
-/// Formats the date and the digest of two conflicting catalog heads.
+/// Formats the dates and digests of two conflicting catalog versions.
 #[must_use]
 pub fn conflict(language: Language, [lower, higher]: &[ConflictHead; 2]) -> [Fact; 2] {
     let fact = |key, head: &ConflictHead| {

@@ -25,7 +25,7 @@ pub fn kind(language: Language, value: &str) -> String {
     )
 }
 
-/// Returns an SPDX expression as it is, and translates `proprietary`.
+/// Returns the label of a licence.
 #[must_use]
 pub fn licence(language: Language, value: &str) -> String {
     match value {
@@ -79,8 +79,7 @@ pub const fn admission_json_name(admission: Admission) -> &'static str {
     }
 }
 
-/// Returns a label that says how up to date an entry is, such as "publisher silent since 3 Jan
-/// 2027".
+/// Returns a label that says how up to date an entry is.
 #[must_use]
 pub fn freshness(language: Language, entry: &Entry) -> String {
     let dated = |key, at| language.text(key, &args!["day" => utc_day(language, at)]);
@@ -98,7 +97,7 @@ pub fn freshness(language: Language, entry: &Entry) -> String {
     join_nonempty([state, silence], ", ")
 }
 
-/// Returns the official data of a publisher that is a county.
+/// Looks up a publisher in the official list of counties.
 #[must_use]
 pub fn county_of(publisher: &Publisher) -> Option<&'static County> {
     let ags = publisher
@@ -141,7 +140,7 @@ pub fn euros(language: Language, cents: u64) -> String {
     language.text("money", &args!["amount" => amount(language, cents)])
 }
 
-/// Like `euros`, but without the currency symbol.
+/// Formats an amount in euros without the currency symbol.
 #[must_use]
 pub fn amount(language: Language, cents: u64) -> String {
     match (cents / 100, cents % 100) {
@@ -171,7 +170,7 @@ pub fn link(language: Language, link: &Link) -> String {
     (link.label.as_ref()).map_or_else(|| term(&REL, language, &link.rel), line)
 }
 
-/// Names the source of a mirrored entry. Empty for other entries.
+/// Returns the source of a mirrored entry. Empty for other entries.
 #[must_use]
 pub fn mirror(language: Language, entry: &Entry) -> String {
     entry.mirror.as_ref().map_or_else(String::new, |mirror| {
@@ -199,8 +198,7 @@ pub fn period(language: Language, from: Option<Day>, until: Option<Day>) -> Stri
     language.text(key, &args!["from" => from, "until" => until])
 }
 
-/// Returns the label of a vouch method, which is the way in which a county verified the identity
-/// that it vouches for.
+/// Returns the label of a method for verifying a county's identity.
 #[must_use]
 pub fn vouch_method(language: Language, value: &str) -> String {
     term(&VOUCH_METHOD, language, value)
@@ -224,8 +222,7 @@ pub fn term(vocabulary: &Vocabulary, language: Language, value: &str) -> String 
     )
 }
 
-/// Returns the label of a vocabulary value, worded for use inside a sentence. An example is
-/// "telefonisch" instead of "Telefon".
+/// Returns the label of a vocabulary value, for use inside a sentence.
 #[must_use]
 pub fn inline(vocabulary: &Vocabulary, language: Language, value: &str) -> String {
     language
@@ -248,9 +245,9 @@ pub fn format_contact(contact: &ContactInfo) -> String {
     )
 }
 
-/// Formats a sentence which says that an entry is equivalent to `target`, and why. `target` is
-/// another entry or a URL. `reason` comes from
-/// [`Equivalence::why`](kreisnetz_api::Equivalence::why).
+/// Formats a sentence saying that an entry is equivalent to `target`.
+///
+/// `reason` comes from [`Equivalence::why`](kreisnetz_api::Equivalence::why).
 #[must_use]
 pub fn equivalent(language: Language, reason: &str, target: &str) -> String {
     language.text(&format!("same-{reason}"), &args!["what" => target])

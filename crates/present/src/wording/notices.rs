@@ -10,8 +10,7 @@ use kreisnetz_api::{
 /// Maximum number of email addresses in a notice.
 const ADDRESSES_MAX: usize = 20;
 
-/// Formats an inbox item of any kind for the county's staff. `about` is the name of our own entry
-/// that the item concerns.
+/// Summarises an inbox item. `about` is the name of the entry concerned.
 #[must_use]
 pub fn summary(language: Language, item: &InboxItem, about: &str) -> String {
     let notice = text(language, item).or_else(|| super::recalls::release_notes(language, item));
@@ -25,7 +24,7 @@ pub fn summary(language: Language, item: &InboxItem, about: &str) -> String {
     })
 }
 
-/// Formats a recall, erasure, support or succession notice. Returns `None` for other items.
+/// Returns the text of a notice, such as a recall. Returns `None` for other inbox items.
 #[must_use]
 pub fn text(language: Language, item: &InboxItem) -> Option<String> {
     if let Some(text) = super::recalls::message(language, item) {
@@ -70,7 +69,7 @@ pub fn text(language: Language, item: &InboxItem) -> Option<String> {
     Some(format!("{sentence} {users}"))
 }
 
-/// Returns a sentence that says how many more messages from the same county are hidden, if any are.
+/// Says how many further messages from the same county are hidden, if any.
 #[must_use]
 pub fn held_back(language: Language, item: &InboxItem) -> Option<String> {
     let publisher = item.publisher.as_ref().filter(|_| item.more > 0)?;
@@ -78,7 +77,7 @@ pub fn held_back(language: Language, item: &InboxItem) -> Option<String> {
     Some(language.text("inbox-held-back", &args))
 }
 
-/// Returns the badges of a search hit: its age, the end of its support, and its adopters.
+/// Returns the badges to show on a search hit.
 pub fn badges(language: Language, hit: &SearchHit) -> impl Iterator<Item = String> {
     let entry = &hit.entry;
     let is_adopted = entry.adopters != AdoptionCounts::default();

@@ -5,13 +5,11 @@ use kreisnetz_api::{AdopterItem, Freshness, InboxItem, InboxKind, RecallInfo, Sh
 
 use super::text::{join_nonempty, line, quoted};
 
-/// Maximum length of a recall's reason when displayed. It equals the schema's limit, so a reason is
-/// never shortened.
+/// Maximum length of a recall's reason. Equals the limit in the schema.
 const REASON_CHARS_MAX: usize = 500;
 const NOTES_CHARS_MAX: usize = 400;
 
-/// Returns a sentence for each recall of an entry. The accompanying flag is `true` if the recall is
-/// verified and still in force.
+/// Describes each recall of an entry. The flag is `true` for a verified, active recall.
 pub fn of_entry(language: Language, data: &ShowData) -> impl Iterator<Item = (String, bool)> {
     data.recalls.iter().map(move |recall| {
         if recall.unverified {
@@ -25,8 +23,7 @@ pub fn of_entry(language: Language, data: &ShowData) -> impl Iterator<Item = (St
     })
 }
 
-/// Like [`of_entry`], but omits a sentence that would only repeat that the entry was withdrawn. Use
-/// it in views that already show the withdrawal.
+/// Describes an entry's recalls, without repeating that the entry was withdrawn.
 pub fn beside_entry(language: Language, data: &ShowData) -> impl Iterator<Item = (String, bool)> {
     let is_repeated = data.entry.freshness == Freshness::Withdrawn
         && data.recalls.first().is_some_and(|it| it.reason.is_none());
@@ -42,8 +39,7 @@ pub fn marked(language: Language, name: String, is_recalled: bool) -> String {
     }
 }
 
-/// Returns a warning if a recall affects an adopter. If the adopter has not published which version
-/// it uses, the warning says "possibly affected".
+/// Returns a warning if a recall may affect an adopter.
 #[must_use]
 pub fn of_adopter(language: Language, item: &AdopterItem) -> Option<String> {
     let key = match item.version {

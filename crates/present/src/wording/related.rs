@@ -10,8 +10,7 @@ use kreisnetz_api::{CountySize, Freshness, MatchKind, Need, ShowData, UntrustedT
 /// Maximum number of counties named in one line.
 const NAMES_MAX: usize = 4;
 
-/// Formats the measures of a strategy. If `refs` is `true`, each measure is followed by the entries
-/// that implement it.
+/// Formats the measures of a strategy. `refs` adds the entries that implement them.
 #[must_use]
 pub fn measures(language: Language, data: &ShowData, refs: bool) -> Vec<Fact> {
     let fact = |text| Fact::new(language, "heading-measures", text);
@@ -55,8 +54,7 @@ pub fn needed_by(language: Language, need: &Need) -> String {
     language.text("need-names", &args!["names" => names])
 }
 
-/// Lists the counties that have joined a support request. If the request has itself joined another
-/// request, describes that other request instead.
+/// Lists the counties that are asking for the same support.
 #[must_use]
 pub fn requesters(language: Language, data: &ShowData) -> Vec<Fact> {
     let Some(need) = &data.need else {
@@ -108,8 +106,7 @@ pub fn matches(language: Language, data: &ShowData) -> Vec<Fact> {
         .collect()
 }
 
-/// Lists the entries and URLs that are equivalent to this entry, and says why each one is
-/// equivalent.
+/// Lists the entries and URLs that are equivalent to this entry.
 #[must_use]
 pub fn equivalents(language: Language, data: &ShowData) -> Vec<Fact> {
     // The entries of the solution have their own facts.
@@ -158,15 +155,13 @@ pub fn similar(language: Language, data: &ShowData) -> Vec<Fact> {
         .collect()
 }
 
-/// Formats a size comparison, such as "1,9-mal so viele Einwohner, 62 % der Dichte". Values within
-/// 10% are described as about equal.
+/// Formats a county's relative size, such as "1,9-mal so viele Einwohner, 62 % der Dichte".
 #[must_use]
 pub fn size(language: Language, size: CountySize) -> String {
     ratios(language, size).join(", ")
 }
 
-/// Returns two phrases that compare a county with another one: the first for population, the second
-/// for population density.
+/// Formats a county's relative population and relative population density.
 #[must_use]
 pub fn ratios(language: Language, size: CountySize) -> [String; 2] {
     let compared = |(metric, percent): (&str, u64)| {

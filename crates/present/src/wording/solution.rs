@@ -9,11 +9,10 @@ use kreisnetz_api::{
 
 /// Maximum number of counties named in a sentence.
 const NAMES_MAX: usize = 3;
-/// Maximum number of related assets and mirrors that are listed below a search hit.
+/// Maximum number of related entries listed below a search hit.
 const HIT_ENTRIES_MAX: usize = 3;
 
-/// Returns the label of an entry's kind. An adoption of a third-party product is labelled
-/// "Produkt".
+/// Returns the label of an entry's kind.
 #[must_use]
 pub fn kind(language: Language, entry: &Entry) -> String {
     match entry.product {
@@ -34,7 +33,7 @@ pub fn product(language: Language, entry: &Entry) -> String {
     join_nonempty([vendor, url, addresses(language, entry)], " · ")
 }
 
-/// Lists the unconfirmed URLs of a product. Each URL is followed by the counties that gave it.
+/// Lists the unconfirmed URLs of a product, with their sources.
 pub(crate) fn addresses(language: Language, entry: &Entry) -> Option<String> {
     let stated = entry.product.as_ref()?.addresses.iter().map(|it| {
         let names = format_list(language, it.stated_by.iter().map(line), NAMES_MAX);
@@ -61,8 +60,7 @@ pub fn product_facts(language: Language, entry: &Entry) -> Vec<Fact> {
     facts.collect()
 }
 
-/// Describes the other entries that belong to the same solution. Each asset and each mirror gets
-/// its own line, and all product adoptions share one line.
+/// Describes the other entries about the same solution.
 #[must_use]
 pub fn facts(language: Language, data: &ShowData) -> Vec<Fact> {
     let Some(solution) = &data.solution else {
@@ -75,8 +73,7 @@ pub fn facts(language: Language, data: &ShowData) -> Vec<Fact> {
     others.chain(uses).collect()
 }
 
-/// Lists the other entries that were merged into a search hit. Returns an empty string if there are
-/// none.
+/// Lists the other entries that were merged into a search hit.
 #[must_use]
 pub fn other_entries(language: Language, hit: &SearchHit) -> String {
     let Some(solution) = &hit.solution else {
@@ -102,10 +99,9 @@ fn other_assets<'a>(
     entries.filter(|it| it.role != SolutionRole::Use && it.reference != shown.reference)
 }
 
-/// Returns a sentence that names the counties that use `solution` as a third-party product, and the
-/// reference of the first such adoption.
+/// Returns a sentence that names the counties using `solution`, and a reference to one adoption.
 ///
-/// Returns `None` if `shown` is itself a product adoption, because its figures already count those
+/// Returns `None` if `shown` is a product adoption, because its figures already count those
 /// counties.
 fn uses<'a>(
     language: Language,
@@ -139,7 +135,7 @@ fn describe(language: Language, entry: &SolutionEntry) -> String {
     join_nonempty([Some(origin), users], ", ")
 }
 
-/// Returns a sentence that names the similar counties on which a result list is based.
+/// Returns a sentence that lists the similar counties in `group`.
 #[must_use]
 pub fn peer_group(language: Language, group: &PeerGroup) -> String {
     let key = match group.is_similar {
@@ -151,7 +147,8 @@ pub fn peer_group(language: Language, group: &PeerGroup) -> String {
     language.text(key, &args!["county" => &group.county, "names" => names])
 }
 
-/// Returns a line such as "Uelzen: über Dataport, 4 800 € im Jahr (abgerechnet)".
+/// Describes a similar county's use of a solution, such as "Uelzen: über Dataport, 4 800 € im
+/// Jahr".
 #[must_use]
 pub fn peer_use(language: Language, peer: &PeerUse) -> String {
     let price = costs::payments(language, &peer.costs);
@@ -167,7 +164,7 @@ pub fn peer_use(language: Language, peer: &PeerUse) -> String {
     format!("{}: {}", line(&peer.county), join_nonempty(parts, ", "))
 }
 
-/// Joins the [`peer_use`] lines of a hit with semicolons.
+/// Describes how similar counties use the solution in `hit`.
 #[must_use]
 pub fn peer_uses(language: Language, hit: &SearchHit) -> String {
     join_nonempty(hit.peer_uses.iter().map(|it| peer_use(language, it)), "; ")

@@ -13,11 +13,10 @@ use kreisnetz_api::{Contract, OperationOffer, PaperSource, ShowData};
 
 /// Maximum number of providers named.
 const PROVIDERS_MAX: usize = 5;
-/// Stages in which a county has actually chosen its provider and procedure.
+/// Adoption stages in which a county has already chosen its provider.
 const CONTRACTED_STAGES: [&str; 3] = ["agreed", "rollout", "operation"];
 
-/// Describes how to obtain a solution: its providers, the procurement procedures, offers to operate
-/// it, and reusable documents. Lists up to `max` offers and `max` documents.
+/// Describes how to obtain a solution. Lists up to `max` offers and `max` documents.
 #[must_use]
 pub fn facts(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
     let contracts = || {
@@ -43,8 +42,7 @@ pub fn facts(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
     facts
 }
 
-/// Returns up to `max` notes of current adopters, each shortened to `chars_max` characters.
-/// Counties with the same note share a line.
+/// Returns up to `max` notes from current adopters, each cut to `chars_max` characters.
 #[must_use]
 pub fn notes(language: Language, data: &ShowData, max: usize, chars_max: usize) -> Vec<Fact> {
     let mut notes: Vec<(String, Vec<String>)> = Vec::new();
@@ -68,7 +66,7 @@ pub fn notes(language: Language, data: &ShowData, max: usize, chars_max: usize) 
     limited(language, facts.collect(), max)
 }
 
-/// Names the providers with their number of counties, for example "Dataport (3 Kreise)".
+/// Lists the providers and how many counties use each, such as "Dataport (3 Kreise)".
 pub fn providers<'a>(language: Language, contracts: impl Iterator<Item = &'a Contract>) -> String {
     tally(
         language,
@@ -123,7 +121,7 @@ fn paper(language: Language, paper: &PaperSource) -> String {
     format!("{what} ({})", join_nonempty(origin, ", "))
 }
 
-/// Counts equal names, ignoring case and punctuation, and lists the most frequent ones first.
+/// Lists `names` with their counts, most frequent first.
 fn tally(language: Language, names: impl Iterator<Item = String>) -> String {
     let mut counts: BTreeMap<String, (String, usize)> = BTreeMap::new();
     for name in names {
@@ -138,8 +136,7 @@ fn tally(language: Language, names: impl Iterator<Item = String>) -> String {
     join_nonempty([Some(join_nonempty(named, ", ")), more], " ")
 }
 
-/// Truncates `facts` to `max` items, and appends the number of omitted items to the last remaining
-/// one.
+/// Truncates `facts` to `max` items and notes how many were omitted.
 fn limited(language: Language, mut facts: Vec<Fact>, max: usize) -> Vec<Fact> {
     let more = more(language, facts.len(), max);
     facts.truncate(max);

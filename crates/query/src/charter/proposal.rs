@@ -166,8 +166,7 @@ impl TermsBuilder<'_> {
         Ok(())
     }
 
-    /// Returns `address` with a peer id. If `address` has none, appends the peer id from the
-    /// trustee's first address in the charter.
+    /// Appends the trustee's peer id to `address` if it has none.
     fn with_peer(&self, id: &PublisherId, address: &str) -> Option<String> {
         if Contact::parse(address).is_ok() {
             return Some(address.to_owned());
@@ -193,8 +192,8 @@ impl TermsBuilder<'_> {
     }
 }
 
-/// Checks that no county has two trustees. Also checks that the trustees come from enough counties
-/// and federal states to admit a new member.
+/// Checks that the trustees come from enough different counties and federal states to admit a new
+/// member. No county may have two trustees.
 fn check_trustees(terms: &Terms) -> Result<(), Failure> {
     let mut seen = BTreeMap::new();
     for trustee in &terms.trustees {
@@ -219,8 +218,7 @@ fn check_trustees(terms: &Terms) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Returns the number of distinct counties and the number of distinct federal states among
-/// `identities`.
+/// Counts the distinct counties and federal states among `identities`.
 pub(super) fn count_counties_and_laender<'a>(
     identities: impl Iterator<Item = &'a Identity>,
 ) -> (usize, usize) {

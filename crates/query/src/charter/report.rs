@@ -14,7 +14,7 @@ use kreisnetz_identity::{Identity, PublisherId};
 use crate::resolve::naming_failure;
 use kreisnetz_replica::derived::{Derived, KnownPublisher, MembershipView};
 
-/// Resolves publisher names using the stored identities and those embedded in charters.
+/// Resolves publisher names to ids.
 pub struct NameResolver<'a> {
     derived: Derived,
     membership: &'a MembershipView,
@@ -42,12 +42,12 @@ impl<'a> NameResolver<'a> {
         Some(Arc::clone(&self.derived.publisher(id)?.identity))
     }
 
-    /// Resolves a publisher by id, slug, AGS or name. Unknown ids are accepted.
+    /// Resolves a publisher by id, slug, municipality code or name. Unknown ids are accepted.
     pub(super) fn resolve(&self, name: &str) -> Result<PublisherId, Failure> {
         self.resolve_in(&self.derived, name)
     }
 
-    /// Like [`Self::resolve`], but only considers the publishers in `among`.
+    /// Resolves a name to one of the publishers in `among`.
     pub(super) fn resolve_among(
         &self,
         name: &str,
@@ -171,8 +171,7 @@ impl<'a> NameResolver<'a> {
 
 type ListItemsFn = fn(&Terms) -> BTreeSet<(PublisherId, Option<String>)>;
 
-/// The lists in a charter that are compared between versions. Each element holds the labels for an
-/// added and for a removed item, and a function that reads the list.
+/// The charter's lists to compare, each with its labels for added and removed items.
 const LISTS: [([&str; 2], ListItemsFn); 5] = [
     (["blocked", "unblocked"], |terms| {
         terms.blocked.iter().map(|id| (*id, None)).collect()

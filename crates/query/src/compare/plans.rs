@@ -13,7 +13,7 @@ use kreisnetz_identity::PublisherId;
 use super::{Cells, count, term, terms, texts};
 use crate::QueryView;
 
-/// Row keys for the number of measures in each state, in vocabulary order.
+/// Keys of the rows that count a strategy's measures by state.
 const MEASURE_STATE_KEYS: [&str; 4] = [
     "measures_planned",
     "measures_running",
@@ -96,7 +96,7 @@ impl QueryView {
     }
 }
 
-/// Counts the goals that have `topic`, and counts how many of their measures are in each state.
+/// Counts the goals for `topic`, and their measures by state.
 fn topic_tallies(topic: &str, goals: &[&TreeMap], measures: &[&TreeMap]) -> Option<FactValue> {
     let goals: Vec<&str> = goals
         .iter()

@@ -5,8 +5,7 @@ use kreisnetz_api::{AdoptersRequest, AdoptionCounts, SearchRequest};
 use super::entries::{adoption, forged_adoption, kuubu};
 use super::world::{BEVENSEN, COESFELD, LUECHOW, UELZEN, UELZEN_RIVAL, World};
 
-/// Returns the adoption counts of the test asset `kuubu`. Asserts that the adopter list, the search
-/// hit and the index all report the same counts.
+/// Returns the test asset's adoption counts, and asserts that all views agree.
 fn counts(world: &World, days: u64) -> AdoptionCounts {
     let catalogs = world.view(days);
     let list = catalogs
@@ -59,9 +58,6 @@ fn counts(world: &World, days: u64) -> AdoptionCounts {
     list.counts
 }
 
-/// Creates a network in which the county of Uelzen offers the asset `kuubu`, as seen from the
-/// county of Coesfeld. The members include a second identity of Uelzen and one of its
-/// municipalities.
 fn world() -> World {
     let mut world = World::new(COESFELD, &[UELZEN, UELZEN_RIVAL, BEVENSEN, COESFELD]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);

@@ -13,7 +13,7 @@ use super::entries::{asset, dataset, kuubu, put, training};
 use super::world::{COESFELD, LUECHOW, UELZEN, World};
 use crate::QueryView;
 
-/// Creates a test network in which only one of two publishers, Uelzen, has an `export_url`.
+/// Creates a network in which only one publisher has an `export_url`.
 fn world() -> World {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     let county = json!({
@@ -333,8 +333,7 @@ fn export_is_deterministic_in_every_format() {
     }
 }
 
-/// Returns the paths of a Python interpreter that has pyshacl, and of the validation script. Panics
-/// if either is missing.
+/// Returns the paths of the Python interpreter and the SHACL validation script.
 fn shacl_tools() -> (PathBuf, PathBuf) {
     let data = std::env::var_os("TEST_DATA_DIR").map_or_else(
         || Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/data"),
@@ -357,8 +356,8 @@ fn shacl_tools() -> (PathBuf, PathBuf) {
     (python, script)
 }
 
-/// Validates `(name, content)` files against a profile's SHACL shapes. Returns whether they passed,
-/// and the validator's output.
+/// Validates files against a profile's SHACL shapes. Returns the verdict and the validator's
+/// output.
 fn validate(profile: &str, files: &[(String, String)]) -> (bool, String) {
     let (python, script) = shacl_tools();
     let folder = tempfile::tempdir().unwrap();

@@ -18,8 +18,7 @@ fn with_costs(adoption: Change, costs: &Value) -> Change {
     with_field(adoption, "costs", tree(costs))
 }
 
-/// Creates a network with two adopters. One pays 3,900 euros a year, and the other pays 5,100 euros
-/// a year plus 4,000 euros once.
+/// Creates a network with two adopters that report different costs.
 fn world() -> World {
     let mut world = World::new(UELZEN, &[UELZEN, COESFELD, LUECHOW, DUELMEN]);
     world.publish(

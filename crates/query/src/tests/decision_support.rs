@@ -26,7 +26,7 @@ fn with_json(change: Change, key: &str, value: &Value) -> Change {
     with_field(change, key, tree(value))
 }
 
-/// Adds costs given as comma-separated `what basis cents year confidence` items.
+/// Adds costs to an entry. Each comma-separated item is `what basis cents year confidence`.
 fn with_costs(change: Change, lines: &str) -> Change {
     let line = |line: &str| {
         let words: Vec<&str> = line.split(' ').collect();
@@ -36,8 +36,7 @@ fn with_costs(change: Change, lines: &str) -> Change {
     with_json(change, "costs", &lines.split(", ").map(line).collect())
 }
 
-/// Creates the node of a county with 48,424 inhabitants. Two other counties use the asset `kuubu`,
-/// and a third has stopped using it.
+/// Creates a network in which the test asset has two current adopters and one former adopter.
 fn world() -> World {
     let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW, NEUSTADT, LOERRACH]);
     let offered = with_costs(

@@ -27,7 +27,7 @@ pub(super) fn world() -> World {
     world_with(&[])
 }
 
-/// Creates the demo network, and adds `others` as members that have not published anything.
+/// Creates the demo network with `others` as additional members.
 pub(super) fn world_with(others: &[&'static str]) -> World {
     let mut world = World::new(LUECHOW, &[&COUNTIES, others].concat());
     let mut waiting: VecDeque<_> = COUNTIES.into_iter().flat_map(drafts).collect();

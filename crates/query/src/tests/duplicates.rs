@@ -20,7 +20,6 @@ fn with_same_as(change: Change, to: Vec<Tree>) -> Change {
     with_field(change, "same_as", Tree::List(to))
 }
 
-/// Creates Coesfeld's node in a network where Uelzen offers the asset `kuubu`.
 fn world() -> World {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     world.publish(

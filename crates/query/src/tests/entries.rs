@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::world::CREATED;
 
-/// Returns the standard test asset, a valid entry with the slug `kuubu`.
+/// Returns the standard test asset.
 pub(super) fn kuubu(version: &str) -> Change {
     asset("kuubu", "kuubu: Portal für ehrenamtliche Hilfe", version)
 }
@@ -110,7 +110,7 @@ pub(super) fn adoption(slug: &str, about: &EntryRef, stage: &str) -> Change {
     put_tree(slug, root)
 }
 
-/// A county's profile with its population and rural type.
+/// Returns a county's profile entry.
 pub(super) fn county(ags: &str, population: u64, rural: &str) -> Change {
     let root = json!({
         "kind": "county", "title": { "de": "Landkreis" }, "summary": { "de": "Ein ländlicher Landkreis in Deutschland." },
@@ -187,7 +187,6 @@ fn with_ref(slug: &str, root: &Value, key: &str, to: &EntryRef) -> Change {
     put_tree(slug, root)
 }
 
-/// An adoption with a forged `adopter` field.
 pub(super) fn forged_adoption(slug: &str, about: &EntryRef, adopter: &str) -> Change {
     with_field(
         adoption(slug, about, "operation"),
@@ -212,7 +211,7 @@ pub(super) fn with_field(change: Change, key: &str, value: Tree) -> Change {
     put_tree(slug.as_str(), root)
 }
 
-/// Replaces a field of the envelope.
+/// Sets a top-level field of the entry.
 pub(super) fn with_envelope(change: Change, key: &str, value: impl Into<Tree>) -> Change {
     let Change::Put { slug, kind, entry } = change else {
         unreachable!()
@@ -249,7 +248,6 @@ pub(super) fn service_on(slug: &str, asset: &EntryRef, state: &str) -> Change {
     with_field(put(slug, &root), "uses", Tree::List(vec![asset.to_tree()]))
 }
 
-/// Returns the standard test asset with a maintenance contract that refers to `contractor`.
 pub(super) fn kuubu_maintained_by(contractor: &EntryRef) -> Change {
     let Change::Put { entry, .. } = kuubu("2.1.0") else {
         unreachable!()
@@ -271,7 +269,7 @@ pub(super) fn kuubu_maintained_by(contractor: &EntryRef) -> Change {
     put_tree("kuubu", root)
 }
 
-/// A strategy with one measure, which refers to `implemented_by`.
+/// Returns a strategy with one measure.
 pub(super) fn strategy_with(
     slug: &str,
     root: &Value,
@@ -289,7 +287,7 @@ pub(super) fn strategy_with(
     put_tree(slug, root)
 }
 
-/// A pilot about an entry, for a measure of a strategy.
+/// Returns a pilot of a strategy's measure.
 pub(super) fn pilot_of(slug: &str, root: &Value, about: &EntryRef, measure: &EntryRef) -> Change {
     let Tree::Map(mut root) = tree(root) else {
         unreachable!()

@@ -20,7 +20,6 @@ fn show(world: &World, reference: &str) -> ShowData {
     world.view(3).show(&request).unwrap().data
 }
 
-/// Creates Coesfeld's node in a network where Uelzen offers the asset `kuubu`.
 fn world() -> World {
     let mut world = World::new(COESFELD, &[UELZEN, BEVENSEN, COESFELD, LUECHOW]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);

@@ -51,7 +51,7 @@ fn diff(world: &World) -> Result<Vec<(String, String, String)>, ErrorCode> {
         .collect())
 }
 
-/// Creates the node of Coesfeld, which has adopted Uelzen's asset `kuubu`.
+/// Creates a node that has adopted the test asset.
 fn adopted() -> World {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);

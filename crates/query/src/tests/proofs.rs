@@ -11,8 +11,7 @@ use crate::proof_report;
 use kreisnetz_home::config::Config;
 use kreisnetz_replica::storage::{WitnessResult, store_witness};
 
-/// Creates Coesfeld's node in a network of three counties. Its store contains Uelzen's asset
-/// `kuubu`.
+/// Creates a node that stores another county's test asset.
 fn world() -> World {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     world.publish(UELZEN, vec![super::entries::kuubu("2.1.0")]);

@@ -19,7 +19,7 @@ pub(super) fn recall(slug: &str, about: &EntryRef, version: &str) -> Change {
     with_field(change, "about", about.clone().with_pin(None).to_tree())
 }
 
-/// Creates Coesfeld's node. Also returns a reference to version 2.1.0 of Uelzen's asset `kuubu`.
+/// Creates a test network, and a reference to version 2.1.0 of the test asset.
 fn world() -> (World, EntryRef) {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);

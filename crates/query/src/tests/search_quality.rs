@@ -12,11 +12,8 @@ use super::demo;
 use super::entries::adoption;
 use super::world::{LUECHOW, UELZEN, references, search};
 
-/// Runs the queries in `sets[0]` against the demo content, and those in `sets[1]` against
-/// `titles.tsv`.
-///
-/// Returns the success rate of each set, and the nonsense queries that wrongly had hits. A query
-/// succeeds if an expected entry is among the top three hits.
+/// Runs two sets of search queries. Returns their success rates, and the nonsense queries that had
+/// hits. A query succeeds if an expected entry is among the top three hits.
 #[expect(clippy::print_stdout, reason = "the figures are read with --nocapture")]
 fn evaluate(sets: [&str; 2]) -> (Vec<f64>, Vec<&str>) {
     let world = demo::world();

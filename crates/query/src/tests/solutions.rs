@@ -50,8 +50,7 @@ fn mirror() -> Change {
     with_field(software("rufbus", "Rufbus"), "mirror", origin)
 }
 
-/// Creates a network in which three counties use the product "Session". One of them also uses
-/// "SessionNet".
+/// Creates a network in which three counties use the same product.
 fn with_products() -> World {
     let mut world = world();
     let page = "https://www.somacos.de/loesungen/session/";
@@ -234,9 +233,7 @@ fn impostor_does_not_hide_an_unadopted_entry() {
     }
 }
 
-/// Creates a network with a bait-and-switch attack. One county adopts the attacker's harmless entry
-/// in `stage`. The attacker then gives that entry the title and repository of another county's
-/// software.
+/// Creates a network in which an attacker disguises an adopted entry as another county's software.
 fn with_switched_bait(stage: &str) -> World {
     let mut world = world();
     world.publish(UELZEN, vec![software("bus", "Rufbus")]);
@@ -307,7 +304,7 @@ fn paper(view: &QueryView, references: &[&str]) -> Paper {
     Paper::new(&data, Language::German)
 }
 
-/// Returns the title and the proposed decision.
+/// Returns a paper's title and proposed decision as one text.
 fn decision(paper: &Paper) -> String {
     let mut sections = paper.sections.iter();
     let section = sections.find(|it| it.heading == "Beschlussvorschlag");

@@ -65,9 +65,7 @@ fn papers(data: &ShowData) -> Vec<&str> {
     papers.map(|paper| paper.reference.as_str()).collect()
 }
 
-/// Creates a network in which two counties use the same product. One of them attaches its tender
-/// and offers to operate the product. A third county publishes an impact assessment that names the
-/// product's URL.
+/// Creates a network with a shared product, a hosting offer and two related documents.
 fn product_world() -> World {
     let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW, DUELMEN]);
     world.publish(

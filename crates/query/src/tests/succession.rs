@@ -32,8 +32,7 @@ fn continuing(change: Change, old: &EntryRef) -> Change {
     with_envelope(change, "continues", old.to_tree())
 }
 
-/// Creates the node of Coesfeld, which uses and has evaluated Uelzen's asset `kuubu`. Also returns
-/// a reference to that asset.
+/// Creates a node that has adopted the test asset. Also returns a reference to the asset.
 fn adopted(members: &[&'static str]) -> (World, EntryRef) {
     let mut world = World::new(COESFELD, &[members, &[COESFELD, LUECHOW, CELLE]].concat());
     world.publish(UELZEN, vec![kuubu("2.1.0")]);

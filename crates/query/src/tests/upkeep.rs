@@ -12,8 +12,7 @@ use super::world::{COESFELD, DAY, LUECHOW, START, UELZEN, World};
 
 const MAILBOX: &str = "digital@kreis.example";
 
-/// Creates the node of `own` in a network where Uelzen has published `entry`. Coesfeld and
-/// Lüchow-Dannenberg are rolling out that entry.
+/// Creates a network in which two counties have adopted `entry`.
 fn adopted(own: &'static str, entry: Change) -> World {
     let mut world = World::new(own, &[UELZEN, COESFELD, LUECHOW]);
     world.publish(UELZEN, vec![entry]);
@@ -25,7 +24,7 @@ fn adopted(own: &'static str, entry: Change) -> World {
     world
 }
 
-/// Returns the standard test asset with maintenance that ends on day 200 of the test (8 June 2027).
+/// Returns a test asset whose maintenance ends after 200 days.
 fn maintained_for_200_days() -> Change {
     let fields = [("type", "community"), ("until", "2027-06-08")];
     let fields = fields.map(|(key, value)| (key, Tree::from(value)));
@@ -57,7 +56,7 @@ fn failing_checks(world: &World, day: u64) -> Vec<String> {
         .collect()
 }
 
-/// Asserts that inbox, adoptions, watch, status, news page and feed all report this one notice.
+/// Asserts that all views report the given notice.
 #[track_caller]
 fn assert_notice_everywhere(world: &World, day: u64, what: InboxKind, words: &str) {
     let items = inbox(world, day);

@@ -51,8 +51,7 @@ fn text(data: &PaperData) -> String {
     markdown.replace('\u{a0}', " ")
 }
 
-/// Creates a network with two adopters that pay 3,900 and 4,800 euros a year. Neither states a
-/// one-off cost.
+/// Creates a network with two adopters that pay 3,900 and 4,800 euros a year.
 fn two_honest_users() -> World {
     let mut world = World::new(UELZEN, &MEMBERS);
     world.publish(UELZEN, vec![kuubu("1")]);

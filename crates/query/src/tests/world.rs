@@ -85,7 +85,7 @@ impl World {
         }
     }
 
-    /// Creates Coesfeld's node in a network where Uelzen offers the asset `kuubu`.
+    /// Creates a network in which another county offers the standard test asset.
     pub(super) fn with_kuubu() -> Self {
         let mut world = Self::new(COESFELD, &[UELZEN, COESFELD]);
         world.publish(UELZEN, vec![super::entries::kuubu("2.1.0")]);
@@ -100,7 +100,7 @@ impl World {
         self.publishers[ags].publisher()
     }
 
-    /// Signs and stores the next head with `changes`, dated one day after the previous head.
+    /// Publishes `changes` as the given county, one day after its previous update.
     pub(super) fn publish(&mut self, ags: &str, changes: Vec<Change>) {
         let issued = self.head(ags).map_or(START, |head| head.issued.plus(DAY));
         self.publish_at(ags, changes, issued);
@@ -150,8 +150,7 @@ impl World {
             .unwrap()
     }
 
-    /// Simulates key theft. The node receives a head for its own catalog, signed on another machine
-    /// with the current key.
+    /// Simulates key theft: another machine signs `changes` to our catalog.
     pub(super) fn receive_foreign_head(&mut self, changes: Vec<Change>, issued: Timestamp) {
         self.merge_own(&self.sign_next(self.own, changes, issued));
     }
@@ -167,8 +166,7 @@ impl World {
         kreisnetz_store::repair(&mut self.store, signer, delta, START, Vec::new()).unwrap();
     }
 
-    /// Simulates a key recovery on another machine: the catalog of `ags` is signed again with a new
-    /// key. This node keeps its old key.
+    /// Simulates a county re-signing its catalog with a new key on another machine.
     pub(super) fn recover(&mut self, ags: &'static str, days: u64) {
         let (old, now) = (&self.publishers[ags], START.plus(days * DAY));
         let epoch = next_epoch(now, Some(old.epoch()));
@@ -180,7 +178,7 @@ impl World {
         self.store.put(&update).unwrap();
     }
 
-    /// Makes the store keep the adopted entry versions, as the storage thread would.
+    /// Makes the store keep the adopted entry versions.
     fn pin_adopted(&mut self) {
         let derived = derive(self.store.reader()).unwrap();
         let adopted = kreisnetz_replica::storage::pinned_versions(&derived, self.id(self.own));
@@ -198,7 +196,7 @@ impl World {
             .unwrap();
     }
 
-    /// Signs a second head with the latest sequence number, and stores the conflict.
+    /// Forks a county's catalog and stores the resulting conflict.
     pub(super) fn fork(&mut self, ags: &str) -> Conflict {
         let newest = self.head(ags).unwrap();
         let mut rival = Head::clone(&newest);
@@ -209,8 +207,7 @@ impl World {
         conflict
     }
 
-    /// Returns a statement in which the county `ags` attests to the latest head of the county
-    /// `about`. The signer's identity is stored, but the statement is not.
+    /// Returns one county's signed confirmation that it has seen another county's catalog.
     pub(super) fn witness(&mut self, ags: &str, about: &str, days: u64) -> VerifiedWitness {
         let signer = &self.publishers[ags];
         self.store.put_identity(signer.identity()).unwrap();
@@ -263,7 +260,7 @@ impl World {
         }
     }
 
-    /// Returns a copy of the home in the state that a crash at this moment would leave.
+    /// Returns a copy of the home directory as a crash would leave it.
     pub(super) fn crashed_home(&self) -> (TempDir, Home) {
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());

@@ -125,8 +125,7 @@ fn timed_out() -> Failure {
     Failure::new(ErrorCode::Timeout).with("seconds", IDLE_TIMEOUT.as_secs())
 }
 
-/// Extracts the `Failure` that `error` wraps. If there is none, creates an internal error described
-/// by `context`.
+/// Converts an I/O error to a `Failure`, unwrapping it if it already contains one.
 #[must_use]
 pub fn into_failure(error: io::Error, context: &str) -> Failure {
     match error.downcast::<Failure>() {

@@ -16,14 +16,14 @@ use crate::bundle::chunks::{self, Chunk, ChunkWriter};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::panics::catch_silently;
 
-/// A description of the catalogs that an export will write to a bundle.
+/// The catalogs to export as a bundle.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 pub struct ExportPlan {
     /// Publishers of the catalogs, sorted by id.
     #[serde(skip)]
     pub publishers: Vec<PublisherId>,
-    /// Digest of the head of an older catalog version to export instead of the current one. Only
-    /// valid with a single publisher.
+    /// Digest of the head of an older catalog version to export. Only valid with a single
+    /// publisher.
     #[serde(skip)]
     pub snapshot: Option<Digest>,
     /// Number of catalogs.
@@ -81,8 +81,7 @@ pub fn start_export(
     }
 }
 
-/// Writes the stored catalogs to `target`. Each catalog is read from a consistent view of the
-/// store.
+/// Writes the stored catalogs to `target` as a bundle.
 ///
 /// # Errors
 ///

@@ -31,7 +31,7 @@ const BATCH_CATALOGS: usize = 64;
 pub(crate) type StoreBatch<'a> =
     dyn FnMut(Vec<ImportPart>) -> Result<Vec<ImportOutcome>, Failure> + 'a;
 
-/// Details about a catalog that is waiting to be stored. They are needed to report the outcome.
+/// A catalog that is waiting to be stored.
 struct Pending {
     identity: Arc<Identity>,
     entries: u64,
@@ -45,8 +45,7 @@ pub struct Importer<'a> {
     derived: &'a Derived,
     membership: &'a MembershipView,
     store_batch: Option<&'a mut StoreBatch<'a>>,
-    /// The charter that would be in force after the import. Only used when the bundle is checked
-    /// but not stored.
+    /// The charter that a dry run would have installed.
     charter: Option<Chain>,
     batch: Vec<(ImportPart, Pending)>,
     batch_bytes: u64,

@@ -11,21 +11,19 @@ use kreisnetz_identity::PublisherId;
 use super::{Derived, MembershipView};
 
 impl MembershipView {
-    /// Builds the input for computing membership from `derived`, using this view's charter and
-    /// policy.
+    /// Collects the current inputs for computing membership.
     #[must_use]
     pub fn current_register(&self, derived: &Derived) -> Register {
         derived.register(&self.charter, self.register.policy().clone())
     }
 
-    /// Returns the publishers that would lose their membership if `change` were applied, ordered by
-    /// slug.
+    /// Returns the publishers that would lose their membership after `change`.
     pub fn lapsing(&self, derived: &Derived, change: impl FnOnce(&mut Register)) -> Vec<Publisher> {
         self.publishers(derived, lapsed(self.current_register(derived), change))
     }
 
-    /// Returns the publishers that would lose their membership if our vouches were replaced by
-    /// `vouches`. A publisher is included if it would lose it with our local policy or without it.
+    /// Returns the publishers that would lose their membership if `vouches` replaced our current
+    /// ones. This is checked both with and without our local policy.
     pub fn lapsing_with_vouches(&self, derived: &Derived, vouches: &[Vouch]) -> Vec<Publisher> {
         let under = |policy| {
             lapsed(derived.register(&self.charter, policy), |register| {
@@ -57,7 +55,7 @@ fn lapsed(mut register: Register, change: impl FnOnce(&mut Register)) -> Vec<Pub
 }
 
 impl Derived {
-    /// Collects the identities and vouches from which membership is computed.
+    /// Collects the inputs for computing membership.
     #[must_use]
     pub fn register(&self, charter: &Terms, policy: Policy) -> Register {
         let mut register = Register::new(charter);
@@ -69,7 +67,7 @@ impl Derived {
         register
     }
 
-    /// Whether [`mark_disputes`](Self::mark_disputes) would change anything.
+    /// Whether any member's dispute flag is out of date.
     pub(crate) fn has_outdated_disputes(&self, admission: &Admission) -> bool {
         (self.publishers.iter()).any(|(id, known)| known.is_disputed != is_disputed(admission, id))
     }

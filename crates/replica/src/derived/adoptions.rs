@@ -13,7 +13,7 @@ use kreisnetz_identity::{Ags, Digest, PublisherId};
 
 use super::Effort;
 
-/// Number of months for which a confirmation that an entry is in operation stays valid.
+/// Number of months for which a confirmation of use stays valid.
 const CONFIRMED_MONTHS: i32 = 12;
 
 /// The key of an entry: its publisher and its slug.
@@ -25,15 +25,13 @@ pub struct Adoption {
     pub adopter: PublisherId,
     /// Slug of the adoption entry itself.
     pub slug: Slug,
-    /// Sequence number of the adopter's head that last changed the adoption.
+    /// Sequence number of the catalog version that last changed the adoption.
     pub rev: u64,
-    /// The modification date that the entry states. It decides which of two adoptions with the same
-    /// `rev` is newer.
+    /// The modification date stated in the entry.
     pub modified: Option<Date>,
-    /// The adopted entry exactly as the adoption names it, without following mergers or identity
-    /// changes.
+    /// The adopted entry, as named in the adoption.
     pub target: Subject,
-    /// The municipality code that the adoption gives for the publisher of the adopted entry.
+    /// Municipality code of the adopted entry's publisher, as stated in the adoption.
     pub target_ags: Option<Ags>,
     /// Sequence number and digest of the adopted entry, if the adopter published them.
     pub pin: Option<(u64, Digest)>,
@@ -48,7 +46,7 @@ pub struct Adoption {
     pub effort: Effort,
 }
 
-/// Classification of an adoption, ordered from strongest to weakest.
+/// The status of an adoption, from strongest to weakest.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum AdoptionClass {
     /// In operation, confirmed within 12 months.
@@ -62,8 +60,8 @@ pub enum AdoptionClass {
 }
 
 impl Adoption {
-    /// Parses an adoption, and returns it together with the key of the adopted entry. Returns
-    /// `None` if `entry` is not an adoption, or if it adopts one of `adopter`'s own entries.
+    /// Parses an adoption entry. Also returns the key of the adopted entry. Returns `None` for
+    /// other entries, and for an adoption of the adopter's own entry.
     #[must_use]
     pub fn from_entry(adopter: PublisherId, rev: u64, entry: &Entry) -> Option<(Subject, Self)> {
         let view = entry.adoption()?;
@@ -96,7 +94,7 @@ impl Adoption {
         Some((target, adoption))
     }
 
-    /// Whether the adoption is about a third-party product rather than about another entry.
+    /// Whether the adoption is about a third-party product.
     #[must_use]
     pub fn is_product(&self) -> bool {
         self.target.0 == self.adopter
@@ -142,7 +140,7 @@ impl AdoptionIndex {
         changed
     }
 
-    /// Removes the adoption with the key `entry`. Returns the key of the entry that it had adopted.
+    /// Removes an adoption and returns the key of the adopted entry.
     pub fn remove(&mut self, entry: &Subject) -> Option<Subject> {
         let subject = self.by_entry.remove(entry)?;
         if let Some(adoptions) = self.by_subject.get_mut(&subject) {
@@ -161,8 +159,7 @@ impl AdoptionIndex {
         })
     }
 
-    /// Returns the adoptions of `subject`. If a publisher has several, only its most recently
-    /// changed adoption is returned.
+    /// Returns each publisher's latest adoption of `subject`.
     #[must_use]
     pub fn for_subject(&self, subject: &Subject) -> Vec<&Adoption> {
         let mut newest: BTreeMap<PublisherId, &Adoption> = BTreeMap::new();
@@ -200,8 +197,7 @@ impl AdoptionIndex {
         self.by_subject.keys()
     }
 
-    /// Returns a publisher's adoptions, each with the key of the adopted entry. They are ordered by
-    /// the adoption's slug.
+    /// Returns a publisher's adoptions, each with the key of the adopted entry.
     pub fn by_adopter(&self, adopter: PublisherId) -> impl Iterator<Item = (&Subject, &Adoption)> {
         self.by_entry
             .iter()

@@ -10,18 +10,16 @@ use super::{Derived, MembershipView};
 
 /// Audits older than this are ignored.
 const VALID_SECONDS: u64 = 30 * 24 * 60 * 60;
-/// Minimum number of copies of an asset's files. With this many, the files survive the loss of two
-/// nodes.
+/// Minimum number of copies of an asset's files. The files then survive the loss of two nodes.
 pub const COPIES_MIN: usize = 3;
 
-/// The result of the last check of which members store an asset's files.
+/// The result of checking which members store an asset's files.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Audit {
     pub at: Timestamp,
-    /// The members that passed the audit. May include our own publisher.
+    /// The members that proved that they store the files.
     pub holders: BTreeSet<PublisherId>,
-    /// The time since which there have been fewer than [`COPIES_MIN`] holders. `None` if there are
-    /// enough.
+    /// When the number of copies fell below [`COPIES_MIN`]. `None` if there are enough.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub low_since: Option<Timestamp>,
 }
@@ -37,14 +35,13 @@ impl Audit {
         }
     }
 
-    /// Returns the age of the audit in seconds. If the clock was set back, this is the absolute
-    /// difference.
+    /// Returns the age of the audit in seconds.
     pub fn age(&self, now: Timestamp) -> u64 {
         now.as_seconds().abs_diff(self.at.as_seconds())
     }
 
-    /// Returns the number of copies that members hold. Members with the same municipality code
-    /// count once. Returns `None` if the audit is too old.
+    /// Returns the number of confirmed copies, or `None` if the audit is too old. Members with the
+    /// same municipality code count once.
     pub fn copies(
         &self,
         derived: &Derived,
@@ -65,7 +62,7 @@ impl Audit {
     }
 }
 
-/// The audits of one publisher's assets, keyed by the digest of each asset's manifest.
+/// The audit results for one publisher's assets, by manifest digest.
 pub type Audits = BTreeMap<Digest, Audit>;
 
 /// Returns the store key for a publisher's audits.
@@ -77,7 +74,7 @@ pub fn encode(audits: &Audits) -> Vec<u8> {
     kreisnetz_canonical::encode(&Vec::from_iter(audits))
 }
 
-/// Reads the stored audits. Unreadable records are treated as missing, so those audits run again.
+/// Reads a publisher's stored audit results. Unreadable results count as missing.
 pub fn read(reader: &Reader, publisher: &PublisherId) -> Audits {
     let bytes = reader.peer_state(&key(publisher)).ok().flatten();
     let list: Option<Vec<(Digest, Audit)>> =

@@ -21,11 +21,8 @@ pub struct Effort {
 }
 
 impl Effort {
-    /// Sums the cost lines of an entry.
-    ///
-    /// If several lines describe the same item, only the most reliable ones count. For example, an
-    /// invoice replaces a quote. Among equally reliable recurring costs, only those of the latest
-    /// year count.
+    /// Sums the cost lines of an entry. For each item, only the most reliable lines count. Among
+    /// equally reliable recurring costs, only those of the latest year count.
     #[must_use]
     pub fn from_costs(costs: &[Cost<'_>], days: Option<u64>) -> Self {
         let lines: Vec<CostLine<'_>> = costs.iter().filter_map(CostLine::from_cost).collect();
@@ -46,8 +43,7 @@ impl Effort {
         }
     }
 
-    /// Computes the costs that an adoption reports. Recurring costs from before the latest year
-    /// with an actual amount are ignored. Quotes and estimates are not actual amounts.
+    /// Computes the costs that an adoption reports, ignoring outdated recurring costs.
     #[must_use]
     pub fn from_adoption(adoption: &AdoptionView<'_>) -> Self {
         let mut costs = adoption.costs();
@@ -67,8 +63,7 @@ impl Effort {
         self.once.map(|once| once.cents)
     }
 
-    /// Returns the yearly costs in cents, or `None` if there are none or they include a per-unit
-    /// price.
+    /// Returns the yearly costs in cents. `None` if they are unknown or include a per-unit price.
     #[must_use]
     pub fn year_cents(&self) -> Option<u64> {
         self.year
@@ -108,8 +103,9 @@ impl Effort {
         }
     }
 
-    /// Returns the five-year total, which is `once` plus five times `year`, rounded. Pass
-    /// `missing_units` if there are per-unit prices that `year` does not include.
+    /// Returns the rounded total cost over five years.
+    ///
+    /// `missing_units` means that `year` lacks some per-unit prices.
     #[must_use]
     pub fn five_years(
         once: Option<Amount>,
@@ -128,10 +124,10 @@ impl Effort {
 }
 
 struct CostLine<'a> {
-    /// Item name with the year removed, so that "Betrieb 2025" and "Betrieb 2026" match.
+    /// Name of the cost item, without any year.
     item: String,
     basis: &'a str,
-    /// The year of a recurring cost. `None` for one-off costs, which are summed across years.
+    /// The year of a recurring cost. `None` for one-off costs.
     year: Option<u64>,
     amount: Amount,
 }
@@ -197,7 +193,7 @@ fn times(amount: Amount, factor: u64) -> Amount {
     }
 }
 
-/// Marks an amount as projected rather than invoiced or quoted.
+/// Marks an amount as a projection.
 fn projected(amount: Amount) -> Amount {
     Amount {
         sureness: amount.sureness.max(CostConfidence::Projected),
@@ -205,8 +201,8 @@ fn projected(amount: Amount) -> Amount {
     }
 }
 
-/// Rounds to a multiple of `step` cents. A lower bound is rounded down. Amounts below `step` are
-/// left unchanged, so that they do not become zero.
+/// Rounds to a multiple of `step` cents. A lower bound is rounded down. Amounts below `step` stay
+/// unchanged.
 fn rounded(mut amount: Amount, step: u64) -> Amount {
     if amount.cents > step {
         let half = if amount.at_least { 0 } else { step / 2 };

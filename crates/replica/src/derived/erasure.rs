@@ -10,7 +10,7 @@ use kreisnetz_store::Reader;
 use super::{Derived, MembershipView, Subject};
 use kreisnetz_home::store::read_failure;
 
-/// How long the files and drafts of a removed entry are kept, so that `recover` can restore them.
+/// How long the files and drafts of a removed entry are kept for recovery.
 pub const GRACE_SECONDS: u64 = kreisnetz_store::QUARANTINE_SECONDS;
 
 /// Whether withdrawing an entry with this `reason` also erases its content.
@@ -24,10 +24,7 @@ pub fn is_deletion(reason: &str) -> bool {
     is_erasure(reason) || reason == BLOCKED_REASON
 }
 
-/// Whether an entry has been erased. An entry is erased in two cases:
-///
-/// - It was withdrawn with a reason that requires erasure.
-/// - Its county has a new identity, and that identity's entry with the same slug was deleted.
+/// Whether an entry has been erased by its publisher or by the publisher's new identity.
 pub fn is_erased(reader: &Reader, (publisher, slug): &Subject) -> Result<bool, Failure> {
     let leaf = reader.leaf(publisher, slug).map_err(read_failure)?;
     Ok(leaf.is_some_and(|leaf| leaf.is_erased())
@@ -37,8 +34,8 @@ pub fn is_erased(reader: &Reader, (publisher, slug): &Subject) -> Result<bool, F
 }
 
 impl MembershipView {
-    /// Returns the member that has replaced `publisher`. A non-member counts as replaced if exactly
-    /// one member has the same municipality code.
+    /// Returns the member that has replaced `publisher` as its county's identity, if any. A
+    /// non-member is replaced if exactly one member has the same municipality code.
     pub fn replacement(&self, publisher: &PublisherId) -> Option<PublisherId> {
         if self.is_member_or_own(publisher) {
             return None;
@@ -52,8 +49,8 @@ impl MembershipView {
         }
     }
 
-    /// Returns the entries that the charter blocks. If a member's entry is blocked, so are the
-    /// entries with the same slug under that member's former identities.
+    /// Returns the entries that the charter blocks, including those under a member's former
+    /// identities.
     pub fn blocked_entries(&self, derived: &Derived) -> BTreeSet<Subject> {
         let named = &self.charter.blocked_entries;
         let mut blocked = named.clone();
@@ -66,12 +63,10 @@ impl MembershipView {
         blocked
     }
 
-    /// Whether an entry is blocked. This is the case if any of the following applies:
+    /// Whether an entry is blocked, either individually or with its whole catalog.
     ///
-    /// - The charter blocks the entry itself.
-    /// - Another identity replaces the publisher, and the charter blocks that identity's entry with
-    ///   the same slug.
-    /// - The publisher is blocked, and the entry is not in our own catalog.
+    /// A block on an entry also covers the publisher's former identities. Our own catalog is never
+    /// blocked as a whole.
     #[must_use]
     pub fn blocks(&self, (publisher, slug): &Subject) -> bool {
         let is_named = |publisher: &PublisherId| self.charter.blocks_entry(publisher, slug);
@@ -85,8 +80,7 @@ impl MembershipView {
         *publisher != self.own && self.is_blocked(publisher)
     }
 
-    /// Returns a `blocked` error if the entry is blocked. `name` is the reference shown in the
-    /// error.
+    /// Fails if the entry is blocked. `name` is shown in the error.
     pub fn require_unblocked(&self, subject: &Subject, name: &str) -> Result<(), Failure> {
         if self.blocks_catalog(&subject.0) {
             let publisher = name.split('/').next().unwrap_or(name);

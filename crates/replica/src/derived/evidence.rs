@@ -13,10 +13,8 @@ const PILOTED: &str = "piloted";
 /// Evidence label: the entry has a final, independent evaluation.
 pub(crate) const EVALUATED: &str = "evaluated";
 
-/// Returns the evidence labels that apply to an entry: `own-operation`, `piloted`, `adopted`,
-/// `evaluated`.
-///
-/// The publisher's own pilots count, but its own evaluations and adoptions do not.
+/// Returns the labels of the evidence for an entry, such as `piloted` or `adopted`. The publisher's
+/// own pilots count, but its own evaluations and adoptions do not.
 pub fn evidence(
     derived: &Derived,
     membership: &MembershipView,

@@ -33,36 +33,33 @@ impl Client {
     }
 }
 
-/// A statement about entries: an evaluation, a pilot, feedback, or a service that runs on an asset.
+/// An evaluation, a pilot, feedback, or a service that runs on an asset.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Judgement {
     pub author: PublisherId,
-    /// Slug of the entry that contains the statement.
+    /// Slug of the judgement's own entry.
     pub slug: Slug,
-    /// Sequence number of the author's head that last changed the judgement.
+    /// Sequence number of the catalog version that last changed the judgement.
     pub rev: u64,
-    /// The modification date that the entry states. It decides which of two judgements with the
-    /// same `rev` is newer.
+    /// The modification date stated in the entry.
     pub modified: Option<Date>,
     /// Evaluation, pilot, feedback or service.
     pub kind: Kind,
     /// State of the entry. `None` for feedback.
     pub state: Option<String>,
-    /// The group whose responses a feedback entry summarises.
+    /// The group of people that gave the feedback.
     pub audience: Option<String>,
     /// The party that commissioned an evaluation.
     pub client: Option<Client>,
-    /// The keys of the judged entries, resolved from `pins`.
+    /// The keys of the judged entries.
     pub about: Vec<Subject>,
-    /// References to the exact versions that are judged. For a reply, this references the judgement
-    /// that is answered.
+    /// References to the exact versions that are judged or replied to.
     pub pins: Vec<EntryRef>,
     pub is_reply: bool,
 }
 
 impl Judgement {
-    /// Parses a judgement, or returns `None` if `entry` is not one. A service counts as a judgement
-    /// only if it is in operation and runs on one of its author's assets.
+    /// Parses a judgement, or returns `None` if `entry` is not one.
     #[must_use]
     pub fn from_entry(author: PublisherId, rev: u64, entry: &Entry) -> Option<Self> {
         let (kind, evaluation, feedback) = (entry.kind()?, entry.evaluation(), entry.feedback());
@@ -97,8 +94,7 @@ impl Judgement {
     }
 }
 
-/// Returns the assets that the service `entry` runs on and that `author` has published. Returns
-/// `None` if there are none, or if the service is not in operation.
+/// Returns the author's own assets that an operating service runs on, if any.
 fn own_assets(author: PublisherId, entry: &Entry) -> Option<Vec<EntryRef>> {
     let mut assets = entry
         .service()
@@ -135,8 +131,7 @@ impl Judgements {
         changed.into_iter().collect()
     }
 
-    /// Removes the judgement with the key `entry`. Returns the keys of the entries that it had
-    /// judged.
+    /// Removes a judgement and returns the keys of the judged entries.
     pub fn remove(&mut self, entry: &Subject) -> Vec<Subject> {
         let Some(judgement) = self.by_entry.remove(entry) else {
             return Vec::new();
@@ -152,8 +147,7 @@ impl Judgements {
         judgement.about
     }
 
-    /// Returns the judgements about `subject`. If a publisher has several feedback entries for one
-    /// audience, only the most recently changed entry is returned.
+    /// Returns the judgements about `subject`, without superseded feedback.
     #[must_use]
     pub fn for_subject(&self, subject: &Subject) -> Vec<&Judgement> {
         let all = self

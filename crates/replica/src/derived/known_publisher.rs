@@ -18,10 +18,10 @@ use kreisnetz_identity::{Ags, Class, FIRST_EPOCH, Identity, PublisherId, Timesta
 use super::{ArrivalTimes, Postdated};
 use kreisnetz_home::system::clock::day_of;
 
-/// Maximum number of head dates kept per publisher.
+/// Maximum number of signing times kept per publisher.
 pub(super) const ISSUED_MAX: usize = 64;
 
-/// Words that can precede a county's name to refer to the county's administration.
+/// Prefixes that may precede a county's name, such as "Landkreis".
 const OFFICES: [&str; 7] = [
     "kreis",
     "kreistag",
@@ -32,8 +32,7 @@ const OFFICES: [&str; 7] = [
     "stadtverwaltung",
 ];
 
-/// The party on whose behalf a publisher speaks. Statements are counted once per party, so a county
-/// and its municipalities count as one.
+/// The party that a publisher speaks for. A county and its municipalities are one party.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Voice {
     County(Ags),
@@ -47,16 +46,14 @@ pub struct KnownPublisher {
     pub identity: Arc<Identity>,
     /// The latest signed head of the publisher's catalog, if any.
     pub head: Option<Verified<Head>>,
-    /// Issue times of the most recent heads that were signed with the current key, by sequence
-    /// number.
+    /// Signing times of the most recent catalog versions, by sequence number.
     pub issued: Arc<BTreeMap<u64, Timestamp>>,
-    /// Arrival times of the heads received since startup.
+    /// Arrival times of the catalog versions received since startup.
     pub received: Arc<ArrivalTimes>,
     pub(crate) postdated: Option<Postdated>,
-    /// Whether this publisher is a member and another member has the same municipality code.
+    /// Whether this member shares its municipality code with another member.
     pub is_disputed: bool,
-    /// Two different heads that have the same sequence number and were both signed with the current
-    /// key.
+    /// Two different heads with the same sequence number, both signed with the current key.
     pub conflict: Option<Arc<Conflict>>,
     /// The type of rural area, as stated in the publisher's `county` entry.
     pub rural_type: Option<String>,
@@ -65,7 +62,7 @@ pub struct KnownPublisher {
 }
 
 impl KnownPublisher {
-    /// Creates a publisher with no head.
+    /// Creates a publisher without a catalog.
     #[must_use]
     pub fn new(identity: Arc<Identity>) -> Self {
         Self {
@@ -89,8 +86,8 @@ impl KnownPublisher {
         }
     }
 
-    /// Records a newly stored head. If the head uses a new signing key, discards the issue times
-    /// and the conflict recorded under the old key.
+    /// Sets the publisher's latest catalog head. A new signing key discards the recorded signing
+    /// times and the recorded conflict.
     pub fn set_head(&mut self, head: Verified<Head>, received_unix_ms: u64) {
         if self.epoch() != Some(head.epoch) {
             (self.issued, self.conflict) = (Arc::default(), None);
@@ -104,8 +101,7 @@ impl KnownPublisher {
         self.head = Some(head);
     }
 
-    /// Records a conflict between two heads. Ignores it if it concerns an old signing key, or if
-    /// the recorded conflict takes precedence.
+    /// Records a conflict between two catalog versions, unless it is outdated.
     pub fn set_conflict(&mut self, conflict: Conflict) {
         let replaces = (self.conflict.as_ref()).is_none_or(|known| conflict.supersedes(known));
         if replaces && self.epoch() == Some(conflict.position().epoch) {
@@ -113,14 +109,13 @@ impl KnownPublisher {
         }
     }
 
-    /// Returns the epoch (signing key period) of the newest head.
+    /// Returns the publisher's current key epoch.
     #[must_use]
     pub fn epoch(&self) -> Option<u64> {
         self.head.as_ref().map(|head| head.epoch)
     }
 
-    /// Returns the time at which the latest head was signed. If the head claimed a time in the
-    /// future, returns the time at which it was received.
+    /// Returns when the catalog was last signed. A future date is replaced with the arrival time.
     #[must_use]
     pub fn last_signed(&self) -> Option<Timestamp> {
         self.head
@@ -128,8 +123,7 @@ impl KnownPublisher {
             .map(|head| self.corrected_time(head.seq, head.issued))
     }
 
-    /// Returns the time to use for the head with sequence number `seq`. That is `claimed`, unless
-    /// it was in the future when the head arrived. In that case, it is the time of arrival.
+    /// Returns the signing time `claimed`, or the arrival time if `claimed` was in the future.
     pub fn corrected_time(&self, seq: u64, claimed: Timestamp) -> Timestamp {
         let postdated = self.postdated.zip(self.epoch());
         postdated.map_or(claimed, |(postdated, epoch)| {
@@ -137,22 +131,20 @@ impl KnownPublisher {
         })
     }
 
-    /// Returns the date of the publisher's newest head, if that head is older than
-    /// [`SILENT_AFTER_SECONDS`].
+    /// Returns when an inactive publisher last signed its catalog. `None` for an active publisher.
     #[must_use]
     pub fn silent_since(&self, now: Timestamp) -> Option<Timestamp> {
         self.last_signed()
             .filter(|signed| now.since(*signed) > SILENT_AFTER_SECONDS)
     }
 
-    /// Whether the publisher has signed no head for [`SILENT_AFTER_SECONDS`].
+    /// Whether the publisher has been inactive for [`SILENT_AFTER_SECONDS`].
     #[must_use]
     pub fn is_silent(&self, now: Timestamp) -> bool {
         self.silent_since(now).is_some()
     }
 
-    /// Looks up the publisher's county in the official list. For a municipality, this is the county
-    /// that contains it.
+    /// Returns the county that the publisher belongs to.
     #[must_use]
     pub fn county(&self) -> Option<&'static County> {
         self.identity.ags().and_then(county::by_ags)
@@ -164,9 +156,7 @@ impl KnownPublisher {
         Claim::from_identity(&self.identity)
     }
 
-    /// Returns the slug for human-readable references.
-    ///
-    /// If the publisher is disputed, the slug says so, as in `uelzen-umstritten-3e579776`.
+    /// Returns the publisher's slug for display. A disputed publisher's slug is marked.
     #[must_use]
     pub fn slug(&self) -> String {
         if self.is_disputed {
@@ -176,22 +166,21 @@ impl KnownPublisher {
         }
     }
 
-    /// Returns the slug without a dispute marker, for the index, file names and signed text.
+    /// Returns the publisher's slug, which stays the same during a dispute. Use it for the index,
+    /// file names and signed text.
     #[must_use]
     pub fn stable_slug(&self) -> String {
         self.claim().slug(&self.identity.publisher())
     }
 
-    /// Returns the slug followed by part of the id, such as `uelzen-3e579776`. This tells apart two
-    /// identities of the same county.
+    /// Returns the slug followed by part of the id, such as `uelzen-3e579776`.
     #[must_use]
     pub fn slug_with_id(&self) -> String {
         let id = short_id(&self.identity.publisher());
         format!("{}-{id}", self.stable_slug())
     }
 
-    /// Whether `slug` is one of this publisher's unambiguous slugs, such as `uelzen-3e579776` or
-    /// `uelzen-umstritten-3e579776`. Both forms are accepted even if there is no dispute.
+    /// Whether `slug` names exactly this identity, as in `uelzen-3e579776`.
     #[must_use]
     pub fn has_exact_slug(&self, slug: &str) -> bool {
         slug == self.slug_with_id() || slug == self.disputed_slug()
@@ -214,8 +203,7 @@ impl KnownPublisher {
         self.with_dispute_marker(self.claim().full_name())
     }
 
-    /// Appends "disputed" to `name` if the publisher is disputed. The marker is in both German and
-    /// English, because names are not translated.
+    /// Appends "disputed" to `name` if the publisher is disputed.
     fn with_dispute_marker(&self, name: String) -> String {
         if !self.is_disputed {
             return name;
@@ -224,8 +212,7 @@ impl KnownPublisher {
         format!("{name} [umstritten/disputed {id}]")
     }
 
-    /// Whether `name` matches this publisher's slug, self-chosen name or official name, optionally
-    /// with a prefix such as "Landkreis".
+    /// Whether `name` matches this publisher's slug or one of its names.
     #[must_use]
     pub fn matches_name(&self, name: &str) -> bool {
         let input = text::slugify(name);
@@ -244,11 +231,11 @@ impl KnownPublisher {
             .any(|own| own == input || bare == Some(own.as_str()))
     }
 
-    /// Returns when an entry last changed. This is normally the issue time of the head with
-    /// sequence number `rev`.
+    /// Returns when an entry last changed. `rev` is the sequence number of the head that changed
+    /// it.
     ///
-    /// Falls back to the date in `entry` if that head is unknown, or if `rev` was reset to 1 when
-    /// the publisher replaced its key.
+    /// The date in `entry` is used if that head is unknown, or if a key replacement has reset
+    /// `rev`.
     #[must_use]
     pub fn updated_at(&self, rev: u64, entry: Option<&Entry>) -> Timestamp {
         let stated = || {
@@ -268,16 +255,17 @@ impl KnownPublisher {
             .unwrap_or_default()
     }
 
-    /// Returns the date on which the publisher last confirmed that its entries are up to date.
-    /// Returns `None` if that date is later than the publisher's latest head.
+    /// Returns the date on which the publisher last confirmed that its entries are up to date. A
+    /// date after the publisher's latest head is ignored.
     #[must_use]
     pub fn last_confirmed(&self) -> Option<Date> {
         let limit = day_of(self.last_signed()?);
         self.confirmed_on.filter(|day| *day <= limit)
     }
 
-    /// Whether this publisher's vouch for `other` can count. Only counties can vouch, and a
-    /// municipality can be vouched for only by its own county.
+    /// Whether this publisher may vouch for `other`.
+    ///
+    /// Only counties can vouch. Only its own county can vouch for a municipality.
     #[must_use]
     pub fn may_vouch_for(&self, other: &Self) -> bool {
         let municipality = other.identity.ags().filter(Ags::is_municipality);
@@ -285,7 +273,7 @@ impl KnownPublisher {
             && municipality.is_none_or(|ags| Some(ags.county()) == self.identity.ags())
     }
 
-    /// Returns the details of this publisher that are needed to validate its entries.
+    /// Returns the publisher details needed to validate its entries.
     #[must_use]
     pub fn writer(&self) -> Writer {
         Writer::new(
@@ -295,7 +283,7 @@ impl KnownPublisher {
         )
     }
 
-    /// Returns this publisher's element of the version vector, or `None` if it has no catalog yet.
+    /// Returns this publisher's item in the version vector, or `None` if it has no catalog.
     #[must_use]
     pub fn frontier_item(&self) -> Option<FrontierItem> {
         self.head.as_ref().map(FrontierItem::from_head)

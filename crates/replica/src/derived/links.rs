@@ -9,8 +9,7 @@ use kreisnetz_interop::publiccode::normalise_url;
 
 use super::Subject;
 
-/// The role in which one search document refers to another. The role decides which documents are
-/// grouped into one hit.
+/// The role of a referenced document in the search index.
 #[derive(Clone, Copy)]
 pub(crate) enum AnchorRole {
     Entry,
@@ -20,7 +19,7 @@ pub(crate) enum AnchorRole {
     Material,
 }
 
-/// Returns the numeric id by which the search index refers to an entry in `role`.
+/// Returns an entry's numeric id in the search index for the given `role`.
 pub(crate) fn anchor(role: AnchorRole, publisher: PublisherId, slug: &Slug) -> u64 {
     let parts = [
         &[role as u8][..],
@@ -31,7 +30,7 @@ pub(crate) fn anchor(role: AnchorRole, publisher: PublisherId, slug: &Slug) -> u
     u64::from_be_bytes(std::array::from_fn(|at| digest.as_bytes()[at]))
 }
 
-/// Returns all keys under which an asset is indexed for finding related entries.
+/// Returns the index keys that link an asset to related entries.
 pub fn asset_keys(asset: &AssetView<'_>) -> Vec<String> {
     let named = asset
         .same_as()
@@ -57,8 +56,7 @@ pub fn same_as_key((publisher, slug): &Subject) -> String {
     format!("same {publisher}/{slug}")
 }
 
-/// Returns the index keys by which `entry` is found from the solutions that it refers to. Only
-/// services, documents and open offers to operate a solution have these keys.
+/// Returns the index keys that link a service, document or offer to its solution.
 pub(crate) fn sourcing_keys(entry: &Entry, resolve: impl Fn(&EntryRef) -> Subject) -> Vec<String> {
     if let Some(service) = entry.service() {
         let used = service.uses().into_iter();
@@ -84,7 +82,7 @@ pub(crate) fn sourcing_keys(entry: &Entry, resolve: impl Fn(&EntryRef) -> Subjec
         .collect()
 }
 
-/// Returns the index key for documents about the given entry, and for offers to operate it.
+/// Returns the index key for documents and offers about the given entry.
 pub fn about_key((publisher, slug): &Subject) -> String {
     format!("about {publisher}/{slug}")
 }

@@ -10,11 +10,10 @@ use kreisnetz_identity::{Class, PublisherId};
 
 use super::KnownPublisher;
 
-/// Placeholder id for a read-only node, which has no publisher. It is all zeros, so it cannot
-/// collide with a real id.
+/// Placeholder publisher id for a read-only node.
 pub const NOBODY: PublisherId = PublisherId::from_bytes([0; 32]);
 
-/// This node's view of which publishers are members, and the data from which it was computed.
+/// This node's view of which publishers are members.
 #[derive(Clone, Debug)]
 pub struct MembershipView {
     /// Our own publisher, or [`NOBODY`].
@@ -23,7 +22,7 @@ pub struct MembershipView {
     pub charter: Arc<Chain>,
     /// The membership status of each publisher.
     pub admission: Admission,
-    /// The identities, vouches and policy from which the membership was computed.
+    /// The inputs from which the membership was computed.
     pub register: Arc<Register>,
     sole_supports: OnceLock<Vec<PublisherId>>,
 }
@@ -48,7 +47,7 @@ impl MembershipView {
         Self::new(own, charter, register)
     }
 
-    /// Whether this is a read-only node, which has no publisher of its own.
+    /// Whether this is a read-only node.
     #[must_use]
     pub fn is_reader(&self) -> bool {
         self.own == NOBODY
@@ -66,8 +65,7 @@ impl MembershipView {
         self.admission.membership(id) == Membership::Blocked
     }
 
-    /// Returns the error for a blocked or unadmitted publisher. `slug` is the name shown in the
-    /// error.
+    /// Returns the error for a publisher that is blocked or not a member.
     #[must_use]
     pub fn admission_failure(&self, id: &PublisherId, slug: &str) -> Failure {
         let failure = if self.charter.blocked.contains(id) {
@@ -80,10 +78,8 @@ impl MembershipView {
         failure.with("publisher", slug)
     }
 
-    /// Returns the members whose vouches are essential to us. Losing any one of them would end our
-    /// membership.
-    ///
-    /// The result is cached, because it is expensive to compute.
+    /// Returns the members that could each end our membership by no longer vouching for us. The
+    /// result is expensive to compute and is cached.
     pub fn sole_supports(&self) -> &[PublisherId] {
         self.sole_supports
             .get_or_init(|| self.register.critical_vouchers(&self.own))

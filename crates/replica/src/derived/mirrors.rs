@@ -5,9 +5,8 @@ use kreisnetz_entries::entry::Entry;
 
 use super::{Derived, Subject};
 
-/// Returns the original assets for the same software as `subject`, the most adopted one first. An
-/// original is any asset that is not a mirror. Its publisher's claim to be the maker is not
-/// verified.
+/// Returns the original (non-mirrored) assets for the same software as `subject`, most adopted
+/// first. A publisher's claim to be the maker is not verified.
 #[must_use]
 pub fn originals<'a>(subject: &'a Subject, derived: &'a Derived) -> Vec<&'a Subject> {
     let mut entries = derived.solutions.entries(subject);
@@ -15,8 +14,8 @@ pub fn originals<'a>(subject: &'a Subject, derived: &'a Derived) -> Vec<&'a Subj
     entries
 }
 
-/// Whether `entry` is a mirror that nobody uses and that was removed from its source directory.
-/// Such mirrors are left out of searches and exports.
+/// Whether `entry` is an unused mirror that was removed from its source directory. Such mirrors are
+/// left out of searches and exports.
 #[must_use]
 pub fn is_retired(subject: &Subject, entry: &Entry, derived: &Derived) -> bool {
     entry.mirror().is_some_and(|mirror| mirror.is_delisted())

@@ -23,14 +23,13 @@ pub enum NamingError {
     /// Several publishers match.
     #[error("several publishers have this name")]
     Ambiguous {
-        /// One name per matching publisher, in a form that [`MembershipView::resolve`] accepts.
+        /// The names of the matching publishers.
         slugs: Vec<String>,
     },
 }
 
 impl NamingError {
-    /// Builds an `Ambiguous` error that lists the candidates. The list uses the shortest names that
-    /// still distinguish them.
+    /// Builds an `Ambiguous` error that lists the candidates.
     pub fn ambiguous<'a>(candidates: impl Iterator<Item = &'a KnownPublisher> + Clone) -> Self {
         let forms: [fn(&KnownPublisher) -> String; 2] =
             [KnownPublisher::slug, KnownPublisher::slug_with_id];
@@ -45,10 +44,7 @@ impl NamingError {
 }
 
 impl MembershipView {
-    /// Resolves a slug, AGS, name or 64-digit hex id to a publisher.
-    ///
-    /// A member takes precedence over a non-member that claims the same AGS. A disputed AGS is
-    /// ambiguous.
+    /// Resolves a slug, municipality code, name or hex id to a publisher. Members take precedence.
     ///
     /// # Errors
     ///
@@ -130,8 +126,7 @@ fn has_slug(known: &KnownPublisher, slug: &str) -> bool {
         .is_some_and(|rest| rest.is_empty() || known.has_exact_slug(slug))
 }
 
-/// Whether `known` declares the AGS `name` as a predecessor. Used to resolve an AGS that is not in
-/// the official list.
+/// Whether `known` lists the municipality code `name` as a predecessor.
 fn declares_predecessor(derived: &Derived, known: &KnownPublisher, name: &str) -> bool {
     let publisher = known.identity.publisher();
     let mut former = derived.succession.predecessors(&publisher);

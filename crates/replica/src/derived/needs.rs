@@ -31,8 +31,8 @@ pub fn accepted_key(slug: &Slug) -> String {
     format!("accepted {slug}")
 }
 
-/// Returns the search index key of the group that `entry` belongs to for matching, such as the open
-/// requests. Returns `None` if the entry cannot be matched.
+/// Returns the search index key of the entry's category, such as open requests. Returns `None` if
+/// the entry cannot be matched.
 #[must_use]
 pub fn pool(entry: &Entry) -> Option<&'static str> {
     let is_open = entry.state() == Some("open");

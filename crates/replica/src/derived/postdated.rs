@@ -12,8 +12,7 @@ use kreisnetz_home::system::clock::EARLIEST_PLAUSIBLE;
 /// Maximum time that a timestamp may be ahead of the local clock.
 const TOLERANCE_SECONDS: u64 = 24 * 60 * 60;
 
-/// Records when a publisher's latest head with a future date was received. It is persisted in the
-/// store.
+/// The arrival time of a catalog version that was dated in the future.
 #[derive(Clone, Copy, Debug, Deserialize, Serialize)]
 pub(crate) struct Postdated {
     epoch: u64,
@@ -22,8 +21,7 @@ pub(crate) struct Postdated {
 }
 
 impl Postdated {
-    /// Creates a record if `head` is dated in the future. Returns `None` if the head's date is
-    /// plausible, or if the local clock is obviously wrong.
+    /// Creates a record if `head` is dated in the future and the local clock is plausible.
     pub(crate) fn from_head(head: &Head, received: Timestamp) -> Option<Self> {
         let (epoch, seq) = (head.epoch, head.seq);
         let is_ahead = head.issued > received.plus(TOLERANCE_SECONDS);
@@ -39,10 +37,8 @@ impl Postdated {
         format!("postdated/{publisher}")
     }
 
-    /// Returns the time of receipt if `claimed` lay in the future at that time. Otherwise returns
-    /// `claimed`.
-    ///
-    /// Only the recorded head and earlier heads with the same `epoch` are corrected.
+    /// Returns the signing time `claimed`, or the arrival time if `claimed` was in the future. Only
+    /// the recorded head and earlier heads of the same epoch are corrected.
     pub(super) fn correct(self, epoch: u64, seq: u64, claimed: Timestamp) -> Timestamp {
         let applies = epoch == self.epoch && seq <= self.seq;
         if applies && claimed > self.received.plus(TOLERANCE_SECONDS) {

@@ -19,7 +19,7 @@ pub struct Recall {
     pub about: EntryRef,
     /// The recalled versions. An empty list means all versions.
     pub versions: Vec<String>,
-    /// The date on which the recall was lifted or, if it is still in force, issued.
+    /// The date on which the recall was issued or lifted.
     pub modified: Option<Date>,
     pub is_cleared: bool,
     /// The hashes that identify the recalled product.
@@ -53,13 +53,12 @@ impl Recall {
 pub struct Recalls {
     by_entry: BTreeMap<Subject, Arc<Recall>>,
     by_subject: BTreeMap<Subject, Vec<Arc<Recall>>>,
-    /// The entries that are currently recalled, indexed by the hashes that identify their product.
+    /// The recalled entries, by product hash.
     by_product: BTreeMap<u64, BTreeSet<Subject>>,
 }
 
 impl Recalls {
-    /// Sets or removes the recall with the key `entry`. Lookups reflect the change only after
-    /// [`Self::linked`] has been called.
+    /// Sets or removes a recall. Call [`Self::linked`] afterwards to update the lookups.
     pub(super) fn set(&mut self, entry: &Subject, recall: Option<Recall>) {
         match recall {
             Some(recall) => self.by_entry.insert(entry.clone(), Arc::new(recall)),
@@ -71,8 +70,7 @@ impl Recalls {
         self.by_entry.contains_key(entry)
     }
 
-    /// Returns a copy of the index with its lookup tables rebuilt. `resolve` maps a recall's
-    /// reference to the recalled entry.
+    /// Returns a copy of the index with its lookup tables rebuilt.
     pub(super) fn linked(&self, resolve: impl Fn(&EntryRef) -> Subject) -> Self {
         let mut by_subject: BTreeMap<Subject, Vec<Arc<Recall>>> = BTreeMap::new();
         let mut by_product: BTreeMap<u64, BTreeSet<Subject>> = BTreeMap::new();

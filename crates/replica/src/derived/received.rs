@@ -7,12 +7,12 @@ use kreisnetz_catalog::Position;
 /// Maximum number of arrival times kept per publisher.
 pub const RECEIVED_MAX: usize = 64;
 
-/// Times at which a publisher's most recent heads were stored, in Unix milliseconds.
+/// Arrival times of a publisher's recent catalog versions, in Unix milliseconds.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct ArrivalTimes(BTreeMap<Position, u64>);
 
 impl ArrivalTimes {
-    /// Records when a head was stored. If there are too many records, the oldest head is dropped.
+    /// Records the arrival time of a catalog version, evicting the oldest if necessary.
     pub fn record(&mut self, position: Position, unix_ms: u64) {
         self.0.insert(position, unix_ms);
         if self.0.len() > RECEIVED_MAX {
@@ -20,8 +20,7 @@ impl ArrivalTimes {
         }
     }
 
-    /// Returns when the head at `position` was stored, in Unix milliseconds. Returns `None` if the
-    /// head was stored before startup or its record was dropped.
+    /// Returns the arrival time of a catalog version in Unix milliseconds, if known.
     #[must_use]
     pub fn unix_ms(&self, position: Position) -> Option<u64> {
         self.0.get(&position).copied()

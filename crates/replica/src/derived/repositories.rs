@@ -9,8 +9,7 @@ use super::links;
 pub struct Repository(Digest);
 
 impl Repository {
-    /// Identifies the repository at `url`, ignoring case. Returns `None` if the URL has only a host
-    /// and no path.
+    /// Parses a repository URL, ignoring case. Returns `None` if the URL has no path.
     pub fn from_url(url: &str) -> Option<Self> {
         links::source_key(&url.to_lowercase()).map(|link| Self(Digest::of(link.as_bytes())))
     }

@@ -34,15 +34,13 @@ pub(super) use claim::recall_keys;
 
 use super::Subject;
 
-/// Maximum number of entries that one publisher can have in a solution. Its further entries stay
-/// ungrouped.
+/// Maximum number of entries per publisher in one solution. Further entries stay ungrouped.
 const PER_PUBLISHER_MAX: usize = 4;
 
 /// Groups the entries that describe the same product. Each group is called a solution.
 #[derive(Clone, Debug, Default)]
 pub struct Solutions {
-    /// What each entry says about its product, by publisher and slug. Each catalog is copied on
-    /// write.
+    /// Each entry's description of its product, by publisher and slug.
     claims: BTreeMap<PublisherId, Arc<BTreeMap<Slug, Claim>>>,
     grouping: Arc<Grouping>,
     /// Whether the grouping is out of date and must be recomputed.
@@ -55,7 +53,7 @@ pub(super) struct Grouping {
     solutions: Vec<Solution>,
     /// Maps each entry to the index of its solution.
     by_entry: HashMap<Subject, usize>,
-    /// Groups of entries that are shown as one search hit, given by their ids in the search index.
+    /// Groups of search index ids that are shown as one hit.
     hits: Arc<Vec<Vec<u64>>>,
 }
 
@@ -63,21 +61,20 @@ pub(super) struct Grouping {
 struct Solution {
     /// The entries in order of precedence. The first one represents the solution.
     entries: Vec<Subject>,
-    /// Whether the first entry inherits the adoptions and judgements of the solution's mirrors and
+    /// Whether the solution's main entry inherits the adoptions and reviews of its mirrors and
     /// product adoptions.
     is_backed: bool,
     /// Hash of the product's domain, if the counties agree on one.
     origin: Option<u64>,
-    /// The topics of all entries, as a bit set like the one in [`Claim`].
+    /// The topics of all entries, as a bit set.
     topics: u64,
 }
 
-/// Provides the information about publishers and entries that is needed to group entries into
-/// solutions.
+/// Information about publishers and entries that is needed for grouping.
 pub(super) trait Standing {
     /// Whether the publisher is a member or our own.
     fn is_member(&self, publisher: &PublisherId) -> bool;
-    /// Whether a successor's entry has replaced this one.
+    /// Whether a successor has taken over the entry.
     fn is_continued(&self, publisher: PublisherId, slug: &Slug) -> bool;
     /// Returns the code of the publisher's county, or `None` for a partner organisation.
     fn county(&self, publisher: &PublisherId) -> Option<Ags>;
@@ -104,18 +101,17 @@ impl Candidate<'_> {
     }
 }
 
-/// An entry of a solution, with the data that decides whether it represents the solution.
+/// An entry of a solution, with the data for ranking it.
 #[derive(Clone, Copy)]
 struct Ranked<'a> {
     entry: Candidate<'a>,
-    /// Number of counties that publish or operate the entry, at least 1. For a product adoption,
-    /// this counts all counties that use the product.
+    /// Number of counties that publish or use the entry. At least 1.
     backing: usize,
     is_recalled: bool,
 }
 
 impl Solutions {
-    /// Sets or clears the description of the product that the entry `subject` is about.
+    /// Sets or clears an entry's product description.
     pub(super) fn set(&mut self, subject: &Subject, claim: Option<Claim>) {
         if self.claim(subject) == claim.as_ref() {
             return;
@@ -132,7 +128,7 @@ impl Solutions {
         self.claims.get(publisher)?.get(slug)
     }
 
-    /// Returns all hashes that may identify the product of an entry, including guessed ones.
+    /// Returns all hashes that may identify an entry's product.
     pub(super) fn keys(&self, subject: &Subject) -> Vec<u64> {
         let all = |claim: &Claim| [&claim.keys.stated[..], &claim.keys.guessed[..]].concat();
         self.claim(subject).map(all).unwrap_or_default()
@@ -142,15 +138,14 @@ impl Solutions {
         (self.grouping.solutions).get(*self.grouping.by_entry.get(subject)?)
     }
 
-    /// Returns whether an entry is an asset, a mirror or a product adoption. Returns `None` if it
-    /// cannot be part of a solution.
+    /// Returns an entry's role in its solution: asset, mirror or product adoption.
     #[must_use]
     pub fn role(&self, subject: &Subject) -> Option<SolutionRole> {
         Some(self.claim(subject)?.role)
     }
 
-    /// Returns all entries that describe the same product as `subject`, in order of precedence. The
-    /// result includes `subject`.
+    /// Returns all entries about the same product as `subject`, including `subject` itself. They
+    /// are in order of precedence.
     #[must_use]
     pub fn entries<'a>(&'a self, subject: &'a Subject) -> Vec<&'a Subject> {
         (self.solution(subject)).map_or_else(|| vec![subject], |it| it.entries.iter().collect())
@@ -163,12 +158,11 @@ impl Solutions {
         lead.unwrap_or(subject)
     }
 
-    /// Returns the entries whose adoptions and judgements count for `subject`.
+    /// Returns the entries whose adoptions and reviews count towards `subject`.
     ///
-    /// - For a product adoption, these are all entries of its solution.
-    /// - For an entry that represents its solution and that another county operates, these are the
-    ///   entry itself, the mirrors and the product adoptions.
-    /// - For any other entry, this is only the entry itself.
+    /// A product adoption gets all entries of its solution. A solution's main entry also gets the
+    /// mirrors and product adoptions if another county operates it. Any other entry gets only
+    /// itself.
     #[must_use]
     pub fn pooled<'a>(&'a self, subject: &'a Subject) -> Vec<&'a Subject> {
         if self.role(subject) == Some(SolutionRole::Use) {
@@ -183,10 +177,9 @@ impl Solutions {
         entries
     }
 
-    /// Groups the product adoptions in the solution of `subject` by the domain of their URL,
-    /// largest group first.
+    /// Groups a product's adoptions by the domain of their URL, largest group first.
     ///
-    /// The result is empty unless `subject` gives a domain that the other entries do not confirm.
+    /// The result is empty if the URL of `subject` is confirmed.
     #[must_use]
     pub fn unconfirmed_addresses(&self, subject: &Subject) -> Vec<Vec<&Subject>> {
         let origin = |entry: &Subject| {
@@ -211,8 +204,7 @@ impl Solutions {
         groups
     }
 
-    /// Returns the topics of all entries in the solution that `subject` represents. Returns nothing
-    /// if `subject` represents no solution.
+    /// Returns the topics of the solution that `subject` represents.
     pub(crate) fn topics(&self, subject: &Subject) -> impl Iterator<Item = &'static str> + use<> {
         let led = (self.solution(subject)).filter(|it| it.entries.first() == Some(subject));
         let topics = led.map_or(0, |solution| solution.topics);
@@ -227,8 +219,8 @@ impl Solutions {
         Arc::clone(&self.grouping.hits)
     }
 
-    /// Returns the entries whose product has the given name or URL. The flag next to each entry is
-    /// `true` if the maker matches too. This scans all entries.
+    /// Returns the entries whose product has the given name or URL. The flag says whether the maker
+    /// matches too. This scans all entries.
     #[must_use]
     pub fn resembling(
         &self,
@@ -302,8 +294,7 @@ impl Solutions {
         grouping
     }
 
-    /// Replaces the current grouping. Returns the entries that represent a changed solution, before
-    /// or after the change.
+    /// Replaces the grouping. Returns the main entries of the solutions that changed.
     pub(super) fn replace(&mut self, grouping: Grouping) -> Vec<Subject> {
         let before = std::mem::replace(&mut self.grouping, Arc::new(grouping));
         self.is_stale = false;
@@ -321,11 +312,10 @@ impl Solutions {
     }
 }
 
-/// Chooses the entry that represents a solution, and moves it to the front of `ranked`. Returns
-/// `false` if no entry qualifies.
+/// Moves the solution's main entry to the front of `ranked`. Returns `false` if no entry qualifies.
 ///
-/// A recalled entry never qualifies. An asset qualifies only if more counties back it than back any
-/// other publisher's asset.
+/// A recalled entry never qualifies. An asset needs the backing of more counties than any other
+/// publisher's asset.
 fn choose_lead(ranked: &mut [Ranked<'_>]) -> bool {
     let is_asset = |it: &Ranked<'_>| it.entry.claim.role == SolutionRole::Asset;
     let is_rivalled = |asset: &Ranked<'_>| {
@@ -340,8 +330,8 @@ fn choose_lead(ranked: &mut [Ranked<'_>]) -> bool {
     true
 }
 
-/// Groups the entries of a solution into search hits, and returns their ids in the search index.
-/// The first entry of each group is the one that is shown.
+/// Groups a solution's entries into search hits. Each hit is a list of search index ids. The first
+/// entry of each list is shown.
 fn fold(ranked: &[Ranked<'_>], is_backed: bool) -> Vec<Vec<u64>> {
     let mut groups: Vec<(&Ranked<'_>, Vec<u64>)> = Vec::new();
     for (at, other) in ranked.iter().enumerate() {
@@ -360,9 +350,9 @@ fn fold(ranked: &[Ranked<'_>], is_backed: bool) -> Vec<Vec<u64>> {
     groups.filter(|anchors| anchors.len() > 1).collect()
 }
 
-/// Whether `other` may be merged into the search hit for `shown`. `inherits` tells whether the
-/// adopters of `other` count for `shown`. If they do not, merging is allowed only if it hides no
-/// information.
+/// Whether `other` may be merged into the search hit for `shown`.
+///
+/// `inherits` says whether `shown` inherits the adopters of `other`.
 fn may_fold(shown: &Ranked<'_>, other: &Ranked<'_>, inherits: bool) -> bool {
     let (first, second) = (shown.entry.claim, other.entry.claim);
     let has_same_name = first.keys.name == second.keys.name;
@@ -376,8 +366,8 @@ fn may_fold(shown: &Ranked<'_>, other: &Ranked<'_>, inherits: bool) -> bool {
     }
 }
 
-/// Returns the hash of the domain that the entries agree on. Either all entries give that domain,
-/// or at least two counties do and no other domain has as many.
+/// Returns the hash of the product's domain, if the entries agree on one. Without unanimity, a
+/// domain needs at least two counties and more than any other domain.
 fn agreed_origin(members: &[Candidate<'_>]) -> Option<u64> {
     let origin = |it: &Candidate<'_>| it.claim.wording.origin;
     let first = origin(members.first()?);

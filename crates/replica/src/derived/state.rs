@@ -18,11 +18,10 @@ use super::{
     MembershipView, PrivateVersions, Recall, Recalls, Solutions, Subject, Succession, Vouches,
 };
 
-/// Age at which a head counts as stale. Active members sign a new head every week.
+/// Age at which a catalog counts as stale. Active members re-sign theirs weekly.
 const STALE_AFTER_SECONDS: u64 = 9 * 24 * 60 * 60;
 
-/// State derived from the store. Each change replaces the entire value, so readers see a consistent
-/// snapshot.
+/// A consistent snapshot of the state derived from the store.
 #[derive(Clone, Debug, Default)]
 pub struct Derived {
     pub publishers: BTreeMap<PublisherId, KnownPublisher>,
@@ -40,8 +39,7 @@ pub struct Derived {
     pub solutions: Solutions,
     /// The entries that can only be read by a newer version of this program.
     pub unsupported: BTreeSet<Subject>,
-    /// What publishers have declared about their predecessors and successors, and about entries
-    /// that they took over.
+    /// The publishers' declared predecessors and successors.
     pub succession: Succession,
     /// The members' entries that a successor has taken over.
     pub(super) continued: BTreeSet<Subject>,
@@ -53,16 +51,14 @@ impl Derived {
         self.publishers.get(id)
     }
 
-    /// Returns the newest head of a publisher.
+    /// Returns the latest head of a publisher's catalog.
     #[must_use]
     pub fn head(&self, id: &PublisherId) -> Option<&Verified<Head>> {
         self.publishers.get(id)?.head.as_ref()
     }
 
-    /// Returns the date of the newest head of any other member, if even that head is stale.
-    ///
-    /// A result of `Some` means that this node has probably been offline. It then cannot tell which
-    /// members are inactive.
+    /// Returns the date of the newest catalog from another member, if even that catalog is stale.
+    /// This node has then probably been offline and cannot tell which members are inactive.
     #[must_use]
     pub fn stale_since(&self, membership: &MembershipView, now: Timestamp) -> Option<Timestamp> {
         self.publishers
@@ -87,14 +83,13 @@ impl Derived {
         self.solutions.role(subject) == Some(SolutionRole::Use)
     }
 
-    /// Recomputes which of the members' entries describe the same product. Returns the entries to
-    /// reindex.
+    /// Regroups the entries by product. Returns the entries to reindex.
     pub fn regroup(&mut self, membership: &MembershipView) -> Vec<Subject> {
         let grouping = self.solutions.group(&(&*self, membership));
         self.solutions.replace(grouping)
     }
 
-    /// Returns the municipality codes that any publisher has declared as its predecessors.
+    /// Returns the municipality codes of all declared predecessors.
     #[must_use]
     pub fn predecessor_ags(&self) -> BTreeSet<Ags> {
         let publishers = self.succession.publishers();
@@ -119,14 +114,14 @@ impl Derived {
         (publisher, slug.clone())
     }
 
-    /// Like [`Self::resolve`], for an entry of a known publisher.
+    /// Resolves an entry's key, following mergers and identity changes.
     #[must_use]
     pub fn resolve_subject(&self, subject: &Subject) -> Subject {
         let (publisher, slug) = self.resolver().resolve(subject.0, None, &subject.1);
         (publisher, slug.clone())
     }
 
-    /// Whether a successor's entry has replaced this one.
+    /// Whether a successor has taken over the entry.
     #[must_use]
     pub fn is_continued(&self, subject: &Subject) -> bool {
         self.continued.contains(subject)
@@ -137,8 +132,8 @@ impl Derived {
         self.resolver().successors(county)
     }
 
-    /// Returns the entries that some other entry claims to continue. A claim is included even if
-    /// the original publisher has not agreed to it.
+    /// Returns the entries that other entries claim to continue. The original publisher need not
+    /// have agreed.
     pub(crate) fn continuation_targets(&self) -> impl Iterator<Item = Subject> {
         self.succession.continuation_targets().map(|named| {
             let publisher = (self.resolver()).current_identity(named.publisher(), named.ags());
@@ -153,8 +148,7 @@ impl Derived {
         self.relink()
     }
 
-    /// Recomputes which entry each adoption and judgement refers to. Returns the entries to
-    /// reindex.
+    /// Re-resolves the targets of all adoptions and reviews. Returns the entries to reindex.
     pub(crate) fn relink(&mut self) -> Vec<Subject> {
         let continued = self
             .continuation_targets()
@@ -206,8 +200,7 @@ impl Derived {
         touched
     }
 
-    /// Returns the adoptions of `subject` and of the entries that are counted with it (see
-    /// [`Solutions::pooled`]). For each entry, only the newest adoption per publisher is returned.
+    /// Returns the adoptions of `subject` and of equivalent entries. See [`Solutions::pooled`].
     #[must_use]
     pub fn solution_adoptions(&self, subject: &Subject) -> Vec<&Adoption> {
         let entries = self.solutions.pooled(subject).into_iter();
@@ -215,17 +208,11 @@ impl Derived {
         adoptions.collect()
     }
 
-    /// Returns one adoption per county for `subject` and the entries that are counted with it (see
-    /// [`Solutions::pooled`]).
+    /// Returns the adoptions that count towards `subject`, at most one per county. Adoptions of
+    /// equivalent entries are included (see [`Solutions::pooled`]).
     ///
     /// Only adoptions by members and by our own county count. Adoptions by the entry's provider do
     /// not. A municipality counts towards its county.
-    ///
-    /// If a county has several adoptions, the choice is made in this order:
-    ///
-    /// 1. The adoption with the strongest class on `today`.
-    /// 2. The county's own adoption rather than a municipality's.
-    /// 3. An adoption that states costs.
     #[must_use]
     pub fn counted_adoptions(
         &self,
@@ -236,7 +223,7 @@ impl Derived {
         self.count(subject, &self.solutions.pooled(subject), membership, today)
     }
 
-    /// Like [`Self::counted_adoptions`], but counts only the adoptions of `subject` itself.
+    /// Returns the adoptions of `subject` itself, at most one per county.
     #[must_use]
     pub fn direct_adoptions(
         &self,
@@ -289,8 +276,7 @@ impl Derived {
         best.into_values().collect()
     }
 
-    /// Whether `adoption` was published by a member or by us, and has not been replaced by a
-    /// successor's entry.
+    /// Whether `adoption` is from a member or from us, and has not been superseded.
     fn is_current(&self, adoption: &Adoption, membership: &MembershipView) -> bool {
         membership.is_member_or_own(&adoption.adopter)
             && (self.continued.is_empty()
@@ -302,8 +288,8 @@ impl Derived {
         Some(self.publisher(publisher)?.identity.ags()?.county())
     }
 
-    /// Returns the judgements that count for `subject`, each with its author. Only judgements by
-    /// members and by our own county count. Services and superseded judgements do not.
+    /// Returns the reviews that count towards `subject`, each with its author. Only reviews by
+    /// members and by our own county count. Services and superseded reviews do not.
     #[must_use]
     pub fn counted_judgements(
         &self,
@@ -327,9 +313,7 @@ impl Derived {
             .collect()
     }
 
-    /// Returns the recalls of `subject`, including lifted ones. A recall by the publisher's
-    /// predecessor counts only if the predecessor is still a member and the recall has not been
-    /// taken over.
+    /// Returns the recalls of `subject`, including lifted ones.
     pub fn recalls_of<'a>(
         &'a self,
         subject: &Subject,
@@ -344,8 +328,8 @@ impl Derived {
         })
     }
 
-    /// Returns the other entries that claim to be the same product as `subject` and that have a
-    /// recall. The entries may be withdrawn, and the recalls may be lifted.
+    /// Returns the recalled entries that claim to be the same product as `subject`. The entries may
+    /// be withdrawn, and the recalls may be lifted.
     #[must_use]
     pub fn recall_candidates<'a>(&'a self, subject: &'a Subject) -> Vec<&'a Subject> {
         let mut found = self.solutions.entries(subject);
@@ -366,11 +350,8 @@ impl Derived {
             .any(|judgement| judgement.kind == Kind::Service && judgement.author == subject.0)
     }
 
-    /// Whether an evaluation is independent of the publishers of the evaluated entries. This
-    /// requires that:
-    ///
-    /// - neither its author nor its client is one of those publishers, and
-    /// - its author is in a different county from all of them.
+    /// Whether an evaluation's author and client are independent of the evaluated publishers.
+    /// Neither may be one of those publishers. The author must also be in a different county.
     #[must_use]
     pub fn is_independent(&self, judgement: &Judgement) -> bool {
         let area = |id: &PublisherId| self.publisher(id)?.identity.ags().map(|ags| ags.county());

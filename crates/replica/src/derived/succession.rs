@@ -35,17 +35,16 @@ impl Lineage {
     }
 }
 
-/// An index of what publishers have declared about their predecessors and successors. It includes
-/// declarations that the other side has not confirmed.
+/// Index of the predecessors and successors that publishers have declared. It includes unconfirmed
+/// declarations.
 #[derive(Clone, Debug, Default)]
 pub struct Succession {
     lineages: BTreeMap<PublisherId, Lineage>,
     /// Maps each entry to the entry that it claims to continue.
     continues: BTreeMap<Subject, EntryRef>,
-    /// The entries that claim to continue another entry, indexed by the slug of that other entry.
+    /// The entries that claim to continue another entry, indexed by the original's slug.
     by_target_slug: BTreeMap<Slug, BTreeSet<Subject>>,
-    /// The current membership. It is `None` at startup, and no references are redirected until it
-    /// is set.
+    /// The current membership. `None` at startup. No references are redirected until it is set.
     membership: Option<Arc<MembershipView>>,
 }
 
@@ -115,7 +114,7 @@ impl Succession {
     }
 }
 
-/// Follows references to entries whose publisher has a new identity or a successor.
+/// Resolves references across mergers and identity changes.
 #[derive(Clone, Copy)]
 pub(super) struct Resolver<'a> {
     pub(super) succession: &'a Succession,
@@ -123,9 +122,7 @@ pub(super) struct Resolver<'a> {
 }
 
 impl<'a> Resolver<'a> {
-    /// Follows a reference to the entry that it means today. `ags` is the municipality code that
-    /// the reference gives for its publisher. If the successions form a cycle, stops at the first
-    /// repeated entry.
+    /// Resolves a reference to the current entry, following mergers and identity changes.
     pub(super) fn resolve(
         self,
         publisher: PublisherId,
@@ -144,8 +141,8 @@ impl<'a> Resolver<'a> {
         current
     }
 
-    /// Returns the identity that `publisher` has today. If `publisher` is not a member and exactly
-    /// one member has its municipality code, returns that member. Otherwise returns `publisher`.
+    /// Returns the current identity of `publisher`. A non-member is replaced if exactly one member
+    /// has its municipality code.
     ///
     /// `ags` supplies the municipality code if the publisher's identity is not stored.
     pub(super) fn current_identity(self, publisher: PublisherId, ags: Option<Ags>) -> PublisherId {
@@ -160,8 +157,8 @@ impl<'a> Resolver<'a> {
             .unwrap_or(publisher)
     }
 
-    /// Returns the successors of `publisher` in declaration order. A succession counts only if both
-    /// sides are members and both declare it.
+    /// Returns the confirmed successors of `publisher`, in declaration order. Both sides must be
+    /// members and must declare the succession.
     pub(super) fn successors(self, publisher: PublisherId) -> impl Iterator<Item = PublisherId> {
         let named = self.succession.successors(&publisher).iter();
         named.filter_map(move |ags| {
@@ -176,8 +173,7 @@ impl<'a> Resolver<'a> {
         })
     }
 
-    /// Returns the successor's entry that continues `current`. If several entries match, picks the
-    /// first successor, then the lowest slug.
+    /// Returns the successor's entry that continues `current`.
     fn continuation(self, current: (PublisherId, &Slug)) -> Option<(PublisherId, &'a Slug)> {
         self.successors(current.0).find_map(|successor| {
             let entries = self.succession.by_target_slug.get(current.1)?.iter();

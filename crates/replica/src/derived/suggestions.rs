@@ -10,8 +10,7 @@ use kreisnetz_store::Reader;
 use super::{Derived, MembershipView, NamingError};
 
 const SUGGESTIONS_MAX: usize = 5;
-/// Maximum number of fuzzy comparisons per lookup. Once it is reached, the remaining catalogs are
-/// only checked for an exact match.
+/// Maximum number of fuzzy comparisons per lookup. After that, only exact matches are found.
 const COMPARED_MAX: usize = 50_000;
 /// Maximum input length in bytes. Longer input gets no suggestions.
 const INPUT_BYTES_MAX: usize = 200;
@@ -33,8 +32,7 @@ pub struct Suggester<'a> {
 }
 
 impl Suggester<'_> {
-    /// Adds suggestions and search terms (`words`) to an error about an unknown or malformed
-    /// reference. Returns other errors unchanged.
+    /// Adds suggestions to an error about an unknown or malformed reference.
     pub fn add_suggestions(&self, input: &str, failure: Failure) -> Failure {
         let detail = failure.context().get("detail").map(String::as_str);
         if !matches!(

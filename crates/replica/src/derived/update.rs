@@ -29,8 +29,7 @@ const THREADS_MAX: usize = 4;
 /// Minimum number of publishers to scan per thread.
 const PUBLISHERS_PER_THREAD_MIN: usize = 32;
 
-/// Whether the encoded entry `bytes` may describe software with a URL. This is a cheap check that
-/// avoids parsing most entries.
+/// Quickly checks whether an encoded entry may describe software with a URL.
 fn may_have_address(bytes: &[u8]) -> bool {
     static WORDS: LazyLock<[Finder<'_>; 3]> =
         LazyLock::new(|| ["repository", "homepage", "software"].map(Finder::new));
@@ -67,7 +66,7 @@ pub fn derive(reader: &Reader) -> Result<Derived, Failure> {
     Ok(derived)
 }
 
-/// A publisher, with the catalog leaves that are needed to build the derived state.
+/// A publisher and its relevant catalog leaves.
 type Scanned = (KnownPublisher, Vec<Leaf>);
 
 /// Loads all publishers from the store, using several threads.
@@ -97,8 +96,7 @@ fn scan_in_parallel(reader: &Reader) -> Result<Vec<Scanned>, Failure> {
     })
 }
 
-/// Loads a publisher and the catalog leaves that affect the derived state. A leaf is kept because
-/// of its kind, or because the digest of its entry is in `relevant`.
+/// Loads a publisher and its relevant catalog leaves.
 fn scan(
     publisher: &PublisherId,
     relevant: &BTreeSet<Digest>,
@@ -154,8 +152,7 @@ fn affects_derived(kind: &str) -> bool {
     )
 }
 
-/// Whether a change to this entry may affect the derived state. Considers both the old and the new
-/// version of the entry.
+/// Whether a change to this entry may affect the derived state.
 pub(crate) fn needs_update(subject: &Subject, kind: Option<&str>, derived: &Derived) -> bool {
     let is_indexed =
         derived.adoptions.contains(subject) || derived.judgements.by_entry(subject).is_some();
@@ -165,8 +162,7 @@ pub(crate) fn needs_update(subject: &Subject, kind: Option<&str>, derived: &Deri
     kind.is_none_or(affects_derived) || subject.1.as_str() == Kind::County.name() || is_indexed
 }
 
-/// Updates `derived` after the entry `subject` has changed. Returns the other entries that the
-/// change affects.
+/// Updates `derived` after `subject` has changed. Returns the other affected entries.
 pub(crate) fn update_statements(
     subject: &Subject,
     derived: &mut Derived,
@@ -233,8 +229,7 @@ pub(crate) fn update_statements(
     Ok(BTreeSet::from_iter(affected).into_iter().cloned().collect())
 }
 
-/// Records which entry `subject` claims to continue. The claim is ignored if the publisher declares
-/// no predecessor.
+/// Records which entry `subject` claims to continue.
 fn update_continues(
     known: &KnownPublisher,
     subject: &Subject,
@@ -250,11 +245,10 @@ fn update_continues(
     Ok(())
 }
 
-/// Records which product an entry describes, and whether the entry needs a newer version of this
-/// program.
+/// Updates an entry's product description in `derived`. Also records whether the entry needs a
+/// program upgrade.
 ///
-/// The entry is taken from `received` if it is there, and from the store otherwise. It is not
-/// validated, because invalid entries are never shown anyway.
+/// The entry is not validated, because invalid entries are never shown.
 pub(crate) fn update_claim(
     subject: &Subject,
     leaf: Option<&Leaf>,
@@ -286,8 +280,7 @@ pub(crate) fn update_claim(
     Ok(())
 }
 
-/// Whether the entry needs a newer program version. Avoids parsing in the common case, where the
-/// entry begins with `v: 1` and has no `crit` field.
+/// Whether the encoded entry needs a newer version of this program.
 fn needs_upgrade(bytes: &[u8]) -> bool {
     static CRIT: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new(b"\x64crit"));
 
@@ -295,8 +288,7 @@ fn needs_upgrade(bytes: &[u8]) -> bool {
     !is_plain && Entry::parse(bytes).is_ok_and(|entry| entry.needs_upgrade())
 }
 
-/// Loads an entry and removes its unknown and invalid fields. Returns `None` if the entry is
-/// missing, withdrawn or unusable.
+/// Loads an entry without its unknown and invalid fields. Returns `None` if it is unavailable.
 pub(crate) fn readable_entry(
     known: &KnownPublisher,
     subject: &Subject,

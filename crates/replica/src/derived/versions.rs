@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Adoption, Subject};
 
-/// Maximum size of the file. It is large enough for a catalog in which every entry is an adoption.
+/// Maximum size of the versions file. It is enough for a full catalog of adoptions.
 const FILE_BYTES_MAX: usize = 512 * kreisnetz_catalog::ENTRIES_MAX;
 
 /// The adopted version, as far as it is known.
@@ -21,20 +21,18 @@ pub struct VersionInUse {
     /// Sequence number and digest of the entry at the time of adoption.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pin: Option<(u64, Digest)>,
-    /// Name of the version that the county runs. It may differ from the version that the entry had
-    /// at the time of adoption.
+    /// Name of the version that the county runs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
 }
 
-/// Our unpublished record of the versions that we use. It maps the key of each of our adoptions to
-/// the adopted entry and its version.
+/// Our unpublished record of the version that we use for each adoption.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct PrivateVersions(BTreeMap<Subject, (Subject, VersionInUse)>);
 
 impl PrivateVersions {
-    /// Loads the versions from `path`. An unreadable file is logged and treated as empty, so that
-    /// the node still starts and receives recalls.
+    /// Loads the versions from `path`. An unreadable file is logged and treated as empty. The node
+    /// can then still start and receive recalls.
     #[must_use]
     pub fn load(path: &Path) -> Self {
         let rows: Result<Vec<(Subject, _)>, String> = match read_file(path, FILE_BYTES_MAX as u64) {
@@ -56,8 +54,7 @@ impl PrivateVersions {
         replace(path, SECRET_MODE, &bytes)
     }
 
-    /// Returns the version recorded for `adoption`. Returns `None` if the record is about an entry
-    /// other than `target`.
+    /// Returns the recorded version for our adoption of `target`.
     #[must_use]
     pub fn get(&self, adoption: &Subject, target: &Subject) -> Option<&VersionInUse> {
         let (recorded, version) = self.0.get(adoption)?;
@@ -72,8 +69,8 @@ impl PrivateVersions {
         self.0.remove(adoption);
     }
 
-    /// Returns the version in use for `adoption`. A version published in the adoption takes
-    /// precedence over the private record.
+    /// Returns the version in use for `adoption`, preferring a published version to the private
+    /// record.
     #[must_use]
     pub fn of(&self, adoption: &Adoption) -> VersionInUse {
         let key = (adoption.adopter, adoption.slug.clone());

@@ -39,7 +39,7 @@ impl OwnFiles {
         self.import_from(own, &drafts.join(slug.as_str()), slug, manifest)
     }
 
-    /// Like [`Self::import`], but reads the files from `folder` itself.
+    /// Imports an asset's files from `folder`. Blocking.
     ///
     /// # Errors
     ///

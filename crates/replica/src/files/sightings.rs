@@ -21,21 +21,21 @@ use crate::derived::Derived;
 use crate::storage::StorageHandle;
 use kreisnetz_home::store::read_failure;
 
-/// Key under which the list of sightings is saved in the store.
+/// Store key for the list of sightings.
 const STORE_KEY: &str = "file_sightings_1";
 
 /// A record of an asset's files that this county has published, adopted or fetched.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Sighting {
     pub slug: Slug,
-    /// The latest epoch (signing key period) in which the publisher's catalog contained the files.
+    /// The latest key epoch in which the publisher's catalog contained the files.
     pub epoch: u64,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub version: Option<String>,
     pub manifest: Digest,
     pub publisher: PublisherId,
-    /// Whether a user has fetched the files. Such a record is kept forever, so that the user can be
-    /// warned even if the node has deleted the files.
+    /// Whether a user has fetched the files. Such a record is kept forever, so that the user can
+    /// still be warned after the files are deleted.
     pub is_fetched: bool,
 }
 
@@ -58,8 +58,7 @@ impl Sighting {
 
 pub type Table = BTreeMap<(PublisherId, Digest), Sighting>;
 
-/// Adds `sighting` to `table`, or updates the existing record for the same files. Returns the
-/// record.
+/// Inserts or updates `sighting` in `table`, and returns the stored record.
 pub fn record(table: &mut Table, sighting: Sighting) -> &mut Sighting {
     let (epoch, slug) = (sighting.epoch, sighting.slug.clone());
     let known = table.entry(sighting.key()).or_insert(sighting);
@@ -69,8 +68,8 @@ pub fn record(table: &mut Table, sighting: Sighting) -> &mut Sighting {
     known
 }
 
-/// A handle for updating the stored list of sightings. All updates must go through this handle or
-/// its clones.
+/// A shared handle for updating the stored list of sightings. All updates must go through this
+/// handle or its clones.
 #[derive(Clone, Debug)]
 pub struct Sightings {
     reader: Reader,

@@ -21,19 +21,17 @@ use crate::derived::Subject;
 const QUIET_PERIOD: Duration = Duration::from_millis(400);
 /// Maximum indexing delay while changes keep arriving.
 const DELAY_MAX: Duration = Duration::from_secs(10);
-/// Maximum number of pending changes for which a search waits until they are indexed.
+/// Maximum number of pending changes that count as a small batch. A search waits for a small batch
+/// to be indexed.
 const SMALL_BATCH_MAX: u64 = 128;
-/// Maximum time for which a small batch of changes stays unindexed if nobody searches.
+/// Maximum delay before a small batch of changes is indexed.
 const SMALL_BATCH_DELAY_MAX: Duration = Duration::from_secs(120);
-/// Maximum time that a search waits for a small batch to be indexed. After that, the search runs
-/// without those changes.
+/// Maximum time that a search waits for pending changes to be indexed.
 const CATCH_UP_MAX: Duration = Duration::from_secs(1);
-/// Minimum length of the pause before indexing starts, as a multiple of the duration of the last
-/// commit. This makes commits less frequent on a busy machine.
+/// Minimum pause before indexing, as a multiple of the last commit's duration.
 const QUIET_COMMITS: u32 = 9;
 const DELAY_COMMITS: u32 = 20;
-/// Upper limit for the measured duration of a commit. Even on a slow disk, indexing is delayed by
-/// at most [`DELAY_COMMITS`] times this value.
+/// Upper limit for the measured duration of a commit.
 const COMMIT_DURATION_MAX: Duration = Duration::from_secs(15);
 /// Maximum time spent indexing during shutdown. Remaining changes are indexed at the next start.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
@@ -47,7 +45,7 @@ pub(crate) struct Backlog(Arc<(Mutex<State>, Condvar)>);
 
 #[derive(Default)]
 struct State {
-    /// Sequence number of the last change that is stored and included in the derived state.
+    /// Sequence number of the last change that is ready to be indexed.
     upto: u64,
     /// Sequence number of the last change visible to searches.
     visible: u64,
@@ -62,16 +60,16 @@ struct State {
     recount: bool,
     /// Duration of the last commit.
     commit_duration: Duration,
-    /// Callbacks to run once the additional entries in `touched` are indexed.
+    /// Callbacks to run once the entries in `touched` are indexed.
     waiters: Vec<Callback>,
     /// Callers waiting for the entire change log to be indexed.
     log_waiters: Vec<Callback>,
     /// Pending liveness checks of the index thread.
     pings: Vec<Callback>,
     shutdown_at: Option<Instant>,
-    /// Whether background indexing is paused. Work that a caller is waiting for is still done.
+    /// Whether background indexing is paused.
     paused: bool,
-    /// Whether the index is temporarily unavailable. Callers do not wait for an unavailable index.
+    /// Whether the index is temporarily unavailable.
     suspended: bool,
     /// Error from a failed search.
     search_error: Option<String>,
@@ -80,8 +78,8 @@ struct State {
 
 /// Next task for the index thread.
 pub(crate) enum Work {
-    /// Reindex the `touched` entries, commit, and then call the `waiters`. If `recount` is set,
-    /// also reindex all adopted entries.
+    /// Reindex the `touched` entries and notify the `waiters`. `recount` also updates all adopter
+    /// counts.
     Flush {
         touched: BTreeSet<Subject>,
         recount: bool,
@@ -96,8 +94,7 @@ pub(crate) enum Work {
 }
 
 impl Backlog {
-    /// Records that all changes through `upto` are stored. `touched` lists other entries that they
-    /// affect.
+    /// Records that all changes up to `upto` are stored, and queues `touched` for reindexing.
     pub(crate) fn record_stored(&self, upto: u64, touched: impl IntoIterator<Item = Subject>) {
         let mut state = self.lock();
         let now = Instant::now();
@@ -139,7 +136,7 @@ impl Backlog {
         self.0.1.notify_one();
     }
 
-    /// If only a few changes are pending, blocks until they are indexed or a timeout expires.
+    /// Waits briefly for a small backlog to be indexed.
     pub(crate) fn catch_up(&self) {
         let mut state = self.lock();
         if !state.has_small_batch() || state.paused || !state.is_working() {
@@ -161,7 +158,7 @@ impl Backlog {
         }
     }
 
-    /// Returns the sequence number of the last pending change, if only a few changes are pending.
+    /// Returns the sequence number of the last pending change, if the backlog is small.
     pub(crate) fn small_batch_end(&self) -> Option<u64> {
         let state = self.lock();
         (state.has_small_batch() && !state.paused).then_some(state.upto)
@@ -189,7 +186,7 @@ impl Backlog {
         self.0.1.notify_one();
     }
 
-    /// Stops background indexing. Work that a caller is waiting for is still done.
+    /// Pauses background indexing. Waiting callers are still served.
     pub(crate) fn pause(&self) {
         self.lock().paused = true;
     }
@@ -206,8 +203,7 @@ impl Backlog {
         self.0.1.notify_one();
     }
 
-    /// Marks the index as temporarily unavailable and wakes all waiting callers. `touched` and
-    /// `recount` describe unfinished work, which is put back into the backlog.
+    /// Marks the index as unavailable, requeues the unfinished work and wakes all waiting callers.
     pub(crate) fn suspend(&self, touched: BTreeSet<Subject>, recount: bool) {
         let waiters = {
             let mut state = self.lock();
@@ -312,14 +308,15 @@ impl Backlog {
         waited.unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Ignores poisoning, since a panic in another thread cannot leave the state inconsistent.
+    /// Locks the state, ignoring poisoning.
     fn lock(&self) -> MutexGuard<'_, State> {
         self.0.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
 impl State {
-    /// Whether the index thread is guaranteed to wake a caller that starts waiting now.
+    /// Whether the index thread is running normally. If so, it is guaranteed to wake a caller that
+    /// starts waiting now.
     const fn is_working(&self) -> bool {
         self.failure.is_none() && !self.suspended && self.shutdown_at.is_none()
     }
@@ -335,8 +332,8 @@ impl State {
         waiters
     }
 
-    /// Returns when background indexing is due, given the arrival times of the newest and the
-    /// oldest pending change.
+    /// Returns when background indexing is due. `last` and `first` are the arrival times of the
+    /// newest and the oldest pending change.
     fn due_at(&self, last: Instant, first: Instant) -> Instant {
         // Index the entries in `touched` soon. They are not in the change log, so a crash would
         // lose the pending work.
@@ -357,8 +354,8 @@ impl State {
         }
     }
 
-    /// Returns the next task during shutdown. Pending entries that are not in the change log are
-    /// indexed first, because they would otherwise be lost.
+    /// Returns the next task during shutdown. Pending entries outside the change log are indexed
+    /// first, because they would otherwise be lost.
     fn shutdown_work(&mut self) -> Work {
         if self.touched.is_empty() {
             Work::Shutdown

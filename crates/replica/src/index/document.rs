@@ -25,8 +25,8 @@ pub const MIN_ADOPTERS_MAX: u64 = 100;
 
 /// Facets that are used for filtering but never displayed.
 pub mod hidden {
-    /// Pairs of a filter name and the facet that implements it. The facets are separate so that the
-    /// filters combine with AND.
+    /// Maps filter names to their hidden facets. The facets are separate so that the filters
+    /// combine with AND.
     pub const HAS: [(&str, &str); 3] = [
         ("files", "has_files"),
         ("cost", "has_cost"),
@@ -43,12 +43,12 @@ pub mod hidden {
     pub const YES: &str = "yes";
 }
 
-/// The data about an entry's adoptions and evaluations that goes into the search index.
+/// An entry's adoption and evaluation data for the search index.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct AdoptionSummary {
     /// Number of counties with a confirmed adoption.
     pub confirmed: u64,
-    /// Whether some county operates the entry but has not confirmed this for a year.
+    /// Whether some county's use has been unconfirmed for a year.
     pub has_unconfirmed: bool,
     /// Slugs of all adopters whose adoption has not ended.
     pub slugs: Vec<String>,
@@ -139,8 +139,7 @@ pub(crate) fn document(
     }
 }
 
-/// Returns the programmes that fund an entry. For a `county` entry, returns the programmes that the
-/// county participates in.
+/// Returns the funding programmes that an entry names.
 pub(crate) fn funding(entry: &Entry) -> Vec<Subject> {
     let mut programmes: Vec<_> = entry.funding().collect();
     if let Some(county) = entry.county() {
@@ -329,8 +328,7 @@ fn fields_of_use(entry: &Entry) -> Option<LocalText> {
     })
 }
 
-/// Returns the description plus kind-specific text, such as a request's need, a survey's question
-/// or a strategy's goals.
+/// Returns the searchable description text of an entry.
 fn description_text(entry: &Entry, language: &str) -> String {
     let texts = entry.description().into_iter().chain(entry.body_texts());
     texts

@@ -7,13 +7,10 @@ use std::path::{Path, PathBuf};
 
 use kreisnetz_home::FOLDER_MODE;
 
-/// Maximum number of undeletable old index folders to leave behind.
+/// Maximum number of old index folders that could not be deleted.
 const LEFTOVERS_MAX: usize = 16;
 
-/// Replaces whatever is at `folder` with an empty folder.
-///
-/// The old folder is renamed before it is deleted. Renaming needs no permissions on the folder's
-/// contents, so it works even if another user owns the files.
+/// Replaces `folder` with an empty folder, even if another user owns its files.
 pub fn clear(folder: &Path) -> io::Result<()> {
     // An administrator may have symlinked the index to another disk. Keep it there.
     let target = folder

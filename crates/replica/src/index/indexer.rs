@@ -23,8 +23,8 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::Clock;
 
 const THREAD_NAME: &str = "index";
-/// Number of processed entries after which the index is committed, even if more are pending. This
-/// limits how long searches and publications have to wait.
+/// Number of processed entries after which the index is committed. This limits how long searches
+/// and publications have to wait.
 const ENTRIES_PER_COMMIT: u64 = 65_536;
 /// Initial back-off after an index failure. Doubles with each consecutive failure.
 const RETRY_MIN: Duration = Duration::from_millis(250);
@@ -33,14 +33,14 @@ const RETRY_MAX: Duration = Duration::from_secs(5 * 60);
 /// Interval for checking whether a full disk has free space again.
 const DISK_POLL_INTERVAL: Duration = Duration::from_secs(5);
 
-/// Minimum time between two purges of erased entries from the index files. The limit keeps a member
-/// from overloading the index with erasures.
+/// Minimum time between two purges of erased entries from the index files. This keeps a member from
+/// overloading the index with erasures.
 const PURGE_INTERVAL_MIN: Duration = Duration::from_secs(24 * 60 * 60);
 
 /// Purge state, reset whenever the index is reopened.
 #[derive(Default)]
 struct Purges {
-    /// The membership that was current when blocked entries were last purged from disk.
+    /// The membership at the last purge of blocked entries.
     checked: Option<Arc<MembershipView>>,
     last: Option<Instant>,
 }
@@ -62,8 +62,7 @@ pub(crate) struct Indexer {
 }
 
 impl Indexer {
-    /// Spawns the index thread. It runs until shutdown, or until the store becomes unreadable. If
-    /// the store becomes unreadable, the thread calls `on_failure`.
+    /// Spawns the index thread. The thread calls `on_failure` if the store becomes unreadable.
     pub(crate) fn start(
         self,
         on_failure: impl Fn() + Send + 'static,
@@ -174,8 +173,7 @@ impl Indexer {
         Ok(())
     }
 
-    /// Reopens the index after a failure. A single failure may be transient. If the index fails
-    /// twice with no commit in between, it is rebuilt.
+    /// Reopens the index after a failure, or rebuilds it after repeated failures.
     fn open(&self) -> Result<IndexUpdater, IndexError> {
         let sequence = self.reader.sequence().map_err(read_failure)?;
         let open = if self.failures > 1 {

@@ -94,8 +94,7 @@ pub(crate) struct IndexUpdater {
     synonyms: Synonyms,
     /// Sequence number of the last change processed.
     seen: u64,
-    /// Sequence number of the last change that a new index must process to be complete. It is 0 for
-    /// an existing index.
+    /// Sequence number at which a new index is complete. 0 for an existing index.
     complete_at: u64,
     /// Remaining work, if a rebuild is in progress.
     rebuilding: Option<RebuildProgress>,
@@ -122,8 +121,7 @@ pub const SYNONYMS_FILE: &str = "synonyms.txt";
 /// Maximum size of the synonyms file.
 const SYNONYMS_BYTES_MAX: u64 = 4 * 1024 * 1024;
 
-/// Returns the built-in synonyms merged with the county's own. Invalid lines are logged and
-/// skipped, so that search keeps working.
+/// Loads the built-in and the county's own synonyms. Invalid lines are logged and skipped.
 pub fn load_synonyms(index: &Path) -> Synonyms {
     let file = index.with_file_name(SYNONYMS_FILE);
     let built_in = Synonyms::built_in();
@@ -155,8 +153,8 @@ pub(crate) struct IndexContext<'a> {
 }
 
 impl IndexUpdater {
-    /// Opens the index in `folder`. `sequence` is the number of the store's last change, which the
-    /// index need not have reached yet. An unusable index is replaced with an empty one.
+    /// Opens the index in `folder`, replacing it if it is unusable. `sequence` is the store's last
+    /// change.
     pub(crate) fn open(folder: &Path, sequence: u64, is_reader: bool) -> Result<Self, IndexError> {
         match catch_panic(|| Self::open_existing(folder, sequence, is_reader)) {
             Ok(updater) if updater.seen <= sequence => Ok(updater),
@@ -231,8 +229,7 @@ impl IndexUpdater {
         self.uncommitted
     }
 
-    /// Starts rebuilding the whole index. This is needed when the change log no longer reaches back
-    /// to the index's position.
+    /// Starts rebuilding the whole index.
     fn start_rebuild(&mut self, sequence: u64, context: &IndexContext<'_>) {
         tracing::info!(
             event = "index_rebuild",
@@ -249,8 +246,7 @@ impl IndexUpdater {
         });
     }
 
-    /// Indexes the next batch of changes, up to the sequence number `upto`. Returns whether more
-    /// changes remain.
+    /// Indexes the next batch of changes up to `upto`. Returns whether more remain.
     pub(crate) fn step(
         &mut self,
         upto: u64,
@@ -291,10 +287,8 @@ impl IndexUpdater {
         }
     }
 
-    /// Runs one step of a rebuild, which reindexes the next batch of a publisher's entries. Batches
-    /// keep a concurrent publish from waiting long.
-    ///
-    /// The index's position in the change log advances only after the last step.
+    /// Reindexes the next batch of entries during a rebuild. The index's position in the change log
+    /// advances only after the last batch.
     fn rebuild(
         &mut self,
         mut rebuilding: RebuildProgress,
@@ -322,8 +316,8 @@ impl IndexUpdater {
         Ok(true)
     }
 
-    /// Reindexes all adopted and judged entries to update their counts. Call this after the date or
-    /// the membership has changed.
+    /// Updates the adoption and review counts in the index. Call this after the date or the
+    /// membership has changed.
     pub(crate) fn recount(&mut self, context: &IndexContext<'_>) -> Result<(), IndexError> {
         let solutions = &context.derived.solutions;
         let judged = context.derived.judgements.subjects();
@@ -341,8 +335,7 @@ impl IndexUpdater {
         Ok(())
     }
 
-    /// Reindexes `subjects` and the entries that they adopt or judge. Each entry is indexed only
-    /// once.
+    /// Reindexes `subjects` and the entries that they adopt or review.
     pub(crate) fn reindex_with_related<'a>(
         &mut self,
         subjects: impl IntoIterator<Item = &'a Subject>,
@@ -427,8 +420,7 @@ impl IndexUpdater {
         Ok(programmes)
     }
 
-    /// Reindexes the entries that `programme` funds, so that they can be found by the programme's
-    /// current name.
+    /// Reindexes the entries that `programme` funds.
     fn index_funded(
         &mut self,
         programme: &Subject,
@@ -503,10 +495,7 @@ impl IndexUpdater {
     }
 }
 
-/// Builds an in-memory index of the entire store. Used to query a stopped node if its on-disk index
-/// is out of sync.
-///
-/// `check_cancelled` is called periodically and can abort the build by returning an error.
+/// Builds an in-memory index of the entire store. An error from `check_cancelled` aborts the build.
 pub fn index_in_memory(
     reader: &Reader,
     derived: &Derived,
@@ -546,8 +535,8 @@ pub fn index_in_memory(
     Ok(updater.searcher())
 }
 
-/// Returns the version of an entry that should be indexed, if any. If we use an entry that was
-/// recalled, the adopted version stays indexed so that our users can find the recall.
+/// Returns the version of an entry that should be indexed, if any. If we use a recalled entry, the
+/// adopted version stays indexed so that our users can find the recall.
 fn indexable_entry(
     known: &KnownPublisher,
     subject: &Subject,
@@ -573,7 +562,7 @@ fn indexable_entry(
     }
 }
 
-/// Whether `subject` is a product adoption that is represented by another entry in search results.
+/// Whether `subject` is a product adoption that is merged into another search hit.
 fn is_represented_use(subject: &Subject, derived: &Derived) -> bool {
     derived.solutions.lead(subject) != subject && derived.is_product_use(subject)
 }

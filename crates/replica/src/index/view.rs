@@ -29,13 +29,11 @@ pub struct IndexView {
     /// The searcher, or `None` if the index could not be opened.
     searcher: Option<Searcher>,
     state: IndexState,
-    /// Link to the index thread, which reopens the index if a search fails. `None` for a stopped
-    /// node.
+    /// Handle to the index thread. `None` for a stopped node.
     backlog: Option<Backlog>,
-    /// The index of a stopped node. It is opened lazily, since most queries do not need it.
+    /// The lazily opened index of a stopped node.
     on_demand: Option<Arc<OnDemand>>,
-    /// Records that this view has already waited for pending changes to be indexed. A query waits
-    /// only once, even if it runs many searches.
+    /// Whether this view has already waited for pending changes to be indexed.
     caught_up: OnceLock<()>,
 }
 
@@ -73,8 +71,7 @@ impl IndexView {
         }
     }
 
-    /// Wraps the index of a stopped node, deferring `open` until the first call to
-    /// [`Self::ensure_open`].
+    /// Creates a view that opens the index on the first call to [`Self::ensure_open`].
     pub fn on_demand(open: impl FnOnce() -> Result<Searcher, Failure> + Send + 'static) -> Self {
         let index = OnDemand::new(Box::new(|| open().map(Self::from_searcher)));
         Self {
@@ -120,13 +117,12 @@ impl IndexView {
         }
     }
 
-    /// Returns the sequence number of the last change visible to searches, or `None` for a stopped
-    /// node, which never lags.
+    /// Returns the sequence number of the last searchable change, or `None` for a stopped node.
     pub fn visible(&self) -> Option<u64> {
         self.backlog.as_ref().map(Backlog::visible)
     }
 
-    /// If only a few changes are pending, blocks until they are indexed. Waits only once per view.
+    /// Waits for a small backlog to be indexed, at most once per view.
     pub fn catch_up(&self) {
         if let Some(backlog) = &self.backlog {
             self.caught_up.get_or_init(|| backlog.catch_up());
@@ -138,10 +134,7 @@ impl IndexView {
         self.state
     }
 
-    /// Runs a search.
-    ///
-    /// If a few changes are pending, the first search on a view blocks for up to one second until
-    /// they are indexed. If the index is unreadable, it is reopened in the background.
+    /// Runs a search. May block for up to one second while pending changes are indexed.
     ///
     /// # Errors
     ///
@@ -150,8 +143,7 @@ impl IndexView {
         self.with_searcher(|searcher| searcher.search(query))
     }
 
-    /// Returns up to `limit` entries that have `link`, at most one per publisher. Only considers
-    /// publishers for which `filter` returns `true`.
+    /// Returns up to `limit` entries that have `link`, one per publisher that passes `filter`.
     ///
     /// # Errors
     ///
@@ -166,8 +158,7 @@ impl IndexView {
         self.all_linked([link], limit, |id| filter(id) && seen.insert(*id))
     }
 
-    /// Returns up to `limit` entries for each of `links`. `filter` is called with the publisher of
-    /// each entry, and decides whether the entry is included.
+    /// Returns up to `limit` entries for each of `links`, from publishers that pass `filter`.
     ///
     /// # Errors
     ///

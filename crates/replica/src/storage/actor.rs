@@ -30,15 +30,14 @@ impl Storage {
         self.signer.as_ref().map(Signer::identity)
     }
 
-    /// Returns the delegation that authorises this node's signing key, or `None` on a read-only
-    /// node.
+    /// Returns the certificate for this node's signing key, or `None` on a read-only node.
     #[must_use]
     pub fn delegation(&self) -> Option<&Signed<Delegation>> {
         self.signer.as_ref().map(Signer::delegation)
     }
 
-    /// Pauses background indexing, for use in benchmarks. Our own entries are still indexed. The
-    /// index catches up after the next start.
+    /// Pauses background indexing until the next start. Our own entries are still indexed. Used in
+    /// benchmarks.
     pub fn pause_index(&self) {
         self.backlog.pause();
     }
@@ -108,8 +107,7 @@ impl Storage {
         self.commit_batch(batch)
     }
 
-    /// Adds a write to the batch. For any other command, commits the batch and then runs the
-    /// command.
+    /// Handles one command. Writes are added to `batch`, and other commands commit it first.
     fn dispatch(&mut self, command: Command, batch: &mut Batch) -> Step {
         match command {
             Command::Group(commands) => {
@@ -234,7 +232,7 @@ impl Storage {
     }
 
     /// Whether there is enough disk space for a command. Running out of space during a write would
-    /// close the store and terminate the process.
+    /// terminate the process.
     fn has_space_for(&self, command: &Exclusive) -> bool {
         match command {
             Exclusive::Publish { .. } | Exclusive::UpdateCharter { .. } => {
@@ -281,11 +279,7 @@ impl Storage {
         applied.map_or_else(ControlFlow::Break, ControlFlow::Continue)
     }
 
-    /// Deletes an unused identity. An identity is in use if:
-    ///
-    /// - it is ours,
-    /// - it has a catalog, or
-    /// - a vouch, the charter or the policy refers to it.
+    /// Deletes a publisher's identity unless it is still in use.
     fn forget_identity(&mut self, publisher: &PublisherId) -> Result<(), Failure> {
         let is_bare = |known: &KnownPublisher| known.head.is_none() && *publisher != self.own();
         let is_removable = self

@@ -9,11 +9,11 @@ use tokio::sync::watch;
 
 use crate::derived::{Derived, KnownPublisher, MembershipView};
 
-/// Tracks the identities, vouches and policy from which membership is computed.
+/// Tracks the inputs for computing membership.
 #[derive(Debug)]
 pub(crate) struct AdmissionTracker {
     charter: Arc<Chain>,
-    /// The tracked data. It is shared with the latest membership view and copied on write.
+    /// The tracked identities, vouches and policy. Copied on write.
     register: Arc<Register>,
     /// Incremented whenever an identity or vouch changes.
     changes: watch::Sender<u64>,
@@ -99,8 +99,7 @@ impl AdmissionTracker {
     }
 }
 
-/// Computes the membership once, and marks disputed members in `derived`. Use this when no storage
-/// thread is running.
+/// Computes the membership without a storage thread, and marks disputed members in `derived`.
 pub fn compute_membership(
     own: PublisherId,
     charter: Arc<Chain>,

@@ -17,9 +17,7 @@ const PUTS_PER_COMMIT: usize = 64;
 /// Total size of entries, in bytes, at which a batch is full.
 const BYTES_PER_COMMIT: u64 = 32 * 1024 * 1024;
 
-/// Pending writes for one transaction, with no more than one catalog per publisher.
-///
-/// Identities are written before catalogs.
+/// The pending writes for one transaction. Identities are written before catalogs.
 #[derive(Debug, Default)]
 pub(crate) struct Batch {
     identities: Vec<PutIdentity>,
@@ -69,8 +67,7 @@ impl Batch {
         self.identities.push(identity);
     }
 
-    /// Commits all writes that the store accepts. On a disk error, returns the batch so that its
-    /// callers can be notified.
+    /// Commits all writes that the store accepts. On a disk error, returns the batch to the caller.
     pub(crate) fn commit(self, store: &mut Store) -> Result<CommittedBatch, (StorageError, Self)> {
         match self.write(store) {
             Ok((identities, puts)) => Ok(CommittedBatch {
@@ -122,7 +119,7 @@ impl CommittedBatch {
             .map(|(put, _)| Arc::clone(&put.identity))
     }
 
-    /// Whether the batch replaced a stored catalog with a competing version (a fork).
+    /// Whether the batch replaced a stored catalog with a conflicting version.
     pub(crate) fn has_loser(&self) -> bool {
         let mut outcomes = self.puts.iter().map(|(_, outcome)| outcome);
         outcomes.any(|outcome| {

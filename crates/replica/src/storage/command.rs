@@ -35,8 +35,7 @@ pub(crate) struct PutIdentity {
 #[derive(Debug)]
 pub(crate) enum Command {
     Put(Put),
-    /// Verify a catalog on the storage thread, and then store it. This is used for our own catalog,
-    /// and for catalogs that are too small to be worth verifying on another thread.
+    /// Verify a catalog on the storage thread, then store it.
     PutUnverified {
         delta: Box<Delta>,
         reply: oneshot::Sender<StoreOutcome>,
@@ -178,7 +177,7 @@ pub enum ImportOutcome {
     /// The catalog was stored with this head. For our own catalog, the head may be the result of a
     /// merge.
     Stored(Verified<Head>),
-    /// The same or a newer head is already stored.
+    /// The same or a newer version is already stored.
     AlreadyStored,
     /// Rejected, with the reason code.
     Rejected(&'static str),

@@ -29,10 +29,10 @@ const REWRITE_INTERVAL_MIN: Duration = Duration::from_secs(if cfg!(test) { 0 } e
 const REPLACED_FILE_GRACE: Duration = Duration::from_secs(60);
 
 impl Storage {
-    /// Runs all deletions that are due. The catalogs of former members are deleted only if
-    /// `is_settled` is `true`.
+    /// Runs all due deletions. Returns the publishers whose catalogs were deleted since the last
+    /// call.
     ///
-    /// Returns the publishers whose catalogs were deleted since the last call. An error stops the
+    /// Former members' catalogs are deleted only if `is_settled` is `true`. An error stops the
     /// storage thread.
     pub(super) fn sweep(&mut self, is_settled: bool) -> Result<Vec<PublisherId>, Failure> {
         let replaced = &mut self.erasure.replaced;
@@ -52,9 +52,8 @@ impl Storage {
         Ok(std::mem::take(&mut self.erasure.deleted))
     }
 
-    /// Deletes blocked entries and catalogs. Returns `true` if anything was deleted, in which case
-    /// the caller must recompute the membership. If the disk is full, the deletion is left for a
-    /// later call.
+    /// Deletes blocked entries and catalogs. Returns whether the membership must be recomputed. If
+    /// the disk is full, the deletion is left for a later call.
     pub(super) fn apply_blocks(&mut self) -> Result<bool, Failure> {
         if !self.has_blocked() || !self.disk_space.make_space() {
             return Ok(false);
@@ -76,8 +75,8 @@ impl Storage {
         Ok(!entries.is_empty() || !catalogs.is_empty())
     }
 
-    /// Deletes a member's erased and blocked entries from the catalogs of that member's former
-    /// identities. Returns `false` if there is not enough disk space.
+    /// Applies members' erasures and blocks to their former identities. Returns `false` if the disk
+    /// is full.
     pub(super) fn inherit_blocks(&mut self) -> Result<bool, Failure> {
         let (derived, membership) = (
             self.derived.borrow().clone(),
@@ -119,8 +118,7 @@ impl Storage {
         Ok(true)
     }
 
-    /// Returns the slugs of a publisher's entries whose content may still be stored, including old
-    /// versions that we keep.
+    /// Returns the slugs of a publisher's entries whose content may still be stored.
     fn unblocked_slugs(&self, publisher: &PublisherId) -> Result<BTreeSet<Slug>, Failure> {
         let reader = self.store.reader();
         let pinned = pinned_versions(&self.derived.borrow(), self.own()).into_iter();
@@ -135,12 +133,10 @@ impl Storage {
         Some(self.derived.borrow().head(publisher)?.rank().digest)
     }
 
-    /// Restores entries that were deleted from a publisher's catalog while another identity
-    /// replaced it. Once the publisher is a member again, its catalog is deleted so that it is
-    /// fetched again in full.
+    /// Deletes the incomplete catalogs of readmitted publishers, so that they are fetched again.
     ///
-    /// This waits until the publisher has signed a new head, which shows that its node can serve
-    /// the catalog.
+    /// It first waits for the publisher to sign a new head. That shows that the publisher's node
+    /// can serve the catalog.
     fn refetch_readmitted(&mut self, is_settled: bool) -> Result<(), Failure> {
         if !is_settled {
             return Ok(());
@@ -186,8 +182,8 @@ impl Storage {
         self.apply_deletion(&subjects, Some(publisher))
     }
 
-    /// Finally deletes the erased entries whose quarantine has ended. Returns `false` if a full
-    /// disk prevents this.
+    /// Permanently deletes erased entries after their quarantine. Returns `false` if the disk is
+    /// full.
     fn expire_erasures(&mut self) -> Result<bool, Failure> {
         let now = self.clock.now();
         let sequence = self.store.reader().sequence().map_err(read_failure)?;
@@ -243,8 +239,7 @@ impl Storage {
         Ok(())
     }
 
-    /// Rewrites the store file if it still contains deleted data. Returns `false` if a rewrite was
-    /// needed but failed.
+    /// Rewrites the store file to purge deleted data. Returns `false` on failure.
     fn rewrite(&mut self) -> Result<bool, Failure> {
         if !self.store.reader().needs_rewrite().map_err(read_failure)? {
             return Ok(true);
@@ -303,10 +298,8 @@ fn catalogs(derived: &Derived) -> impl Iterator<Item = (&PublisherId, &KnownPubl
 
 /// Returns a lower and an upper bound on the true time, in case the local clock is wrong.
 ///
-/// - The lower bound is `now` or the date of the newest head of another member, whichever is
-///   earlier.
-/// - The upper bound is `now` or the date of the second-newest head, whichever is later. Using the
-///   second-newest head keeps a single member from raising the bound.
+/// The bounds come from `now` and the dates of other members' catalogs. The upper bound uses the
+/// second-newest date, so that a single member cannot raise it.
 fn time_bounds(
     derived: &Derived,
     membership: &MembershipView,

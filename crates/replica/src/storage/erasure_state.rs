@@ -19,13 +19,12 @@ pub(crate) struct ErasureState {
     pub(super) home: Home,
     /// Digest of the charter whose entry blocks were last applied.
     pub(super) charter: Option<Digest>,
-    /// The inputs with which each replaced identity was last checked for entries to delete. The
-    /// check is skipped while they are unchanged.
+    /// The inputs of the last deletion check for each replaced identity.
     pub(super) inherited: BTreeMap<PublisherId, Inheritance>,
     /// A time range in which no erased entry is due for final deletion. It is reset when the store
     /// changes.
     pub(super) quiet: Range<Timestamp>,
-    /// Sequence number of the store's last change at the time of the last deletion run.
+    /// The store's sequence number at the last deletion run.
     pub(super) sequence: u64,
     pub(super) former_members: BTreeMap<PublisherId, Timestamp>,
     /// Deleted catalogs that the network task has not been told about yet.
@@ -35,12 +34,12 @@ pub(crate) struct ErasureState {
     pub(super) is_overdue: Arc<AtomicBool>,
 }
 
-/// The inputs that determine which entries must be deleted from the catalog of a replaced identity.
+/// The inputs that decide what to delete from a replaced identity's catalog.
 #[derive(Debug, Eq, PartialEq)]
 pub(super) struct Inheritance {
     pub(super) member: PublisherId,
     pub(super) charter: Digest,
-    /// The head digests of the replaced identity and of the member that replaces it.
+    /// The head digests of the old and the new identity.
     pub(super) heads: [Option<Digest>; 2],
 }
 

@@ -12,8 +12,8 @@ use kreisnetz_home::failpoint::Failpoint;
 use kreisnetz_home::store::{read_failure, storage_failure};
 
 impl Storage {
-    /// Merges a version of our own catalog, received from a peer or a bundle, with the stored
-    /// version. An error stops the storage thread.
+    /// Merges a received version of our own catalog with the stored version. An error stops the
+    /// storage thread.
     pub(super) fn repair(&mut self, delta: Delta) -> Result<StoreOutcome, Failure> {
         if !self.disk_space.make_space() {
             return Ok(StoreOutcome::Failed);
@@ -117,9 +117,8 @@ impl Storage {
         Ok(())
     }
 
-    /// Deletes the catalog versions that were replaced by a fork and whose retention has ended.
-    /// Starts the retention period for newly replaced versions. If the disk is full, this is
-    /// deferred to the next day.
+    /// Deletes the expired catalog versions that lost a conflict. Also starts the retention period
+    /// for versions that have newly lost one.
     pub(super) fn expire_losers(&mut self) -> Result<(), Failure> {
         if self.disk_space.can_write() {
             self.store
@@ -130,8 +129,7 @@ impl Storage {
         Ok(())
     }
 
-    /// Logs warnings at startup if another machine has signed heads in our name, or if our identity
-    /// has moved to another signing key.
+    /// Logs a warning at startup if another machine has signed our catalog or our key was replaced.
     pub(super) fn warn_at_start(&self) -> Result<(), Failure> {
         let count = self.foreign_count()?;
         if count > 0 {
@@ -158,8 +156,9 @@ impl Storage {
         }
     }
 
-    /// Logs a warning about `head` if it was signed on another machine, and returns whether it was.
-    /// `known` is the number of such heads before `head` was processed.
+    /// Warns if another machine signed `head`, and returns whether it did.
+    ///
+    /// `known` is the previous number of heads from other machines.
     fn warn_if_foreign(&self, head: &Verified<Head>, known: u64) -> Result<bool, Failure> {
         let is_new = self.foreign_count()? > known;
         if is_new {

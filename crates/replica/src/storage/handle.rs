@@ -41,7 +41,7 @@ impl From<StorageStopped> for Failure {
 pub struct WriteGroup(Vec<Command>);
 
 impl WriteGroup {
-    /// Adds an identity. The receiver yields whether it was new.
+    /// Adds an identity to the write group. The receiver reports whether it was new.
     pub fn identity(
         &mut self,
         identity: Arc<Identity>,
@@ -81,8 +81,8 @@ impl StorageHandle {
         )
     }
 
-    /// Verifies a pulled catalog against the stored one and stores it durably. A version of our own
-    /// catalog is merged instead.
+    /// Verifies a downloaded catalog and stores it durably. A version of our own catalog is merged
+    /// instead.
     ///
     /// # Errors
     ///
@@ -111,7 +111,7 @@ impl StorageHandle {
         }
     }
 
-    /// Stores an identity durably, before any of its catalogs. Returns whether it was new.
+    /// Stores an identity durably. Returns whether it was new.
     ///
     /// # Errors
     ///
@@ -136,8 +136,8 @@ impl StorageHandle {
             .map_err(|_| StorageStopped)
     }
 
-    /// Stores two conflicting heads of one catalog. Does nothing if an already stored conflict
-    /// takes precedence.
+    /// Stores a conflict between two versions of a catalog. Does nothing if a stored conflict takes
+    /// precedence.
     ///
     /// # Errors
     ///
@@ -147,8 +147,8 @@ impl StorageHandle {
             .await?
     }
 
-    /// Compares a head with the stored history of its publisher. If the head is in our name but was
-    /// signed on another machine, raises an alarm for the operator.
+    /// Compares a catalog head with the stored history. Raises an alarm if another machine signed
+    /// it in our name.
     ///
     /// # Errors
     ///
@@ -158,8 +158,9 @@ impl StorageHandle {
             .await?
     }
 
-    /// Clears the alarm about heads that another machine signed in our name. `count` must be the
-    /// current number of those heads. Otherwise nothing changes and the result is `false`.
+    /// Clears the alarm about another machine signing our catalog.
+    ///
+    /// Returns `false` and does nothing if `count` is not the current number of incidents.
     ///
     /// # Errors
     ///
@@ -176,8 +177,7 @@ impl StorageHandle {
             .await?
     }
 
-    /// Stops keeping entries that were displaced when a fork was merged. Call this after saving
-    /// them as drafts.
+    /// Deletes entries that were overwritten in a merge. Save them as drafts first.
     ///
     /// # Errors
     ///
@@ -187,7 +187,7 @@ impl StorageHandle {
             .await?
     }
 
-    /// Signs a new head of our catalog and stores it durably. The result is safe to announce.
+    /// Signs a new version of our catalog and stores it durably.
     ///
     /// # Errors
     ///
@@ -222,8 +222,8 @@ impl StorageHandle {
             .await
     }
 
-    /// Deletes an identity. The identity is kept if it has a catalog, or if a vouch, the charter or
-    /// the policy refers to it.
+    /// Deletes a publisher's identity unless it is still in use. It is in use if it has a catalog,
+    /// or if a vouch, the charter or the policy refers to it.
     ///
     /// # Errors
     ///
@@ -233,7 +233,7 @@ impl StorageHandle {
             .await
     }
 
-    /// Returns the position of our next head, for use in references between new entries.
+    /// Returns the epoch and sequence number of our next catalog version.
     ///
     /// # Errors
     ///
@@ -243,7 +243,7 @@ impl StorageHandle {
             .await?
     }
 
-    /// Whether the command queue is full, in which case servers respond with "busy".
+    /// Whether the command queue is full.
     #[must_use]
     pub fn is_full(&self) -> bool {
         self.commands.capacity() == 0
@@ -272,7 +272,7 @@ impl StorageHandle {
             .await?
     }
 
-    /// Durably records the version in use for our adoption `slug`, without publishing it.
+    /// Privately records which version we use for our adoption `slug`.
     ///
     /// # Errors
     ///
@@ -292,8 +292,7 @@ impl StorageHandle {
         .await?
     }
 
-    /// Verifies and stores a statement in which another member attests to having seen a head.
-    /// Redundant statements are not stored.
+    /// Verifies and stores another member's confirmation that it has seen a catalog.
     ///
     /// # Errors
     ///
@@ -303,8 +302,7 @@ impl StorageHandle {
             .await?
     }
 
-    /// Runs the daily tasks if the date has changed. They recount adopters and delete old catalog
-    /// versions that a fork replaced.
+    /// Runs the daily tasks, such as recounting adopters, if the date has changed.
     ///
     /// # Errors
     ///
@@ -325,7 +323,7 @@ impl StorageHandle {
             .await?
     }
 
-    /// Like [`Self::admit`], under the current policy.
+    /// Recomputes the membership under the current policy.
     ///
     /// # Errors
     ///
@@ -336,10 +334,10 @@ impl StorageHandle {
             .await?
     }
 
-    /// Runs all deletions that are due, and purges the deleted data from disk. The catalogs of
-    /// former members are deleted only if `is_settled` is `true`.
+    /// Runs all due deletions. Returns the publishers whose catalogs were deleted since the last
+    /// call.
     ///
-    /// Returns the publishers whose catalogs were deleted since the last call.
+    /// Former members' catalogs are deleted only if `is_settled` is `true`.
     ///
     /// # Errors
     ///

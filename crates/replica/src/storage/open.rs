@@ -26,12 +26,11 @@ use kreisnetz_home::store::{self, read_failure};
 use kreisnetz_home::system::clock::Clock;
 use kreisnetz_home::{Home, charter_file};
 
-/// Maximum number of changes indexed synchronously at startup. A larger backlog is processed in the
+/// Maximum number of changes indexed synchronously at startup. A larger backlog is indexed in the
 /// background.
 const LAG_MAX: u64 = 1_024;
 
-/// Opens a home's storage, recovers from any crash, and updates the index if it is only slightly
-/// behind. The caller must hold the home lock.
+/// Opens the node's storage and recovers from any crash. The caller must hold the home lock.
 ///
 /// # Errors
 ///
@@ -47,8 +46,8 @@ pub fn open(
     open_with_lag(home, charter, policy, clock, LAG_MAX)
 }
 
-/// Like [`open`], but updates the index synchronously only if it is no more than `lag_max` changes
-/// behind.
+/// Opens the node's storage like [`open`]. The index is updated synchronously only if it is at most
+/// `lag_max` changes behind.
 pub fn open_with_lag(
     home: &Home,
     charter: Arc<Chain>,
@@ -148,7 +147,7 @@ pub fn open_with_lag(
     ))
 }
 
-/// Opens the index and applies a small backlog. A larger one is left to the index thread.
+/// Opens the index, and updates it if it is only slightly behind.
 fn open_index(
     folder: &Path,
     context: &IndexContext<'_>,

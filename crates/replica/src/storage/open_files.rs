@@ -31,8 +31,8 @@ impl OpenFiles {
         lost.map(|(path, _)| path.clone()).collect()
     }
 
-    /// Runs `replace`, which may replace the files, and then records the new files. They are
-    /// therefore not reported as lost.
+    /// Runs `replace` and then records the files anew. Replaced files are therefore not reported as
+    /// lost.
     pub(super) fn replace<T>(&self, replace: impl FnOnce() -> T) -> T {
         let mut files = self.lock();
         let result = replace();

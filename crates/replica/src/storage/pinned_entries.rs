@@ -31,8 +31,8 @@ fn version(to: &EntryRef) -> Option<PinnedVersion> {
     Some((to.publisher(), to.slug().clone(), to.pin()?.1))
 }
 
-/// Returns the versions of `subject` that our adoptions and judgements refer to, as `(sequence
-/// number, digest)`. An element is `None` if the version is unknown.
+/// Returns the versions of `subject` that we have adopted or reviewed, as `(sequence number,
+/// digest)`. An unknown version is `None`.
 pub fn referenced_versions(
     derived: &Derived,
     own: PublisherId,
@@ -86,8 +86,8 @@ impl Storage {
             .map_err(|error| store::storage_failure(&error))
     }
 
-    /// Updates the private version record for an adoption that is about to be signed. Returns the
-    /// version of the adopted entry that the store must keep.
+    /// Records the version in use for an adoption. Returns the entry version that the store must
+    /// keep.
     fn track_adoption(
         &self,
         key: Subject,
@@ -130,7 +130,7 @@ impl Storage {
         Ok(pinned)
     }
 
-    /// Privately records which version we use for our adoption `slug`. Nothing is published.
+    /// Privately records which version we use for our adoption `slug`.
     pub(super) fn record_version(
         &mut self,
         slug: Slug,

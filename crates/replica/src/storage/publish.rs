@@ -14,20 +14,20 @@ use super::state::{Step, respond, respond_and_stop};
 use kreisnetz_home::failpoint::Failpoint;
 use kreisnetz_home::store;
 
-/// The changes to sign in a new head.
+/// A request to publish changes to our catalog.
 #[derive(Debug)]
 pub struct PublishCommand {
-    /// The changes to publish. If there are none, a new head is signed for the unchanged catalog.
+    /// The changes to publish. If empty, the catalog is only re-signed.
     pub changes: Vec<Change>,
-    /// The head that the changes were planned against. `None` for the first publication.
+    /// The catalog version that the changes are based on. `None` for the first publication.
     pub based_on: Option<Rank>,
 }
 
-/// A new head that is signed and durably stored, and can therefore be announced.
+/// A signed and stored catalog head, ready to be announced.
 #[derive(Clone, Debug)]
 pub struct PublishedHead {
     pub head: Verified<Head>,
-    /// The delta, if it can be sent along with the announcement.
+    /// The changes, if they can be included in the announcement.
     pub change: Option<SmallDelta>,
 }
 
@@ -74,7 +74,7 @@ pub(super) fn failure(error: PublishError) -> Failure {
 }
 
 impl Storage {
-    /// Returns the position of our next head.
+    /// Returns the epoch and sequence number of our next catalog version.
     pub(super) fn next_position(&self) -> Result<Position, Failure> {
         let signer = self.signer.as_ref().ok_or_else(store::needs_identity)?;
         let derived = self.derived.borrow();
@@ -93,7 +93,8 @@ impl Storage {
         })
     }
 
-    /// Signs and stores a new head. Replies once it is durable, without waiting for the index.
+    /// Signs and stores a new version of our catalog. Replies once it is durable, without waiting
+    /// for the index.
     pub(super) fn publish(
         &mut self,
         request: PublishCommand,

@@ -32,7 +32,7 @@ pub struct Storage {
     pub(crate) versions_file: std::path::PathBuf,
     /// The signer for our catalog, or `None` on a read-only node.
     pub(crate) signer: Option<Signer>,
-    /// See [`StoreView::fork_changes`](super::StoreView::fork_changes).
+    /// Notifies subscribers when the state of catalog forks changes.
     pub(crate) forks: watch::Sender<()>,
     pub(crate) indexer: Option<Indexer>,
     pub(crate) backlog: Backlog,
@@ -95,8 +95,8 @@ impl Storage {
         self.run_daily_tasks()
     }
 
-    /// Updates the derived state after the entries `subjects` were deleted. If a whole catalog was
-    /// deleted, `catalog` is its publisher.
+    /// Updates the derived state after entries or a whole catalog were deleted. `catalog` is the
+    /// publisher of the deleted catalog, if any.
     pub(super) fn apply_deletion(
         &mut self,
         subjects: &[Subject],
@@ -121,7 +121,7 @@ impl Storage {
         Ok(())
     }
 
-    /// Persists when a head with a future date was received. A write error is only logged.
+    /// Saves the arrival time of a future-dated catalog version. Errors are only logged.
     fn store_postdated(
         &mut self,
         publisher: &PublisherId,
@@ -137,8 +137,7 @@ impl Storage {
         Ok(())
     }
 
-    /// Runs the daily tasks if the date has changed. They recount adopters and delete old catalog
-    /// versions that a fork replaced.
+    /// Runs the daily tasks, such as recounting adopters, if the date has changed.
     pub(super) fn run_daily_tasks(&mut self) -> Result<(), Failure> {
         let today = self.clock.today();
         if today != self.counted_on {
@@ -155,8 +154,7 @@ impl Storage {
         self.derived.send_replace(Arc::new(derived));
     }
 
-    /// Applies a catalog update to `derived`. Returns the entries that need reindexing in addition
-    /// to the changed ones, such as entries whose adopters changed.
+    /// Applies a catalog update to `derived`. Returns the additional entries to reindex.
     fn apply_update(
         &self,
         update: &VerifiedUpdate,

@@ -27,7 +27,7 @@ const NOW: Timestamp = Timestamp::from_seconds(1_800_000_000);
 const UELZEN: usize = 1;
 const COESFELD: usize = 2;
 
-/// Signs the next head on another machine and returns the complete catalog.
+/// Signs `changes` on another machine and returns the complete catalog.
 fn sign(county: &mut County, changes: Vec<Change>, issued: Timestamp) -> Box<Delta> {
     county.publish_at(changes, issued);
     Box::new(county.delta(Since::Start))
@@ -50,7 +50,7 @@ fn create_store(path: &Path, signer: &Signer) -> Store {
     store
 }
 
-/// A test node for the county of Uelzen. It knows the identity of the county of Coesfeld.
+/// A test node that knows one other county.
 struct Node {
     storage: StorageHandle,
     view: StoreView,

@@ -3,8 +3,7 @@
 
 use std::time::Duration;
 
-/// Length of a pause, as a multiple of the preceding work time. This limits the work to 5% of one
-/// CPU.
+/// Ratio of pause to work time. Limits the work to 5% of one CPU.
 const PAUSE_FACTOR: u32 = 19;
 /// Maximum pause.
 const PAUSE_MAX: Duration = Duration::from_secs(60);

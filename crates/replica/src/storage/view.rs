@@ -63,8 +63,7 @@ impl StoreView {
         self.admission.clone()
     }
 
-    /// Returns a receiver that is notified when the state about forks may have changed. That state
-    /// comprises the alarm, and the entries and catalogs that a fork displaced.
+    /// Subscribes to changes in the state of catalog forks.
     #[must_use]
     pub fn fork_changes(&self) -> watch::Receiver<()> {
         self.forks.clone()

@@ -5,13 +5,13 @@ use kreisnetz_store::{StorageError, Store, WitnessOutcome};
 
 use crate::derived::{Derived, MembershipView};
 
-/// The result of processing a statement in which a member attests to having seen a head.
+/// The result of processing a member's confirmation that it has seen a catalog.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum WitnessResult {
     /// The statement is valid. It was stored unless it was redundant.
     Accepted(WitnessOutcome),
-    /// The statement was ignored, and the peer is not penalised. This happens if it is not from a
-    /// member, is signed with a replaced key, or concerns a catalog that is not stored.
+    /// The statement was ignored, for example because it is from a non-member. The peer is not
+    /// penalised.
     Irrelevant,
     /// The statement is invalid. The peer that sent it is penalised.
     Invalid(WitnessError),

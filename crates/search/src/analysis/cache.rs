@@ -23,10 +23,9 @@ pub(crate) struct WordId {
 #[derive(Debug)]
 pub(crate) struct WordCache {
     language: Language,
-    /// Maps each word as written to its ID. The keys are zero-padded arrays, which avoids a pointer
-    /// indirection per lookup.
+    /// Maps each spelling, zero-padded, to its word ID.
     spellings: HashMap<[u8; SPELLING_BYTES_MAX], WordId>,
-    /// Maps each normalized word to its ID. All spellings of a word have the same ID.
+    /// Maps each normalized word to its ID.
     surfaces: HashMap<Box<str>, WordId>,
     text: String,
 }
@@ -77,8 +76,7 @@ impl WordCache {
         Some(id)
     }
 
-    /// Analyzes the word `raw`, adds it to the cache and returns its ID. Returns `None` if the word
-    /// is empty or too long to be indexed.
+    /// Adds a word to the cache and returns its ID. Returns `None` for an empty or overlong word.
     fn intern(&mut self, raw: &str) -> Option<WordId> {
         let surface = Some(fold::fold(raw, self.language)).filter(|word| is_indexable(word))?;
         if let Some(id) = self.surfaces.get(surface.as_str()) {

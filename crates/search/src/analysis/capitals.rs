@@ -4,14 +4,13 @@
 /// German nouns that are spelled like English stop words.
 const NOUNS: [&str; 2] = ["Most", "Not"];
 
-/// Boolean operators that users type out of habit. These are not abbreviations.
+/// Boolean operators that users type out of habit.
 const OPERATORS: [&str; 6] = ["AND", "OR", "NOT", "UND", "ODER", "NICHT"];
 
 /// Capitalization style of a text.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Capitalization {
-    /// Whether capitalization carries information. It does not if a text of several words is in all
-    /// caps.
+    /// Whether capitalization is meaningful. `false` for an all-caps text of several words.
     is_significant: bool,
 }
 

@@ -20,16 +20,14 @@ const ENDINGS: [&str; 12] = [
     "", "e", "n", "s", "en", "er", "es", "em", "ern", "se", "sen", "ses",
 ];
 
-/// Minimum lengths for recognizing a word at the end of a compound whose beginning is unknown. Each
-/// pair is `(length of the word, length of the beginning)`. It is enough to meet one pair.
+/// Minimum lengths for accepting a compound's last part after an unknown prefix, as `(part,
+/// prefix)` pairs.
 const TRUSTED_HEAD_LENGTHS: [(usize, usize); 2] = [(6, 3), (5, 5)];
 
-/// Minimum length that a word needs to be recognized at the start of a compound whose remainder is
-/// unknown.
+/// Minimum length of a compound's first part if the rest is unknown.
 const TRUSTED_FIRST_PART_MIN: usize = 7;
 
-/// Minimum length that a word needs to be recognized in the middle of a compound whose end is
-/// unknown.
+/// Minimum length of a compound's middle part if the rest is unknown.
 const TRUSTED_MIDDLE_PART_MIN: usize = 5;
 
 /// German verb prefixes. A word with one of these prefixes is not a compound.
@@ -39,8 +37,7 @@ const VERB_PREFIXES: [&str; 35] = [
     "wieder", "zer", "zu", "hinter", "herum", "heraus", "voraus", "zuruck", "zusammen",
 ];
 
-/// Returns the forms that `word` can take inside a compound, shortest first. Forms with a different
-/// stem are excluded, so *buchen* does not yield *Buch*.
+/// Returns the forms that `word` can take inside a compound, shortest first.
 pub(crate) fn bases(word: &Word) -> Vec<String> {
     let plain = stem::word(strip_inflection(&word.surface).to_owned(), Language::German);
     let mut bases = vec![word.surface.clone()];
@@ -60,7 +57,7 @@ pub(crate) fn bases(word: &Word) -> Vec<String> {
     bases
 }
 
-/// Number of leading letters that are checked before a word is looked up in the lexicon.
+/// Number of leading letters used to prefilter lexicon lookups.
 pub(crate) const PREFIX_LETTERS: usize = 5;
 
 /// The set of words that can be parts of compounds.
@@ -68,15 +65,14 @@ pub(crate) trait Lexicon {
     /// Whether `word` is in the lexicon.
     fn contains(&self, word: &str) -> bool;
 
-    /// Quickly checks whether `text` may start with a known word of at least [`PREFIX_LETTERS`]
-    /// letters. There are no false negatives.
+    /// Whether `text` may start with a known word of at least [`PREFIX_LETTERS`] letters. There are
+    /// no false negatives.
     fn may_contain_prefix(&self, text: &str) -> bool {
         let _ = text;
         true
     }
 
-    /// Quickly checks whether any known word may end in the same letters as `text`. There are no
-    /// false negatives.
+    /// Whether `text` may have the ending of a known word. There are no false negatives.
     fn may_contain_ending(&self, text: &str) -> bool {
         let _ = text;
         true
@@ -118,7 +114,7 @@ pub(crate) struct Matcher<'a> {
     prefix_cache: RefCell<HashMap<&'a str, bool>>,
     /// Caches whether the text after the word consists of known words.
     suffix_cache: RefCell<HashMap<&'a str, bool>>,
-    /// Caches whether a form of the word, followed by a linking element, spells an unrelated word.
+    /// Cached results of `is_other_word`.
     other_word_cache: RefCell<HashMap<(&'a str, &'static str), bool>>,
 }
 
@@ -134,7 +130,7 @@ impl<'a> Matcher<'a> {
         }
     }
 
-    /// Whether `compound` has a form of the searched word as one of its parts.
+    /// Whether `compound` contains the searched word as one of its parts.
     pub(crate) fn matches(&self, compound: &'a str) -> bool {
         if !compound.is_ascii() {
             return false;
@@ -159,7 +155,7 @@ impl<'a> Matcher<'a> {
     }
 }
 
-/// A compound, split into an occurrence of the searched word and the text before and after it.
+/// A compound, split around the searched word.
 struct Split<'s, 'a> {
     matcher: &'s Matcher<'a>,
     prefix: &'a str,
@@ -208,9 +204,8 @@ impl<'a> Split<'_, 'a> {
                 && !self.splits_without_base())
     }
 
-    /// Whether the compound can be split into known words that do not contain the searched word.
-    /// For example, *Landkreise* splits into *Land* and *Kreise*, so *Reise* is not one of its
-    /// parts.
+    /// Whether the compound also splits without the searched word, as *Land-Kreise* does without
+    /// *Reise*.
     fn splits_without_base(&self) -> bool {
         let compound = format!("{}{}{}", self.prefix, self.base, self.suffix);
         is_segmentable(
@@ -244,10 +239,7 @@ impl<'a> Split<'_, 'a> {
             .or_insert_with(|| is_segmentable(suffix, &ENDINGS, self.matcher.lexicon))
     }
 
-    /// Whether the text after the searched word is acceptable even though it is not a known word.
-    ///
-    /// The text must be pronounceable, and the searched word must be too long to have matched by
-    /// chance. The word needs seven letters at the start of a compound, and five in the middle.
+    /// Whether the unknown text after the searched word is a plausible part of a compound.
     fn has_trusted_suffix(&self) -> bool {
         let letters = if self.prefix.is_empty() {
             TRUSTED_FIRST_PART_MIN
@@ -259,8 +251,7 @@ impl<'a> Split<'_, 'a> {
             && is_plausible(self.suffix)
     }
 
-    /// Whether appending `link` to the searched word gives an unrelated known word. For example,
-    /// *Burg* + *er* gives *Bürger*, whereas *Kind* + *er* is still a form of *Kind*.
+    /// Whether the searched word plus `link` is an unrelated word, such as *Burg* + *er*.
     fn is_other_word(&self, link: &'static str) -> bool {
         let is_other = || {
             let joined = format!("{}{link}", self.base);
@@ -299,14 +290,13 @@ fn is_segmentable(text: &str, endings: &[&str], lexicon: &dyn Lexicon) -> bool {
     Segmenter::segment(text, endings, lexicon).is_some()
 }
 
-/// Splits a text into known words and linking elements. It tries the longest word first and
-/// backtracks on failure.
+/// Splits a text into known words, by backtracking.
 struct Segmenter<'a> {
     text: &'a str,
     /// Suffixes allowed after the last word.
     endings: &'a [&'a str],
     lexicon: &'a dyn Lexicon,
-    /// Bit set of offsets from which segmentation has already failed. Offsets never exceed
+    /// Bit set of the offsets at which segmentation has already failed. Offsets never exceed
     /// [`WORD_BYTES_MAX`].
     failed_offsets: u128,
     parts: Vec<Range<usize>>,

@@ -5,8 +5,7 @@ use unicode_normalization::char::is_combining_mark;
 
 use super::Language;
 
-/// Lowercases a word and strips accents. For German, also maps `ä` and `ae` to `a` (likewise for
-/// the other umlauts), and `ß` to `ss`.
+/// Lowercases a word and strips accents. For German, also maps `ae` to `a`, `ß` to `ss` and so on.
 pub(crate) fn fold(word: &str, language: Language) -> String {
     let lower: String = if word.is_ascii() {
         word.to_ascii_lowercase()
@@ -22,8 +21,7 @@ pub(crate) fn fold(word: &str, language: Language) -> String {
     }
 }
 
-/// Drops the `e` from `ae`, `oe` and `ue`. Keeps it if the pair follows a vowel or `q`, as in
-/// *neue*, *Bauer* and *Quelle*.
+/// Drops the `e` from `ae`, `oe` and `ue` where they spell an umlaut.
 fn collapse_digraphs(word: &str) -> String {
     let mut folded = String::with_capacity(word.len());
     let mut before = [' '; 2];

@@ -2,15 +2,14 @@
 
 use std::ops::Range;
 
-/// One or more alphanumeric words that are joined by hyphens, dots or similar characters. Each word
-/// is stored as a byte range into the text.
+/// One or more words joined by hyphens, dots or similar characters. Each word is a byte range into
+/// the text.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(crate) struct Group {
     pub(crate) parts: Vec<Range<usize>>,
 }
 
-/// Whether `c` joins adjacent runs: hyphens, dots, underscores, apostrophes and German gender
-/// markers.
+/// Whether `c` joins two words, as a hyphen or a dot does.
 fn is_joiner(c: char) -> bool {
     matches!(
         c,
@@ -27,8 +26,7 @@ fn is_joiner(c: char) -> bool {
     )
 }
 
-/// Splits `text` at whitespace and punctuation. Words that are joined by a hyphen or a dot stay in
-/// one group.
+/// Splits `text` into words, keeping hyphenated words together.
 pub(crate) fn split(text: &str) -> impl Iterator<Item = Group> + '_ {
     let mut rest = parts(text).peekable();
     std::iter::from_fn(move || {

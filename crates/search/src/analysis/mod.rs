@@ -55,7 +55,7 @@ pub(crate) struct QueryForm {
     pub(crate) english: Word,
 }
 
-/// A word of a query. A hyphenated word is stored both as separate parts and as one joined word.
+/// A word of a query, possibly hyphenated.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(crate) struct Token {
     /// The full token, including separators.
@@ -70,8 +70,7 @@ impl Token {
         self.joined.is_some() && self.parts.len() == 2 && self.parts[0].german.surface == "e"
     }
 
-    /// Returns the token as a single word, or `None` if its parts cannot be joined, as in
-    /// *Tempo-30*.
+    /// Returns the token's parts joined into one word, if possible.
     pub(crate) fn as_one_word(&self) -> Option<&QueryForm> {
         self.joined
             .as_ref()
@@ -85,7 +84,7 @@ pub(crate) fn words(text: &str, language: Language) -> Vec<Word> {
     stem::words(surfaces(text, language), language)
 }
 
-/// Returns the folded words of a text, without stop words.
+/// Returns the normalized words of a text, without stop words.
 pub(crate) fn surfaces(text: &str, language: Language) -> Vec<String> {
     let mut surfaces = Vec::new();
     for_each_raw_word(text, |raw, keeps_stop_word| {
@@ -97,8 +96,8 @@ pub(crate) fn surfaces(text: &str, language: Language) -> Vec<String> {
     surfaces
 }
 
-/// Calls `visit` with each word of `text` as written. The second argument of `visit` returns
-/// whether the word must be kept even if it is a stop word.
+/// Calls `visit` with each word of `text`, and with a closure that tells whether it is exempt from
+/// stop word removal.
 fn for_each_raw_word(text: &str, mut visit: impl FnMut(&str, &dyn Fn() -> bool)) {
     let text: Cow<'_, str> = if text.is_ascii() || is_nfc(text) {
         text.into()
@@ -167,8 +166,7 @@ fn analyze_form(raw: &str, capitals: Capitalization) -> Option<QueryForm> {
     })
 }
 
-/// Concatenates the parts of a group. Returns `None` if a part is a number, as in years and
-/// versions.
+/// Joins the parts of a hyphenated word. Returns `None` if a part is a number.
 fn join(text: &str, group: &Group) -> Option<String> {
     let is_number = |part: &std::ops::Range<usize>| {
         text[part.clone()].bytes().all(|byte| byte.is_ascii_digit())

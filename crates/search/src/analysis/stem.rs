@@ -35,7 +35,7 @@ const IRREGULAR: [(&str, &str); 25] = [
     ("zentrums", "zentrum"),
 ];
 
-/// Stems folded words, preserving their order.
+/// Stems normalized words, preserving their order.
 pub(crate) fn words(surfaces: Vec<String>, language: Language) -> Vec<Word> {
     let plain: Vec<String> = surfaces
         .iter()
@@ -51,8 +51,7 @@ pub(crate) fn words(surfaces: Vec<String>, language: Language) -> Vec<Word> {
         .collect()
 }
 
-/// Cheaply checks whether the word `surface` could have the stem `stem`, by comparing their first
-/// letters.
+/// Quickly checks whether the word `surface` could have the given `stem`.
 pub(crate) fn may_be_form_of(surface: &str, stem: &str) -> bool {
     let has_same_initial = |other: &str| surface.as_bytes().first() == other.as_bytes().first();
     has_same_initial(stem)
@@ -61,7 +60,7 @@ pub(crate) fn may_be_form_of(surface: &str, stem: &str) -> bool {
             .any(|(word, irregular)| *irregular == stem && has_same_initial(word))
 }
 
-/// Stems a single folded word.
+/// Stems a single normalized word.
 pub(crate) fn word(surface: String, language: Language) -> Word {
     words(vec![surface], language)
         .pop()
@@ -71,8 +70,7 @@ pub(crate) fn word(surface: String, language: Language) -> Word {
         })
 }
 
-/// Guesses other forms of a German verb that the stemmer would not relate to it. For example,
-/// *gesperrt* gives *sperren*, and *bewassern* gives *bewasserung*.
+/// Guesses related forms of a German verb, such as *sperren* for *gesperrt*.
 pub(crate) fn derivations(surface: &str) -> Vec<Word> {
     let mut forms = Vec::new();
     let plain = strip_inflection(surface);
@@ -107,8 +105,7 @@ pub(crate) fn derivations(surface: &str) -> Vec<Word> {
     words(forms, Language::German)
 }
 
-/// Strips only the inflectional suffix from a folded German word: *wohnungen* becomes *wohnung*,
-/// not *wohn*.
+/// Strips the inflection from a normalized German word: *wohnungen* becomes *wohnung*.
 pub(crate) fn strip_inflection(surface: &str) -> &str {
     let plain = strip_feminine_suffix(surface, Language::German);
     for ending in ["ern", "en", "er", "es", "em", "e"] {
@@ -129,8 +126,7 @@ pub(crate) fn strip_inflection(surface: &str) -> &str {
     }
 }
 
-/// Strips feminine suffixes (*Bürgerinnen* → *Bürger*, *Lehrerin* → *Lehrer*), but leaves verbs
-/// such as *beginnen* and *gewinnen* unchanged.
+/// Strips a German feminine suffix: *Lehrerin* becomes *Lehrer*.
 fn strip_feminine_suffix(surface: &str, language: Language) -> &str {
     if language == Language::English {
         return surface;
@@ -162,8 +158,7 @@ fn correct_stem(plain: &str, stem: String, language: Language) -> String {
         .unwrap_or_else(|| strip_missed_plural(plain, stem))
 }
 
-/// Strips plural endings that Snowball misses, so that *Busse* matches *Bus* and *Kitas* matches
-/// *Kita*.
+/// Strips plural endings that the Snowball stemmer misses, as in *Kitas*.
 fn strip_missed_plural(plain: &str, stem: String) -> String {
     let is_loan_plural = stem == plain
         && stem.len() >= 5

@@ -1,9 +1,7 @@
 //! Typo detection by edit distance and phonetic similarity.
 
-/// Whether two words differ by exactly one insertion, deletion, substitution or adjacent
-/// transposition (optimal string alignment distance 1).
-///
-/// The first letter must match, since it is rarely mistyped. This keeps *Bank* and *Rank* distinct.
+/// Whether two words differ by one insertion, deletion, substitution or swap. The first letter must
+/// match.
 pub(crate) fn is_one_edit_apart(left: &str, right: &str) -> bool {
     if left == right
         || left.chars().next() != right.chars().next()
@@ -28,8 +26,7 @@ pub(crate) fn is_one_edit_apart(left: &str, right: &str) -> bool {
     }
 }
 
-/// Whether two folded words sound the same. Ignores doubled letters and *h*, and equates *d*/*t*,
-/// *i*/*y*, *c*/*k* and *f*/*ph*/*v*.
+/// Whether two normalized words sound the same.
 pub(crate) fn sound_alike(left: &str, right: &str) -> bool {
     phonetic_key(left).eq(phonetic_key(right))
 }

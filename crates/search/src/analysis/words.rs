@@ -29,7 +29,7 @@ static PART_PREFIX_HASHES: LazyLock<WordHashes> =
 static PART_ENDINGS: LazyLock<EndingFilter> =
     LazyLock::new(|| PARTS.iter().map(String::as_str).collect());
 
-/// Whether a folded word is a stop word.
+/// Whether a normalized word is a stop word.
 pub(crate) fn is_stop_word(word: &str, language: Language) -> bool {
     match language {
         Language::German => STOP_GERMAN.contains(word),
@@ -37,34 +37,33 @@ pub(crate) fn is_stop_word(word: &str, language: Language) -> bool {
     }
 }
 
-/// Whether `typed` is a filler word, which only serves to phrase a question. Case matters: the verb
-/// *sucht* is a filler, but the noun *Sucht* is not.
+/// Whether `typed` is a filler word in a query, such as *sucht* ("looks for"). Case matters: the
+/// noun *Sucht* ("addiction") is not a filler.
 pub(crate) fn is_filler(typed: &str) -> bool {
     typed == "wissen" || (typed != "Sucht" && FILLER.contains(&fold(typed, Language::German)))
 }
 
-/// Whether `word` is so generic that it applies to most entries. It is compared by spelling, not by
-/// stem.
+/// Whether `word` is so generic that it applies to most entries.
 pub(crate) fn is_generic(word: &Word) -> bool {
     GENERIC_STEMS.contains(&word.stem) && !word.surface.starts_with("helfer")
 }
 
-/// Whether a word is specific. Generic words, fillers and stop words are not specific.
+/// Whether a word is neither generic, a filler nor a stop word.
 pub(crate) fn is_specific(word: &Word) -> bool {
     !is_generic(word) && !FILLER.contains(&word.surface) && !STOP_GERMAN.contains(&word.surface)
 }
 
-/// Whether a folded word is in the list of German compound parts. `hash` must be its hash.
+/// Whether a normalized word is a known part of German compounds. `hash` must be its hash.
 pub(crate) fn is_part(word: &str, hash: u64) -> bool {
     PART_HASHES.contains(&hash) && PARTS.contains(word)
 }
 
-/// Like [`is_part`], without a precomputed hash.
+/// Whether a normalized word is a known part of German compounds.
 pub(crate) fn is_listed(word: &str) -> bool {
     PARTS.contains(word)
 }
 
-/// Whether `prefix` is the hash of the first letters of a word in the list of compound parts.
+/// Whether a known compound part starts with the letters hashed in `prefix`.
 pub(crate) fn is_part_prefix(prefix: u64) -> bool {
     PART_PREFIX_HASHES.contains(&prefix)
 }
@@ -74,7 +73,7 @@ pub(crate) fn part_endings() -> &'static EndingFilter {
     &PART_ENDINGS
 }
 
-/// Returns the listed compound parts, folded and sorted.
+/// Returns the known compound parts, normalized and sorted.
 pub(crate) fn parts() -> impl Iterator<Item = &'static str> {
     PARTS.iter().map(String::as_str)
 }

@@ -682,7 +682,7 @@ pub(crate) const ROWS: &[Row] = &[
     ),
 ];
 
-/// A held-out set of titles, written after the analyzer was tuned on the first set.
+/// Test entries that were not used for tuning.
 pub(crate) const HELD_OUT: &[Row] = &[
     (
         "kleve",

@@ -148,8 +148,7 @@ const JUDGMENTS: &[Judgment] = &[
     ("nonsense", "\"\" ()", &[]),
 ];
 
-/// Queries for the entries that were not used for tuning. The expected results were written down
-/// before the queries were first run.
+/// Queries for the entries that were not used for tuning.
 const HELD_OUT: &[Judgment] = &[
     ("inflection", "Impftermin", &["impftermine"]),
     ("inflection", "Loipen", &["loipen"]),

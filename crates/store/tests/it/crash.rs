@@ -11,14 +11,13 @@ use rand_chacha::rand_core::{Rng, SeedableRng};
 use crate::disk::{Image, Machine};
 use crate::fixtures::{assert_consistent, uelzen};
 
-/// Digests of the catalog heads that the store reported as written, by sequence number.
+/// Digests of the committed catalog heads, by sequence number.
 type AckedHeads = BTreeMap<u64, Digest>;
 
 const PUBLICATIONS: u64 = 12;
 const IMAGES: u64 = 200;
 
-/// Publishes a series of entries and some withdrawals. Returns the catalog heads that the store
-/// reported as written.
+/// Publishes and withdraws some entries. Returns the committed heads.
 fn run(machine: &Machine, store: &mut Store) -> AckedHeads {
     let mut acked = AckedHeads::new();
     for number in 1..=PUBLICATIONS {
@@ -36,8 +35,7 @@ fn run(machine: &Machine, store: &mut Store) -> AckedHeads {
     acked
 }
 
-/// Returns the file of an empty, closed store. Tests start from this file, so that a power cut
-/// never interrupts the creation of the store.
+/// Returns the file of an empty, closed store.
 fn empty_store_file() -> Vec<u8> {
     let machine = Machine::default();
     drop(Store::create_in(machine.store(), network()).unwrap());
@@ -48,8 +46,7 @@ fn open(machine: &Machine) -> Store {
     Store::open_in(machine.store()).expect("store should open after a power cut")
 }
 
-/// Asserts that the store is consistent after a power cut. No head that was reported as written may
-/// be lost, and no sequence number may be reused.
+/// Asserts that the store kept all committed heads after a power cut.
 fn assert_recovered(image: &Image, acked: &AckedHeads, seed: &str) {
     let mut store = open(&image.machine);
     let county = uelzen();

@@ -36,8 +36,7 @@ enum Step {
         length: u64,
     },
     Sync,
-    /// Marks the point at which the store reported this sequence number as written. This is not a
-    /// disk operation.
+    /// Marker for the point at which this sequence number was committed.
     Acknowledged(u64),
 }
 
@@ -52,8 +51,7 @@ pub(crate) enum InjectedFault {
     OnceAfter(u64),
 }
 
-/// The state of the file after a power cut, and the last sequence number that was reported as
-/// written before the cut.
+/// The file after a power cut, and the last committed sequence number.
 pub(crate) struct Image {
     pub(crate) machine: Machine,
     pub(crate) acknowledged: u64,
@@ -98,8 +96,7 @@ impl Machine {
         self.0.lock().unwrap().journal.len()
     }
 
-    /// Simulates a power cut after the first `steps` recorded operations. `start` is the content
-    /// that the file had before the first operation.
+    /// Simulates a power cut after `steps` operations on the file content `start`.
     pub(crate) fn cut_power(&self, start: &[u8], steps: usize, rng: &mut ChaCha8Rng) -> Image {
         let mut durable = start.to_vec();
         let mut pending = Vec::new();
@@ -181,8 +178,7 @@ fn apply(file: &mut Vec<u8>, step: &Step) {
     }
 }
 
-/// Applies an unflushed write to `file`. Each page is randomly written in full, written in part, or
-/// not written.
+/// Applies a random part of an unflushed write to `file`.
 fn apply_partially(file: &mut Vec<u8>, step: &Step, rng: &mut ChaCha8Rng) {
     let Step::Write { offset, data } = step else {
         if rng.next_u32().is_multiple_of(2) {

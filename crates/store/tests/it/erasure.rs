@@ -67,8 +67,7 @@ impl Replica {
         self.store_catalog(catalog(&self.origin, &uelzen()));
     }
 
-    /// Verifies and stores a catalog without checking for blocked entries. This simulates a
-    /// download that started before the entries were blocked.
+    /// Verifies and stores a catalog without checking for blocked entries.
     fn store_catalog(&mut self, catalog: Delta) {
         let update = catalog.verify(&[], |_| None).unwrap();
         self.store.put(&update).unwrap();

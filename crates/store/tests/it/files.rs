@@ -167,8 +167,7 @@ fn rejects_newer_layout() {
     );
 }
 
-/// Helper that another test runs as a child process and then kills. It publishes in a loop and
-/// prints each catalog head to stderr.
+/// Child process of another test. It publishes until it is killed.
 #[test]
 #[ignore = "the child process of another test"]
 fn a_victim_publishes_until_it_is_killed() {

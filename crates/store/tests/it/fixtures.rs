@@ -75,8 +75,7 @@ impl County {
         self.keys.verify(&self.keys.forge(edit))
     }
 
-    /// Applies `changes` to the catalog that consists of `stored`, and signs the result with
-    /// sequence number `seq`. `known` must contain the encoded entries of that catalog.
+    /// Applies `changes` to the `stored` leaves and signs the result as version `seq`.
     pub(crate) fn full_update(
         &self,
         stored: &[Leaf],
@@ -152,8 +151,7 @@ impl County {
     }
 }
 
-/// Verifies a publisher's stored head, Merkle root and entries. Returns the sequence number, or 0
-/// if no catalog is stored.
+/// Verifies a publisher's stored catalog and returns its sequence number, or 0.
 pub(crate) fn assert_consistent(reader: &Reader, publisher: &PublisherId) -> u64 {
     let Some(stream) = reader.delta(publisher, Since::Start).unwrap() else {
         return 0;

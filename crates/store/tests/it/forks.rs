@@ -10,8 +10,7 @@ use kreisnetz_testkit::{START, entry, put, slug, withdraw};
 
 use crate::fixtures::{assert_consistent, delta, memory_store, uelzen};
 
-/// Returns a store in which a county has published one initial entry, followed by each of `changes`
-/// in a separate catalog version.
+/// Returns a store with one initial entry and one catalog version per change.
 fn store_with(changes: &[Change]) -> Store {
     let mut store = memory_store(&[]);
     for change in [put("kuubu", "1")].iter().chain(changes) {

@@ -12,8 +12,7 @@ fn empty_store_file() -> Vec<u8> {
     machine.file()
 }
 
-/// Publishes until an error occurs. Returns the last sequence number that was stored successfully,
-/// and the error.
+/// Publishes until an error occurs. Returns the last stored sequence number and the error.
 fn publish_until_error(machine: &Machine) -> (u64, Option<StorageError>) {
     let mut acknowledged = 0;
     let mut store = match Store::open_in(machine.store()) {

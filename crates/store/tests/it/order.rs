@@ -9,8 +9,7 @@ use proptest::sample::select;
 
 use crate::fixtures::{assert_consistent, coesfeld, memory_store, uelzen};
 
-/// Generates catalogs of two counties from a small set of epochs, sequence numbers and slugs, so
-/// that collisions are frequent.
+/// Generates catalog updates that often collide.
 fn update() -> impl Strategy<Value = VerifiedUpdate> {
     let leaves =
         proptest::collection::btree_map(0_u8..4, select(&["a", "b", "mistake", "recall"]), 0..4);

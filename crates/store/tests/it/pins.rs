@@ -19,8 +19,7 @@ fn versions<const N: usize>(digests: [Digest; N]) -> BTreeSet<PinnedVersion> {
         .into()
 }
 
-/// Returns a store that has received two versions of one entry. If `keep` is true, the first
-/// version is pinned.
+/// Returns a store with a replaced entry. `keep` pins the old version.
 fn store_with_kuubu(uelzen: &County, keep: bool) -> Store {
     let mut store = memory_store(&[uelzen]);
     let first = uelzen.full_update(&[], vec![put("kuubu", "2.1.0")], 1, &[]);

@@ -9,8 +9,7 @@ use crate::fixtures::{County, coesfeld, county, memory_store};
 
 const UELZEN: PublisherId = PublisherId::from_bytes([7; 32]);
 
-/// Returns a statement by the county `by` that it has seen the test publisher's catalog version
-/// `seq`. The statement is signed on `day`.
+/// Returns a statement, signed on `day`, that the county `by` has seen catalog version `seq`.
 fn witness_by(by: &County, seq: u64, day: u64) -> VerifiedWitness {
     let item = FrontierItem {
         publisher: UELZEN,

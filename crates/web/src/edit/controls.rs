@@ -17,13 +17,12 @@ use super::values::{SCORE, is_multiline, is_within, next_row, parts, rows};
 use super::wording::Wording;
 use crate::desk::{Proposal, Values};
 
-/// Name prefix of the radio buttons with which the user picks an entry from search results.
+/// Name prefix of the radio buttons for picking a search result.
 pub(super) const PICK: &str = "_pick:";
-/// The value of the menu option "another licence". If it is chosen, the form then asks for the
-/// licence's name.
+/// Value of the menu option "another licence".
 const OTHER_LICENCE: &str = "?";
 
-/// Common licences. Each is paired with the suffix of its message key `edit-licence-…`.
+/// Common licences, each with the suffix of its message key.
 const LICENCES: [(&str, &str); 11] = [
     ("CC-BY-4.0", "documents"),
     ("CC-BY-SA-4.0", "share-alike"),
@@ -42,7 +41,7 @@ const LANGUAGES: [&str; 6] = ["de", "en", "fr", "nl", "pl", "da"];
 const RADIOS_MAX: usize = 9;
 /// Maximum number of entry searches that one form page runs.
 const SEARCHES_MAX: usize = 8;
-/// Length limit from which a plain text field is shown as a text area, in characters.
+/// A text field is shown as a text area if it allows at least this many characters.
 const LONG_TEXT: usize = 500;
 
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
@@ -70,12 +69,11 @@ pub(super) enum Widget {
 #[derive(Clone, Default)]
 pub(super) struct Control {
     pub(super) widget: Widget,
-    /// Path of the field that the control edits. Errors with this path are shown at the control.
-    /// Empty for a button.
+    /// Path of the field that the control edits. Empty for a button.
     pub(super) key: String,
     pub(super) name: String,
     pub(super) label: String,
-    /// The control's label, prefixed with the labels of the groups that contain it.
+    /// The control's label, prefixed with the labels of its groups.
     pub(super) full_label: String,
     pub(super) hint: String,
     pub(super) note: String,
@@ -118,7 +116,7 @@ impl Control {
 pub(super) struct Builder<'a> {
     wording: Wording<'a>,
     proposal: &'a Proposal,
-    /// The values of the published entry, which limit what can be changed.
+    /// The values of the published entry.
     published: &'a Values,
     /// Name of the list to which the user asked to add a row.
     extended: &'a str,
@@ -143,8 +141,8 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// Returns the controls for the top-level `fields`. If `marks_optional` is set, the labels of
-    /// optional fields say that they are optional.
+    /// Returns the controls for `fields`. `marks_optional` adds "optional" to the labels of
+    /// optional fields.
     pub(super) fn section(&mut self, fields: &[Field], marks_optional: bool) -> Vec<Control> {
         for field in fields {
             let start = self.controls.len();
@@ -171,8 +169,7 @@ impl<'a> Builder<'a> {
         std::mem::take(&mut self.controls)
     }
 
-    /// Returns the names and values to render as hidden inputs. These are the values within
-    /// `fields` that have no visible control.
+    /// Returns the names and values of the hidden inputs.
     pub(super) fn hidden(&self, fields: &BTreeSet<String>) -> Vec<(String, String)> {
         let values = self.proposal.values.clone().into_iter();
         values
@@ -263,7 +260,6 @@ impl<'a> Builder<'a> {
         self.push(Control::default(), Widget::End);
     }
 
-    /// Adds a button. Screen readers also read out the label of the group that contains it.
     fn button(&mut self, label: String, operation: String) {
         let control = Control {
             label,
@@ -274,8 +270,7 @@ impl<'a> Builder<'a> {
         self.push(control, Widget::Button);
     }
 
-    /// Adds one control for the German text, and one for each other language in which the text
-    /// exists.
+    /// Adds one text control per language.
     fn languages(&mut self, control: Control, widget: Widget) {
         let (name, label) = (control.name.clone(), control.label.clone());
         let german = Control {
@@ -313,8 +308,7 @@ impl<'a> Builder<'a> {
         values.into_iter().map(labelled).collect()
     }
 
-    /// Returns the id and the label of each goal in a strategy's form, including a goal that was
-    /// just added.
+    /// Returns the id and the label of each goal in a strategy's form.
     fn goals(&self) -> Vec<(String, String)> {
         let goal = |row: u16| {
             let number = self.wording.ui.fill("edit-goal", u64::from(row) + 1);
@@ -389,8 +383,7 @@ impl<'a> Builder<'a> {
         self.input(control, Widget::Select);
     }
 
-    /// Adds a group of checkboxes for a list. Values that are already ticked keep their positions
-    /// in the list.
+    /// Adds a group of checkboxes for a list field.
     fn any_of(&mut self, mut control: Control, element: &Shape) {
         let (values, name) = (&self.proposal.values, control.name.clone());
         let ticked = rows(values, &name).into_iter();
@@ -447,8 +440,7 @@ impl<'a> Builder<'a> {
         self.input(control, Widget::Search);
     }
 
-    /// Adds a text input for the name of an organisation. If the organisation already refers to an
-    /// entry, adds a control for that reference instead.
+    /// Adds the control for an organisation's name or reference.
     fn organisation(&mut self, mut control: Control) {
         control.name = format!("{}.ref", control.key);
         if self.value(&control.name).is_empty() {
@@ -515,8 +507,7 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// Adds the controls for a map of scores or dates. Every criterion gets a score control, but
-    /// only stages that already have a date get a date control.
+    /// Adds the controls for a map of scores or dates.
     fn keyed(&mut self, control: Control, shape: &Shape) {
         let (Shape::DateOf(terms) | Shape::ScoreOf(terms)) = shape else {
             return;
@@ -538,8 +529,8 @@ impl<'a> Builder<'a> {
         });
     }
 
-    /// Returns the indices of the rows to show for the list `name`. An empty row is added if the
-    /// user asked for one, or if the list is empty and `at_least_one` is set.
+    /// Returns the indices of the rows to show for the list `name`. `at_least_one` adds a blank row
+    /// to an empty list.
     fn rows_of(&self, name: &str, at_least_one: bool) -> BTreeSet<u16> {
         let mut shown = rows(&self.proposal.values, name);
         let next = next_row(&self.proposal.values, name);

@@ -28,7 +28,7 @@ pub(super) struct Difference {
     pub(super) after: Excerpt,
 }
 
-/// An excerpt of a changed text: the changed words, and some context before and after them.
+/// The changed words of a text, with some context.
 pub(super) struct Excerpt {
     pub(super) start: String,
     pub(super) changed: String,
@@ -42,8 +42,7 @@ impl Excerpt {
 }
 
 impl Description<'_> {
-    /// Formats the value of a top-level field as lines of text. Returns no lines if the field has
-    /// no value.
+    /// Formats the value of a top-level field as lines of text.
     pub(super) fn lines(&self, field: &Field) -> Vec<String> {
         self.describe(field.name, &field.shape)
     }
@@ -157,7 +156,7 @@ impl Description<'_> {
     }
 }
 
-/// Returns an excerpt of each of two texts that shows where they differ.
+/// Returns the differing part of each of the two texts.
 fn excerpts(texts: &[String; 2]) -> [Excerpt; 2] {
     let [before, after] =
         (texts.each_ref()).map(|text| Vec::from_iter(text.split_inclusive([' ', '\n'])));

@@ -35,7 +35,7 @@ impl Editor<'_> {
         terminal::line(&self.desk.user().name)
     }
 
-    /// Whether the URL asks for the short form that releases a new version.
+    /// Whether the URL asks for the form that releases a new version.
     pub(super) fn is_release(&self) -> bool {
         self.ui.parameter("view") == Some("release")
     }
@@ -70,8 +70,7 @@ impl Editor<'_> {
         self.ui.entry_link(&self.subject(action)?)
     }
 
-    /// Returns a sentence with the comment of the approver who sent the proposal back, if there is
-    /// one.
+    /// Formats the approver's comment on a returned proposal, if any.
     pub(super) fn comment(&self, summary: &Summary) -> Option<String> {
         let comment = summary.comment.as_ref()?;
         let args = kreisnetz_api::args!["user" => &comment.user, "text" => &comment.text];

@@ -32,12 +32,12 @@ struct Page<'a> {
     title: String,
     intro: Option<String>,
     subject: Option<Link>,
-    /// Links to related tasks and proposals. The note of each link is shown in front of it.
+    /// Links to related tasks and proposals.
     pointers: Vec<Link>,
     comment: Option<String>,
     is_stored_now: bool,
     errors_title: String,
-    /// Links to the controls that have errors. The note of each link is the label of that control.
+    /// Links to the controls that have errors.
     errors: Vec<Link>,
     conflicts: Vec<Detail>,
     target: String,
@@ -172,9 +172,7 @@ pub(super) fn page(
     Outcome::html(status, &page)
 }
 
-/// Chooses the layout of the form, and returns whether it is the short form for releasing a
-/// version. Falls back to the full form if a field with an error or conflict is not in the short
-/// form.
+/// Chooses the form's layout. The flag is `true` for the short release form.
 fn layout(
     proposal: &Proposal,
     is_release: bool,
@@ -192,7 +190,7 @@ fn layout(
     Ok((layout(is_release)?, is_release))
 }
 
-/// Returns the stage that an adoption had before this edit, or an empty string for a new adoption.
+/// Returns an adoption's stage before this edit. Empty for a new adoption.
 fn previous_stage(proposal: &Proposal) -> String {
     let is_known = proposal.is_saved || proposal.slug.is_some();
     let stage = proposal.values.get("stage").filter(|_| is_known);
@@ -240,8 +238,7 @@ fn pointers(editor: &Editor<'_>, proposal: &Proposal, is_recalled: bool) -> Vec<
     pointers
 }
 
-/// Attaches each mistake to the most specific control for its field. Returns the links for the
-/// error summary, in the order of the form.
+/// Attaches each mistake to its control. Returns the links for the error summary.
 fn assign(ui: &Ui<'_>, controls: &mut [&mut Control], mistakes: &[Mistake]) -> Vec<Link> {
     let mut links = Vec::new();
     for mistake in mistakes {
@@ -266,7 +263,7 @@ fn assign(ui: &Ui<'_>, controls: &mut [&mut Control], mistakes: &[Mistake]) -> V
     links
 }
 
-/// Describes the conflicting values of each field that two people changed in different ways.
+/// Describes the conflicting edits to a proposal.
 fn conflicts(wording: Wording<'_>, proposal: &Proposal, layout: &Layout) -> Vec<Detail> {
     let mut fields = [layout.first.as_slice(), layout.more.as_slice()].concat();
     fields.extend(

@@ -86,8 +86,7 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
     }))
 }
 
-/// Returns the form's non-empty text fields. Removes invisible characters, which word processors
-/// often insert.
+/// Returns the form's non-empty text fields, without invisible characters.
 fn read(form: &Submission) -> Values {
     let is_plain = |name: &str| {
         let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"_-.[]".contains(&byte);
@@ -130,8 +129,7 @@ fn drop_empty_rows(values: &mut Values) {
     }
 }
 
-/// Adds the names of the uploaded files to `values`. Returns an error message for each upload that
-/// was refused.
+/// Adds the uploaded file names to `values`. Returns an error for each refused upload.
 fn attach(ui: &Ui<'_>, action: &Action, form: &Submission, values: &mut Values) -> Vec<Mistake> {
     let is_table = *action == Action::Table;
     let mut mistakes = Vec::new();
@@ -173,10 +171,8 @@ fn guess_role(name: &str, has_main: bool) -> &'static str {
     }
 }
 
-/// Stores the answer to "since when?" as the start date of the chosen adoption stage. Removes the
-/// dates of other stages that contradict it.
-///
-/// Does nothing if there is no answer and the stage still equals `previous`.
+/// Sets the start date of the chosen adoption stage, and removes contradicting dates. Does nothing
+/// if no date was entered and the stage still equals `previous`.
 fn date_stage(ui: &Ui<'_>, previous: &str, edit: &mut Edit) {
     let values = &mut edit.values;
     let Some(stage) = values.get("stage").and_then(|stage| STAGE.term(stage)) else {
@@ -216,8 +212,7 @@ fn summarise_request(values: &mut Values) {
     }
 }
 
-/// Renders the form again with the posted values and an error message, after storing them has
-/// failed.
+/// Renders the posted form again with an error, after saving has failed.
 fn unsaved(
     editor: &Editor<'_>,
     edit: Edit,

@@ -10,7 +10,7 @@ use kreisnetz_entries::vocabulary::{VOUCH_METHOD, WITHDRAW_REASON};
 use super::values::{draft_fields, field};
 use crate::desk::Action;
 
-/// Fields that the program sets itself. Forms do not show or change them.
+/// Fields that the program sets itself and that forms hide.
 const INTERNAL: &[&str] = &[
     "continues",
     "mirror",
@@ -46,11 +46,10 @@ const METHODS: Shape = Shape::List {
 };
 
 pub(super) struct Layout {
-    /// Name of the form, which is an entry kind or a task. It is part of the message keys for the
-    /// form's labels and hints.
+    /// Name of the form, used in the keys of its localised texts.
     pub(super) form: &'static str,
     pub(super) first: Vec<Field>,
-    /// Fields below "More details".
+    /// The fields in the "More details" section.
     pub(super) more: Vec<Field>,
 }
 
@@ -61,8 +60,7 @@ pub(super) fn writable(name: &str) -> Option<Kind> {
 }
 
 impl Layout {
-    /// Returns the layout of the form for `action`. Returns `None` if the action creates or changes
-    /// an entry of a `kind` that has no form.
+    /// Returns the layout of the form for `action`, or `None` if `kind` has no form.
     pub(super) fn new(action: &Action, kind: &str, is_release: bool) -> Option<Self> {
         let (form, first) = match action {
             Action::Use { .. } => return Some(Self::adoption(false)),
@@ -132,8 +130,7 @@ impl Layout {
         }
     }
 
-    /// Returns the layout of the adoption form. If `is_product` is set, the form asks for the
-    /// details of a third-party product.
+    /// Returns the layout of the adoption form. `is_product` adds the product fields.
     fn adoption(is_product: bool) -> Self {
         let mut more = editable(Kind::Adoption);
         more.retain(|field| !["about", "version"].contains(&field.name));

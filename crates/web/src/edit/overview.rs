@@ -29,7 +29,7 @@ struct Start<'a> {
     /// A message that confirms the user's last action, such as an approval.
     done: Option<String>,
     published: Vec<Link>,
-    /// Links to the three main tasks. The note of each link explains the task.
+    /// Links to the three main tasks.
     tasks: Vec<Link>,
     proposals: Table,
     others: Vec<Link>,
@@ -102,7 +102,7 @@ pub(super) fn start(editor: &Editor<'_>) -> Result<Outcome, Failure> {
     Outcome::html(200, &page)
 }
 
-/// Returns a link to an entry that was just published. For a recall, links to the recalled entry.
+/// Returns a link to an entry that was just published.
 fn published_link(ui: &Ui<'_>, reference: &str) -> Option<Link> {
     let link = ui.entry_link(reference)?;
     let data = ui.show(reference).ok()?.data;

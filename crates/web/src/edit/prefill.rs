@@ -13,8 +13,7 @@ const REQUEST_MONTHS: i64 = 3;
 const OFFER_MONTHS: i64 = 6;
 const TITLE_MAX: usize = 100;
 
-/// Fills in the initial values of the form for a new entry. The URL parameter `ref` can name a
-/// support request that the entry joins or answers.
+/// Fills in the initial values of the form for a new entry.
 pub(super) fn new_entry(ui: &Ui<'_>, kind: Kind, values: &mut Values) {
     let in_months = |months: i64| {
         let today = ui.now.day().date();
@@ -55,8 +54,7 @@ pub(super) fn new_entry(ui: &Ui<'_>, kind: Kind, values: &mut Values) {
     }
 }
 
-/// Fills in `values` from the support request that the new entry joins or answers. The text is
-/// always German, regardless of the page's language.
+/// Prefills `values` from a support request, always in German.
 fn from_request(ui: &Ui<'_>, kind: Kind, request: &ShowData, values: &mut Values) {
     let reference = &request.entry.reference;
     let title = ui.source.title(reference, Language::German);
@@ -82,7 +80,7 @@ fn from_request(ui: &Ui<'_>, kind: Kind, request: &ShowData, values: &mut Values
     }
 }
 
-/// Prepares the form for a new version by clearing the fields that describe the previous one.
+/// Clears the version-specific fields for a new release.
 pub(super) fn release(ui: &Ui<'_>, values: &mut Values) {
     values.retain(|name, _| !["version", "release_notes"].contains(&field_of(name)));
     values.insert("released".into(), ui.now.day().date().to_string());

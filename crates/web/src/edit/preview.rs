@@ -21,7 +21,7 @@ use crate::rich_text::{self, Block};
 use crate::table::Detail;
 use crate::ui::{Ui, full_name};
 
-/// Maximum number of published entries that the page after an approval links to.
+/// Maximum number of entries linked after an approval.
 const LINKED_MAX: usize = 3;
 
 #[derive(Template)]
@@ -39,18 +39,17 @@ struct Page<'a> {
     warnings: Vec<String>,
     comment: Option<String>,
     subject: Option<Link>,
-    /// Details of the proposal that do not appear in any entry.
+    /// Additional details of the proposal.
     facts: Vec<Detail>,
     changes: Vec<Change>,
     target: String,
-    /// The proposal's digest, for the approval form. `None` if this user cannot approve the
-    /// proposal now.
+    /// The proposal's digest, if this user can approve it now.
     digest: Option<String>,
     approve: String,
     may_submit: bool,
     may_return: bool,
     may_discard: bool,
-    /// The comment that the user typed. It is shown again if sending it failed.
+    /// The comment that the user typed, kept after a failed attempt.
     typed_comment: String,
     form: Option<String>,
 }
@@ -58,7 +57,7 @@ struct Page<'a> {
 struct Change {
     heading: String,
     differences: Vec<Difference>,
-    /// Changed files. Each link's note marks the file as added, replaced or removed.
+    /// Links to the changed files.
     files: Vec<Link>,
     pictures: Vec<Link>,
     /// The entry after the change.
@@ -74,7 +73,7 @@ struct Card {
     facts: Vec<Detail>,
 }
 
-/// The error from a failed attempt to submit, approve, return or discard a proposal.
+/// A failed action on a proposal, such as an approval.
 pub(super) struct Refusal<'a> {
     status: u16,
     text: String,
@@ -115,8 +114,7 @@ pub(super) fn decide(editor: &Editor<'_>, id: &str, form: &Submission) -> Result
     }
 }
 
-/// Renders the preview of a proposal. If the proposal has errors and has not been submitted yet,
-/// renders its form instead.
+/// Renders the preview of a proposal, or its form if the draft has errors.
 pub(super) fn page(
     editor: &Editor<'_>,
     id: &str,
@@ -244,8 +242,7 @@ fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
     facts
 }
 
-/// Summarises an inventory import. Lists the imported and the ignored columns, the rows with
-/// problems, and the products that are no longer in the table.
+/// Summarises the import of a software inventory.
 fn table_facts(ui: &Ui<'_>, table: &TableImportData) -> Vec<Detail> {
     let columns = |key: &str, is_read: bool| {
         let all = table.sheets.iter().flat_map(|sheet| &sheet.columns);
@@ -346,7 +343,7 @@ fn card(description: Description<'_>, kind: String, title: String, fields: &[Fie
     }
 }
 
-/// Returns the uploaded pictures, each with the URL of its re-encoded version.
+/// Returns the uploaded pictures with their URLs.
 fn pictures(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Vec<Link> {
     let uploads = proposal.files.iter().filter(|known| {
         known.is_upload

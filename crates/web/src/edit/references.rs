@@ -11,14 +11,14 @@ use kreisnetz_present::wording::text::line;
 use crate::ui::Ui;
 
 const HITS_MAX: u64 = 8;
-/// Maximum number of choices when the user picks a file or a measure within an entry.
+/// Maximum number of files or measures offered for selection.
 const PARTS_MAX: usize = 60;
 
 /// Fields that refer to a file of an asset or to a measure of a strategy.
 const WITH_PART: [&str; 3] = ["document", "report", "measure"];
 
-/// Returns the title and publisher of the entry that `value` refers to. Returns `None` if `value`
-/// is search text rather than a reference.
+/// Returns the title and publisher of the referenced entry, or `None` if `value` is not a
+/// reference.
 pub(super) fn describe(ui: &Ui<'_>, value: &str) -> Option<String> {
     let reference: Reference = value.parse().ok().filter(|_| !value.contains("://"))?;
     let is_slug = |name: &&str| !name.contains(|c: char| c.is_uppercase() || c == ' ');
@@ -39,8 +39,7 @@ pub(super) fn describe(ui: &Ui<'_>, value: &str) -> Option<String> {
     Some(text)
 }
 
-/// Searches for entries that the field `name` can refer to. Returns a `(value, label)` pair for
-/// each choice.
+/// Searches for entries that the field `name` can refer to. Returns `(value, label)` pairs.
 pub(super) fn search(
     ui: &Ui<'_>,
     name: &str,

@@ -19,10 +19,9 @@ const HITS_MAX: u64 = 20;
 struct Page<'a> {
     ui: &'a Ui<'a>,
     words: &'a str,
-    /// The solutions that were found, each as a link to the adoption form and the language of its
-    /// title.
+    /// The solutions found, each as a link and the language of its title.
     solutions: Vec<(Link, String)>,
-    /// URL of the form for reporting a product that no member has listed yet.
+    /// URL of the form for reporting an unlisted product.
     product: String,
 }
 
@@ -61,8 +60,7 @@ pub(super) fn page(editor: &Editor<'_>) -> Result<Outcome, Failure> {
     Outcome::html(200, &page)
 }
 
-/// Returns the action that creates or updates our adoption of `reference`. The entry may be
-/// withdrawn.
+/// Returns the action that creates or updates our adoption of `reference`.
 pub(super) fn action(ui: &Ui<'_>, reference: &str) -> Action {
     let entry = ui.show(reference).ok().map(|it| it.data.entry);
     let own = entry.filter(|entry| is_own(ui, entry) && entry.product.is_some());

@@ -42,10 +42,8 @@ pub(super) fn draft_fields(kind: Kind) -> Vec<Field> {
     fields
 }
 
-/// Converts form values to the fields of a draft, without `kind`.
-///
-/// A value that cannot be parsed is kept as text, so that validation reports it. Fields that are
-/// not allowed for the chosen type or state are dropped.
+/// Converts form values to a draft, without `kind`. Unparsable values are kept as text, so that
+/// validation reports them. Fields that the chosen type or state does not allow are dropped.
 #[must_use]
 pub fn to_draft(kind: Kind, values: &Values) -> Table {
     let is_allowed = |field: &Field| match field.presence {
@@ -124,8 +122,8 @@ fn parse(text: &str, shape: &Shape) -> Value {
     parsed.unwrap_or_else(|| text.into())
 }
 
-/// Converts a German decimal number such as `1.462,5` to `1462.5`. A point is kept as a decimal
-/// point if it cannot be a thousands separator.
+/// Converts a German decimal number such as `1.462,5` to `1462.5`. A point that cannot be a
+/// thousands separator is kept as a decimal point.
 fn decimal(text: &str) -> String {
     let (whole, fraction) = text.split_at(text.find(',').unwrap_or(text.len()));
     let whole = match lenient::integer(whole.trim_start_matches('-')) {
@@ -147,8 +145,7 @@ fn phone(text: &str) -> String {
     }
 }
 
-/// Converts a draft to form values. These are the values that the form would post if the user
-/// changed nothing.
+/// Converts a draft to form values.
 #[must_use]
 pub fn to_values(kind: Kind, draft: &Table) -> Values {
     let mut values = Values::new();
@@ -212,7 +209,7 @@ fn spell(value: &Value, shape: &Shape) -> String {
     spelled.unwrap_or(text)
 }
 
-/// Returns the name of the county with the code `ags`, unless the name is ambiguous.
+/// Looks up a county's name by its code. Returns `None` if the name is ambiguous.
 fn county_name(ags: &str) -> Option<String> {
     let name = county::find(ags).ok()?.full_name();
     (county::find(&name).ok()?.ags().to_string() == ags).then_some(name)
@@ -235,13 +232,13 @@ pub(super) fn is_within(name: &str, outer: &str) -> bool {
     rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
 }
 
-/// Iterates over the values whose names begin with `prefix`, returning the rest of each name.
+/// Iterates over the values whose names start with `prefix`, stripping the prefix.
 fn with_prefix(values: &Values, prefix: String) -> impl Iterator<Item = (&str, &str)> {
     let following = values.range(prefix.clone()..);
     following.map_while(move |(name, text)| Some((name.strip_prefix(&prefix)?, text.as_str())))
 }
 
-/// Iterates over the parts of the table `name`, such as the languages of a text.
+/// Iterates over the subfields of the field `name`.
 pub(super) fn parts<'v>(
     values: &'v Values,
     name: &str,

@@ -86,7 +86,7 @@ impl Wording<'_> {
         join_nonempty([own, generic, condition], " ")
     }
 
-    /// Returns the label of one of the values that the field `name` can have.
+    /// Returns the label for the option `value` of the field `name`.
     pub(super) fn choice(&self, name: &str, shape: &Shape, value: &str) -> String {
         let language = self.ui.language;
         let own = self.find("choice", name, &format!("-{value}"));
@@ -107,7 +107,7 @@ impl Wording<'_> {
         })
     }
 
-    /// Returns the word for a single item of the list `name`, for use in labels.
+    /// Returns the label for one item of the list `name`.
     pub(super) fn item(&self, name: &str, element: &Shape) -> String {
         self.find("item", name, "")
             .unwrap_or_else(|| match element {
@@ -126,8 +126,7 @@ fn optional(ui: &Ui<'_>, key: &str) -> Option<String> {
     ui.language.try_text(key, &Args::default())
 }
 
-/// Returns the name of the task that `action` performs. It is the suffix of the message keys
-/// `edit-title-…` and `edit-intro-…`.
+/// Returns the name of `action` for use in message keys.
 fn task(action: &Action, is_release: bool) -> &str {
     match action {
         Action::New { kind } => kind.as_str(),
@@ -162,8 +161,7 @@ pub(super) fn proposal_title(ui: &Ui<'_>, summary: &Summary) -> String {
     }
 }
 
-/// Formats a validation problem for a web form. Prefers a wording that does not mention field keys
-/// or TOML.
+/// Formats a validation problem for a web form.
 pub(super) fn problem(ui: &Ui<'_>, problem: &Problem) -> String {
     let slug = match problem.slug.as_str() {
         "missing" | "empty" | "missing_when" | "no_stage_date" => "missing",
@@ -195,13 +193,13 @@ pub(super) fn warning(ui: &Ui<'_>, warning: &Warning) -> String {
         .unwrap_or_else(|| sentence(&warning.text(ui.language)))
 }
 
-/// Formats a failure for a web form. Omits the hints, because they suggest shell commands.
+/// Formats a failure for a web form, without command-line hints.
 pub(super) fn failure(ui: &Ui<'_>, failure: &Failure) -> String {
     sentence(&failure.message(ui.language))
 }
 
-/// Turns a command-line message into a sentence for a web page. Cuts off any clause that mentions a
-/// command or a flag.
+/// Turns a command-line message into a sentence for a web page. Clauses that mention a command or a
+/// flag are cut off.
 fn sentence(text: &str) -> String {
     let command = text.find("kreisnetz ").or_else(|| text.find(" --"));
     let end = command.and_then(|start| text[..start].rfind([';', ':', '.']));

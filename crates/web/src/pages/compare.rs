@@ -16,12 +16,11 @@ use crate::ui::Ui;
 
 const COLUMNS_MAX: usize = 4;
 
-/// Rows that are omitted when solutions are compared, because the page shows their content
-/// elsewhere.
+/// Rows to omit because the page shows their content elsewhere.
 const REDUNDANT_ROWS: [&str; 4] = ["five_years", "once", "year", "updated"];
 
-/// The row groups for comparing solutions, each with the keys of its rows. Rows that are not listed
-/// here go into the last group.
+/// The groups of rows in a comparison, each with the keys of its rows. Unlisted rows go into the
+/// last group.
 const GROUPS: [(&str, &[&str]); 3] = [
     (
         "web-compare-proof",
@@ -63,7 +62,7 @@ struct Page<'a> {
     table: Table,
     common: String,
     removals: Vec<Link>,
-    /// URL of a search for adding another entry to the comparison. `None` if no more entries fit.
+    /// URL for adding another entry. `None` if the comparison is full.
     add_href: Option<String>,
     sources: Vec<String>,
 }

@@ -16,19 +16,17 @@ use crate::pictures::file_label;
 use crate::rich_text::Span;
 use crate::ui::{Ui, full_name};
 
-/// Maximum length of the source text that is shown. Keeps the page within its size budget.
+/// Maximum number of source bytes shown.
 const SHOWN_BYTES_MAX: usize = 48 * 1024;
 /// Maximum size of the rendered output. Tables and link references can make the output much larger
 /// than the source.
 const OUTPUT_BYTES_MAX: usize = 4 * SHOWN_BYTES_MAX;
-/// Maximum number of table cells in a file, counting the empty cells with which the parser pads
-/// short rows.
+/// Maximum number of table cells in a file, including empty ones.
 const CELLS_MAX: usize = 60_000;
 /// Maximum nesting depth of elements. Deeper elements are shown as plain text.
 const DEPTH_MAX: usize = 12;
 
-/// A lock that allows only one document to be rendered at a time. Rendering a hostile document can
-/// take about 10 MB.
+/// Limits rendering to one document at a time. A hostile document can take about 10 MB.
 static RENDERING: Mutex<()> = Mutex::new(());
 
 const HEADINGS: [(&str, &str); 5] = [
@@ -53,8 +51,8 @@ struct Page<'a> {
 }
 
 enum Token {
-    /// HTML that is written without escaping. The `'static` lifetime ensures that it is not
-    /// untrusted text.
+    /// Trusted HTML that is written without escaping. The `'static` lifetime keeps untrusted text
+    /// out.
     Markup(&'static str),
     /// The start tag of a list, with its first number.
     OrderedList(u64),
@@ -101,7 +99,7 @@ struct Writer {
     /// Number of text tokens with visible characters.
     visible: usize,
     open: Vec<Open>,
-    /// The levels that the enclosing headings have in the Markdown source.
+    /// The source levels of the enclosing headings.
     sections: Vec<usize>,
     is_in_table_head: bool,
     is_cut: bool,
@@ -112,8 +110,7 @@ struct Open {
     end: &'static str,
     /// The target of a link.
     url: Option<String>,
-    /// The value of [`Writer::visible`] when the element was opened. It is set only for elements
-    /// that must not be empty.
+    /// Number of visible tokens before this element. `None` if the element may be empty.
     visible: Option<usize>,
 }
 

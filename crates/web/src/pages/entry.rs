@@ -36,11 +36,11 @@ struct Page<'a> {
     writing_actions: Vec<Link>,
     reading_actions: Vec<Link>,
     figures: Vec<Figure>,
-    /// A sentence that lists the key figures that nobody has reported.
+    /// A sentence that lists the missing key figures.
     unstated: Option<String>,
     description: Vec<Block>,
     fields: fields::Fields,
-    /// Details on how to obtain the solution, such as its providers and offers to operate it.
+    /// Details on how to obtain the solution.
     sourcing: Vec<Detail>,
     adopters: Table,
     costs: Table,
@@ -83,8 +83,7 @@ impl Page<'_> {
         }
     }
 
-    /// Whether users must report an adoption on the command line, because this node has no web
-    /// forms.
+    /// Whether an adoption can only be reported on the command line.
     fn needs_command(&self) -> bool {
         self.ui.has_county() && !self.ui.can_edit()
     }
@@ -198,8 +197,8 @@ fn notices(ui: &Ui<'_>, response: &ApiResponse<ShowData>) -> Vec<Notice> {
     notices
 }
 
-/// Returns the details on how to obtain the solution. URLs in them are not turned into links,
-/// because the texts come from third parties.
+/// Returns the details on how to obtain the solution. URLs are not turned into links, because the
+/// texts come from third parties.
 fn sourcing(ui: &Ui<'_>, data: &ShowData) -> Vec<Detail> {
     let mut facts = wording::sourcing::facts(ui.language, data, LISTED_MAX);
     facts.extend(wording::sourcing::notes(

@@ -27,8 +27,7 @@ pub(crate) fn status(failure: &Failure) -> u16 {
     }
 }
 
-/// Renders an error. Most failure messages mention flags and files, so they are replaced with
-/// web-specific text.
+/// Renders the error page for `failure`.
 pub(crate) fn page(ui: &Ui<'_>, failure: &Failure) -> Result<Response, Failure> {
     let context = |name| failure.context().get(name).map_or("", String::as_str);
     let case = match status(failure) {

@@ -26,7 +26,7 @@ struct Page<'a> {
 #[template(path = "file_list.html")]
 pub(crate) struct FileList<'a> {
     ui: &'a Ui<'a>,
-    /// For each file, its download link and the URL at which it can be read in the browser, if any.
+    /// Each file's download link, and its viewer URL if it has one.
     files: Vec<(Link, Option<String>)>,
 }
 
@@ -55,8 +55,7 @@ impl<'a> FileList<'a> {
         Self::new(ui, reference, files).with_archive(reference, files.len() as u64, bytes)
     }
 
-    /// Lists up to `limit` files with their labels. Links to the full list if some files were left
-    /// out, or if the list is not stored yet.
+    /// Lists up to `limit` files of an entry.
     pub(crate) fn of_entry(ui: &'a Ui<'a>, data: &ShowData, limit: usize) -> Self {
         let reference = &data.entry.reference;
         // The pictures are already shown further up.

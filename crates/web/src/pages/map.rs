@@ -17,8 +17,8 @@ use crate::links::Link;
 use crate::table::{Cell, Row, Table};
 use crate::ui::{Ui, county_of};
 
-/// Maximum number of counties that are numbered on the map. If there are more, only the local
-/// county is numbered.
+/// Maximum number of counties that are numbered on the map. If there are more, only our own county
+/// is numbered.
 const NUMBERED_MAX: usize = 12;
 
 #[derive(Template)]
@@ -26,9 +26,9 @@ const NUMBERED_MAX: usize = 12;
 struct Page<'a> {
     ui: &'a Ui<'a>,
     view: &'a View,
-    /// The background of the map: all counties that are not in the table, as a single SVG path.
+    /// The map's background, as an SVG path.
     ground: String,
-    /// Counties with their CSS class. The most important come last, so they are drawn on top.
+    /// Counties with their CSS classes, in drawing order.
     areas: Vec<(&'static Shape, &'static str)>,
     numbers: Vec<(usize, &'static Shape)>,
     /// The legend: CSS classes and their labels.
@@ -37,7 +37,7 @@ struct Page<'a> {
     zoom: Vec<Link>,
 }
 
-/// A county's role on the map. The table lists counties in the order of these variants.
+/// A county's role on the map, in display order.
 #[derive(Clone, Copy, Eq, Ord, PartialEq, PartialOrd)]
 enum Role {
     Provider,
@@ -66,7 +66,7 @@ struct View {
 }
 
 impl Role {
-    /// Returns the CSS class, which is also the suffix of the message key.
+    /// Returns the role's CSS class. It is also the suffix of the role's message key.
     fn name(self) -> &'static str {
         match self {
             Self::Provider => "provider",

@@ -25,7 +25,8 @@ struct Page<'a> {
     omitted: usize,
 }
 
-/// Atom feed (RFC 4287). Links are relative because the node does not know its intranet host name.
+/// An Atom feed (RFC 4287). Links are relative because the node does not know its intranet host
+/// name.
 #[derive(Template)]
 #[template(path = "news.xml")]
 struct Feed<'a> {

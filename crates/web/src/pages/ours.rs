@@ -22,17 +22,17 @@ use crate::ui::Ui;
 const OVERVIEW_ROWS: usize = 6;
 /// Number of rows per page when a single list is shown.
 const PAGE_ROWS: usize = 30;
-/// Maximum length of a quotation or a message. The linked entry has the full text.
+/// Maximum length of a quotation or a message.
 const TEXT_CHARS_MAX: usize = 200;
-/// How long an evaluation or feedback is listed as waiting for our reply.
+/// How long a review is listed as unanswered.
 const UNANSWERED_SECONDS: i64 = 90 * 24 * 60 * 60;
 
 /// The content of a table: the message keys of its column headings, and its rows.
 type Rows = (Vec<&'static str>, Vec<Vec<Cell>>);
 type Builder = fn(&Ui<'_>, &Report<'_>) -> Rows;
 
-/// The lists in display order, each with its name and the function that builds it. The name is used
-/// in `?list=` and in message keys.
+/// The page's lists in display order, each with its name and builder. The name is used in `?list=`
+/// and in message keys.
 const LISTS: [(&str, Builder); 7] = [
     ("waiting", waiting),
     ("old", old),
@@ -128,7 +128,7 @@ fn report<'a>(ui: &'a Ui<'_>, entries: &'a OwnEntries) -> Report<'a> {
 }
 
 impl List {
-    /// Creates a list with only the first few `rows`. If there are more, it links to the full list.
+    /// Creates a list with the first few `rows` and a link to the rest.
     fn beginning(ui: &Ui<'_>, name: &'static str, rows: Rows) -> Self {
         let mut list = Self::new(ui, name, rows);
         let total = list.table.rows.len();
@@ -140,7 +140,7 @@ impl List {
         list
     }
 
-    /// Creates a list with the page of `rows` that the URL asks for. Also returns the page number.
+    /// Creates a list with the requested page of `rows`. Also returns the page number.
     fn page(ui: &Ui<'_>, name: &'static str, rows: Rows) -> (Self, usize) {
         let mut list = Self::new(ui, name, rows);
         let last = list.table.rows.len().div_ceil(PAGE_ROWS).max(1);
@@ -171,8 +171,7 @@ impl List {
     }
 }
 
-/// Returns the rows for everything that is waiting for our action. Messages that need a decision,
-/// such as recalls, come first.
+/// Returns the rows for our open tasks, most urgent first.
 fn waiting(ui: &Ui<'_>, report: &Report<'_>) -> Rows {
     let row = |title: Cell, label: String, text: &str| {
         let text = truncate_words(text, TEXT_CHARS_MAX);
@@ -373,7 +372,7 @@ fn edit_cell(ui: &Ui<'_>, key: &str, reference: &str, action: &str) -> Option<Ce
     Some(Cell::new(ui.say(key)).link(ui.to(&path)))
 }
 
-/// Appends a column of links for changing each row's entry, if editing is on.
+/// Appends a column of edit links, if editing is enabled.
 fn editable<'a>(
     ui: &Ui<'_>,
     mut headings: Vec<&'static str>,
@@ -387,8 +386,8 @@ fn editable<'a>(
     (headings, rows.collect())
 }
 
-/// Sorts `items` newest first, but lets the counties take turns. This keeps one county from filling
-/// the list.
+/// Sorts `items` newest first, alternating between counties. This keeps one county from filling the
+/// list.
 fn in_turns<'a, T: Copy>(
     items: impl Iterator<Item = T>,
     origin: impl Fn(T) -> (&'a Publisher, Option<Moment>),

@@ -19,7 +19,7 @@ use crate::ui::{Ui, full_name};
 pub(crate) use facets::SOLUTIONS;
 
 const PAGE_SIZE: u64 = 20;
-/// Maximum number of rows in a download, equal to the limit of a single search.
+/// Maximum number of rows in a download. Equals the limit of a single search.
 const TABLE_ROWS_MAX: u64 = 1_000;
 /// Maximum page number.
 const PAGES_MAX: u64 = 500;
@@ -32,7 +32,7 @@ struct Page<'a> {
     title: String,
     count: String,
     notes: Vec<String>,
-    /// Shortcut links, shown if the query is the name of a county or a federal state.
+    /// Links to the counties or federal states that the query names.
     places: Vec<Link>,
     tabs: Vec<Link>,
     orders: Vec<Link>,
@@ -159,10 +159,7 @@ fn page_number(ui: &Ui<'_>) -> u64 {
         .clamp(1, PAGES_MAX)
 }
 
-/// Returns the tabs above the search results: one for everything, one for all solutions, and one
-/// for each other kind.
-///
-/// The kinds that make up a solution share one tab, because a search merges them into one hit.
+/// Returns the tabs above the search results.
 fn tabs(ui: &Ui<'_>, request: &SearchRequest, data: &SearchData) -> Result<Vec<Link>, Failure> {
     let (chosen, listed) = (ui.parameter("kind"), ui.search_request(0).kind);
     let solution_kinds = facets::solution_kinds();

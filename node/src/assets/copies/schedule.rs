@@ -15,24 +15,23 @@ use kreisnetz_catalog::STEWARDS;
 use kreisnetz_identity::{Digest, PublisherId};
 use tokio::time::Instant;
 
-/// Maximum number of assets that are checked in one round. This keeps the requests within the rate
-/// limit of peers.
+/// Maximum number of assets audited per round. This keeps the requests within the rate limit of
+/// peers.
 pub(super) const ROUND_ASSETS_MAX: usize = 12;
 /// Age in seconds at which the copies of an asset are checked again.
 pub(super) const RENEW_SECONDS: u64 = 24 * 60 * 60;
-/// Average interval between rounds that repeat outdated checks. At this rate, 8,640 assets can be
+/// Average pause between rounds that repeat outdated audits. At this rate, 8,640 assets can be
 /// checked per day.
 const RENEW_PAUSE: Duration = Duration::from_secs(2 * 60);
-/// Number of extra rounds that may repeat outdated checks without a pause, for example after a
-/// restart.
+/// Number of repeat rounds that may run without a pause.
 const RENEW_BURST: u32 = 4;
 /// Initial back-off after a failure. Doubles up to [`RETRY_MAX`].
 const RETRY_MIN: Duration = Duration::from_secs(5);
 const RETRY_MAX: Duration = Duration::from_secs(60 * 60);
-/// How long a node that should keep a replica may be unreachable before another node replaces it.
-/// This is long enough for a restart.
+/// How long a replica holder may be unreachable before it is replaced. This is long enough for a
+/// restart.
 const UNREACHABLE_GRACE: Duration = Duration::from_secs(60);
-/// How long a node that should keep a replica may lack the files before another node replaces it.
+/// How long a replica holder may lack the files before it is replaced.
 const MISSING_FILES_GRACE: Duration = Duration::from_secs(15 * 60);
 
 /// An asset's publisher and manifest digest.
@@ -41,8 +40,7 @@ pub(super) type Members = BTreeSet<PublisherId>;
 /// For each member that was reached, whether it proved that it has the files.
 pub(super) type ChallengeResults = BTreeMap<PublisherId, bool>;
 
-/// An asset whose copies this node checks daily. The node does so if it stores the asset or is a
-/// candidate for storing it.
+/// An asset whose copies this node checks daily.
 #[derive(Clone, Debug)]
 pub(super) struct WatchedAsset {
     pub(super) key: AssetKey,
@@ -56,13 +54,13 @@ pub(super) struct WatchedAsset {
     pub(super) age: Option<u64>,
 }
 
-/// The members that must prove in the next round that they have a copy of one asset.
+/// The members to audit for one asset in the next round.
 #[derive(Clone, Debug)]
 pub(super) struct DueAudit {
     pub(super) key: AssetKey,
     pub(super) members: Members,
-    /// Whether all copies of the asset are checked. If so, the result replaces the saved one.
-    /// Otherwise it is merged into the saved one.
+    /// Whether this audit covers all copies of the asset. The result of a full audit replaces the
+    /// saved result. Other results are merged into it.
     pub(super) is_full: bool,
 }
 
@@ -71,7 +69,7 @@ pub(super) struct Schedule {
     assets: BTreeMap<AssetKey, AssetState>,
     peers: BTreeMap<PublisherId, PeerState>,
     connected: Members,
-    /// The time at which the rate limit on repeated checks allows a full burst again.
+    /// When the rate limit for repeat audits is fully replenished.
     renewals_until: Option<Instant>,
     retry_at: Option<Instant>,
 }
@@ -129,7 +127,7 @@ impl PeerState {
 }
 
 impl Schedule {
-    /// Sets the connected members. A new connection ends the back-off of an unreachable member.
+    /// Sets the connected members. A new connection ends a member's back-off.
     pub(super) fn set_connected(&mut self, connected: Members) {
         // Failures while this node was offline do not count.
         let is_back_online = self.connected.is_empty() && !connected.is_empty();
@@ -140,8 +138,7 @@ impl Schedule {
         self.connected = connected;
     }
 
-    /// Returns the checks to run in the next round. Drops the state of all assets that are not in
-    /// `watched`.
+    /// Returns the audits for the next round, and forgets assets that are not in `watched`.
     pub(super) fn plan(&mut self, watched: &[WatchedAsset], now: Instant) -> Vec<DueAudit> {
         self.synchronize(watched);
         let renewals = self.renewals(watched, now);
@@ -245,8 +242,7 @@ impl Schedule {
         self.members(key, |replica| replica.is_confirmed)
     }
 
-    /// Returns the members that have been unreachable or have lacked the asset's files for too
-    /// long.
+    /// Returns the members that have failed an asset's audits for too long.
     pub(super) fn excluded(&self, key: &AssetKey) -> Members {
         self.members(key, |replica| replica.is_excluded)
     }
@@ -261,8 +257,7 @@ impl Schedule {
         self.peers.get(id).is_some_and(PeerState::is_unreachable)
     }
 
-    /// Updates the tracked copies to match `watched`. Marks a copy as excluded if its member has
-    /// been failing checks for too long.
+    /// Updates the tracked copies to match `watched`.
     fn synchronize(&mut self, watched: &[WatchedAsset]) {
         let mut before = std::mem::take(&mut self.assets);
         for WatchedAsset {
@@ -287,8 +282,7 @@ impl Schedule {
         }
     }
 
-    /// Returns the assets whose copies should all be checked again now, choosing those that were
-    /// checked longest ago. After a restart, every asset is due.
+    /// Returns the assets that are due for a repeat audit.
     fn renewals(&self, watched: &[WatchedAsset], now: Instant) -> BTreeSet<AssetKey> {
         if self.renewals_until > Some(now + RENEW_BURST * RENEW_PAUSE) {
             return BTreeSet::new();
@@ -303,11 +297,10 @@ impl Schedule {
         oldest.map(|asset| asset.key).collect()
     }
 
-    /// Returns the members that should have a copy of `asset`, except unreachable members that are
-    /// still in back-off.
+    /// Returns the members to include in a full audit of `asset`.
     ///
-    /// For an asset that we have just published, no member is skipped, because the members may need
-    /// our connection to fetch the files.
+    /// Unreachable members in back-off are skipped, unless we have just published the asset. They
+    /// may then need our connection to fetch the files.
     fn all_reachable(&self, asset: &WatchedAsset, now: Instant) -> Members {
         let is_new = asset.is_own && asset.age.is_none();
         let is_skipped = |peer: &PeerState| peer.is_unreachable() && peer.backoff.until > Some(now);
@@ -317,8 +310,7 @@ impl Schedule {
             .collect()
     }
 
-    /// Returns the members whose copy of `asset` is unconfirmed and due for a check. Also returns
-    /// the lowest failure count among these members.
+    /// Returns the members whose copy of `asset` needs a check, and their lowest failure count.
     fn unconfirmed(&mut self, asset: &WatchedAsset, now: Instant) -> (u32, Members) {
         let holders = self.holders(&asset.key);
         let is_complete = asset.stewards.iter().all(|id| holders.contains(id))
@@ -355,8 +347,7 @@ mod tests {
     const MINUTE: Duration = Duration::from_secs(60);
     const HOUR: Duration = Duration::from_secs(60 * 60);
 
-    /// Runs a `Schedule` in simulated time. The same three members should have a copy of every
-    /// asset.
+    /// Runs a `Schedule` in simulated time with three members.
     struct Auditor {
         schedule: Schedule,
         watched: Vec<WatchedAsset>,
@@ -393,8 +384,7 @@ mod tests {
             key
         }
 
-        /// Runs the schedule for `duration`. Returns how often each of the three members was
-        /// checked.
+        /// Runs the schedule for `duration`. Returns the number of checks per member.
         fn run(&mut self, duration: Duration) -> [usize; 3] {
             let (end, mut challenged) = (self.now + duration, Vec::<PublisherId>::new());
             while self.now < end {

@@ -16,16 +16,14 @@ use tracing::{Event, Level, Subscriber};
 use tracing_subscriber::Layer;
 use tracing_subscriber::layer::Context;
 
-/// Maximum number of similar log lines per minute if the lines concern a peer or come from a
-/// dependency.
+/// Maximum number of similar log lines per minute about peers or from dependencies.
 const EXTERNAL_LINES_MAX: u64 = 3;
-/// Maximum number of similar log lines per minute if the lines come from our own code and do not
-/// concern a peer.
+/// Maximum number of similar log lines per minute about local events.
 const OWN_LINES_MAX: u64 = 60;
-/// Maximum number of different kinds of log lines that are counted separately. All further kinds
-/// share one counter.
+/// Maximum number of kinds of log lines that are counted separately. All further kinds share one
+/// counter.
 const KINDS_MAX: usize = 256;
-/// Maximum length of the example that is quoted in a summary of suppressed lines, in characters.
+/// Maximum length of the example line in a summary, in characters.
 const EXAMPLE_MAX: usize = 160;
 /// Length of the rate-limiting window.
 const WINDOW: Duration = Duration::from_secs(60);
@@ -51,8 +49,7 @@ struct Count {
 #[derive(Debug, Default)]
 struct Fields {
     message: String,
-    /// The concatenated values of the fields that distinguish one kind of log line from another,
-    /// such as `event` and `reason`.
+    /// The field values that identify the kind of log line.
     kind: String,
     is_about_peer: bool,
 }

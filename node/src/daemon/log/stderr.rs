@@ -17,8 +17,7 @@ use tracing_subscriber::fmt::MakeWriter;
 use super::recent::RecentLog;
 use kreisnetz_home::config::LogAddresses;
 
-/// Environment variable in which systemd passes the `device:inode` of the stream that leads to the
-/// journal.
+/// Environment variable in which systemd identifies the journal's stream.
 const JOURNAL_VARIABLE: &str = "JOURNAL_STREAM";
 
 /// Escape sequence that resets the terminal colour (ECMA-48, section 8.3.117).
@@ -81,7 +80,7 @@ impl MakeWriter<'_> for Stderr {
 }
 
 impl LineWriter {
-    /// Appends a line to the log file that `doctor --report` includes in reports for third parties.
+    /// Appends a line to the log file for `doctor --report`. The reports go to third parties.
     fn save(&self, text: &str) {
         let mut recent = self.recent.lock().unwrap_or_else(PoisonError::into_inner);
         if self.priority.is_some() {
@@ -94,8 +93,7 @@ impl LineWriter {
 }
 
 impl Write for LineWriter {
-    /// Writes a log line. `line` must be a complete line, as the `tracing_subscriber` formatters
-    /// produce it.
+    /// Writes one log line. `line` must be a complete line.
     fn write(&mut self, line: &[u8]) -> io::Result<usize> {
         let text = String::from_utf8_lossy(line);
         self.save(&without_addresses(&text));
@@ -113,10 +111,10 @@ impl Write for LineWriter {
     }
 }
 
-/// Whether stderr is connected to the systemd journal.
+/// Whether stderr is connected to the systemd journal (systemd.exec(5)).
 ///
-/// This compares stderr with the stream named in `JOURNAL_STREAM`. A process whose stderr is
-/// redirected also inherits that variable (systemd.exec(5)).
+/// The presence of `JOURNAL_STREAM` is not enough, because a process with a redirected stderr also
+/// inherits it.
 pub(super) fn is_journal() -> bool {
     let Ok(connected) = std::env::var(JOURNAL_VARIABLE) else {
         return false;
@@ -124,8 +122,7 @@ pub(super) fn is_journal() -> bool {
     fstat(io::stderr()).is_ok_and(|file| connected == format!("{}:{}", file.st_dev, file.st_ino))
 }
 
-/// Prefixes `text` with the syslog priority for errors, so that `journalctl -p err` shows it.
-/// Returns `None` if stderr is not the journal.
+/// Formats `text` as an error for the systemd journal. Returns `None` if stderr is not the journal.
 #[must_use]
 pub fn as_journal_error(text: &str) -> Option<String> {
     is_journal().then(|| with_priority(text, priority(Level::ERROR)))
@@ -186,8 +183,7 @@ fn mask_addresses(line: &str, addresses: LogAddresses) -> Cow<'_, str> {
     }
 }
 
-/// Parses an IP address at the start of `text` and returns it with its length. A port or
-/// punctuation may follow.
+/// Parses an IP address at the start of `text`. Returns the address and its length.
 fn parse_address(text: &str) -> Option<(IpAddr, usize)> {
     let trimmed = text.trim_end_matches(['.', ':']);
     let with_port = || {

@@ -15,7 +15,7 @@ use crate::service::{BODY_BYTES_MAX, Node};
 
 const IDEMPOTENCY_KEY_BYTES_MAX: usize = 128;
 
-/// Serves an endpoint of kind `K` over HTTP. Only streaming endpoints implement this directly.
+/// Serves an API endpoint over HTTP. Only streaming endpoints implement this directly.
 #[diagnostic::on_unimplemented(
     message = "the endpoint `{Self}` has no handler",
     note = "implement `Handler` in node/src/service, or `Query` in crates/query"
@@ -122,8 +122,7 @@ async fn read_body(body: Body, limit: usize) -> Result<Bytes, Failure> {
     }
 }
 
-/// Parses the header `If-Match: "<epoch>.<seq>"`, which names the version of our catalog that a
-/// change is based on.
+/// Parses the expected catalog version from the header `If-Match: "<epoch>.<seq>"`.
 fn if_match(headers: &HeaderMap) -> Result<Option<ExpectedHead>, Failure> {
     let Some(value) = headers.get(header::IF_MATCH) else {
         return Ok(None);

@@ -23,7 +23,7 @@ pub(super) struct ResponseCache(Mutex<VecDeque<Cached>>);
 #[derive(Debug)]
 pub(super) struct Key {
     pub(super) header: String,
-    /// Digest of the request. Used to detect when a key is reused for a different request.
+    /// Digest of the request, to detect the reuse of a key.
     pub(super) fingerprint: Digest,
 }
 
@@ -36,9 +36,9 @@ struct Cached {
 }
 
 impl ResponseCache {
-    /// Replays the response for `key`, or else runs `request` and caches its response.
+    /// Returns the cached response for `key`, or runs `request` and caches its response.
     ///
-    /// The cache stays locked meanwhile, so a concurrent duplicate waits for the first response.
+    /// Concurrent requests wait for each other.
     pub(super) async fn get_or_run(
         &self,
         route: &'static str,
@@ -87,8 +87,7 @@ mod tests {
         }
     }
 
-    /// Sends a request whose handler returns `body`. Returns the body actually received, which may
-    /// come from the cache.
+    /// Sends a request through the cache and returns the response body.
     async fn post(cache: &ResponseCache, key: &str, body: &'static str) -> Bytes {
         let request = async { Ok(Reply::new(body.into())) };
         let reply = cache.get_or_run("/", key_of(key, ""), request).await;

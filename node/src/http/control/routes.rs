@@ -39,8 +39,8 @@ impl<H: Handler<Response: IntoReply>> Serve<kind::Operation> for H {
     }
 }
 
-/// Maximum number of concurrent requests; excess ones get `node_busy`. The limit is per socket, so
-/// read-only clients cannot starve writers.
+/// Maximum number of concurrent requests per socket. Further requests get `node_busy`. Read-only
+/// clients cannot starve writers, because they use their own socket.
 const REQUESTS_MAX: usize = 64;
 
 /// The requests that a socket accepts.
@@ -79,8 +79,7 @@ pub(super) fn router(node: Node, access: Access) -> Router {
         .method_not_allowed_fallback(wrong_method)
 }
 
-/// A type-erased API endpoint. Erasing the types avoids compiling the routing code once per
-/// endpoint.
+/// An API endpoint with its types erased, to reduce compile time.
 #[derive(Clone, Copy)]
 struct ErasedEndpoint {
     route: Route,
@@ -105,8 +104,8 @@ struct Socket {
     node: Node,
     cache: ResponseCache,
     slots: Arc<Semaphore>,
-    /// Limits the number of long-running requests to half of all requests, so that they cannot
-    /// starve short ones.
+    /// Limits the number of concurrent long-running requests. The limit is half of all requests, so
+    /// that short ones cannot be starved.
     long_slots: Arc<Semaphore>,
 }
 

@@ -35,8 +35,7 @@ impl Serve<Stream> for FileRequest {
 }
 
 impl Serve<Stream> for ExportRequest {
-    /// Streams a bundle of catalogs. If an error occurs midway, the body ends early, and the client
-    /// notices that the bundle is incomplete.
+    /// Streams a bundle of catalogs. An error truncates the body.
     async fn serve(node: Node, call: Call) -> Result<Reply, Failure> {
         let export = node.export(call.parse()?).await?;
         let plan = serde_json::to_string(&export.plan)
@@ -59,8 +58,9 @@ impl Serve<Stream> for ImportRequest {
     }
 }
 
-/// Forwards the request body to `chunks`. Reads the body to its end even if the receiver has
-/// stopped, because a client reads the response only after it has finished sending.
+/// Forwards the request body to `chunks`.
+///
+/// Always drains the body, because clients read the response only after sending.
 async fn forward_bundle(body: Body, chunks: mpsc::Sender<Chunk>) {
     let (mut body, mut size) = (body.into_data_stream(), 0);
     while let Some(chunk) = body.next().await {

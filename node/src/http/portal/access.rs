@@ -85,8 +85,9 @@ pub(super) fn host(request: &Request) -> &str {
         .unwrap_or_default()
 }
 
-/// Whether the request appears to come through a reverse proxy. An HTTP/1.0 request counts as
-/// proxied, because nginx uses that version by default and browsers never do.
+/// Whether the request appears to come through a reverse proxy.
+///
+/// HTTP/1.0 counts as proxied, because it is nginx's default.
 fn shows_proxy(request: &Request) -> bool {
     request.version() < Version::HTTP_11
         || request.headers().keys().any(|name| {

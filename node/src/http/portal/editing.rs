@@ -29,11 +29,11 @@ use crate::service::Node;
 
 /// Maximum number of concurrent connections per listener. Further ones wait.
 const CONNECTIONS_MAX: usize = 32;
-/// The `Referrer-Policy` of the editing pages. With `no-referrer`, browsers would send `Origin:
-/// null` in a POST (Fetch Standard), and our same-origin check would reject it.
+/// The `Referrer-Policy` of the editing pages. `no-referrer` would break the same-origin check.
+/// Browsers would then send `Origin: null` in a POST.
 const REFERRER_POLICY: &str = "same-origin";
 
-/// Size above which a page counts against the limit in [`LARGE_PAGES`].
+/// Size above which a page counts as large.
 const LARGE_PAGE_BYTES: usize = 1024 * 1024;
 /// Limits the number of large pages in memory, since a client may never read its response.
 static LARGE_PAGES: Semaphore = Semaphore::const_new(4);
@@ -41,8 +41,8 @@ static LARGE_PAGES: Semaphore = Semaphore::const_new(4);
 /// An SVG placeholder that is shown if an uploaded picture cannot be converted.
 const NO_PICTURE: &str = r##"<svg xmlns="http://www.w3.org/2000/svg" width="96" height="60"><path d="M1 1h94v58H1zl94 58M1 59 95 1" fill="none" stroke="#748097" stroke-width="2"/></svg>"##;
 
-/// Request extension with the authenticated user, or with the reason why authentication failed. A
-/// request without this extension is rejected.
+/// The result of authenticating the user, as a request extension. A request without this extension
+/// is rejected.
 #[derive(Clone)]
 struct Identified(Result<User, Rejection>);
 
@@ -182,8 +182,7 @@ fn failed(failure: &Failure) -> Reply {
     pages::try_later()
 }
 
-/// Whether the request's `Origin` header matches its `Host` header. The caller must have validated
-/// `Host`.
+/// Whether the request's `Origin` matches its `Host`. The caller must validate `Host`.
 fn is_same_origin(headers: &HeaderMap) -> bool {
     let (Some(host), Some(origin)) = (single(headers, "host"), single(headers, "origin")) else {
         return false;

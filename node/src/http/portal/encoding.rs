@@ -13,7 +13,7 @@ use kreisnetz_identity::Digest;
 
 use crate::http::reply::{self, Reply};
 
-/// Shorter bodies gain nothing from compression.
+/// Minimum size of a body that is worth compressing.
 const COMPRESSED_BYTES_MIN: usize = 256;
 
 /// Response extension containing the precompressed body.
@@ -28,8 +28,7 @@ impl Gzipped {
     }
 }
 
-/// Middleware that adds an `ETag` and compresses the body. Skips streams. Also skips error
-/// responses, because other middleware may rewrite them.
+/// Middleware that adds an `ETag` and compresses the body. Skips streams and errors.
 pub(super) async fn encode(request: Request, next: Next) -> Reply {
     let request_headers = request.headers().clone();
     let response = next.run(request).await;

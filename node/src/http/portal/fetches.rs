@@ -12,22 +12,21 @@ use tokio::time::timeout;
 
 use crate::service::Node;
 
-/// Maximum number of concurrent downloads on behalf of web users. This is half of the node's limit,
-/// which leaves capacity for commands such as `adopt`.
+/// Maximum number of concurrent downloads for web users. This is half of the node's limit, which
+/// leaves capacity for commands such as `adopt`.
 const FETCHES_MAX: usize = 2;
-/// Timeout for downloading a manifest, and separately for downloading the files. Together they stay
-/// below the one minute after which web servers usually give up.
+/// Timeout for each download step. Two steps stay below a typical one-minute proxy timeout.
 const FETCH_TIMEOUT: Duration = Duration::from_secs(25);
-/// Maximum total size of the assets that are downloaded for web users per day. An asset counts with
-/// its full size, even if only one file is requested.
+/// Maximum total size of the assets downloaded for web users per day. An asset counts with its full
+/// size, even if only one file is requested.
 const DAILY_BYTES_MAX: u64 = 1024 * 1024 * 1024;
 const DAY: Duration = Duration::from_secs(86_400);
 
-/// Limits the downloads from peers that web users can trigger. All listeners share one instance.
+/// Limits the downloads from peers that web users can trigger.
 #[derive(Debug)]
 pub(crate) struct Fetches {
     permits: Semaphore,
-    /// For each asset, the time of its first request and its size. Keyed by manifest digest.
+    /// The first request time and the size of each asset, by manifest digest.
     recent: Mutex<BTreeMap<String, (Instant, u64)>>,
 }
 

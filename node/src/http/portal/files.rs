@@ -17,8 +17,8 @@ use crate::http::reply::Reply;
 
 /// Maximum number of concurrent file requests. Each one waits for peers or occupies a thread.
 pub(super) const DOWNLOADS_MAX: usize = 32;
-/// Number of downloads that one zip archive counts as. An archive needs more memory, because its
-/// file list can take several megabytes.
+/// Number of download slots that one zip archive occupies. An archive needs more memory, because
+/// its file list can take several megabytes.
 const ARCHIVE_SLOTS: u32 = 8;
 
 /// `GET /entries/{county}/{slug}/files`.

@@ -12,7 +12,7 @@ use crate::http::reply::{self, Reply};
 pub struct Hosts(Vec<String>);
 
 impl Hosts {
-    /// Accepts the names in `allowed`, which must not have ports, in addition to loopback names.
+    /// Creates a list of loopback names plus `allowed`. The names must not have ports.
     #[must_use]
     pub fn new(allowed: &[String]) -> Self {
         Self(
@@ -23,8 +23,7 @@ impl Hosts {
         )
     }
 
-    /// Whether `host` is an accepted name. The port is ignored, since it differs behind a reverse
-    /// proxy.
+    /// Whether `host` is an accepted name, ignoring the port.
     #[must_use]
     pub fn accepts(&self, host: &str) -> bool {
         is_loopback_name(host) || self.is_configured(host)

@@ -18,10 +18,8 @@ struct Mount {
     headers: Vec<(&'static str, HeaderValue)>,
 }
 
-/// Serves `routes` below `base_path`. Also adds the default response headers, and turns errors into
-/// HTML pages for browsers.
-///
-/// The routes also work without the prefix, because some proxies remove it.
+/// Serves `routes` both with and without the prefix `base_path`. Adds default headers and error
+/// pages. Some proxies remove the prefix.
 pub(super) fn mount(routes: Router, base_path: &str, web: &Web) -> Router {
     let frames = match web.frame_ancestors.as_slice() {
         [] => NO_FRAMES.to_owned(),
@@ -61,8 +59,9 @@ fn is_for_programs(path: &str) -> bool {
     path.starts_with("/api/") || path.starts_with("/dcat/") || path.ends_with(".json") && !is_file
 }
 
-/// Replaces the body of an error response with an HTML page. Does nothing if the body already is
-/// HTML, or if `is_for_programs` is true and the body has a media type.
+/// Replaces the body of an error response with an HTML page.
+///
+/// `is_for_programs` keeps an existing machine-readable body. An HTML body is always kept.
 fn explain(reply: &mut Reply, is_for_programs: bool) {
     let media_type = reply.headers().get(header::CONTENT_TYPE);
     let media_type = media_type.and_then(|value| value.to_str().ok());

@@ -15,8 +15,8 @@ use tokio::time::timeout;
 use super::encoding::Gzipped;
 use crate::http::reply::Reply;
 
-/// Maximum number of concurrent renders. Lower than the node's limit on concurrent queries, so that
-/// web traffic cannot starve the command line.
+/// Maximum number of pages rendered concurrently. It is below the node's limit on concurrent
+/// queries, so that web traffic cannot starve the command line.
 const RENDERING_MAX: usize = 4;
 /// Maximum time to wait for a render slot.
 const SLOT_TIMEOUT: Duration = Duration::from_secs(20);
@@ -100,14 +100,14 @@ pub(super) fn to_reply(page: Response) -> Reply {
     (status, headers, disposition, page.body).into_response()
 }
 
-/// Logs `failure` and returns a 503 response. The response omits the cause, which may contain file
-/// names.
+/// Logs `failure` and returns a generic 503 response. The response omits the cause, which may
+/// contain file names.
 fn unavailable(failure: &Failure) -> Reply {
     tracing::warn!(event = "page_failed", %failure, "failed to render a page");
     try_later()
 }
 
-/// Returns a 503 response without a body. The middleware in `mount` adds an error page.
+/// Returns a 503 response without a body.
 pub(super) fn try_later() -> Reply {
     let retry = [(header::RETRY_AFTER, "60")];
     (StatusCode::SERVICE_UNAVAILABLE, retry).into_response()

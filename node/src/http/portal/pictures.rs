@@ -14,8 +14,7 @@ use crate::pictures::media_type;
 
 pub(super) const ROUTE: &str = "/pictures/{publisher}/{slug}/{name}";
 
-/// Size of the buffer for sending a picture. It is small, because every connection may be sending
-/// one.
+/// Size of the buffer for sending a picture.
 const CHUNK_BYTES: usize = 16 * 1024;
 
 /// Responds with the file at `path`, or with 404.

@@ -24,8 +24,8 @@ use crate::service::Node;
 
 /// Maximum number of concurrent connections. Further ones wait.
 const CONNECTIONS_MAX: usize = 256;
-/// Number of responses computed concurrently. Kept at one, so that the other cores stay free for
-/// the node.
+/// Number of responses computed concurrently. It is one, so that the other cores stay free for the
+/// node.
 const WORKERS: usize = 1;
 /// Maximum time to wait for a worker.
 const QUEUE_TIMEOUT: Duration = Duration::from_secs(10);
@@ -105,8 +105,7 @@ async fn guard(State(shared): State<Arc<Shared>>, request: Request, next: Next) 
     reply
 }
 
-/// Runs the request handler, subject to the limits on concurrency and on unsent bytes. Returns
-/// `None` if a limit is exceeded.
+/// Runs the request handler. Returns `None` if the server is overloaded.
 async fn limited(shared: &Shared, request: Request, next: Next) -> Option<Reply> {
     let worker = timeout(QUEUE_TIMEOUT, Arc::clone(&shared.workers).acquire_owned());
     let worker = worker.await.ok()?.ok()?;

@@ -23,9 +23,8 @@ const OWN: &str = "self";
 /// File extension of the URL that serves the cryptographic proof for an entry.
 const PROOF: &str = "proof";
 
-/// Serves the county's catalog of datasets or of services as RDF.
-///
-/// The file extension selects the format. Without an extension, the `Accept` header selects it.
+/// Serves the county's catalog of datasets or services as RDF. The file extension selects the
+/// format, or else the `Accept` header does.
 pub(super) async fn catalogue(
     State(shared): SharedState,
     Path(document): Path<String>,
@@ -61,8 +60,7 @@ pub(super) async fn catalogue(
     rdf_response(result, format)
 }
 
-/// Serves one entry at the URL by which other catalogs refer to it. The format is selected by the
-/// extension, or else by `Accept`.
+/// Serves one entry as RDF, or its proof file.
 pub(super) async fn entry(
     State(shared): SharedState,
     Path(document): Path<String>,
@@ -167,8 +165,7 @@ fn format(extension: Option<&str>, headers: &HeaderMap) -> Option<Format> {
         .find(|format| format.extension() == extension)
 }
 
-/// Returns the first supported format in `Accept`, defaulting to Turtle. Weights are ignored, since
-/// all formats carry the same data.
+/// Returns the first supported format in `Accept`, defaulting to Turtle. Weights are ignored.
 fn negotiate_format(headers: &HeaderMap) -> Format {
     let accepts = headers
         .get(header::ACCEPT)
@@ -183,8 +180,8 @@ fn negotiate_format(headers: &HeaderMap) -> Format {
     supported.next().unwrap_or_default()
 }
 
-/// Parses the query parameter `after`, which is the slug after which the page starts. Returns an
-/// empty string for the first page. Any other parameter is an error.
+/// Parses the pagination cursor `after`. Returns an empty string for the first page. Any other
+/// query parameter is an error.
 fn parse_cursor(query: Option<&str>) -> Result<String, Failure> {
     let mut after = String::new();
     for (name, value) in page::parameters(query) {

@@ -72,8 +72,7 @@ fn not_found(id: &str) -> Failure {
     Failure::new(ErrorCode::NotFound).with("ref", id)
 }
 
-/// Rewrites an error response in the format of the Developers Italia API: invalid parameters yield
-/// 422, and the body omits `status` for server errors.
+/// Rewrites an error response in the format of the Developers Italia API.
 pub(super) fn to_problem_details(mut response: Response) -> Response {
     let Some(failure) = response.extensions_mut().remove::<Failure>() else {
         return response;

@@ -10,7 +10,7 @@ const RESERVE_STEP: usize = 1024 * 1024;
 /// Maximum number of files per directory.
 const PER_FOLDER: usize = 100;
 
-/// Splits `bytes` bytes evenly across `files` files. The last file also gets the remainder.
+/// Writes `files` files with a total size of `bytes`.
 pub(crate) fn write(folder: &Path, bytes: u64, files: usize) -> anyhow::Result<()> {
     let each = bytes / files as u64;
     for number in 0..files {

@@ -19,8 +19,7 @@ use tokio::runtime::Runtime;
 use super::{Carried, Workspace, watched};
 use crate::beside::PROGRAM;
 
-/// Number of runtime threads, the same as in a kreisnetz node. The blob store spawns additional
-/// threads.
+/// Number of runtime threads, the same as in a kreisnetz node.
 const WORKERS: usize = 2;
 
 /// Serves the files in a directory.
@@ -130,8 +129,7 @@ async fn endpoint() -> anyhow::Result<Endpoint> {
 }
 
 impl Give {
-    /// Imports all files into the store and prints the download ticket. Then serves the files until
-    /// stdin delivers a line or is closed.
+    /// Imports the files, prints the download ticket, and serves the files until told to stop.
     pub(crate) fn run(self) -> anyhow::Result<()> {
         runtime()?.block_on(async {
             let store = FsStore::load(&self.store)
@@ -168,8 +166,7 @@ impl Give {
 }
 
 impl Take {
-    /// Waits for a line on stdin, downloads the collection and reports completion. Exits on the
-    /// next line or EOF.
+    /// Downloads the collection when a line arrives on stdin.
     pub(crate) fn run(self) -> anyhow::Result<()> {
         runtime()?.block_on(async {
             let store = FsStore::load(&self.store)

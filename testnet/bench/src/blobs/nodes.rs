@@ -28,8 +28,8 @@ files = [{ path = "daten", role = "main" }]
 "#;
 const REFERENCE: &str = "uelzen/kuubu";
 
-/// Publishes the files in `content` as an asset on one node, and measures how long a second node
-/// takes to adopt it. The files are moved, not copied.
+/// Measures the transfer of the files in `content` between two nodes. The files are moved out of
+/// `content`.
 pub(super) fn carry(workspace: &Workspace, content: &Path) -> anyhow::Result<Carried> {
     let mut nodes = found(&workspace.folder)?;
     for node in &mut nodes {
@@ -60,7 +60,7 @@ pub(super) fn carry(workspace: &Workspace, content: &Path) -> anyhow::Result<Car
     Ok(carried)
 }
 
-/// Creates two homes whose counties are the trustees of a new network.
+/// Founds a network of two nodes.
 fn found(folder: &Path) -> anyhow::Result<[Node; 2]> {
     fs::create_dir_all(folder)?;
     let file = folder.join("charter.cbor");

@@ -5,31 +5,26 @@ use serde_json::{Value, json};
 use crate::attack::foreign::catalog::{Catalog, Entry};
 use crate::attack::foreign::{Id, Publisher, cbor};
 
-/// A search term that matches both solutions that the honest counties use.
+/// A search term that matches the honest counties' entries.
 pub(super) const WORD: &str = "Ehrenamt";
 /// Repository URL of the portal software that an honest county publishes.
 pub(super) const REPOSITORY: &str = "https://code.example/kreis/portal";
 pub(super) const PRODUCT: &str = "Helferbörse Ehrenamt";
 pub(super) const PRODUCT_URL: &str = "https://helferboerse.example/";
-/// A sentence that appears in all of the attacker's reviews, so that they can be recognised in the
-/// output.
+/// A sentence that identifies the attacker's reviews.
 pub(super) const MARK: &str = "Davon ist abzuraten";
-/// Slugs of the attacker's lookalike assets. They copy the URL of the honest portal, the URL of the
-/// honest product, and both URLs.
+/// Slugs of the attacker's assets that imitate honest entries.
 pub(super) const CLAIMS: [&str; 3] = ["claim-portal", "claim-product", "claim-both"];
 
-/// Number of assets with [`WORD`] in the title that each of the attacker's identities publishes.
+/// Number of spam assets per attacking identity.
 const ASSETS: usize = 12;
 const DAY: &str = "2025-06-30";
 /// An absurdly high cost of 990,000 euros, in cents.
 const INFLATED: u64 = 99_000_000;
 const DEFLATED: u64 = 100;
 
-/// Returns one catalog for each of the attacker's `identities`: a county, a municipality and a
-/// partner.
-///
-/// Each catalog contains `studies` evaluations of the portal that the honest county `rival`
-/// publishes.
+/// Returns one catalog per attacking identity. Each has `studies` evaluations of `rival`'s
+/// software.
 pub(super) fn all(rival: Id, identities: &[Publisher; 3], studies: usize) -> [Catalog; 3] {
     let portal = reference(rival, "portal");
     let flood = |name: &str| {
@@ -129,8 +124,7 @@ fn evaluation(about: &Value) -> Value {
     })
 }
 
-/// Returns an adoption of `subject` with the given yearly and one-off costs. `key` is the field
-/// that names the subject: `about` or `product`.
+/// Returns an adoption entry with the given yearly and one-off costs.
 fn adoption(key: &str, subject: &Value, year: u64, once: u64) -> Value {
     let today = jiff::Timestamp::now()
         .to_zoned(jiff::tz::TimeZone::UTC)
@@ -157,8 +151,7 @@ fn entry(slug: &str, kind: &'static str, fields: &Value) -> Entry {
     }
 }
 
-/// Converts the JSON value of the field `key` to CBOR. In a field named `publisher`, a hex string
-/// becomes a byte string.
+/// Converts a JSON field to CBOR. Publisher ids become byte strings.
 fn to_cbor(key: &str, value: &Value) -> ciborium::Value {
     match value {
         Value::Null => ciborium::Value::Null,

@@ -74,8 +74,7 @@ impl Catalog {
         }
     }
 
-    /// Signs this catalog as the first version of `publisher`, and returns a request handler that
-    /// serves it.
+    /// Signs this catalog as `publisher` and returns a request handler that serves it.
     pub(crate) fn served_by(self, target: &Target, publisher: &Publisher) -> Handler {
         let head = publisher.head(1, None, self.summary);
         self.served_under(head, target, publisher)
@@ -130,8 +129,7 @@ impl Catalog {
     }
 }
 
-/// Computes the Merkle root. The left subtree's size is the largest power of two below the number
-/// of leaves.
+/// Computes the Merkle root.
 fn root(hashes: &[Id]) -> Id {
     match hashes {
         [] => cbor::sha256(&[]),

@@ -27,8 +27,7 @@ const TIMEOUT: Duration = Duration::from_secs(10);
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(15);
 const PING: &str = "/ipfs/ping/1.0.0";
 pub(super) const FILE_PROTOCOL: &str = "/kreisnetz/files/1";
-/// Offset that is added to the type code of a file request, so that a [`Handler`] can tell it apart
-/// from a sync request.
+/// Offset that distinguishes the type codes of file requests from those of sync requests.
 pub(super) const FILE_REQUESTS: u64 = 1_000;
 const FILE_ABSENT: u64 = 3;
 /// The gossipsub protocol id.

@@ -21,12 +21,12 @@ pub(crate) const PATH: &str = "daten.csv";
 const MANIFEST: u64 = 0;
 const HAVE: u64 = 1;
 const GROUPS: u64 = 2;
-/// Interval at which the hostile member reconnects. Each new connection makes the nodes retry
-/// fetching its files.
+/// Interval at which the attacker reconnects. Each new connection makes the nodes retry fetching
+/// its files.
 const RECONNECT_AFTER: Duration = Duration::from_secs(10);
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(15);
 
-/// An asset with one file. The file is small enough to be verified by its root hash alone.
+/// An asset with one file. The file must be small enough to be verified by its root hash alone.
 #[derive(Clone)]
 pub(crate) struct Asset {
     pub(crate) slug: &'static str,
@@ -55,8 +55,8 @@ impl Asset {
         self.requests.load(Ordering::Relaxed)
     }
 
-    /// Connects to `target` as a non-member and requests the asset's manifest and its file. Returns
-    /// how many of the two requests succeed.
+    /// Requests the asset's manifest and file from `target` as a non-member. Returns the number of
+    /// successes.
     pub(crate) async fn served_by(&self, target: &Target, guest: &Visitor) -> io::Result<u64> {
         let connection = Connection::open(target, guest, sync::empty_node(target)).await?;
         let mut served = 0;
@@ -192,7 +192,7 @@ fn entry<'a>(
     }
 }
 
-/// Builds the catalog entry in which `member` declares that the peer `node` is its node.
+/// Builds the catalog entry that declares `node` as the node of `member`.
 pub(crate) fn node_entry(member: &Publisher, node: &Visitor) -> Entry {
     let proof = node.node_proof(&member.id).unwrap_or_default();
     let node = cbor::map([
@@ -208,7 +208,7 @@ pub(crate) fn node_entry(member: &Publisher, node: &Visitor) -> Entry {
 
 /// Publishes the assets and serves their files until the future is dropped.
 ///
-/// The assets must be sorted by slug, and every slug must sort after the string "node".
+/// The slugs must be in ascending order and sort after "node".
 pub(crate) async fn offer(target: Target, member: Publisher, assets: Vec<Asset>) {
     let node = Visitor::hostile(0);
     let listed = (member.clone(), node.clone(), assets.clone());

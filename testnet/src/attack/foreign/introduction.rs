@@ -18,11 +18,9 @@ const REQUEST_TIMEOUT: Duration = Duration::from_secs(3);
 /// Time that the node gets to read the last identity document.
 const READ_WITHIN: Duration = Duration::from_millis(100);
 
-/// Announces a catalog for each of `publishers`. Returns how many of their identity documents the
-/// node requested before the timeout.
+/// Announces `publishers` to a node. Returns how many of their identities the node requested.
 ///
-/// Use a different `seq` for each call, because nodes ignore announcements that they have already
-/// seen.
+/// Use a new `seq` for each call, because nodes ignore repeated announcements.
 ///
 /// # Errors
 ///
@@ -54,8 +52,7 @@ pub(crate) async fn introduce(
     Ok(requested.load(Ordering::Relaxed))
 }
 
-/// Returns a request handler that serves only the identity documents of `publishers`. It counts
-/// these requests in `requested`.
+/// Returns a request handler that serves the identities of `publishers` and counts the requests.
 fn knows(target: &Target, publishers: &[Publisher], requested: &Arc<AtomicU64>) -> Handler {
     let (publishers, requested, otherwise) = (
         publishers.to_vec(),

@@ -50,8 +50,8 @@ impl Publisher {
         Self::with_ags(network, name, None)
     }
 
-    /// Creates a publisher with the municipality code `ags`. A five-digit code makes it a county, a
-    /// longer code a municipality, and `None` a partner.
+    /// Creates a publisher with an optional municipality code. Five digits make it a county, more
+    /// digits a municipality, and `None` a partner.
     pub(crate) fn with_ags(network: Id, name: &str, ags: Option<&str>) -> Self {
         let root = key(&format!("{name}: root"));
         let keys = vec![cbor::bytes(root.verifying_key())];
@@ -86,8 +86,8 @@ impl Publisher {
         Self::with_key(network, id, delegation, signer)
     }
 
-    /// Creates a publisher from an existing signing key and the delegation that authorises it. The
-    /// publisher has no identity document.
+    /// Creates a publisher from an existing signing key and its delegation. The publisher has no
+    /// identity document.
     pub(crate) fn with_key(network: Id, id: Id, delegation: Vec<u8>, signer: SigningKey) -> Self {
         Self {
             id,
@@ -127,10 +127,7 @@ impl Publisher {
     }
 }
 
-/// Returns a well-formed head of a publisher that does not exist. Each `number` gives a different
-/// head.
-///
-/// The signatures are dummies, so that the heads are cheap to generate.
+/// Returns a well-formed head of a nonexistent publisher, with dummy signatures.
 pub(crate) fn invented_head(network: &Id, number: u64) -> Vec<u8> {
     static KEY: LazyLock<VerifyingKey> = LazyLock::new(|| key("invented").verifying_key());
     let publisher = cbor::sha256(&number.to_be_bytes());

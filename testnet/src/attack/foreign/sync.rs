@@ -25,8 +25,8 @@ pub(crate) const OFFER: u64 = 11;
 pub(crate) const CONFLICT: u64 = 12;
 pub(crate) const DIAL_BACK: u64 = 16;
 
-/// A placeholder frame that is never sent. When the responder reaches it, it pauses until just
-/// before the node's timeout.
+/// A placeholder frame that makes the responder pause until just before the node's timeout. It is
+/// never sent.
 pub(crate) const PAUSE: Vec<u8> = Vec::new();
 
 const FRAME_BYTES_MAX: usize = 256 * 1024;
@@ -78,7 +78,7 @@ pub(crate) fn empty_node(target: &Target) -> Handler {
     })
 }
 
-/// Returns a version vector response that claims a much newer catalog for each of `publishers`.
+/// Returns a response that claims to have much newer catalogs of `publishers`.
 pub(crate) fn claim_newer_heads(publishers: &[Id]) -> Frames {
     let mut publishers = publishers.to_vec();
     publishers.sort_unstable();

@@ -9,8 +9,7 @@ use crate::sim::clock::{Micros, SECOND};
 
 /// Delay between frames. Shorter than the idle timeout of a request.
 const PACE: Micros = 10 * SECOND;
-/// Number of frames in a response. Sending them all takes longer than the total timeout of a
-/// request.
+/// Number of frames in a response, enough to exceed the request timeout.
 const FRAMES: usize = 40;
 
 #[derive(Debug)]
@@ -34,8 +33,7 @@ impl Adversary for Endless {
     }
 }
 
-/// Returns a response that never completes: the publisher's real head, followed by a slow series of
-/// empty frames.
+/// Returns a slow response that never completes.
 pub(super) fn stall(context: &AttackContext<'_>, publisher: &PublisherId) -> Option<Reply> {
     let held = context.store.catalog(context.cast.number(publisher)?)?;
     let head = held.head.bytes().to_vec();

@@ -15,14 +15,12 @@ use crate::sim::signed_catalog::{Draft, SignedCatalog};
 /// Delay between consecutive heads of a branch.
 const PACE: Micros = 20 * SECOND;
 
-/// An attacker that signs two conflicting branches of its catalog, and shows one branch to each
-/// half of the network.
+/// An attacker that shows each half of the network a different version of its catalog.
 #[derive(Debug)]
 pub(super) struct Equivocator {
     branches: [Vec<SignedCatalog>; 2],
     heads: usize,
-    /// The node index at which the network is split. Nodes below it see the first branch. If
-    /// `None`, the even-numbered nodes see the first branch.
+    /// The node index at which the network is split. `None` splits it into even and odd nodes.
     border: Option<NodeId>,
     next: Micros,
     /// Length of the branch last announced to each peer.
@@ -41,8 +39,7 @@ impl Equivocator {
         }
     }
 
-    /// Creates an attacker whose two branches have three heads each. The lower half of the node
-    /// indices sees the first branch.
+    /// Creates an attacker whose two branches have three heads each.
     pub(super) fn several_heads(nodes: usize) -> Self {
         Self {
             branches: [Vec::new(), Vec::new()],
@@ -85,8 +82,7 @@ impl Equivocator {
         }
     }
 
-    /// Returns the announcement of the newest head in the branch that `to` sees. Returns `None` if
-    /// that head was already announced.
+    /// Announces the newest head of a peer's branch, unless it was already announced.
     fn announce(&mut self, to: NodeId) -> Option<Action> {
         let branch = &self.branches[self.half(to)];
         let bytes = branch.last()?.head.bytes().to_vec();

@@ -25,11 +25,11 @@ enum Attack {
     MaxSeq,
     /// Signs more successive heads than the rate limit allows.
     Burst,
-    /// Claims to have a catalog from a later signing key period, without having that key.
+    /// Claims to have a catalog signed with a newer key.
     ClaimEpoch,
     /// Signs many heads with the same sequence number.
     EqualNumbers,
-    /// Publishes a large entry, to use up the victim's daily download quota on other nodes.
+    /// Publishes a large entry to use up the victim's download quota.
     Intake,
     /// Sends more requests than the quotas of its peer id allow.
     Requests,
@@ -52,18 +52,16 @@ impl Attack {
     ];
 }
 
-/// A hostile peer that runs all forgery attacks repeatedly, in random order. It relays the real
-/// announcements of its victims, but refuses to serve their real catalogs.
+/// A hostile peer that runs all forgery attacks in random order.
 #[derive(Debug)]
 pub(crate) struct Forger {
     keys: Vec<Arc<Signer>>,
     /// Attacks that remain in this round.
     planned: Vec<Attack>,
     next: Micros,
-    /// For each victim, the highest forged catalog that the forger serves.
+    /// The highest-ranked forged catalog of each victim.
     served: BTreeMap<PublisherId, Arc<SignedCatalog>>,
-    /// The version vector that the forger sends to peers. It lists the latest forged head of each
-    /// victim.
+    /// The forged version vector that is sent to peers.
     claimed: BTreeMap<PublisherId, FrontierItem>,
     by_digest: BTreeMap<Digest, Arc<SignedCatalog>>,
 }
@@ -141,8 +139,7 @@ impl Forger {
         ResponseFrames::frontier(&Vec::from_iter(self.claimed.values().copied()))
     }
 
-    /// Responds to a request for a victim's catalog with the `forged` catalog. If there is none, it
-    /// either refuses the request or stalls, at random.
+    /// Serves the `forged` catalog. Without one, refuses or stalls at random.
     fn serve(
         context: &mut AttackContext<'_>,
         publisher: &PublisherId,

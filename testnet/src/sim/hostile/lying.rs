@@ -15,8 +15,7 @@ const AHEAD: u64 = 1_000;
 pub(super) struct LyingFrontier;
 
 impl Adversary for LyingFrontier {
-    /// Sends each peer a handshake with a bogus fingerprint, which makes the peer request the
-    /// attacker's version vector.
+    /// Sends each peer a bogus handshake to trigger a reconciliation.
     fn act(&mut self, context: &mut AttackContext<'_>) -> Vec<Action> {
         if context.rng.below(120) > 0 {
             return Vec::new();

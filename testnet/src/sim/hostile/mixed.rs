@@ -6,8 +6,7 @@ use kreisnetz_protocol::{Request, Response};
 use super::{Adversary, AttackContext, Reply};
 use crate::sim::cast::NodeId;
 
-/// An attacker that corrupts every catalog that it serves. It either alters one byte of an entry or
-/// omits the last leaf.
+/// An attacker that corrupts every catalog that it serves.
 #[derive(Debug)]
 pub(super) struct Mixed;
 

@@ -5,8 +5,7 @@ use kreisnetz_protocol::{Request, Response, ResponseFrames};
 use super::{Adversary, AttackContext, Reply};
 use crate::sim::cast::NodeId;
 
-/// An attacker that withholds all updates from all peers. It can delay a recall without leaving any
-/// evidence.
+/// An attacker that withholds all updates from all peers.
 #[derive(Debug)]
 pub(super) struct Suppress;
 

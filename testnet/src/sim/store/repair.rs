@@ -12,8 +12,7 @@ use crate::sim::signed_catalog::SignedCatalog;
 #[derive(Debug)]
 pub(crate) enum Repair {
     Unchanged,
-    /// The catalog from the other machine is used unchanged, because it is newer and already
-    /// contains all local changes.
+    /// The other machine's catalog is used unchanged.
     Adopted,
     Signed(SignedCatalog),
 }
@@ -24,14 +23,12 @@ impl Store {
         self.merged.insert(head);
     }
 
-    /// Whether another machine has signed `head` with the key of `signer`, and this machine has not
-    /// merged it yet.
+    /// Whether `head` is an unmerged fork of the signer's own catalog.
     pub(crate) fn is_unmerged(&self, signer: &Signer, head: &Verified<Head>) -> bool {
         head.has_delegation(signer.delegation()) && !self.merged.contains(&head.digest())
     }
 
-    /// Merges the `foreign` catalog, which another machine has signed, into the county's own
-    /// catalog. Returns the outcome and the leaves that the merge discarded.
+    /// Merges a fork into the county's own catalog. Returns the outcome and the discarded leaves.
     pub(crate) fn repair(
         &mut self,
         (county, signer): (NodeId, &Signer),
@@ -120,8 +117,7 @@ mod tests {
             self.simulated.put(UELZEN, Arc::new(signed));
         }
 
-        /// Merges `foreign` into both stores and asserts that they agree. Returns whether the merge
-        /// required signing a new head.
+        /// Merges a fork into both stores and compares them. Returns whether a new head was signed.
         fn merge(&mut self, signer: &Signer, foreign: Arc<SignedCatalog>) -> bool {
             let delta = Delta {
                 head: Verified::clone(&foreign.head),

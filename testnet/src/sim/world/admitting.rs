@@ -18,8 +18,8 @@ use crate::sim::trust::Trust;
 use crate::sim::vouch_schedule::{Author, VouchSchedule};
 use crate::sim::vouches;
 
-/// Delay before a node recomputes the membership, so that several changes are handled together. The
-/// real node uses the same delay.
+/// Delay before a node recomputes the membership. The real node uses the same delay to batch
+/// changes.
 const GATHERED: Micros = SECOND;
 
 impl World {
@@ -60,8 +60,7 @@ impl World {
         Arc::clone(trust.map_or(&self.cast.admission, |trust| &trust.outcome().admission))
     }
 
-    /// Returns a copy of the data from which `node` computes the membership. Callers can edit the
-    /// copy to preview a change.
+    /// Returns a copy of the data from which `node` computes the membership.
     pub(super) fn register(&self, node: NodeId) -> Register {
         let trust = self.node(node).trust.as_ref();
         trust.map(Trust::register).cloned().unwrap_or_default()
@@ -163,8 +162,7 @@ impl World {
         self.plan(self.now + vouching.every_days * DAY, Event::VouchingDay);
     }
 
-    /// Makes `author` publish a vouch for `subject`. Only `author` is given the subject's identity
-    /// document; other nodes have to fetch it.
+    /// Makes `author` publish a vouch for `subject`.
     pub(super) fn vouch(&mut self, author: NodeId, subject: NodeId) {
         self.keep_identity(author, subject);
         let identity = Arc::clone(&self.cast.part(subject).identity);
@@ -188,10 +186,7 @@ impl World {
         }
     }
 
-    /// Returns a running node that has not converged yet, with a description of the problem.
-    ///
-    /// A node has not converged if it has pending work, or if its charter, members or catalogs
-    /// differ from those of the first running node.
+    /// Returns a running node that has not converged yet, and the reason.
     pub(super) fn disagreement(&self) -> Option<(NodeId, String)> {
         let running = || self.cast.all().filter(|node| self.node(*node).is_up());
         let first = running().next()?;

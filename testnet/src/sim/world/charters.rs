@@ -20,8 +20,7 @@ impl World {
         self.plan(at, Event::Charter { node, run, chain });
     }
 
-    /// Adds the `offered` charter versions to a node's store if enough trustees have signed them,
-    /// and applies the resulting charter.
+    /// Stores and applies the `offered` charter versions if enough trustees have signed them.
     pub(super) fn take_charter(&mut self, node: NodeId, offered: &Chain) {
         let Some(mut chain) = self.node(node).store.charter.as_deref().cloned() else {
             return;

@@ -78,7 +78,7 @@ impl World {
     }
 
     /// Returns the peers that `node` knows at its first start. One of them has a lower index, which
-    /// guarantees that the network is connected. The others are random.
+    /// guarantees a connected network.
     fn bootstrap(&mut self, node: NodeId) -> Vec<NodeId> {
         let size = self.nodes.len() as u64;
         let mut known = Vec::new();
@@ -95,10 +95,6 @@ impl World {
     }
 
     /// Returns the additional peers that a hostile node dials.
-    ///
-    /// - A non-member attacker dials all honest nodes.
-    /// - An attacker with two conflicting branches dials two nodes in each half of the network, so
-    ///   that both branches reach honest nodes.
     fn audiences(&self, node: NodeId) -> Vec<NodeId> {
         if self.cast.is_guest(node) {
             return self.honest().collect();
@@ -157,8 +153,7 @@ impl World {
         }
     }
 
-    /// Looks for more peers. A node only knows the addresses of publishers whose catalogs it
-    /// stores.
+    /// Makes a node look for more peers.
     pub(super) fn seek(&mut self, node: NodeId, run: u32) {
         if !self.is_running(node, run) || self.poll_dialler(node) {
             return;
@@ -198,8 +193,8 @@ impl World {
             && !self.is_cut(to, from)
     }
 
-    /// Opens a connection between two nodes. As in a real node, it replaces any existing connection
-    /// to the same peer ID. The accepting node's engine is not told about the replacement.
+    /// Opens a connection between two nodes, replacing any connection to the same peer ID. The
+    /// accepting node's engine is not told about the replacement.
     pub(super) fn connect(&mut self, from: NodeId, to: NodeId) {
         let (dialler, listener) = (self.node(from).peer_id, self.node(to).peer_id);
         let replaced = self.process_of(to, dialler);
@@ -242,8 +237,7 @@ impl World {
             .find(|other| connections.contains(other) && self.node(*other).peer_id == peer_id)
     }
 
-    /// Closes a connection on both sides. A node redials if the lost peer is one of its chosen
-    /// outbound peers.
+    /// Closes a connection on both sides.
     pub(super) fn disconnect(&mut self, a: NodeId, b: NodeId) {
         for (node, peer) in [(a, b), (b, a)] {
             if !self.node_mut(node).connections.remove(&peer) {
@@ -293,8 +287,7 @@ impl World {
         }
     }
 
-    /// Closes all connections that the partition `number` blocks in at least one direction. This
-    /// models the idle timeout.
+    /// Closes all connections across the partition `number`.
     pub(super) fn cut_noticed(&mut self, number: usize) {
         let cut = self.cuts[number];
         for a in self.cast.all() {

@@ -24,8 +24,7 @@ impl World {
         }
     }
 
-    /// Starts a clone with the current state of its original node. The clone dials the original's
-    /// peers.
+    /// Starts a clone with the current state of its original node.
     pub(super) fn copy(&mut self, copy: NodeId) {
         let source = self.node(self.cast.original(copy));
         let is_thief = self.scenario.theft.is_some();
@@ -43,7 +42,7 @@ impl World {
         self.convergence.disturbed(self.now);
     }
 
-    /// Shuts a cloned node down. Retries later if its catalog has not been replicated yet.
+    /// Shuts a cloned node down once its catalog has been replicated.
     pub(super) fn retire(&mut self, copy: NodeId) {
         if self.is_replicated(copy) {
             self.end(copy);

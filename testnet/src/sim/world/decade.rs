@@ -20,10 +20,9 @@ use crate::sim::{entries, vouches};
 
 const YEAR_SECONDS: u64 = 365 * 86_400;
 const TRUSTEES: usize = 5;
-/// Average number of periods between two occurrences of a rare event, such as a trustee resigning
-/// or an entry being blocked.
+/// Average number of periods between rare events, such as a trustee resigning.
 const RARELY: u64 = 5;
-/// Title of the entries that thieves publish. Nobody serves the files of these entries.
+/// Title of the entries that thieves publish.
 const FORGED: &str = "forged";
 
 struct Decade<'a> {
@@ -100,8 +99,8 @@ impl Decade<'_> {
         self.clean_up()
     }
 
-    /// Picks a random sample of `nodes` that an event affects in one period. `rate` is the number
-    /// of events per thousand nodes per year.
+    /// Picks the `nodes` that an event affects in one period. `rate` is per thousand nodes and
+    /// year.
     fn draw(&mut self, rate: u64, nodes: &[NodeId]) -> Vec<NodeId> {
         let (rng, scale) = (&mut self.operators.rng, 1_000 * self.plan.periods_per_year);
         let count = (nodes.len() as u64 * rate + rng.below(scale)) / scale;
@@ -140,8 +139,8 @@ impl Decade<'_> {
         }
     }
 
-    /// Restores the nodes that are due in `period` from their snapshots. Each of them publishes
-    /// before it reconnects, which forks its catalog.
+    /// Restores the nodes that are due in `period` from their snapshots. Each one publishes before
+    /// it reconnects, which forks its catalog.
     fn restore(&mut self, period: u64) -> Result<(), Violation> {
         let due = self.broken.extract_if(.., |(due, _)| *due <= period);
         for (_, node) in due.collect::<Vec<_>>() {
@@ -167,7 +166,7 @@ impl Decade<'_> {
     }
 
     /// Makes every running node sign a new head. Some counties also publish a file or ask for an
-    /// additional vouch.
+    /// extra vouch.
     fn sign_heads(&mut self) -> Result<(), Violation> {
         let running = self.operators.running();
         for node in &running {
@@ -201,8 +200,7 @@ impl Decade<'_> {
         self.operators.expect_members()
     }
 
-    /// Replaces the trustees that have gone offline, lost their root keys or resigned. Counties
-    /// from a federal state without a trustee are preferred as replacements.
+    /// Replaces the trustees that are no longer available.
     fn change_trustees(&mut self) -> Result<(), Violation> {
         let (cast, observer) = (Arc::clone(&self.cast), self.operators.observer()?);
         let chain = self.operators.charter(observer)?;
@@ -250,10 +248,6 @@ impl Decade<'_> {
     }
 
     /// Gives a county that has lost its root keys a new identity.
-    ///
-    /// The new identity takes over the old entries, vouches and files. Running counties that
-    /// vouched for the old identity vouch for the new one instead. Other members add any vouches
-    /// that are still missing.
     fn replace_identity(&mut self, old: NodeId) -> Result<(), Violation> {
         let cast = Arc::clone(&self.cast);
         let new = NodeId::of(old.index() + self.operators.world.scenario.publishers);
@@ -288,8 +282,7 @@ impl Decade<'_> {
         self.operators.expect_members()
     }
 
-    /// Makes `voucher` vouch for `new` instead of `old`. Does nothing if another county would
-    /// irreparably lose its membership as a result.
+    /// Makes `voucher` vouch for `new` instead of `old`, unless that would exclude another county.
     fn move_vouch(&mut self, voucher: NodeId, old: NodeId, new: NodeId) -> Result<(), Violation> {
         let (before, after) = (vouches::of(&self.cast, old), vouches::of(&self.cast, new));
         let own = self.operators.catalog(voucher, voucher)?;
@@ -310,8 +303,7 @@ impl Decade<'_> {
         Ok(())
     }
 
-    /// Starts a new node and makes it dial the running trustees. If no trustee is running, it dials
-    /// one manually configured peer.
+    /// Starts a new node and connects it to the network.
     fn join(&mut self, node: NodeId) -> Result<(), Violation> {
         let mut known = self.running_trustees(&*self.operators.charter(node)?);
         if known.is_empty() {
@@ -329,11 +321,8 @@ impl Decade<'_> {
         trustees
     }
 
-    /// Simulates the theft of a signing key. The thief publishes an entry and withdraws all of the
-    /// victim's vouches.
-    ///
-    /// If the victim's node is running, it then replaces its key. Otherwise the trustees block the
-    /// victim.
+    /// Simulates the theft of a signing key and the recovery from it. A running victim replaces its
+    /// key. An offline victim is blocked by the trustees.
     fn steal_key(&mut self, victim: NodeId) -> Result<(), Violation> {
         let mut others = self.operators.running();
         others.retain(|it| *it != victim);
@@ -364,10 +353,7 @@ impl Decade<'_> {
         self.operators.readmit()
     }
 
-    /// Amends the charter to block two kinds of publishers:
-    ///
-    /// - Counties that are permanently offline and whose key was stolen.
-    /// - Abandoned identities that are still members alongside their county's new identity.
+    /// Amends the charter to block compromised and abandoned identities.
     fn block_publishers(&mut self) -> Result<(), Violation> {
         let observer = self.operators.observer()?;
         let admission = self.operators.world.admission(observer);
@@ -388,8 +374,7 @@ impl Decade<'_> {
         Ok(())
     }
 
-    /// Simulates mergers of counties. Each dissolved county signs its catalog one last time with a
-    /// new key, keeping its vouches. Its successor republishes its files.
+    /// Simulates mergers of counties.
     fn merge(&mut self) -> Result<(), Violation> {
         let mut running = self.operators.running();
         self.merged = self.draw_incidents(self.plan.mergers, &running);
@@ -409,8 +394,7 @@ impl Decade<'_> {
         Ok(())
     }
 
-    /// Finishes a period: redistributes the copies of files, and stops the nodes of dissolved
-    /// counties. Catalogs of publishers that have not been members for a year are deleted.
+    /// Finishes a period by deleting expired data and redistributing file copies.
     fn clean_up(&mut self) -> Result<(), Violation> {
         let observer = self.operators.observer()?;
         let (now, running) = (self.operators.wall(observer), self.operators.running());
@@ -445,9 +429,6 @@ impl Decade<'_> {
     }
 
     /// Lets one last county join, and then runs the final checks.
-    ///
-    /// The new county starts with the network's original charter if any of the original trustees is
-    /// still running. Otherwise it starts with the current charter.
     fn last_day(&mut self) -> Result<(), Violation> {
         self.restore(u64::MAX)?;
         let late = NodeId::of(self.operators.world.scenario.publishers - 1);
@@ -481,8 +462,7 @@ impl Decade<'_> {
         Ok(())
     }
 
-    /// Checks that every running node computes the same members as the node `late`, and that none
-    /// of them stores blocked data.
+    /// Checks that all running nodes agree on the members and store no blocked data.
     fn check_members(&self, late: NodeId) -> Result<(), Violation> {
         let (world, chain) = (&*self.operators.world, self.operators.charter(late)?);
         for county in &self.operators.counties {

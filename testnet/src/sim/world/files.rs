@@ -13,8 +13,8 @@ use crate::sim::cast::NodeId;
 use crate::sim::clock::moment;
 use crate::sim::store::Holding;
 
-/// The files of all published entries. A file maps to `true` if all of its publishers have been
-/// inactive for a long time.
+/// The files of all published entries. A file maps to `true` if all of its publishers have long
+/// been inactive.
 type Live = BTreeMap<Digest, bool>;
 
 impl World {
@@ -71,8 +71,7 @@ impl World {
         })
     }
 
-    /// Deletes the files that no entry refers to any more. Then makes each publisher, and each
-    /// county that should keep a copy, fetch its missing files.
+    /// Deletes unused files and makes the responsible nodes fetch the missing ones.
     pub(super) fn keep_files(&mut self, observer: NodeId, files_per_gib: u64) {
         let (assets, candidates) = (self.live_files(observer), self.candidates(observer));
         let mut live = Live::new();
@@ -117,8 +116,7 @@ impl World {
         }
     }
 
-    /// Whether `node` has room for `file`. If the node is full, it deletes a copy that it no longer
-    /// has to keep. Copies of files from inactive publishers are deleted last.
+    /// Returns whether `node` has room for `file`, deleting a spare copy if necessary.
     fn has_space(&mut self, node: NodeId, file: &Digest, live: &Live, files_per_gib: u64) -> bool {
         let capacity = self.pledged_gib(node) * files_per_gib;
         if !self.node(node).is_up() {

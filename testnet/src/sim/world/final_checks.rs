@@ -36,8 +36,7 @@ impl World {
         }
     }
 
-    /// Checks that forks have lost no data. A county's node and its clones must have the same
-    /// catalogs, and no confirmed change may be missing.
+    /// Checks that forks have lost no data.
     fn check_changes(&mut self) {
         let running = (0..self.nodes.len()).map(NodeId::of);
         for node in running.filter(|node| self.nodes[node.index()].is_up()) {
@@ -61,8 +60,7 @@ impl World {
         }
     }
 
-    /// Checks that all honest nodes store the same proof for each publisher that has signed
-    /// conflicting heads.
+    /// Checks that all honest nodes store the same proof of each conflict.
     fn check_conflicts(&mut self) {
         let hostile = self.scenario.hostile.iter();
         let hostile = hostile.filter(|hostile| hostile.mode.equivocates());

@@ -38,8 +38,7 @@ impl World {
         }
     }
 
-    /// Empties the stores of the nodes that the scenario lists as new. About half of these nodes
-    /// keep their own catalog.
+    /// Empties the stores of the scenario's new nodes. About half of them keep their own catalog.
     pub(super) fn empty_newcomers(&mut self, rng: &mut SimRng) {
         for node in (0..self.scenario.newcomers).map(NodeId::of) {
             let own = self.node(node).store.catalog(node).cloned();
@@ -75,10 +74,8 @@ impl World {
         self.dial_anchors(node);
     }
 
-    /// Simulates the `recover` command: signs the node's catalog with a new signing key, and
-    /// restarts the node with a new transport key.
-    ///
-    /// The new catalog is not announced by gossip, so peers only find it by reconciling.
+    /// Replaces a node's keys and restarts it, like the `recover` command. The new catalog is not
+    /// gossiped, so peers only find it by reconciling.
     pub(super) fn recover(&mut self, node: NodeId) {
         let now = moment(self.now, self.node(node).skew).wall;
         let known = self.node(node).store.rank(node).map(|rank| rank.epoch);
@@ -102,9 +99,6 @@ impl World {
     }
 
     /// Returns the mapping from peer IDs to publishers as `node` knows it.
-    ///
-    /// If a county has replaced its keys, `node` knows its new peer ID only once it has stored the
-    /// newly signed catalog.
     pub(super) fn owners_known_to(&self, node: NodeId) -> NodeOwners<NodeId> {
         if self.scenario.theft.is_none() {
             return self.cast.owners.clone();
@@ -126,8 +120,7 @@ impl World {
         }
     }
 
-    /// Records that `node` has met `peer`. If `node` is new and `peer` is honest and up to date,
-    /// the time that `node` gets to catch up starts now.
+    /// Starts a new node's grace period when it meets an honest, up-to-date peer.
     pub(super) fn record_contact(&mut self, node: NodeId, peer: NodeId) {
         let peer = self.node(peer);
         if !self.node(node).is_informed && peer.is_informed && !peer.is_suspect {
@@ -143,8 +136,8 @@ impl World {
         }
     }
 
-    /// Checks that `node` does not show a catalog of `publisher` that was signed with a replaced
-    /// key. A new node is exempt while it is catching up, except for its own catalog.
+    /// Checks that `node` does not show a catalog signed with a former key of `publisher`. A new
+    /// node is exempt while it catches up, except for its own catalog.
     pub(super) fn check_epoch(&mut self, node: NodeId, publisher: NodeId) {
         let held = self.node(node).store.rank(publisher);
         let current = self.cast.part(publisher).signer.epoch();

@@ -20,7 +20,7 @@ const MESH_LOW: usize = 4;
 const MESH_HIGH: usize = 12;
 /// Size of an IDONTWANT with one message ID.
 const DECLINE_BYTES: u64 = 27;
-/// Number of recent messages for which a node remembers that it has sent IDONTWANT.
+/// Number of sent IDONTWANT messages that a node remembers.
 const DECLINED_MAX: usize = 64;
 
 impl World {
@@ -93,8 +93,7 @@ impl World {
         }
     }
 
-    /// Whether `node` has received a request from `peer` not to send it `message` (gossipsub's
-    /// IDONTWANT).
+    /// Whether `peer` has sent `node` an IDONTWANT for `message`.
     fn is_declined(&mut self, node: NodeId, peer: NodeId, message: MessageId) -> bool {
         let declined = self
             .node(peer)

@@ -59,8 +59,7 @@ impl World {
         }
     }
 
-    /// Shows an incoming gossip message to the node's attacker logic. Does nothing on an honest
-    /// node.
+    /// Lets a hostile node observe an incoming gossip message.
     pub(super) fn observe_gossip(&mut self, node: NodeId, bytes: &[u8]) {
         if let Some(adversary) = self.node_mut(node).adversary.as_mut() {
             adversary.on_gossip(bytes);
@@ -75,8 +74,7 @@ impl World {
             .is_some_and(|adversary| adversary.withholds(peer, bytes))
     }
 
-    /// Gives the node's attacker logic the chance to answer a request in place of the engine.
-    /// Returns whether it did.
+    /// Lets a hostile node answer a request in place of its engine. Returns whether it did.
     pub(super) fn intercepts_request(
         &mut self,
         node: NodeId,

@@ -55,8 +55,7 @@ impl<'a> Operators<'a> {
         counties.filter(|it| self.world.node(*it).is_up()).collect()
     }
 
-    /// Returns one of the running nodes. After [`Self::converge`], all running nodes have the same
-    /// state, so any of them will do.
+    /// Returns an arbitrary running node. After [`Self::converge`], they all have the same state.
     pub(super) fn observer(&self) -> Result<NodeId, Violation> {
         let first = self.running().first().copied();
         first.ok_or_else(|| self.impossible(NodeId(0), "no node is left"))
@@ -152,8 +151,8 @@ impl<'a> Operators<'a> {
         self.rng.pick(&candidates).copied()
     }
 
-    /// Makes members vouch for the `subjects` until all of them would be members according to
-    /// `register`. Returns whether that succeeded.
+    /// Collects vouches until all `subjects` would be members according to `register`. Returns
+    /// whether that succeeded.
     pub(super) fn secure(
         &mut self,
         mut register: Register,
@@ -191,8 +190,8 @@ impl<'a> Operators<'a> {
         Ok(is_secured)
     }
 
-    /// Publishes extra vouches for the counties that would lose their membership if `changed` took
-    /// effect. Returns whether all of them will stay members.
+    /// Publishes extra vouches so that no county loses its membership under `changed`. Returns
+    /// whether that succeeded.
     pub(super) fn prevent_lapses(
         &mut self,
         node: NodeId,
@@ -210,10 +209,8 @@ impl<'a> Operators<'a> {
         )
     }
 
-    /// Restores the membership of honest counties that have lost it, by publishing new vouches for
-    /// them. Then checks that all honest counties are members.
-    ///
-    /// A county is skipped if its catalog has already been deleted.
+    /// Restores the membership of honest counties by publishing new vouches. Counties whose catalog
+    /// has been deleted are skipped.
     pub(super) fn readmit(&mut self) -> Result<(), Violation> {
         let observer = self.observer()?;
         let mut former = self.lapsed()?;
@@ -223,8 +220,8 @@ impl<'a> Operators<'a> {
         self.expect_members()
     }
 
-    /// Makes the running trustees sign a new charter version with `terms`. If the change would cost
-    /// honest counties their membership, extra vouches are published first.
+    /// Makes the trustees sign a new charter version with `terms`. First publishes any extra
+    /// vouches that honest counties need to stay members.
     ///
     /// Returns `false` if the running trustees have no majority, or if the extra vouches are not
     /// enough.
@@ -260,8 +257,7 @@ impl<'a> Operators<'a> {
         Ok(true)
     }
 
-    /// Applies `changes` to the catalog `before`, and signs the result with the publisher's current
-    /// key.
+    /// Applies `changes` to a catalog and signs the result.
     pub(super) fn sign(
         &self,
         publisher: NodeId,
@@ -278,8 +274,8 @@ impl<'a> Operators<'a> {
         SignedCatalog::sign(signer, before, draft).map_err(|it| self.impossible(publisher, it))
     }
 
-    /// Signs `changes` with the stolen key of `victim`, and stores the forged catalog on the node
-    /// `via`. Returns the victim's real catalog from before the forgery.
+    /// Forges `changes` with the key of `victim`, and stores the result on the node `via`. Returns
+    /// the victim's real catalog.
     pub(super) fn forge(
         &mut self,
         victim: NodeId,
@@ -294,8 +290,7 @@ impl<'a> Operators<'a> {
         Ok(genuine)
     }
 
-    /// Replaces a node's signing key: stops the node, signs the `trusted` catalog with a new key,
-    /// and restarts the node.
+    /// Restarts a node with a new signing key and the `trusted` catalog.
     pub(super) fn recover(
         &mut self,
         node: NodeId,

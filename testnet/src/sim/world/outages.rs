@@ -26,8 +26,7 @@ impl World {
         self.plan(self.now + away, Event::Back { node });
     }
 
-    /// Advances the countdown to a node's scheduled crash by one step. Returns whether the node has
-    /// now crashed.
+    /// Counts down to a node's scheduled crash. Returns whether the node has crashed.
     pub(super) fn step_towards_crash(&mut self, node: NodeId) -> bool {
         let Some(crash_in) = self.node_mut(node).crash_in.as_mut() else {
             return false;

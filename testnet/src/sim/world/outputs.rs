@@ -123,8 +123,7 @@ impl World {
         self.send_frames(node, stream, &shared(frames), more, 0);
     }
 
-    /// Returns the changes to `held` after the version `since`, or `None` if they exceed
-    /// `bytes_max`. Each entry counts with the scenario's nominal entry size.
+    /// Returns a catalog's changes after `since`, or `None` if they exceed `bytes_max`.
     pub(super) fn small_delta(
         &self,
         held: &SignedCatalog,
@@ -145,8 +144,7 @@ impl World {
         )
     }
 
-    /// Returns the number of bytes to add to a delta's size so that its entries count with the
-    /// scenario's nominal entry size.
+    /// Returns the bytes needed to pad a delta's entries to their simulated size.
     pub(super) fn padding(&self, delta: &SmallDelta) -> u64 {
         delta
             .entries()
@@ -206,7 +204,6 @@ impl World {
     }
 }
 
-/// Whether the requested starting version `since` is newer than the stored sequence number `held`.
 const fn is_beyond(since: Since, held: u64) -> bool {
     match since {
         Since::Start => false,

@@ -19,11 +19,9 @@ use crate::sim::signed_catalog::{Draft, SignedCatalog};
 
 /// Delay before a change is retried because its county has no catalog yet.
 const WAIT: Micros = SECOND;
-/// First ID for the publications that [`World::plan_change`] schedules. Publications from the
-/// scenario file have lower IDs.
+/// First ID for publications that are not in the scenario file.
 const ADDITIONAL: u64 = 1 << 32;
-/// Reserved publication ID. A publication with this ID publishes the node's queued changes instead
-/// of a random change.
+/// Reserved ID for publishing a node's queued changes.
 const DRAFTED: u64 = u64::MAX - 1;
 
 impl World {
@@ -87,7 +85,7 @@ impl World {
         }
     }
 
-    /// Builds the content of the publication `number`. The random choices depend only on the seed,
+    /// Builds the content of the publication `number`. Its random choices depend only on the seed,
     /// the county and `number`.
     fn draft(&mut self, node: NodeId, number: u64, held: Option<&SignedCatalog>) -> Draft {
         let name = self.cast.name(node);

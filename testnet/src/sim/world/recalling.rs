@@ -12,8 +12,7 @@ use crate::sim::recall::Recall;
 
 /// Reserved publication ID that identifies the scenario's recall.
 pub(super) const RECALL: u64 = u64::MAX;
-/// Safety margin, in seconds, for an adopter that is meant to miss the recall. The adopter stops
-/// this long before the recall, and restarts this long after the publisher has gone offline.
+/// Margin, in seconds, that makes sure an offline adopter misses the recall.
 const LATE_S: u64 = 20;
 /// A downtime longer than any run.
 const FOREVER: Micros = 1_000_000 * SECOND;
@@ -67,8 +66,7 @@ impl World {
         self.publish(node, RECALL, false);
     }
 
-    /// Makes `node` contact the recalling publisher in every reconciliation round, if `node` has
-    /// adopted the entry.
+    /// Makes `node` follow the publisher of the recalled entry, if it uses that entry.
     pub(super) fn follow_publisher(&mut self, node: NodeId) {
         let Some(recall) = self
             .recall
@@ -84,7 +82,7 @@ impl World {
         self.feed(node, Input::Followed { nodes });
     }
 
-    /// Records that the recall was signed, and makes its publisher prompt all peers to reconcile.
+    /// Records that the recall was signed, and notifies the publisher's peers.
     pub(super) fn recall_signed(&mut self, node: NodeId, seq: u64) {
         let now = self.now;
         if let Some(recall) = self.recall.as_mut() {

@@ -11,13 +11,11 @@ use crate::sim::store::Store;
 const SNAPSHOTS_MAX: usize = 6;
 /// Minimum and maximum number of changes that an isolated node publishes before it is restored.
 const STRANDED_CHANGES: (u64, u64) = (1, 3);
-/// Minimum and maximum time for which a peer stays offline while it has the only copy of a restored
-/// node's changes.
+/// Minimum and maximum downtime of the only peer that has a restored node's changes.
 const STRANDED_AWAY: (Micros, Micros) = (20 * SECOND, 120 * SECOND);
 
 impl World {
-    /// Cuts `node` and one of its peers off from the network, and lets `node` publish. Then
-    /// restores `node` from a snapshot, so that only the peer has the changes.
+    /// Makes `node` publish to a single peer, then restores `node` from a snapshot.
     pub(super) fn strand(&mut self, node: NodeId, away: Micros) {
         let peers = self.node(node).connections.iter().copied();
         let peers: Vec<NodeId> = peers.filter(|peer| self.never_loses_data(*peer)).collect();
@@ -40,10 +38,8 @@ impl World {
         self.plan(self.now + 2 * SECOND, Event::StopForRestore { node, away });
     }
 
-    /// Stops a node, which will later restart from a snapshot.
-    ///
-    /// The stop is postponed until the node's catalog has been replicated, because a change that
-    /// never left the machine cannot be recovered.
+    /// Stops a node once its catalog has been replicated. It will restart from a snapshot, which
+    /// would lose any unreplicated change.
     pub(super) fn stop_for_restore(&mut self, node: NodeId, away: Micros) {
         if !self.node(node).is_up() || !self.is_replicated(node) {
             return self.plan(self.now + SECOND, Event::StopForRestore { node, away });
@@ -56,8 +52,7 @@ impl World {
         }
     }
 
-    /// Whether the current catalog of `node` is also stored on another node that will never be
-    /// restored from a snapshot.
+    /// Whether the catalog of `node` is also stored on a node that never loses data.
     pub(super) fn is_replicated(&self, node: NodeId) -> bool {
         let county = self.cast.original(node);
         let own = self.node(node).store.rank(county);

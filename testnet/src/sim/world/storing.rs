@@ -68,8 +68,7 @@ impl World {
         self.update_owners(node);
     }
 
-    /// Merges a forked version of the node's own catalog that a peer has sent, and reports the
-    /// outcome to the engine.
+    /// Merges a fork of the node's own catalog, and reports the outcome to the engine.
     pub(super) fn merge(&mut self, node: NodeId, run: u32, delta: Delta) {
         let signer = self.node(node).signer.clone();
         let Some(signer) = signer.filter(|_| self.is_running(node, run)) else {

@@ -114,8 +114,7 @@ impl World {
         self.send_frames(node, stream, &shared(frames), 0, 0);
     }
 
-    /// Sends a catalog as a response. For traffic and bandwidth, each entry counts with the
-    /// scenario's nominal entry size.
+    /// Sends a catalog as a response.
     pub(super) fn send_catalog(
         &mut self,
         node: NodeId,
@@ -133,8 +132,8 @@ impl World {
         );
     }
 
-    /// Sends `frames` in order, with a delay of `pace` between them. `more` is a number of extra
-    /// bytes to simulate; they are added to the size of the second-to-last frame.
+    /// Sends `frames` at intervals of `pace`. The simulated size of the second-to-last frame is
+    /// increased by `more` bytes.
     pub(super) fn send_frames(
         &mut self,
         node: NodeId,

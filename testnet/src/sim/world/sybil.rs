@@ -42,9 +42,8 @@ pub(super) fn run(world: &mut World, plan: &SybilPlan) -> Result<(), Violation> 
 }
 
 impl Attack<'_> {
-    /// Signs the catalogs of the fake identities and starts the attacker's node.
-    ///
-    /// Earlier fakes vouch for later ones, so the stolen keys only have to vouch for the first 24.
+    /// Signs the catalogs of the fake identities and starts the attacker's node. Earlier fakes
+    /// vouch for later ones, so the stolen keys only have to vouch for the first 24.
     fn prepare(&mut self) -> Result<(), Violation> {
         let (cast, attacker) = (Arc::clone(&self.cast), self.attacker);
         let mut given = vec![Vec::new(); cast.len()];
@@ -79,10 +78,7 @@ impl Attack<'_> {
             .collect()
     }
 
-    /// Returns the vouches that a thief publishes in the name of `victim`. They cover up to `count`
-    /// fake identities, and all fake municipalities in the victim's county.
-    ///
-    /// A fake identity is skipped if its vouch would overwrite one of the `genuine` vouches.
+    /// Returns the vouches for fake identities that a thief publishes as `victim`.
     fn false_vouches(&self, victim: NodeId, genuine: &[Change], count: usize) -> Vec<Change> {
         let mut own = self.municipalities.clone();
         own.retain(|it| self.cast.ags(*it).map(|ags| ags.county()) == self.cast.ags(victim));
@@ -109,8 +105,7 @@ impl Attack<'_> {
         }
     }
 
-    /// Runs the attack in which all stolen keys come from one federal state. The thief keeps the
-    /// victims' real vouches, so no honest county loses its membership.
+    /// Runs the attack in which all stolen keys come from one federal state.
     fn with_one_land(&mut self, land: &str, keys: usize) -> Result<(), Violation> {
         let mut victims: Vec<NodeId> = self.cast.initial().collect();
         victims.retain(|it| self.cast.land(*it).as_deref() == Some(land));

@@ -22,14 +22,13 @@ pub(super) struct Candidate {
     pub(super) name: String,
     pub(super) url: String,
     pub(super) repository: Repository,
-    /// The draft, still without its `mirror` field.
+    /// The draft, without its `mirror` field.
     pub(super) draft: DocumentMut,
     pub(super) left_out: Vec<Problem>,
 }
 
 impl Candidate {
-    /// Converts a publiccode.yml into a draft. Invalid fields are dropped, since nobody will
-    /// correct them by hand.
+    /// Converts a publiccode.yml into a draft, dropping any invalid fields.
     pub(super) fn from_member(
         member: &Member,
         stamp: &Stamp,
@@ -95,8 +94,7 @@ pub(super) fn rejection(file: &str, slug: &str, args: &[(&str, &str)]) -> Proble
     Problem::error(file, slug, args.collect())
 }
 
-/// Returns the error for a file that lacks a required field. The error is the last problem in
-/// `left_out`, or `fallback` if `left_out` is empty.
+/// Converts the last problem in `left_out` into an error. Uses `fallback` if there is none.
 fn missing_field_error(mut left_out: Vec<Problem>, fallback: Problem) -> Box<Problem> {
     Box::new(Problem {
         level: ProblemLevel::Error,
@@ -119,7 +117,7 @@ fn parse_error(file: &str, refused: &ParseError) -> Problem {
     .at(Some(refused.line), Some(refused.column))
 }
 
-/// Strips the comments from an imported draft. They only explain how to complete the draft by hand.
+/// Removes the comments from an imported draft.
 fn without_comments(draft: &str) -> Result<DocumentMut, toml_edit::TomlError> {
     let mut draft: DocumentMut = draft.parse()?;
     draft.as_table_mut().fmt();
@@ -127,8 +125,7 @@ fn without_comments(draft: &str) -> Result<DocumentMut, toml_edit::TomlError> {
     Ok(draft)
 }
 
-/// Returns the first error or warning that `publish` would report for the draft. Ignores warnings
-/// about an outdated licence name, because a mirror keeps the upstream wording.
+/// Returns the first problem that `publish` would report. Outdated licence names are ignored.
 fn first_problem(file: &str, draft: &str, context: &OfflineContext) -> Option<Problem> {
     let diagnostics = Draft::parse("mirror.toml", draft)
         .map_or_else(|diagnostics| diagnostics, |draft| draft.lint(context));

@@ -25,9 +25,9 @@ const UNPACKED_MAX: u64 = 1024 * MIB;
 const BUFFERED_MAX: u64 = 128 * MIB;
 /// Maximum number of files and folders of any type.
 const MEMBERS_MAX: usize = 1_000_000;
-/// Maximum header size per tar member. The `tar` crate buffers headers in memory.
+/// Maximum header size of one file in a tar archive. The `tar` crate buffers headers in memory.
 const TAR_HEADERS_MAX: u64 = 64 * 1024;
-/// Maximum size of a zip central directory, which is also buffered in memory.
+/// Maximum size of a zip archive's central directory. The directory is buffered in memory.
 const ZIP_DIRECTORY_MAX: u64 = 16 * MIB;
 const TAR_BLOCK: u64 = 512;
 
@@ -35,7 +35,7 @@ const TAR_BLOCK: u64 = 512;
 pub(super) struct Member {
     /// Path within the collection.
     pub(super) path: String,
-    /// Contents. Oversized files are truncated to one byte over the limit.
+    /// The file's contents, truncated to one byte over the size limit.
     pub(super) bytes: Vec<u8>,
 }
 
@@ -46,7 +46,7 @@ enum Format {
 }
 
 impl Format {
-    /// Detects the format from magic bytes, since a download may have any name.
+    /// Detects the archive format from the file's magic bytes.
     fn detect(path: &Path) -> io::Result<Option<Self>> {
         Ok(match read_prefix(path, TAR_BLOCK)?.as_slice() {
             [0x1f, 0x8b, ..] => Some(Self::TarGz),
@@ -63,8 +63,8 @@ pub fn is_collection(path: &Path) -> bool {
     path.is_dir() || path.is_file() && matches!(Format::detect(path), Ok(Some(_)))
 }
 
-/// Returns the files of a collection, sorted by path. Fails if there are none or more than
-/// [`ENTRIES_MAX`].
+/// Reads the YAML files in a folder or archive, sorted by path. Fails if there are none or more
+/// than [`ENTRIES_MAX`].
 pub(super) fn read(path: &Path) -> Result<Vec<Member>, Failure> {
     let mut collection = Collection::default();
     if path.is_dir() {
@@ -106,8 +106,7 @@ impl Collection {
         Ok(())
     }
 
-    /// Reads `entry` if it is a YAML file. If it is a folder that should be scanned, returns its
-    /// path.
+    /// Reads `entry` if it is a YAML file. Returns its path if it is a folder to scan.
     fn visit(&mut self, root: &Path, entry: &fs::DirEntry) -> io::Result<Option<PathBuf>> {
         self.count_member()?;
         let (kind, path) = (entry.file_type()?, entry.path());
@@ -215,10 +214,8 @@ impl Collection {
         Ok(())
     }
 
-    /// Returns the collected files, sorted by path and without unrelated YAML files.
-    ///
-    /// A YAML file is unrelated if it lacks `publiccodeYmlVersion` and is inside a folder that has
-    /// its own `publiccode.yml`. That folder is assumed to be a source checkout.
+    /// Returns the collected files, sorted by path. Drops the unrelated YAML files of source
+    /// checkouts.
     fn finish(mut self) -> Vec<Member> {
         let checkout_of = |member: &Member| {
             let folder = member.path.rsplit_once('.')?.0.strip_suffix("publiccode")?;

@@ -21,17 +21,16 @@ use kreisnetz_home::{
 };
 use kreisnetz_replica::derived::Repository;
 
-/// File that maps slugs to [`Generated`].
+/// Name of the file that stores the drafts as they were generated.
 const GENERATED_FILE: &str = "mirrored.json";
 const GENERATED_BYTES_MAX: u64 = 8 * CATALOG_BYTES_MAX;
-/// Name of the file that lists the mirrored entries that were erased. Each line has a repository
-/// digest and a slug.
+/// Name of the file that lists the erased mirror entries. Each line has a repository digest and a
+/// slug.
 pub(super) const ERASED_FILE: &str = "mirrored-erased.txt";
 /// Maximum slug length before a numeric suffix is appended.
 const STEM_MAX: usize = 56;
 
-/// A draft exactly as the last import generated it. Comparing it with the current draft reveals
-/// manual edits.
+/// A draft as the last import generated it. It is used to detect manual edits.
 #[derive(Deserialize, Serialize)]
 pub(super) struct Generated {
     pub(super) file: String,
@@ -45,14 +44,14 @@ pub(super) struct ExistingDraft {
     pub(super) draft: DocumentMut,
 }
 
-/// State of the drafts folder, plus pending changes to be applied by [`Self::write`].
+/// The mirrored drafts, and the pending changes to them.
 pub(super) struct MirrorDrafts {
     folder: PathBuf,
     pub(super) existing: BTreeMap<Repository, ExistingDraft>,
     pub(super) generated: BTreeMap<String, Generated>,
     /// New draft texts by slug. `None` deletes the draft.
     pub(super) changes: BTreeMap<String, Option<String>>,
-    /// Slugs of the mirrored entries that are published but have no draft, keyed by repository.
+    /// Slugs of the published entries that have no draft, by repository.
     orphans: BTreeMap<Repository, String>,
     taken: BTreeSet<String>,
 }
@@ -116,8 +115,7 @@ impl MirrorDrafts {
         })
     }
 
-    /// Reserves a slug for a new draft. Tries the software's name first. If that is taken, appends
-    /// the repository owner, and finally a number.
+    /// Reserves an unused slug for a new draft.
     pub(super) fn reserve_slug(&mut self, candidate: &Candidate) -> String {
         if let Some(slug) = self.orphans.remove(&candidate.repository) {
             return slug;
@@ -137,8 +135,7 @@ impl MirrorDrafts {
             .unwrap_or_default()
     }
 
-    /// Writes the pending changes to the drafts folder. If this is interrupted, running the import
-    /// again completes it.
+    /// Writes the pending changes to the drafts folder. Safe to retry after an interruption.
     pub(super) fn write(&self) -> Result<(), Failure> {
         create_folder(&self.folder, FOLDER_MODE)?;
         schema_files::refresh(&self.folder);
@@ -182,10 +179,10 @@ pub(super) fn read_erased(folder: &Path) -> Result<BTreeMap<String, String>, Fai
         .collect())
 }
 
-/// Records that the mirrored entries among `slugs` were erased, so that later imports do not
-/// recreate them. Also deletes the copy of each draft that the last import saved.
+/// Records that the entries `slugs` were erased, so that later imports skip them.
 ///
-/// The drafts must still exist when this is called.
+/// Call this before deleting their drafts. It also deletes the copy of each draft that the last
+/// import saved.
 pub(crate) fn record_erased(folder: &Path, slugs: &BTreeSet<Slug>) -> Result<(), Failure> {
     let repository_of = |slug: &Slug| {
         let text = folder::read_draft(&folder.join(format!("{slug}.toml"))).ok()?;

@@ -11,8 +11,7 @@ pub(super) struct ReadBudget {
 }
 
 impl ReadBudget {
-    /// Sets the remaining budget to `bytes`, capped so that no more than `total` bytes are read
-    /// overall.
+    /// Allows reading `bytes` more bytes, up to an overall limit of `total`.
     pub(super) fn grant(&self, bytes: u64, total: u64) {
         self.limit
             .set(self.read.get().saturating_add(bytes).min(total));
@@ -27,7 +26,7 @@ impl ReadBudget {
     }
 }
 
-/// A reader that fails once its allowance is exhausted.
+/// A reader that fails when its budget is used up.
 pub(super) struct LimitedReader<'a, R>(pub(super) R, pub(super) &'a ReadBudget);
 
 impl<R: Read> Read for LimitedReader<'_, R> {

@@ -46,7 +46,7 @@ fn in_every_format(files: &[(&str, &[u8])]) -> [Vec<u8>; 3] {
     ]
 }
 
-/// Returns the path and length of each member.
+/// Returns the path and size of each file in the archive.
 fn read(archive: &[u8]) -> Result<Vec<(String, usize)>, ErrorCode> {
     let mut file = tempfile::NamedTempFile::new().unwrap();
     file.write_all(archive).unwrap();

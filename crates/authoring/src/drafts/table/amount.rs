@@ -5,30 +5,26 @@ use kreisnetz_entries::text::slugify;
 
 use super::compound;
 
-/// The meaning of a word in a heading or beside an amount.
+/// The meaning of a word in a cost cell or its column heading.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 enum Word {
     Cost,
-    /// A word for a price. With a year, as in `Preis 2019`, it does not imply a yearly payment.
+    /// A word such as "price".
     Price,
     Euro,
-    /// A word for something that is paid for, such as maintenance. A heading that combines it with
-    /// a time period is a cost heading.
+    /// A word for a paid service, such as "maintenance".
     Service,
-    /// A word for a licence. It names something that is paid for, but can also be a unit, as in
-    /// "per licence".
+    /// A word such as "licence".
     Licence,
-    /// A word for something whose column may contain a quantity instead of a price.
+    /// A word for something countable. Its column may contain quantities instead of prices.
     Count,
-    /// A word for a purchase. It implies a one-off payment, but is not enough to mark a cost
-    /// column, because the column may contain dates.
+    /// A word such as "purchase", which implies a one-off payment.
     Purchase,
     /// An adjective or adverb such as "monthly". The value is the number of payments per year.
     Periodic(u64),
     /// A noun such as "month". The value is the number of payments per year.
     Period(u64),
-    /// What the amount is charged for, such as each user. The value comes from the `cost-basis`
-    /// vocabulary.
+    /// The unit that is charged for, such as "per user".
     Basis(&'static str),
     Per,
     And,
@@ -37,7 +33,7 @@ enum Word {
     Estimate,
     Total,
     Neutral,
-    /// A currency or scale that is not converted.
+    /// An unsupported currency or scale.
     Unsupported,
 }
 
@@ -87,20 +83,19 @@ const PHRASES: [(&str, &str); 10] = [
     ("-ohne-ust-", "-netto-"),
     ("-without-vat-", "-netto-"),
 ];
-/// Characters that do not change the meaning of an amount. Characters such as `$`, `%` or `<` do
-/// change it.
+/// Characters that do not change the meaning of an amount.
 const NEUTRAL_SIGNS: &str = "€.,:-–_/&*()[]~≈";
 /// Maximum length in bytes of the text around an amount.
 const QUALIFIERS_MAX: usize = 200;
 
-/// The details that say how to interpret an amount, such as "per month" or "in thousands".
+/// The unit of an amount, such as "per month" or "in thousands".
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub(super) struct Unit {
     /// Number of payments per year. 0 means a one-off payment.
     payments: Option<u64>,
     /// The cost basis, if the amount is per user, inhabitant or site.
     per: Option<&'static str>,
-    /// Whether the qualifiers contradict each other or cannot be converted, as in `USD per licence`.
+    /// Whether the unit is contradictory or unsupported.
     is_unclear: bool,
     in_thousands: bool,
     is_estimate: bool,
@@ -112,14 +107,14 @@ pub(super) struct Unit {
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(super) struct Amount {
     pub(super) cents: u64,
-    /// A value of the vocabulary `cost-basis`.
+    /// What the amount is charged for, such as `per-year`.
     pub(super) basis: &'static str,
     pub(super) is_estimate: bool,
 }
 
 impl Unit {
-    /// Parses the heading of a cost column. Returns `None` if the heading is not about costs or
-    /// contains an unknown word, as in `Eingesparte Kosten` (saved costs).
+    /// Parses the unit from a column heading. Returns `None` unless the heading is clearly about
+    /// costs.
     pub(super) fn from_heading(heading: &str) -> Option<Self> {
         let (unit, words) = Self::parse(heading);
         let words: Vec<Word> = words.into_iter().collect::<Option<_>>()?;
@@ -141,14 +136,12 @@ impl Unit {
         })
     }
 
-    /// Parses the heading of a column that the user declared as a cost column with `--map`. Unknown
-    /// words are ignored.
+    /// Parses the unit from the heading of a column selected with `--map`. Ignores unknown words.
     pub(super) fn from_mapped_heading(heading: &str) -> Self {
         Self::from_heading(heading).unwrap_or_else(|| Self::parse(heading).0)
     }
 
-    /// Returns the unit that `text` describes, and the meaning of each word in `text`. The meaning
-    /// of an unknown word is `None`.
+    /// Parses a unit from `text`. Also returns the meaning of each word, if known.
     fn parse(text: &str) -> (Self, Vec<Option<Word>>) {
         let is_neutral =
             |c: char| c.is_alphanumeric() || c.is_whitespace() || NEUTRAL_SIGNS.contains(c);
@@ -193,7 +186,7 @@ impl Unit {
         (unit, words)
     }
 
-    /// Combines two units. Details that `self` does not specify are taken from `other`.
+    /// Fills in the missing parts of this unit from `other`.
     pub(super) fn or(self, other: Self) -> Self {
         Self {
             payments: self.payments.or(other.payments),
@@ -223,8 +216,7 @@ impl Unit {
         }
     }
 
-    /// Parses the amount in a cell, using `self` for any details that the cell does not specify. On
-    /// failure, returns the code of the problem.
+    /// Parses the amount in `text`, with `self` as the default unit. Fails with a problem code.
     pub(super) fn amount(self, text: &str) -> Result<Amount, &'static str> {
         let is_free = ["kostenlos", "kostenfrei", "gratis", "free"].contains(&&*slugify(text));
         let text = if is_free { "0" } else { text };
@@ -268,8 +260,7 @@ impl Unit {
     }
 }
 
-/// Normalises `text` to lowercase words joined by hyphens. Each known phrase is replaced by a
-/// single word.
+/// Normalises `text` to lowercase words joined by hyphens.
 fn slug(text: &str) -> String {
     let text = text.replace("T€", " teur ").replace("T €", " teur ");
     let text = text.replace('€', " eur ").replace('/', " per ");

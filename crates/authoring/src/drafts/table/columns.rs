@@ -12,31 +12,29 @@ use super::grid::{Cell, Row, Sheet};
 use super::heading::{Field, candidates, clearance, is_private, mentions};
 use super::values;
 
-/// Maximum number of filled rows above the headings.
+/// Maximum number of non-empty rows above the headings.
 const TITLE_ROWS_MAX: usize = 30;
-/// Maximum number of filled cells that are examined in a heading row.
+/// Maximum number of columns that are examined.
 const COLUMNS_MAX: usize = 200;
 /// Maximum length of a heading in characters. A heading can become the label of a cost, so it has
-/// the same limit as those labels.
+/// the same limit.
 const HEADING_CHARS_MAX: usize = 80;
-/// Number of rows that are examined to recognise a column by its content.
+/// Number of rows sampled to guess what a column contains.
 const SAMPLE_ROWS: usize = 100;
-/// Word fragments which show that a column does not contain product pages. The URLs under these
-/// headings lead to installations or documents instead.
+/// Heading fragments that rule out a column of product URLs.
 const NOT_PRODUCT_PAGES: &str = "zugang zugriff login anmeld admin server host instan install \
     portal aufruf start ticket support wiki doku docu handbuch ablage vertrag contract download \
     access endpoint api schnittstelle test bemerkung anmerkung notiz kommentar note comment remark";
 
-/// An argument of `--map`.
+/// A parsed `--map` argument, which assigns a column to a field.
 pub(super) struct Mapping {
     pub(super) argument: String,
-    /// The possible interpretations of the argument, as pairs of heading and field. A field of
-    /// `None` means that the column is ignored.
+    /// The (heading, field) pairs that the argument could mean. A `None` field ignores the column.
     readings: Vec<(String, Option<Field>)>,
 }
 
 impl Mapping {
-    /// Parses `HEADING=FIELD` or `FIELD=HEADING`. Any known heading can name the field.
+    /// Parses `HEADING=FIELD` or `FIELD=HEADING`.
     pub(super) fn parse(argument: &str) -> Result<Self, Failure> {
         let usage = || Failure::new(ErrorCode::Usage).with("value", argument);
         let (left, right) = argument.rsplit_once('=').unwrap_or_default();
@@ -73,14 +71,13 @@ impl Mapping {
 pub(super) struct Column {
     pub(super) index: u32,
     pub(super) heading: String,
-    /// The heading without case and punctuation.
+    /// The heading in lowercase and without punctuation.
     pub(super) key: String,
     pub(super) field: Option<Field>,
 }
 
 impl Column {
-    /// Returns the fields that this column may contain, each with a rank. Uses the heading in `row`
-    /// if it is recognised, and otherwise the cells below the heading.
+    /// Guesses which fields this column may contain. Lower ranks are more likely.
     fn recognise(&self, sheet: &Sheet, row: u32) -> Vec<(usize, Field)> {
         let by_heading = candidates(&self.heading);
         if !by_heading.is_empty() {
@@ -116,8 +113,7 @@ pub(super) struct Headings {
 }
 
 impl Headings {
-    /// Finds the row of `sheet` that looks most like a heading row. If several rows tie, the first
-    /// one wins.
+    /// Finds the most likely heading row of `sheet`.
     pub(super) fn find(sheet: &Sheet, mappings: &[Mapping]) -> Self {
         let rows = sheet.rows.iter().take(TITLE_ROWS_MAX + 1);
         rows.map(|(index, row)| Self::from_row(sheet, *index, row, mappings))
@@ -191,9 +187,6 @@ impl Headings {
     }
 
     /// Rates how much this row looks like a heading row. Higher is better.
-    ///
-    /// Rows that can identify a product rate highest, and are compared by their number of
-    /// recognised columns. Other rows are compared by their number of cells.
     pub(super) fn score(&self) -> (bool, usize) {
         let is_usable = self.is_usable();
         let counts = |column: &&Column| !is_usable || column.field.is_some();

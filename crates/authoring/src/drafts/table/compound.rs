@@ -2,15 +2,14 @@
 
 use std::cmp::Reverse;
 
-/// Maximum length of a word that is split.
+/// Maximum length of a compound word.
 const WORD_MAX: usize = 48;
-/// Minimum length of a part. Shorter words only match on their own.
+/// Minimum length of each part of a compound word. Shorter words only match on their own.
 const PART_MIN: usize = 3;
-/// Inflections and linking elements that may follow a part.
+/// German endings that may follow each part of a compound word.
 const ENDINGS: [&str; 7] = ["", "s", "e", "n", "en", "er", "es"];
 
-/// Splits the compound `word` into words from `lexicon`. Returns `None` if that is impossible.
-/// Prefers a split with fewer and longer parts.
+/// Splits a compound `word` into as few words from `lexicon` as possible.
 pub(super) fn split(word: &str, lexicon: &[&'static str]) -> Option<Vec<&'static str>> {
     if let Some(known) = lexicon.iter().find(|known| **known == word) {
         return Some(vec![*known]);

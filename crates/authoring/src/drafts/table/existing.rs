@@ -18,7 +18,7 @@ pub(super) struct Existing {
     /// The parsed draft. `None` if the draft is not valid TOML.
     pub(super) values: Option<toml::Table>,
     pub(super) product: KnownRequest,
-    /// The comment that links the draft to its table row. `None` if the draft was written by hand.
+    /// The comment that links the draft to its table row, if it was imported.
     pub(super) stamp: Option<Stamp>,
 }
 
@@ -32,8 +32,7 @@ impl Existing {
     }
 }
 
-/// Reads the drafts that adopt a product from the folder `drafts`. Adds the slug of every draft in
-/// the folder to `taken`.
+/// Reads the drafts that adopt a product. Adds the slugs of all drafts to `taken`.
 pub(super) fn read(drafts: &Path, taken: &mut BTreeSet<String>) -> Result<Vec<Existing>, Failure> {
     let mut found = Vec::new();
     for path in folder::list_drafts(drafts)? {
@@ -82,11 +81,11 @@ pub(super) fn row_checksum(row: &Row) -> String {
 pub(super) struct Pairing {
     /// For each row, the index of the matching draft, if there is one.
     pub(super) drafts: Vec<Option<usize>>,
-    /// The name of the table, as recorded in the drafts that are imported from it.
+    /// The table's name, as recorded in its drafts.
     pub(super) table: String,
 }
 
-/// The fields by which a row is matched to a draft.
+/// The fields used to match a row to a draft.
 struct Identity {
     name: String,
     keys: Vec<u64>,
@@ -99,12 +98,9 @@ impl Identity {
 }
 
 impl Pairing {
-    /// Matches each row to an existing draft, trying these rules in order:
+    /// Matches each row to an existing draft by product name, URL and vendor.
     ///
-    /// 1. Both the product's name and its source (URL or vendor) match.
-    /// 2. The draft came from the same table, and either the name or the source matches. A
-    ///    corrected name or URL therefore updates the draft.
-    /// 3. The name matches, and the sources do not contradict each other.
+    /// A partial match is enough for a draft that came from the same table.
     pub(super) fn new(file: &str, rows: &[Row], existing: &[Existing]) -> Self {
         let identity = |name, product| Identity {
             name,
@@ -153,10 +149,9 @@ impl Pairing {
     }
 }
 
-/// Returns the name under which the table was first imported, or `file` if the table is new.
+/// Returns the name under which the table was first imported, or `file` for a new table.
 ///
-/// A renamed file is recognised by its products. More than half of the product names in both tables
-/// must match, and at least one matching product must also have the same URL or vendor.
+/// A renamed table is recognised by the products that it lists.
 fn table_name(
     file: &str,
     rows: &[Identity],

@@ -10,14 +10,13 @@ use super::xlsx::{self, Parts};
 
 /// Maximum size of a workbook's unpacked content.
 const UNPACKED_MAX: u64 = 16 * 1024 * 1024;
-/// Maximum number of fields in a CSV file. Empty fields count too, because they also take memory.
+/// Maximum number of fields in a CSV file, including empty ones.
 const FIELDS_MAX: usize = 500_000;
-/// Maximum number of XML tags in each file inside a workbook. This limits the parser's memory use.
+/// Maximum number of tags in each XML file of a workbook. This limits the parser's memory use.
 const TAGS_MAX: usize = 1_000_000;
 const SEPARATORS: [u8; 4] = *b";\t,|";
 
-/// Parses a workbook or CSV file into sheets. For a CSV file, tries each separator and uses the one
-/// whose sheet gets the highest `score`.
+/// Parses a workbook or CSV file into sheets. The CSV separator with the highest `score` is used.
 pub(super) fn read<S: Ord>(
     bytes: &[u8],
     score: impl Fn(&Sheet) -> S,
@@ -50,7 +49,7 @@ pub(super) fn read<S: Ord>(
         .collect()
 }
 
-/// Unpacks an archive. The sizes in its directory are ignored, because they may be false.
+/// Unpacks a zip archive without trusting its declared file sizes.
 fn unpack(bytes: &[u8]) -> Result<Parts, ReadError> {
     let mut archive = zip::ZipArchive::new(Cursor::new(bytes)).map_err(|_| ReadError::Format)?;
     let (mut remaining, mut parts) = (UNPACKED_MAX, Parts::new());

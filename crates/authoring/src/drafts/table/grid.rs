@@ -2,13 +2,12 @@
 
 use std::collections::BTreeMap;
 
-/// Maximum number of filled cells in a file. The node parses uploaded tables, so these limits must
-/// fit into its memory.
+/// Maximum number of non-empty cells in a file. The node parses uploaded tables, so they must fit
+/// into its memory.
 const CELLS_MAX: usize = 150_000;
-/// Number of extra cells that each non-empty row counts as, to account for the row's own memory
-/// use.
+/// Memory overhead of a row, measured in cells.
 const CELLS_PER_ROW: usize = 8;
-/// Maximum size of all cell texts. Repeated cells and shared strings count each time.
+/// Maximum total size of the text in all cells. Repeated cells and shared strings count each time.
 const TEXT_BYTES_MAX: usize = 8 * 1024 * 1024;
 /// Maximum number of sheets in a file.
 pub(super) const SHEETS_MAX: usize = 64;
@@ -21,8 +20,7 @@ pub(super) enum ReadError {
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Cell {
-    /// The value. Dates are in ISO format, and numbers have a decimal point and no grouping.
-    /// A unit from the number format follows the number.
+    /// The cell's value as text. Dates are in ISO format, and numbers look like `1234.5 €`.
     pub(super) text: String,
     /// Target of the cell's hyperlink.
     pub(super) link: Option<String>,
@@ -42,8 +40,8 @@ impl Cell {
         }
     }
 
-    /// Creates a cell from a number and its unit. The number is rounded to two decimal places,
-    /// because three would later be mistaken for a thousands group.
+    /// Creates a cell from a number and its unit, rounded to two decimal places. Three decimal
+    /// places would later be mistaken for a thousands group.
     pub(super) fn from_number(number: f64, unit: &str) -> Self {
         let number = number * if unit.contains('%') { 100.0 } else { 1.0 };
         let number = format!("{number:.2}");
@@ -69,12 +67,11 @@ impl Cell {
 
 #[derive(Debug, Default)]
 pub(super) struct Row {
-    /// The filled cells by column, starting at 0.
+    /// The non-empty cells, by 0-based column index.
     pub(super) cells: BTreeMap<u32, Cell>,
     /// Number of fields in a CSV record, including empty ones. 0 for other formats.
     pub(super) fields: usize,
-    /// Whether this CSV record has an unclosed quotation mark and therefore includes the following
-    /// lines.
+    /// Whether this CSV record has an unclosed quotation mark.
     pub(super) has_open_quote: bool,
 }
 
@@ -82,13 +79,13 @@ pub(super) struct Row {
 pub(super) struct Sheet {
     pub(super) name: String,
     pub(super) is_hidden: bool,
-    /// The filled rows by index, starting at 0.
+    /// The non-empty rows, by 0-based index.
     pub(super) rows: BTreeMap<u32, Row>,
-    /// The first and last index of each run of hidden columns.
+    /// The ranges of hidden columns, as first and last index.
     pub(super) hidden_columns: BTreeMap<u32, u32>,
 }
 
-/// Counts the cells of one file against the limits.
+/// Enforces the size limits while a file is read.
 #[derive(Default)]
 pub(super) struct Budget {
     cells: usize,
@@ -135,8 +132,7 @@ impl Sheet {
         self.rows.get_mut(&row)?.cells.get_mut(&column)
     }
 
-    /// Merges the cells from `first` to `last`. The value of the first cell is copied into each
-    /// non-empty row of that area.
+    /// Merges the cells from `first` to `last`. Each non-empty row gets the first cell's value.
     pub(super) fn merge(
         &mut self,
         first: (u32, u32),

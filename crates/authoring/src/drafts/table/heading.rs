@@ -8,27 +8,24 @@ use kreisnetz_entries::text::slugify;
 use super::amount::Unit;
 use super::compound;
 
-/// Word fragments that mark a column as private. A column with one of them in its heading is never
-/// read, even with `--map`.
+/// Heading fragments that mark a column as private. Private columns are never read, even with
+/// `--map`.
 const PRIVATE_WORDS: &str = "ansprech kontakt contact verantwortlich responsible owner betreuer \
     bearbeiter person vorname nachname telefon phone durchwahl mail passwor kennwort schluessel \
     version release patch";
-/// Parts of words that mark content as confidential.
+/// Word fragments that mark content as confidential.
 const SECRET_WORDS: &str =
     "vertraulich confidential geheim secret nfd dienstgebrauch sensib sensitive restricted";
-/// Word fragments that may mark content as confidential. They also have harmless uses, as in
-/// `intern gehostet` (hosted internally).
+/// Ambiguous word fragments that may mark content as confidential.
 const INTERNAL_WORDS: &str = "intern privat nichtoeffentlich";
 const NEGATIONS: &str = "nicht not kein keine non";
-/// Filler words that are ignored in the heading of a column that says whether a row may be
-/// published.
+/// Words to ignore in headings such as "publish (yes/no)".
 const CLEARANCE_FILLERS: &str = "ja nein j n yes no y x vs nur only zur zum fuer den im for do darf \
     werden freigabe freigegeben erlaubt ok kreisnetz eintrag zeile";
 /// Words that do not change the meaning of a heading.
 const FILLERS: &str = "der des die das dem von vom fuer zur zum und oder bzw u of the and or it edv \
     dv fach kurz haupt eingesetzt genutzt verwendet offiziell aktuell oeffentlich public used";
-/// Extra words that a heading may contain, each list with the fields for which the words are
-/// allowed.
+/// Extra words that are allowed in the headings of certain fields.
 #[rustfmt::skip]
 const MODIFIERS: &[(&str, &[Field])] = &[
     ("art typ type form weg modell model methode method route ueber via",
@@ -38,7 +35,7 @@ const MODIFIERS: &[(&str, &[Field])] = &[
     ("extern external kommunal technisch", &[Field::Provider, Field::Vendor]),
     ("datum date vertrag contract", &[Field::ContractUntil]),
 ];
-/// Generic words such as "name" or "title", as opposed to words that mean "product".
+/// Generic heading words such as "name" or "title".
 const LABELS: &str = "name bezeichnung benennung titel title";
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -62,8 +59,7 @@ pub(super) enum Field {
     Cost(Unit),
 }
 
-/// Each field with its name and the column headings that stand for it. If a sheet has several
-/// headings for one field, the heading listed first here wins.
+/// The name and the known column headings of each field. Earlier headings take precedence.
 #[rustfmt::skip]
 const HEADINGS: &[(Field, &str, &str)] = &[
     (Field::Name, "name", "produktname product-name softwarename software-name name-der-software \
@@ -119,8 +115,7 @@ impl Field {
         listed.map_or("", |(.., words)| words)
     }
 
-    /// Whether this field only says if a row may be published. The content of its column never
-    /// becomes public.
+    /// Whether this field is a flag that says if a row may be published.
     pub(super) const fn is_clearance(self) -> bool {
         matches!(self, Self::Public | Self::Confidential)
     }
@@ -130,7 +125,7 @@ impl Field {
     }
 }
 
-/// Returns the fields that a heading can stand for, each with its rank. Lower ranks are better.
+/// Returns the fields that `heading` may stand for. Lower ranks are more likely.
 pub(super) fn candidates(heading: &str) -> Vec<(usize, Field)> {
     if let Some(field) = clearance(heading, false) {
         return vec![(0, field)];
@@ -157,7 +152,7 @@ pub(super) fn candidates(heading: &str) -> Vec<(usize, Field)> {
     parts.flat_map(|parts| by_parts(&parts)).collect()
 }
 
-/// Cuts a heading before its first bracket.
+/// Returns the part of `heading` before its first bracket.
 fn without_remark(heading: &str) -> &str {
     heading.split(['(', '[']).next().unwrap_or_default()
 }
@@ -185,8 +180,7 @@ fn parts(slug: &str) -> Option<Vec<&'static str>> {
     Some(all)
 }
 
-/// Returns the fields that are consistent with all words of a heading, each with its rank. Lower
-/// ranks are better.
+/// Returns the fields that fit all words of a heading. Lower ranks are more likely.
 fn by_parts(parts: &[&str]) -> Vec<(usize, Field)> {
     let modified = |part: &str| MODIFIERS.iter().find(|(words, _)| has(words, part));
     let rank = |field: Field| {
@@ -217,11 +211,9 @@ fn by_parts(parts: &[&str]) -> Vec<(usize, Field)> {
     fields.filter_map(rank).collect()
 }
 
-/// Recognises the heading of a column that says whether each row is public or confidential, and
-/// returns the matching field.
+/// Returns the field for a heading such as "public" or "confidential".
 ///
-/// `is_yes_no` says whether the column contains yes/no values. If so, one word such as
-/// `vertraulich` (confidential) is enough, even among unknown words.
+/// Matching is more lenient if the column contains yes/no values (`is_yes_no`).
 pub(super) fn clearance(heading: &str, is_yes_no: bool) -> Option<Field> {
     let slug = slugify(heading);
     let words = || slug.split('-');

@@ -11,12 +11,12 @@ use kreisnetz_home::{PLAIN_MODE, io_failure, is_absent, read_text, replace};
 use super::existing::Existing;
 use super::stamp::checksum;
 
-/// Name of the file in the drafts folder.
+/// Name of the import history file in the drafts folder.
 const FILE_NAME: &str = "imported.list";
 /// Maximum size of the file. Sufficient for 60,000 rows.
 const BYTES_MAX: u64 = 2 * 1024 * 1024;
 
-/// The checksums of three names: the row's product, the table and the draft's slug.
+/// Checksums of the product name, the table name and the draft's slug.
 type Record = [String; 3];
 
 #[derive(Debug)]
@@ -59,7 +59,7 @@ impl History {
         self.records.insert([row, checksum(table), checksum(slug)]);
     }
 
-    /// Forgets a row, so that it can get a draft again.
+    /// Forgets a row, so that the next import recreates its draft.
     pub(super) fn remove(&mut self, row: &str) {
         self.records.retain(|[other, ..]| other != row);
     }

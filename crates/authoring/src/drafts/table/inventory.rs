@@ -20,13 +20,12 @@ use super::{formats, values};
 pub const BYTES_MAX: u64 = 4 * 1024 * 1024;
 /// Maximum number of products in an inventory.
 const ROWS_MAX: usize = 2_000;
-/// Words in a sheet's name which show that the sheet is about something other than the software in
-/// use.
+/// Words in a sheet's name that mark the sheet as irrelevant, such as "archive".
 const OTHER_SHEETS: &str = "alt alte altverfahren archiv abgeloest abgeloeste abgeschaltet ehemalige \
     historie old archive retired hardware server kontakte ansprechpartner contacts intern \
     vertraulich internal confidential beispiel muster example";
 
-/// The rows of a county's list of software.
+/// A county's software inventory.
 #[derive(Debug)]
 pub struct Inventory {
     /// The file's name without its folder.
@@ -84,7 +83,7 @@ impl Inventory {
         Ok(inventory)
     }
 
-    /// Returns the product of each row, to look up the known solutions.
+    /// Returns the product of each row.
     pub fn products(&self) -> impl Iterator<Item = &KnownRequest> {
         self.rows.iter().map(|row| &row.product)
     }
@@ -114,8 +113,7 @@ fn failure(file: &str, error: ReadError) -> Failure {
     failure.with("file", file)
 }
 
-/// Returns the indices of the sheets to import. These are the sheet with the best headings and all
-/// sheets with similar headings.
+/// Returns the indices of the sheets to import.
 fn select(
     file: &str,
     sheets: &[(&Sheet, Headings)],

@@ -21,29 +21,27 @@ const KEYWORD_MAX: usize = 40;
 const KEYWORDS_MAX: usize = 12;
 const TOPICS_MAX: usize = 3;
 const COSTS_MAX: usize = 8;
-/// Number of characters to which a name is truncated before it is checked. Longer names are invalid
-/// anyway.
+/// Maximum number of characters of a name that are examined.
 const NAME_EXAMINED_MAX: usize = 300;
-/// Maximum length of a value that a message quotes.
+/// Maximum length of a value quoted in a message.
 const QUOTE_MAX: usize = 60;
-/// Names of rows that add up the rows above them.
+/// Words that mark a row as a total.
 const TOTALS: &str = "summe gesamt gesamtsumme zwischensumme gesamtkosten ergebnis total subtotal";
 /// Cell values that mark a row as confidential.
 const WITHHELD: &str = "intern internal vertraulich confidential geheim nicht-oeffentlich vs-nfd";
 
-/// Problem slug of a row that must not be published.
+/// Problem code for a row that must not be published.
 pub(super) const PRIVATE: &str = "table_private";
-/// Problem slug of a product that is no longer in use.
+/// Problem code for a product that is no longer in use.
 pub(super) const ENDED: &str = "table_ended";
 
 /// A row of an inventory.
 #[derive(Debug, Default)]
 pub(super) struct Row {
-    /// The cell that contains the name.
+    /// Position of the cell that contains the product name.
     pub(super) cell: String,
     pub(super) product: KnownRequest,
-    /// The reason why this row gets no draft, if any. It is an error for an invalid row, and a note
-    /// for a row that is skipped on purpose.
+    /// The reason why this row is not imported, if any.
     pub(super) rejection: Option<Problem>,
     /// Warnings about cells that were not imported.
     pub(super) warnings: Vec<Problem>,
@@ -61,8 +59,7 @@ struct Cost {
 }
 
 impl Row {
-    /// Builds the draft for this row, without the `confirmed_on` field. `year` is the default year
-    /// for costs.
+    /// Builds the draft for this row. `year` is the default year for costs.
     pub(super) fn draft(&self, year: i16) -> DocumentMut {
         let mut draft = self.fields.clone();
         let mut costs = Array::new();
@@ -92,7 +89,7 @@ impl Row {
         draft
     }
 
-    /// Creates a note about this row, located at the cell with the product's name.
+    /// Creates a note about this row for the import report.
     pub(super) fn note(&self, slug: &str, args: &[(&str, &str)]) -> Problem {
         let args = [args, &[("name", &self.product.name)]].concat();
         problem(ProblemLevel::Note, self.cell.clone(), slug, &args)
@@ -117,8 +114,7 @@ pub(super) fn toml_date(day: Date) -> Value {
     })
 }
 
-/// Whether a cell in a column such as `Veröffentlichen` or `Vertraulich` allows publication.
-/// Returns `None` if the text is unclear.
+/// Whether the cell `text` allows publishing its row. Returns `None` if the text is unclear.
 pub(super) fn is_cleared(field: Field, text: &str) -> Option<bool> {
     if values::is_one_of(text, "oeffentlich public normal") {
         Some(true)
@@ -133,22 +129,20 @@ pub(super) fn is_cleared(field: Field, text: &str) -> Option<bool> {
 
 /// Reads one row.
 pub(super) struct RowReader<'a> {
-    /// Prefix of cell names: the sheet's name and `!`, or nothing if only one sheet is read.
+    /// Prefix for cell names, such as `Sheet1!`. Empty if only one sheet is read.
     pub(super) prefix: &'a str,
     pub(super) headings: &'a Headings,
     pub(super) index: u32,
     pub(super) cells: &'a grid::Row,
-    /// The county that runs the import. It is entered as the vendor of software that it developed
-    /// itself.
+    /// The county that runs the import.
     pub(super) county: Option<&'a County>,
-    /// Indices of the columns in which an empty cell means that the row must not be published.
+    /// Indices of the columns that must be filled in for a row to be published.
     pub(super) opt_in: &'a [u32],
     pub(super) row: Row,
 }
 
 impl<'a> RowReader<'a> {
-    /// Reads the row. Returns `None` if the row describes no product, for example because it is a
-    /// subheading or a total.
+    /// Reads the row. Returns `None` for subheadings, totals and other rows without a product.
     pub(super) fn read(mut self, heading_fields: usize, context: &dyn Context) -> Option<Row> {
         let column = self.headings.column(Field::Name)?;
         let read = self.headings.columns.iter().filter(|it| it.field.is_some());
@@ -231,8 +225,7 @@ impl<'a> RowReader<'a> {
         Ok(())
     }
 
-    /// Returns the row's adoption stage. Fails if the row must not be published or its product is
-    /// no longer used.
+    /// Returns the row's adoption stage. Fails if the row is private or the product is retired.
     fn stage(&self) -> Result<&'static str, Box<Problem>> {
         let stated = |field| {
             let column = self.headings.column(field)?;
@@ -303,9 +296,8 @@ impl<'a> RowReader<'a> {
         Ok(())
     }
 
-    /// Reads the URL in the column for `field`, and rejects URLs of internal installations. A URL
-    /// under the county's own domain is accepted only if the county developed the product
-    /// (`is_own`).
+    /// Reads the URL for `field`, and rejects internal URLs. `is_own` allows the county's own
+    /// domain.
     fn url(&mut self, field: Field, is_own: bool) -> Option<String> {
         let (column, text) = self.text(field)?;
         let text = self.cell(column)?.link.as_deref().unwrap_or(&text);
@@ -352,8 +344,7 @@ impl<'a> RowReader<'a> {
         self.row.costs = recent.collect();
     }
 
-    /// Reads the summary, description, topics, keywords and note. A summary that is too long is
-    /// shortened, and its full text goes into the description.
+    /// Reads the summary, description, topics, keywords and note.
     fn read_texts(&mut self) {
         let (mut topics, mut keywords) = (Vec::new(), Vec::new());
         let short = self.prose(Field::Summary);
@@ -410,8 +401,8 @@ impl<'a> RowReader<'a> {
         }
     }
 
-    /// Validates the row as `publish` would, and drops the optional fields that have problems.
-    /// Fails if a required field is invalid.
+    /// Validates the row and drops its invalid optional fields. Fails if a required field is
+    /// invalid.
     fn validate(&mut self, context: &dyn Context) -> Result<(), Box<Problem>> {
         loop {
             let mut draft = self.row.draft(context.today().year());
@@ -483,7 +474,7 @@ impl<'a> RowReader<'a> {
         Some((column, self.text_in(column)?))
     }
 
-    /// Returns the text of a cell on one line, unless it is empty or a placeholder.
+    /// Returns the text in `column` as one line. Returns `None` for placeholders and empty cells.
     fn text_in(&mut self, column: &Column) -> Option<String> {
         let cell = self.cell(column)?;
         if cell.is_error {
@@ -501,7 +492,7 @@ impl<'a> RowReader<'a> {
         self.is_public(column, &text).then_some(text)
     }
 
-    /// Whether `text` is free of personal data and versions. Adds a warning if it is not.
+    /// Whether `text` is safe to publish. Personal data or a version number adds a warning.
     fn is_public(&mut self, column: &Column, text: &str) -> bool {
         let personal = privacy::personal_data(text).map(|found| ("table_personal", found));
         let version = privacy::stated_version(text, &self.row.product.name);

@@ -19,7 +19,7 @@ const CHECKSUM_DIGITS: usize = 10;
 pub(super) struct Stamp {
     /// Name of the file from which the table was first imported.
     pub(super) table: String,
-    /// Checksum of the row's name.
+    /// Checksum of the row's product name.
     pub(super) row: String,
     /// Checksums of the imported fields, by key.
     pub(super) fields: BTreeMap<String, String>,
@@ -67,9 +67,9 @@ impl Stamp {
         )
     }
 
-    /// Reconstructs the previously imported draft from its checksums, as the base for a three-way
-    /// merge of `incoming` into `local`. A field that has changed in both drafts gets a placeholder
-    /// that differs from both values.
+    /// Reconstructs the previously imported draft, as the base for merging `incoming` into `local`.
+    ///
+    /// A field that changed in both drafts gets a placeholder value.
     pub(super) fn base(&self, local: &str, incoming: &str) -> Result<String, Failure> {
         let side = |text: &str| {
             let values: toml::Table = text.parse().map_err(Failure::internal)?;

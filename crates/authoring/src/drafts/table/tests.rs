@@ -56,7 +56,7 @@ impl Importer {
         Ok(import(&workspace, &request)?.data)
     }
 
-    /// Imports a table, and checks that `publish` would report nothing.
+    /// Imports a table and asserts that the drafts are valid.
     fn run(&self, bytes: impl AsRef<[u8]>) -> TableImportData {
         let data = self.try_run(bytes).unwrap();
         let workspace = DraftsFolder {

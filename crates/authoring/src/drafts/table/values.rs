@@ -12,12 +12,11 @@ use crate::privacy;
 /// Texts that stand for an empty cell.
 const PLACEHOLDERS: &str = "k-a ka n-a na n-v keine-angabe keine kein keiner unbekannt unknown none \
     entfaellt tbd offen diverse";
-/// Texts that name the county itself as vendor or provider.
+/// Cell values that mean "in-house".
 const OURSELVES: &str = "eigenentwicklung eigen eigene eigene-it eigenbetrieb intern selbst inhouse \
     in-house internal own self own-development";
 
-/// Synonyms that tables use for vocabulary values. Each item has the vocabulary, the value and its
-/// space-separated synonyms.
+/// Synonyms for vocabulary values, as (vocabulary, value, space-separated synonyms).
 #[rustfmt::skip]
 const WORDINGS: &[(&str, &str, &str)] = &[
     ("stage", "operation", "produktiv produktion produktivbetrieb aktiv im-einsatz einsatz im-betrieb \
@@ -33,7 +32,7 @@ const WORDINGS: &[(&str, &str, &str)] = &[
     ("operating-model", "saas", "hersteller"),
 ];
 
-/// Whether the slug of `text` is in the space-separated `list`.
+/// Whether the normalised `text` is in the space-separated `list`.
 pub(super) fn is_one_of(text: &str, list: &str) -> bool {
     let slug = slugify(text);
     list.split(' ').any(|listed| listed == slug)
@@ -61,7 +60,7 @@ pub(super) fn term(text: &str, vocabulary: &Vocabulary) -> Option<&'static str> 
     (vocabulary.by_label(text).map(|term| term.value)).or_else(|| Some(by_wording()?.1))
 }
 
-/// Returns the topic whose label is `text`. One word of the German label is also enough to match.
+/// Returns the topic whose label matches `text`.
 pub(super) fn topic(text: &str) -> Option<&'static str> {
     let by_noun = || {
         let mut terms = TOPIC.terms.iter();
@@ -104,7 +103,7 @@ pub(super) fn plain(markdown: &str) -> String {
 }
 
 /// Returns the first URL in `text`, adding `https://` if it has no scheme. Fails if the URL is
-/// invalid or internal. A URL counts as internal if its host contains `own_domain`.
+/// invalid or internal, or if its host contains `own_domain`.
 pub(super) fn url(text: &str, own_domain: Option<&str>) -> Result<String, &'static str> {
     let text = text.rsplit_once("](").map_or(text, |(_, target)| target);
     let text = text.split_whitespace().next().unwrap_or_default();
@@ -130,7 +129,7 @@ pub(super) fn url(text: &str, own_domain: Option<&str>) -> Result<String, &'stat
     Ok(url)
 }
 
-/// Reads the end of a contract. A month or a year stands for its last day.
+/// Parses the end date of a contract. A month or year means its last day.
 pub(super) fn last_day(text: &str) -> Option<Date> {
     let text = text
         .trim_start_matches("bis ")

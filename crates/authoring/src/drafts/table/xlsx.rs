@@ -210,8 +210,8 @@ impl Workbook {
 }
 
 impl Format {
-    /// Parses an Excel number format such as `#,##0 "T€";-#,##0 "T€"`. Only the first section is
-    /// used, which applies to positive numbers.
+    /// Parses an Excel number format such as `#,##0 "T€"`. Only the section for positive numbers is
+    /// used.
     fn parse(code: &str) -> Self {
         let code = code.replace("General", "0");
         let (mut unit, mut chars) = (String::new(), code.chars().peekable());
@@ -281,7 +281,7 @@ fn content(reader: &mut Reader<'_>, start: &BytesStart<'_>) -> Result<(String, b
     Ok((text, has_formula))
 }
 
-/// Returns the relationships of the part at `path`, by ID.
+/// Reads the links from the file at `path` to other files in the workbook, by ID.
 fn relationships(
     parts: &mut Parts,
     path: &str,
@@ -300,14 +300,13 @@ fn relationships(
     Ok(found)
 }
 
-/// Returns the target path of the first relationship of type `kind`. `path` is the file that the
-/// relationships belong to.
+/// Returns the path of the first related file of type `kind`.
 fn find(related: &BTreeMap<String, Relationship>, path: &str, kind: &str) -> Option<String> {
     let found = related.values().find(|it| it.kind.ends_with(kind))?;
     Some(resolve(path, &found.target))
 }
 
-/// Resolves `target` relative to the part at `path`.
+/// Resolves `target` relative to the file at `path`.
 fn resolve(path: &str, target: &str) -> String {
     match (target.strip_prefix('/'), path.rsplit_once('/')) {
         (Some(absolute), _) => absolute.to_lowercase(),

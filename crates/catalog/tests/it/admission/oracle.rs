@@ -23,10 +23,7 @@ struct Statements {
 }
 
 impl Statements {
-    /// Returns the smallest set that satisfies the membership rule.
-    ///
-    /// The founders are members, and so is every publisher with enough vouches from members.
-    /// Blocked publishers are never members.
+    /// Computes the members by naively applying the membership rule.
     fn members(&self) -> BTreeSet<PublisherId> {
         let mut members = BTreeSet::new();
         loop {
@@ -62,8 +59,7 @@ impl Statements {
         }
     }
 
-    /// Returns the vouches of `author` that are within the limits: 300 for its own municipalities
-    /// and 24 for other publishers. Duplicates are dropped first.
+    /// Returns the vouches of `author` that are within its limits.
     fn within_limits(&self, author: &PublisherId, county: &str) -> Vec<Vouch> {
         let mut distinct: Vec<Vouch> = Vec::new();
         for vouch in self.vouches.get(author).into_iter().flatten() {

@@ -23,10 +23,10 @@ use crate::render::command_names::translate;
 use crate::session::Session;
 use crate::style;
 
-/// Timeout for queries to the node. It is short so that completion never blocks the shell for long.
+/// Timeout for queries to the node.
 const TIMEOUT: &str = "2s";
 
-/// The kinds of completion candidates that must be looked up in the node's data.
+/// A kind of completion candidate that comes from the node's data.
 #[derive(Clone, Copy)]
 enum Stored {
     References,
@@ -105,8 +105,8 @@ fn candidates(process: &mut Process<'_>, words: &[String], typed: &str) -> Vec<S
     argument.map_or_else(Vec::new, |argument| values(process, name, argument, typed))
 }
 
-/// Returns the subcommand names to offer as completions, in English and in the user's language. If
-/// `typed` matches aliases but no name, returns the matching aliases instead.
+/// Returns the subcommand names to offer as completions. Falls back to aliases if no name matches
+/// `typed`.
 fn subcommands(command: &Command, language: Language, typed: &str) -> Vec<String> {
     let mut names: Vec<String> = command
         .get_subcommands()
@@ -165,7 +165,7 @@ fn values(process: &mut Process<'_>, command: &str, arg: &Arg, typed: &str) -> V
     }
 }
 
-/// Reads candidates from the home. Empty on any error.
+/// Reads completion candidates from the node's data. Returns an empty list on error.
 fn stored(process: &mut Process<'_>, what: Stored, typed: &str) -> Vec<String> {
     let mut flags = vec!["version".to_owned(), format!("--timeout={TIMEOUT}")];
     // The shell does not expand words for completion.
@@ -216,7 +216,7 @@ async fn read(session: &Session<'_>, what: Stored, typed: &str) -> Result<Vec<St
         .collect())
 }
 
-/// Returns the references of a publisher's entries, without using the search index.
+/// Returns references to all entries of a publisher.
 async fn entries(session: &Session<'_>, county: &str) -> Result<Vec<String>, Failure> {
     let request = LeavesRequest {
         county: county.to_owned(),

@@ -9,11 +9,10 @@ use kreisnetz_authoring::drafts;
 use crate::interrupt;
 use crate::session::Session;
 
-/// Shell expression for the editor: the first available of `$VISUAL`, `$EDITOR`, `editor`, `nano`
-/// and `vi`.
+/// Shell expression that selects the user's editor.
 const EDITOR: &str = "${VISUAL:-${EDITOR:-$(command -v editor || command -v nano || echo vi)}}";
 
-/// Returns the path of the draft after the editor has exited.
+/// Opens a draft in the user's editor, waits for it to exit, and returns the draft's path.
 pub(super) fn run(session: &mut Session<'_>, name: &str) -> Result<PathBuf, Failure> {
     session.global.reject_dry_run("draft edit")?;
     let slug = name.trim_end_matches(".toml");

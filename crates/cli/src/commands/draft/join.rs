@@ -7,8 +7,8 @@ use kreisnetz_entries::kind::Kind;
 use crate::connect::open;
 use crate::session::Session;
 
-/// Looks up another county's support request, and returns the parameters for a new draft that joins
-/// it. `slug` defaults to the slug of that support request.
+/// Returns the parameters for a draft that joins another county's support request. `slug` defaults
+/// to the slug of the support request.
 pub(super) async fn request(
     session: &mut Session<'_>,
     reference: &str,

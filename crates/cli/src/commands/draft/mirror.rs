@@ -17,7 +17,7 @@ use crate::render::problem;
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
 
-/// Maximum number of new drafts listed in a report. An initial import has hundreds.
+/// Maximum number of new drafts listed in a report.
 const NEW_LISTED_MAX: usize = 30;
 
 pub(super) async fn run(
@@ -43,9 +43,8 @@ pub(super) async fn run(
     session.print(&response, |_, screen| render_report(&response.data, screen))
 }
 
-/// Asks for confirmation if the import would mark many mirrored entries as delisted, which usually
-/// means that the download was incomplete. "Many" means at least two entries and more than 10% of
-/// them.
+/// Asks for confirmation if the import would delist many entries. That usually indicates an
+/// incomplete download.
 fn confirm_delisting(session: &mut Session<'_>, path: &Path, source: &str) -> Result<(), Failure> {
     let request = MirrorImport {
         path,
@@ -71,7 +70,7 @@ fn confirm_delisting(session: &mut Session<'_>, path: &Path, source: &str) -> Re
     session.confirm("mirror-shrinks-go-on")
 }
 
-/// Renders the changes and rejections. The totals come last, so that they stay visible.
+/// Renders the changes, the rejected files and the totals.
 fn render_report(data: &MirrorImportData, screen: &Screen) -> String {
     let language = screen.language;
     let with_outcome = |outcome| {

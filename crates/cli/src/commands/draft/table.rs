@@ -17,10 +17,9 @@ use crate::render::problem;
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
 
-/// Maximum number of items in a list of the report. `--json` has all of them.
+/// Maximum number of items in each list of the report.
 const LISTED_MAX: usize = 30;
-/// Maximum number of times that the same problem is described for one column. For any further
-/// cells, only the cell name is listed.
+/// Maximum number of times that one problem is described in full for a column.
 const REPEATED_MAX: usize = 3;
 
 pub(super) async fn run(
@@ -64,7 +63,7 @@ async fn look_up(
     Ok((backend.call(&MirrorsRequest {}).await?.data, known))
 }
 
-/// Renders the report. The totals and the warning come last, so that they stay visible.
+/// Renders the report of a table import.
 fn render(data: &TableImportData, screen: &Screen) -> String {
     use TableOutcome::{Changed, Confirmed, New, Refused, Skipped, Unchanged, Vanished};
     let with = |outcomes: &'static [TableOutcome]| {
@@ -162,7 +161,7 @@ fn render(data: &TableImportData, screen: &Screen) -> String {
     text
 }
 
-/// Renders which columns of `sheet` were imported into which fields, and which were ignored.
+/// Renders how the columns of `sheet` were mapped to fields.
 fn render_sheet(sheet: &TableSheet, shows_name: bool, screen: &Screen) -> String {
     let name = args!["name" => &sheet.name];
     if sheet.columns.is_empty() {

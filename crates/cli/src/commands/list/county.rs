@@ -16,7 +16,7 @@ use crate::render::layout::{marked_line, message_line, next_hints};
 use crate::render::screen::{Layout, Mark, Screen};
 use crate::session::Session;
 
-/// Number of entries in each section on a terminal, unless `--all` is given.
+/// Default number of entries in each section.
 const ROWS: u64 = 20;
 
 #[derive(Serialize)]
@@ -33,7 +33,7 @@ impl Document for County {
 
 #[derive(Serialize)]
 struct Section {
-    /// Number of entries, including those that `items` omits.
+    /// Total number of entries, including those not shown.
     total: u64,
     items: Vec<SearchHit>,
 }

@@ -15,10 +15,9 @@ use crate::render::screen::{Layout, Screen};
 use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
 
-/// Default number of neighbours.
+/// Default number of neighbouring counties to list.
 const NEIGHBOURS: u64 = 10;
-/// Number of digits in a county's official key (AGS). A municipality's key starts with its county's
-/// key.
+/// Number of digits in a county's official code.
 const COUNTY_DIGITS: usize = 5;
 
 #[derive(Serialize)]
@@ -34,10 +33,9 @@ impl Document for Members {
 struct Member {
     #[serde(flatten)]
     publisher: Publisher,
-    /// Number of entries that the publisher offers. `None` if the number is unknown, because a
-    /// search returns counts for only a limited number of publishers.
+    /// Number of entries that the publisher offers, if known.
     entries: Option<u64>,
-    /// Distance from the county whose neighbours are listed. Only `list neighbours` sets this.
+    /// Distance from the selected county. Only `list neighbours` sets this.
     distance_km: Option<u64>,
 }
 
@@ -50,8 +48,7 @@ pub(super) async fn all(session: &mut Session<'_>, query: Query) -> Result<u8, F
     Ok(0)
 }
 
-/// Lists the member counties nearest to the county `name`. An empty `name` means this node's
-/// county.
+/// Lists the member counties nearest to the county `name`, which defaults to our own.
 pub(super) async fn neighbours(
     session: &mut Session<'_>,
     mut query: Query,
@@ -88,8 +85,7 @@ pub(super) async fn neighbours(
     Ok(0)
 }
 
-/// Returns the members and this node's county. If `query` has filters, only members with a matching
-/// entry are included.
+/// Returns the members that match `query`, and our own county.
 async fn members(
     session: &Session<'_>,
     query: &Query,

@@ -14,15 +14,14 @@ use crate::render::screen::{Layout, Screen};
 use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
 
-/// Default number of solutions.
+/// Default number of results.
 const ROWS: u64 = 50;
 /// Maximum number of words in the name of a county.
 const NAME_WORDS_MAX: usize = 8;
 
 /// Lists the software that similar counties use.
 ///
-/// `words` may begin with the name of the county to compare with, which defaults to this node's
-/// county. The remaining words are a topic, an entry kind or a search text.
+/// `words` is an optional county name, followed by a topic, an entry kind or a search text.
 pub(super) async fn run(
     session: &mut Session<'_>,
     mut query: Query,
@@ -60,8 +59,7 @@ pub(super) async fn run(
     Ok(0)
 }
 
-/// Splits `text` into a leading county name and the remaining words. Returns `self` as the county
-/// if `text` does not begin with one. Only whole words match, so "Bau" does not select Bautzen.
+/// Splits `text` into a leading county name and the rest. The county defaults to `self`.
 async fn split_county(backend: &Backend, text: &str) -> (String, String) {
     let words: Vec<&str> = text.split_whitespace().collect();
     for length in (1..=words.len().min(NAME_WORDS_MAX)).rev() {
@@ -81,8 +79,7 @@ async fn split_county(backend: &Backend, text: &str) -> (String, String) {
     ("self".to_owned(), words.join(" "))
 }
 
-/// Returns a message that says that nothing was found. Returns `None` if there are hits, or if
-/// there are no similar counties.
+/// Returns a message if similar counties exist but nothing was found.
 fn no_hits(data: &SearchData, language: Language) -> Option<String> {
     let has_peers = data.like.as_ref().is_some_and(|it| !it.peers.is_empty());
     let words = search::shell_safe(&data.query);

@@ -32,7 +32,7 @@ const FLAGS: [(&str, &str); 8] = [
     ("rural_type", "--where rural_type="),
 ];
 
-/// Renders the facets that would narrow the results. Empty if there are few hits.
+/// Renders the filters that would narrow the results. Renders nothing if there are few hits.
 pub(super) fn render(data: &SearchData, screen: &Screen) -> String {
     if data.total < HITS_MIN {
         return String::new();
@@ -61,7 +61,7 @@ pub(super) fn render(data: &SearchData, screen: &Screen) -> String {
     }
 }
 
-/// Formats the most frequent values with their counts, quoting values that contain spaces.
+/// Formats a facet's most frequent values with their counts.
 fn format_counts(name: &str, values: &[FacetValue], screen: &Screen) -> String {
     let with_count = |FacetValue { value, count }: &FacetValue| {
         let label =

@@ -69,8 +69,7 @@ pub(crate) async fn run(session: &mut Session<'_>, args: Query) -> Result<u8, Fa
     output_file::write_table(session, file, source, &table)
 }
 
-/// Splits `request` into one search per publisher if it has more hits than a single search can page
-/// through.
+/// Splits a search with too many hits into one search per publisher.
 fn split_by_publisher(
     request: &SearchRequest,
     results: &SearchData,

@@ -101,7 +101,8 @@ fn write(reader: ChunkReader, sha256: &str, to: &Path) -> Result<(), Failure> {
     temp_file.commit(to)
 }
 
-/// Buffers the data in an anonymous file, so that nothing is output before the SHA-256 is verified.
+/// Copies the data to a temporary file and verifies its SHA-256. This ensures that no unverified
+/// data is output.
 fn spool(reader: ChunkReader, sha256: &str) -> Result<File, Failure> {
     let folder = std::env::temp_dir();
     let to_failure = |error: io::Error| io_failure(&folder, &error);
@@ -137,8 +138,7 @@ fn copy_verified(
     }
 }
 
-/// Renders the written file and the next step. For a dry run, shows the download size and the
-/// sources.
+/// Renders the result of fetching a file.
 fn render(response: &ApiResponse<FetchData>, screen: &Screen) -> String {
     let data = &response.data;
     let path = data

@@ -24,14 +24,14 @@ const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
 
 const DEFAULT_WAIT: Duration = Duration::from_secs(30);
 
-/// Extra time that lets a child process report its own timeout.
+/// Extra time for a child process to report its own timeout.
 const GRACE: Duration = Duration::from_secs(2);
 
 /// Maximum output size of a child process. The child runs as another user, so it is not trusted.
 const OUTPUT_BYTES_MAX: u64 = 4 * 1024 * 1024;
 
 struct Report {
-    /// The named instance, or `None` for the default node (`kreisnetz.service`).
+    /// The node's systemd instance, or `None` for the default node.
     instance: Option<Instance>,
     result: ApiResult<StatusData>,
 }
@@ -54,7 +54,7 @@ impl Report {
         result.map_or_else(Failure::exit_code, monitoring::exit_code)
     }
 
-    /// Rewrites the suggested commands in `text` so that they address this node.
+    /// Adds this node's `--home` flag to the commands in `text`.
     fn adapt(&self, text: String, grammar: &clap::Command) -> String {
         match &self.instance {
             Some(instance) => insert_home_flag(&text, &instance.to_string(), grammar),
@@ -62,8 +62,7 @@ impl Report {
         }
     }
 
-    /// Returns two texts: the node's state and its most serious problem. If there is no problem,
-    /// the second text gives the number of peers.
+    /// Returns the node's state, and either its worst problem or its peer count.
     fn summary(&self, language: Language) -> (String, String) {
         let response = match &self.result {
             Ok(response) => response,
@@ -168,7 +167,7 @@ fn table<'a>(
     lines.collect::<Vec<_>>().join("\n")
 }
 
-/// Queries all nodes concurrently. A `timeout` of zero means none.
+/// Queries all nodes concurrently. A zero `timeout` disables the timeout.
 fn query(
     instances: Vec<Instance>,
     language: Language,
@@ -206,7 +205,7 @@ fn query(
     reports
 }
 
-/// A running `kreisnetz status --json`.
+/// A child process that runs `kreisnetz status --json`.
 struct Query {
     child: Child,
     output: Receiver<io::Result<Vec<u8>>>,

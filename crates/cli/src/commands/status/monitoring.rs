@@ -9,7 +9,7 @@ use kreisnetz_api::{ApiResponse, Check, Level, NodeState, Source, StatusData, te
 use kreisnetz_home::Instance;
 use kreisnetz_present::wording::heads;
 
-/// Returns the service name for the monitoring system. It matches the node's systemd unit.
+/// Returns the service name to report to the monitoring system.
 pub(super) fn service_name(instance: Option<&Instance>) -> String {
     instance.map_or_else(|| "kreisnetz".to_owned(), |it| format!("kreisnetz{it}"))
 }
@@ -37,7 +37,8 @@ impl State {
         status.map_or_else(state_without_status, |data| service_state(data.state))
     }
 
-    /// Orders the states as Checkmk does, with unknown below critical.
+    /// Returns a sort key for the state. Unknown is less severe than critical. Checkmk uses the
+    /// same order.
     pub(super) const fn severity(self) -> u8 {
         match self {
             Self::Ok => 0,
@@ -52,7 +53,7 @@ impl State {
     }
 }
 
-/// Returns the Nagios summary line for several nodes. The line names the nodes that are not ready.
+/// Returns the Nagios summary line for several nodes.
 pub(super) fn nagios_summary(
     state: State,
     nodes: &[(String, Result<&StatusData, &Failure>)],
@@ -78,7 +79,7 @@ pub(super) fn nagios_summary(
     line
 }
 
-/// Returns the output line and exit code for a status, or for the error from requesting it.
+/// Returns the output line and exit code for the monitoring system.
 pub(crate) fn line(
     monitor: Monitor,
     service: &str,
@@ -128,8 +129,7 @@ pub(crate) fn line(
     }
 }
 
-/// Adds a failed check to `data` if the publisher's node is not running. A monitored machine is
-/// expected to run its node permanently.
+/// Adds a failed check to `data` if a publisher's node is not running.
 pub(super) fn require_node(data: &mut StatusData, language: Language) {
     if data.uptime_s.is_none() && data.reader.is_none() && !data.is_stopped() {
         let mut checks = Checks::new(language);
@@ -158,8 +158,7 @@ const fn service_state(state: NodeState) -> State {
     }
 }
 
-/// Chooses the state when no status is available: critical if the node is unavailable, and unknown
-/// if the invocation was wrong (for example, by the wrong user).
+/// Returns the state to report when the status request has failed.
 fn state_without_status(failure: &Failure) -> State {
     // Not running, starting, busy, timed out, disk full or damaged store.
     if matches!(failure.exit_code(), 1 | 11 | 12 | 32 | 40 | 41) {
@@ -181,8 +180,7 @@ fn summarize_checks(data: &StatusData, language: Language) -> String {
     }
 }
 
-/// Formats a failed check as one line. For the alarm that another machine has signed with our key,
-/// the line also includes a hint and the first changes from that machine.
+/// Formats a failed check as one line.
 fn describe_check(check: &Check, data: &StatusData, language: Language) -> String {
     let mut parts = vec![format!("{}: {}", check.id, check.message)];
     if check.id == CheckId::ForeignHead.as_str() {

@@ -11,7 +11,7 @@ use crate::commands::status;
 use crate::commands::status::monitoring::{self, Monitor};
 use crate::render::screen::Screen;
 
-/// Built from JSON, so that a new optional field needs no change here.
+/// Returns the status of a degraded node.
 fn degraded() -> ApiResponse<StatusData> {
     let charter =
         json!({ "version": 1, "check_digits": "", "trustees": 0, "needs_trustees": false });

@@ -12,8 +12,7 @@ const READABLE_WIDTH_MIN: usize = 16;
 const LINES_MAX: usize = 12;
 
 impl Table<'_> {
-    /// Renders the table with wrapped cells. If the terminal is too narrow, renders each data
-    /// column as a separate block.
+    /// Renders the table with wrapped cells. A narrow terminal gets one block per column.
     pub(crate) fn render_wrapped(&self) -> String {
         if self.screen.layout() != Layout::Terminal || self.rows.is_empty() {
             return self.render();
@@ -28,9 +27,9 @@ impl Table<'_> {
         }
     }
 
-    /// Returns column widths that fit the terminal without splitting any word, or `None` if that is
-    /// impossible. Spare width goes to the narrowest columns first. `heading` returns the minimum
-    /// width of a heading.
+    /// Returns column widths that fit the terminal without splitting words, if possible.
+    ///
+    /// `heading` returns the minimum width of a heading.
     fn column_widths(&self, heading: impl Fn(&str) -> usize) -> Option<Vec<usize>> {
         let full: Vec<usize> = self.widest(UnicodeWidthStr::width, UnicodeWidthStr::width);
         let word = |text: &str| {
@@ -118,7 +117,7 @@ impl Table<'_> {
     }
 }
 
-/// Returns the width that a heading such as `county/slug` needs if it is wrapped after the slash.
+/// Returns the width of a `county/slug` heading after wrapping it at the slash.
 fn widest_part(heading: &str) -> usize {
     heading
         .split_inclusive('/')

@@ -54,10 +54,9 @@ fn walk(folder: &Path, word: &str, found: &mut Vec<PathBuf>) {
     }
 }
 
-/// Whether the search index in `folder` contains `word` in any term or stored field, including
-/// those of deleted documents. Also returns `true` if a file of an old segment is left over.
+/// Whether the search index in `folder` contains `word`, even in deleted documents.
 ///
-/// The index is compressed, so scanning its raw bytes would not be enough.
+/// A leftover segment file counts as a match.
 fn index_contains(folder: &Path, word: &str) -> tantivy::Result<bool> {
     let index = tantivy::Index::open_in_dir(folder)?;
     let (schema, segments) = (index.schema(), index.searchable_segments()?);
@@ -90,7 +89,7 @@ fn index_contains(folder: &Path, word: &str) -> tantivy::Result<bool> {
     }))
 }
 
-/// Requests a manifest and its first file, and returns how many of the two the node serves.
+/// Requests a manifest and its first file. Returns how many requests the node served.
 pub(super) fn count_served(node: &Node, manifest: &Manifest) -> usize {
     let file = &manifest.files()[0];
     let requests = [

@@ -8,7 +8,7 @@ use super::local_time;
 /// Clock skew tolerated without a warning.
 const SKEW_TOLERANCE_SECONDS: u64 = 60;
 
-/// The start of 2026. This program did not exist before then.
+/// The earliest plausible time, which is the start of 2026. This program did not exist before then.
 pub const EARLIEST_PLAUSIBLE: Timestamp = Timestamp::from_seconds(1_767_225_600);
 
 /// The local time and the time according to other members' nodes.
@@ -19,11 +19,7 @@ pub struct ClockComparison {
 }
 
 impl ClockComparison {
-    /// Creates a comparison from the local time `own` and its `difference` from other members'
-    /// clocks.
-    ///
-    /// If the difference is unknown, the local time is assumed to be correct unless it is before
-    /// `EARLIEST_PLAUSIBLE`.
+    /// Creates a comparison from the local time and its `difference` from other members' clocks.
     #[must_use]
     pub fn new(own: Timestamp, difference: Option<ClockDifference>) -> Self {
         let others = match difference {
@@ -38,8 +34,8 @@ impl ClockComparison {
         Self { own, others }
     }
 
-    /// Returns the time according to other members. If their time is unknown, returns the local
-    /// time or the start of 2026, whichever is later.
+    /// Returns the time according to other members. Falls back to the local time, but no earlier
+    /// than 2026.
     #[must_use]
     pub const fn others(self) -> Timestamp {
         self.others
@@ -51,7 +47,7 @@ impl ClockComparison {
         self.skew_seconds() > SKEW_TOLERANCE_SECONDS
     }
 
-    /// Formats our time and the other members' time, in that order, in the local time zone.
+    /// Formats our time and the other members' time in the local time zone.
     #[must_use]
     pub fn local_times(self) -> [String; 2] {
         [self.own, self.others].map(local_time)

@@ -11,7 +11,7 @@ use super::{dedup, report_missing};
 
 const TOPICS_MAX: usize = 3;
 
-/// The path segments that come before the municipality code in a DCAT-AP.de location IRI.
+/// The path segments before the municipality code in a DCAT-AP.de location IRI.
 const GEOCODING_SEGMENTS: [&str; 2] = [
     "politicalgeocoding/districtkey/",
     "politicalgeocoding/municipalitykey/",
@@ -107,7 +107,7 @@ pub(crate) fn organisation(
     OrganisationMatch::Mismatch
 }
 
-/// Extracts the municipality code (AGS) from a DCAT-AP.de location IRI, or from the end of a URN.
+/// Extracts the municipality code from a location IRI or a URN.
 fn ags_from_uri(uri: &str) -> Option<&str> {
     let uri = uri.trim().trim_end_matches('/');
     let lower = uri.to_ascii_lowercase();

@@ -75,8 +75,7 @@ fn has_description(section: &Entry<'_>) -> bool {
         .any(|text| !text.trim().is_empty() && !is_placeholder(text))
 }
 
-/// Selects one description section for each language. A tag without a region (`de`) is preferred to
-/// a regional one (`de-CH`). Otherwise the first section is selected.
+/// Selects one description section per language, preferring `de` to `de-CH`.
 fn select_sections<'n>(
     reader: &mut Reader<'_>,
     sections: &[Entry<'n>],
@@ -134,8 +133,7 @@ fn select_sections<'n>(
         .collect()
 }
 
-/// Imports the description section of one language into `draft`, and returns the features that the
-/// section lists.
+/// Imports the description in one language and returns its features.
 fn read_language(
     reader: &mut Reader<'_>,
     draft: &mut Draft,
@@ -188,8 +186,7 @@ fn read_language(
     features
 }
 
-/// Whether the feature list only repeats the short description. Authors do this because the
-/// standard requires at least one feature.
+/// Whether the feature list only repeats the short description.
 fn repeats_summary(features: &Entry<'_>, section: &Entry<'_>) -> bool {
     let Value::List(items) = &features.node.value else {
         return false;
@@ -204,8 +201,9 @@ fn insert_translation(translations: &mut Translations, language: Language, text:
     }
 }
 
-/// Combines the feature lists of all languages into one list of translations, matching the items by
-/// index. If the lists differ in length, only one language is kept, preferably German.
+/// Pairs up the translations of each feature.
+///
+/// If the lists differ in length, only one language is kept.
 fn pair_features(
     reader: &mut Reader<'_>,
     entry: &Entry<'_>,

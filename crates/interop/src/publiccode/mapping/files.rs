@@ -10,7 +10,7 @@ use super::super::reader::{Entry, Reader};
 /// Maximum number of files per asset, including the publiccode.yml.
 const FILES_MAX: usize = 64;
 
-/// Adds a file that the publiccode.yml refers to by a relative path, such as a logo, to `draft`.
+/// Adds a local file, such as a logo, to `draft`.
 pub(crate) fn file(
     reader: &mut Reader<'_>,
     draft: &mut Draft,

@@ -14,22 +14,20 @@ use super::report_missing;
 pub(crate) const TITLE: LengthLimits = LengthLimits { min: 1, max: 100 };
 const BASED_ON_MAX: usize = 4;
 
-/// Relationship between the described software and the repository the file came from.
+/// Whether the software is an original, a fork or a variant.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Lineage {
-    /// The relationship is unknown, because the file has no `url` or its repository of origin is
-    /// unknown.
+    /// The file's `url` or its origin is unknown.
     Unknown,
-    /// The file's `url` is the repository that the file came from.
+    /// The file came from the repository in its `url`.
     Original,
-    /// The file came from a repository other than its `url`. That repository is a fork, and is
-    /// treated as another address of the same software.
+    /// The file came from a fork of the repository in its `url`.
     Fork,
-    /// `isBasedOn` is set, so the software is a separate asset.
+    /// The software is based on other software (`isBasedOn`).
     Variant,
 }
 
-/// Imports the software's `name` as the German title of the draft, and returns the name.
+/// Imports `name` as the draft's German title, and returns it.
 pub(crate) fn name(
     reader: &mut Reader<'_>,
     draft: &mut Draft,
@@ -93,8 +91,7 @@ fn classify(draft: &Draft, origin: &Origin) -> Lineage {
     }
 }
 
-/// Imports `isBasedOn`, which may be a string or a list. The value `false` is read as an empty
-/// list, because some catalogs write it that way.
+/// Imports `isBasedOn`, which may be a string, a list or `false`.
 fn read_based_on(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) {
     if entry
         .node

@@ -13,8 +13,7 @@ const STANDARDS_MAX: usize = 20;
 const LEIKA_DIGITS: usize = 14;
 const LEIKA_MAX: usize = 20;
 
-/// Imports the `supports` list, which exists since version 0.7 of the standard. Each item is a
-/// string or a mapping with an `id`.
+/// Imports the `supports` list of standards.
 pub(crate) fn supports(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) {
     for item in reader.items(entry) {
         let id = if item.node.pairs().is_empty() {
@@ -30,8 +29,8 @@ pub(crate) fn supports(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry
     reader.limit(entry, &mut draft.standards, STANDARDS_MAX);
 }
 
-/// Returns the normalized id of a supported standard. For example, both `alias:gdpr` and the URL of
-/// the GDPR become `gdpr`. Returns `None` if the id is too long.
+/// Returns the normalized id of a supported standard, such as `gdpr`. Returns `None` if the id is
+/// too long.
 fn standard_id(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {
     let raw = reader.raw(entry)?;
     if let Some((alias, _)) = standard::ALIASES
@@ -53,8 +52,7 @@ fn standard_id(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {
         .filter(|standard| !standard.is_empty())
 }
 
-/// Imports the ids of German public services (LeiKa keys) from the file's section for Germany. Each
-/// item is a string or a mapping with a `leika-id`.
+/// Imports the public service ids from the file's section for Germany.
 pub(crate) fn german_section(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) {
     for key in reader.section(entry) {
         match key.name {

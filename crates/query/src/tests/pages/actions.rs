@@ -54,7 +54,7 @@ fn entry_page_links_to_applicable_forms() {
     }
 }
 
-/// Returns the query that a browser sends for the search form, after ticking `reference`.
+/// Returns the query string that the search form sends with `reference` ticked.
 fn submit(page: &Element, reference: &str) -> String {
     let inputs = page.all("input").into_iter();
     let ticked = inputs

@@ -8,8 +8,7 @@ use kreisnetz_entries::tree::{Tree, TreeMap};
 pub(super) const MARKUP: &str =
     "=evil\"'><script>alert(1)</script>;@A1,&lt;<img src=//evil.example onerror=x>]]><!--";
 
-/// Hostile Markdown that passes validation. It hides HTML and invisible characters in entities such
-/// as `&lt;`.
+/// Hostile Markdown that passes validation.
 const MARKDOWN: &str = "# evil &lt;script&gt; &#x202E;&#0;&#27;\n\n\
     [a](javascript:evil()) [b](//evil.example) [https://uelzen.example](https://evil.example)\n\
     [c](https://uelzen.example&#64;evil.example) [](https://evil.example/\"onclick=\"x)\n\n\
@@ -27,18 +26,16 @@ pub(super) enum Attack {
     Overlong,
     /// Inserts invisible characters that pass validation but are removed from pages.
     Blank,
-    /// Inserts control characters and 64-bit numbers, which make the entry invalid. Vocabulary
-    /// terms stay valid.
+    /// Inserts control characters and huge numbers, which make the entry invalid.
     Forbidden,
-    /// Like `Forbidden`, plus invalid terms and language tags, and an invisible title.
+    /// Inserts invalid values everywhere, including terms and language tags.
     Garbage,
 }
 
 pub(super) struct Attacker<'a> {
     pub(super) attack: Attack,
     pub(super) writer: Writer,
-    /// The entries that reference fields may point to, each with its kind. The first entry of a
-    /// suitable kind is used.
+    /// The entries that references may point to, each with its kind.
     pub(super) targets: &'a [(&'a str, EntryRef)],
 }
 
@@ -104,7 +101,7 @@ impl Attacker<'_> {
         table
     }
 
-    /// Returns a hostile replacement for the value `old`, or `None` if `accepts` rejects it.
+    /// Returns a hostile replacement for a field's value, if there is an acceptable one.
     fn hostile_value(
         &self,
         old: Option<&Tree>,

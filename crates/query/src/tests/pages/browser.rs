@@ -14,7 +14,7 @@ use super::site::Site;
 use crate::tests::demo;
 use crate::tests::world::SUDERBURG;
 
-/// The path at which the test server shows the error page for an unknown host name.
+/// Path of the error page for an unknown host name.
 const REFUSED: &str = "/refused";
 
 #[test]

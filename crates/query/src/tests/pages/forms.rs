@@ -73,7 +73,7 @@ fn values_of(kind: Kind, draft: Value) -> Values {
     to_values(kind, &serde_json::from_value(draft).unwrap())
 }
 
-/// Returns the fields that a browser would post if the user changed nothing in the form.
+/// Returns the fields that a browser would post for the unchanged form.
 fn untouched(page: &Element) -> Vec<(String, String)> {
     let controls = page.all(".editing form")[0].all("*").into_iter();
     let fields = controls.filter_map(|control| {
@@ -96,8 +96,7 @@ fn untouched(page: &Element) -> Vec<(String, String)> {
     fields.collect()
 }
 
-/// Posts the form at `address`, with the fields in `typed` replaced. Returns the edit that the fake
-/// backend received, and the error page that follows because the backend never stores anything.
+/// Fills in and posts the form at `address`. Returns the received edit and the response page.
 fn post(site: &Site, address: &str, typed: &[(&str, &str)]) -> (Edit, Element) {
     let page = site.page(address, "de");
     let mut form = Submission {

@@ -63,8 +63,6 @@ pub(super) fn assert_no_codes_in_page(address: &str, page: &Element) {
     }
 }
 
-/// Checks the terminal output and the pages about a recall, which the crawl in `routes` does not
-/// cover.
 #[test]
 fn german_output_contains_no_internal_codes() {
     let mut world = demo::world();

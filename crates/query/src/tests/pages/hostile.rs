@@ -17,10 +17,7 @@ use crate::tests::world::{LUECHOW, SUDERBURG, UELZEN, World};
 pub(super) const LOERRACH: &str = "08336";
 const KUUBU: &str = "/entries/uelzen/kuubu";
 
-/// Publishes one hostile entry of each kind as the county `ags`, with the slug `evil-KIND`. Returns
-/// the URLs that show these entries.
-///
-/// The hostile asset replaces a harmless version that our county has adopted.
+/// Publishes one hostile entry of each kind. Returns the URLs that show them.
 pub(super) fn publish(world: &mut World, ags: &str, attack: Attack) -> Vec<String> {
     let name = county::find(ags).unwrap().slug();
     let kuubu = world.entry_ref(UELZEN, "kuubu");
@@ -110,7 +107,7 @@ pub(super) fn publish(world: &mut World, ags: &str, attack: Attack) -> Vec<Strin
     addresses
 }
 
-/// Publishes three entries as Suderburg, the municipality with a hostile name.
+/// Publishes three entries as a municipality with a hostile name.
 pub(super) fn publish_as_suderburg(world: &mut World) {
     let kuubu = world.entry_ref(UELZEN, "kuubu");
     world.publish(
@@ -140,8 +137,7 @@ fn entries(world: &World) -> Vec<(&'static str, Entry, EntryRef)> {
     entries
 }
 
-/// Visits every page on which an attack can appear, and asserts that an unrelated page is
-/// unchanged.
+/// Runs an attack and visits every page that it can affect.
 fn run_attack(world: &mut World, attack: Attack) -> Site {
     let unrelated = |site: &Site| site.page("/entries/coesfeld/digital-fit-lernmaterial", "de");
     let before = unrelated(&Site::new(world, demo::DAYS));

@@ -12,8 +12,7 @@ use super::office;
 
 const FIRST_VISIT_BYTES_MAX: usize = 60_000;
 
-/// Asserts the rules that every response must follow. Returns the parsed markup, or an empty
-/// element if the response is not markup.
+/// Asserts the invariants of a response, and returns its parsed markup.
 pub(super) fn check(response: &Response) -> Element {
     let text = || str::from_utf8(&response.body).unwrap();
     let name = response.file_name.as_deref().unwrap_or_default();

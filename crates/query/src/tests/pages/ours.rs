@@ -11,13 +11,7 @@ use crate::tests::entries::{adoption, asset, evaluation, feedback, kuubu, reply}
 use crate::tests::recalls::recall;
 use crate::tests::world::{BEVENSEN, COESFELD, DUELMEN, LUECHOW, UELZEN, World};
 
-/// Creates the node of Uelzen, which offers the entries `kuubu` and `rad`:
-///
-/// - Coesfeld operates `kuubu`, and one of its towns operates `rad`.
-/// - Lüchow-Dannenberg has stopped using `kuubu`.
-/// - One of Uelzen's own towns uses and praises `kuubu`.
-///
-/// Uelzen itself operates Coesfeld's entry `bus`.
+/// Creates a node whose two entries are used by other counties and towns.
 fn world() -> World {
     let mut world = World::new(UELZEN, &[UELZEN, COESFELD, LUECHOW, BEVENSEN, DUELMEN]);
     world.publish(UELZEN, vec![kuubu("2.1.0"), asset("rad", "Rufrad", "1")]);

@@ -12,7 +12,7 @@ use crate::tests::demo;
 use crate::tests::entries::{adoption, kuubu};
 use crate::tests::world::{LUECHOW, UELZEN, World};
 
-/// URL of a comparison page. The crawler needs it as a start URL because no link leads there.
+/// URL of a comparison page, which no other page links to.
 pub(super) const COMPARISON: &str =
     "/compare?ref=uelzen/kuubu&ref=coesfeld/huhu-plattform&ref=coesfeld/landraeume-software";
 
@@ -26,8 +26,7 @@ fn crawls_all_routes_in_english() {
     crawl_all_routes("en", "de");
 }
 
-/// Crawls all routes with `language` in the URL and `other` as the browser's language. This reveals
-/// links that drop the `lang` parameter.
+/// Crawls all routes with `language` in the URL and `other` in `Accept-Language`.
 fn crawl_all_routes(language: &str, other: &str) {
     let world = demo::world();
     let starts = [

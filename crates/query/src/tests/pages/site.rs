@@ -18,7 +18,7 @@ use kreisnetz_home::config::Config;
 
 pub(super) const LANGUAGES: [&str; 2] = ["de", "en"];
 
-/// The text that the test site returns for every file. It contains each kind of Markdown block.
+/// Markdown that the test site returns for every file.
 const DOCUMENT: &str = "# Start\n\n#### Schritte\n\n1. [Hilfe](https://a.example/b)\n   - `kurz`\n\n\
     > Zitat\n\n| Name | Wert | Ort | Zweck |\n|-|-|-|-|\n| Speicher | 2 GB | Haus | Betrieb |\n\n\
     ```\nkuubu --eine-sehr-lange-option --und-noch-eine-option --die-nicht-in-die-zeile-passt\n```";
@@ -96,7 +96,7 @@ impl Site {
         }
     }
 
-    /// Renders `text` as a file of `uelzen/kuubu`, and asserts the page invariants.
+    /// Renders `text` as a document page, and asserts the page invariants.
     pub(super) fn document(&self, path: &str, text: Option<&str>) -> Element {
         let context = Context {
             catalogs: &self.catalogs,
@@ -124,10 +124,8 @@ impl Site {
         self.expect(200, address, language)
     }
 
-    /// Crawls from `starts`, following links that pass `is_wanted`. Returns the pages by URL.
-    ///
-    /// The number of filter combinations is limited in two ways. Of the links with the same path
-    /// and parameter names, only one is followed. Links with more than two filters are skipped.
+    /// Crawls the site from `starts`, following links that pass `is_wanted`. Returns the pages by
+    /// URL.
     pub(super) fn crawl(
         &self,
         starts: &[impl AsRef<str>],
@@ -183,11 +181,7 @@ pub(super) fn local_links(page: &Element) -> impl Iterator<Item = &str> {
         .filter(|href| !href.contains("/files.zip") && !href.contains("/read/"))
 }
 
-/// Returns the key by which the crawler recognises equivalent URLs, or `None` if the URL has too
-/// many filters.
-///
-/// The key contains the path and the parameter names. It contains a parameter's value only if the
-/// value selects a different page.
+/// Returns a key that is equal for equivalent URLs, or `None` if the URL has too many filters.
 fn dedup_key(address: &str) -> Option<BTreeSet<String>> {
     let (path, query) = address.split_once('?').unwrap_or((address, ""));
     let mut pattern = BTreeSet::from([path.to_owned()]);

@@ -65,8 +65,7 @@ fn text(pieces: usize) -> impl Strategy<Value = String> {
     vec(select(&PIECES[..]), 1..pieces).prop_map(|pieces| pieces.concat())
 }
 
-/// Splits a text into words, trimming surrounding punctuation. A link yields both its label and its
-/// URL.
+/// Splits a text into words, trimming surrounding punctuation.
 fn words(text: &str) -> Vec<String> {
     text.replace("](https:", " (https:")
         .split_whitespace()
@@ -84,7 +83,7 @@ fn assert_shows(view: &str, shown: &str, signed: &str) {
     );
 }
 
-/// Publishes each text as the description of `uelzen/text-N`.
+/// Publishes one entry for each description.
 fn world(descriptions: &[String]) -> World {
     let mut world = World::with_kuubu();
     let entry = |(number, text)| {

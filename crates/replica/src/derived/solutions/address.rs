@@ -8,7 +8,7 @@ const FLAT_FORGES: &str = "github.com bitbucket.org codeberg.org gitea.com git.s
 const NESTED_FORGES: &str = "gitlab.com gitlab.opencode.de code.europa.eu framagit.org";
 /// Subdomains that indicate a self-hosted code hosting site.
 const FORGE_SUBDOMAINS: &str = "git gitlab gitea forgejo forge code";
-/// Path segments that end the name of a repository and start a page within it, such as `issues`.
+/// URL path segments that name a page within a repository, such as `issues`.
 const FORGE_VIEWS: &str = "- tree blob src raw releases tags issues wiki wikis commits pulls \
     merge_requests discussions repositories workspace";
 /// Domains whose subdomains belong to different makers.
@@ -33,8 +33,7 @@ pub(super) fn is_in(list: &str, word: &str) -> bool {
     list.contains(word) && list.split_ascii_whitespace().any(|item| item == word)
 }
 
-/// A URL, reduced to the parts that identify a maker or a product. All names in it are converted to
-/// slugs.
+/// The parts of a URL that identify a maker or a product, as slugs.
 #[derive(Debug, Eq, PartialEq)]
 pub(super) struct Address {
     /// The registered domain. On a shared host, it includes the account.
@@ -50,18 +49,15 @@ pub(super) enum Place {
         /// The last path segment, if the URL points to a folder inside the repository.
         folder: Option<String>,
     },
-    /// The website of a maker or a product. `label` is its domain name without the top-level
-    /// domain.
+    /// The website of a maker or a product. `label` is the domain without its ending.
     Site { label: String, page: Option<String> },
     /// A page in a software directory. Does not identify the maker.
     Listing(String),
 }
 
 impl Address {
-    /// Parses a URL. If `is_repository` is `true`, its path is read as the path of a repository.
-    ///
-    /// Returns `None` if `url` is not a URL, or if it is the front page of a code hosting site or
-    /// software directory.
+    /// Parses a URL. Returns `None` if it identifies neither a maker nor a product. If
+    /// `is_repository` is set, the path is read as the path of a repository.
     pub(super) fn parse(url: &str, is_repository: bool) -> Option<Self> {
         let url = url.trim().to_lowercase();
         let url = url.split_once("://").map_or(&*url, |(_, rest)| rest);
@@ -149,8 +145,7 @@ impl Address {
     }
 }
 
-/// Builds the location of a repository. At most `depth` of the `segments` form the repository's
-/// name.
+/// Builds a repository's location from up to `depth` path segments.
 fn repository(owner: &str, segments: &[&str], depth: usize) -> Place {
     let inner = segments.iter().skip(1);
     let length = 1 + inner.take_while(|it| !is_in(FORGE_VIEWS, it)).count();

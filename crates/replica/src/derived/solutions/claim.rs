@@ -12,7 +12,7 @@ use crate::derived::links::{self, AnchorRole};
 
 /// Maximum number of addresses that are read from an entry.
 const ADDRESSES_MAX: usize = 2;
-/// Maximum number of keys of an entry.
+/// Maximum number of product hashes per entry.
 const KEYS_MAX: usize = 12;
 
 fn hash(parts: &[&str]) -> u64 {
@@ -20,15 +20,13 @@ fn hash(parts: &[&str]) -> u64 {
     u64::from_be_bytes(std::array::from_fn(|at| digest.as_bytes()[at]))
 }
 
-/// Hashes the names of a maker and a product. The spellings `ae`, `oe` and `ue` hash like `a`, `o`
-/// and `u`.
+/// Hashes the names of a maker and a product, ignoring how umlauts are spelled.
 fn key(maker: &str, product: &str) -> u64 {
     let fold = |text: &str| (text.replace("ae", "a").replace("oe", "o")).replace("ue", "u");
     hash(&[&fold(maker), &fold(product)])
 }
 
-/// Returns the hash for the product `name` of `maker`. If the product is named after its maker,
-/// only the name is hashed.
+/// Returns the hash that identifies the product `name` of `maker`.
 fn key_at(maker: &Maker, name: &[String]) -> u64 {
     let joined = name.concat();
     if maker.is_called(&joined) {
@@ -37,8 +35,7 @@ fn key_at(maker: &Maker, name: &[String]) -> u64 {
     key(&maker.id, &maker.strip_from(name).concat())
 }
 
-/// Returns a hash that identifies a product, regardless of how its name and URL are spelled.
-/// Returns `None` if neither the URL nor the vendor identifies a maker.
+/// Returns a hash that identifies a product, or `None` if its maker is unknown.
 #[must_use]
 pub fn product_key(name: &str, url: Option<&str>, vendor: Option<&str>) -> Option<u64> {
     Keys::of_product(name, url, vendor).stated.first().copied()
@@ -54,28 +51,27 @@ pub(in crate::derived) fn recall_keys(title: &str, urls: &[&str]) -> Vec<u64> {
         .collect()
 }
 
-/// A detail of an entry, other than the product's name, that helps to identify the product.
+/// A detail that helps to identify a product.
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(super) enum Clue {
     /// The hash of a vendor, a domain or the owner of a repository.
     Maker(u64),
-    /// A web page other than a front page, given as the hash of its URL and its last path segment.
+    /// A web page other than a front page, as the hash of its URL and its last path segment.
     Page(u64, Phrase),
     /// Another name, such as an acronym.
     Alias(Phrase),
 }
 
-/// The hashes and clues by which entries about the same product are grouped. A key is the hash of a
-/// maker and a product name.
+/// The hashes and other details that identify an entry's product.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub(super) struct Keys {
-    /// The keys derived from the entry's URLs and vendor, the most reliable first.
+    /// Product hashes derived from the entry's URLs and vendor, most reliable first.
     pub(super) stated: Vec<u64>,
-    /// Keys derived from a shortened name, without words such as "Pro". They are used only for
-    /// suggestions and recalls.
+    /// Product hashes guessed from a shortened name, without words such as "Pro". They are used
+    /// only for suggestions and recalls.
     pub(super) guessed: Vec<u64>,
     pub(super) has_address: bool,
-    /// Whether the first key was derived from a repository URL.
+    /// Whether the product was identified by a repository URL.
     pub(super) is_repository: bool,
     /// The product's name without its maker and version.
     pub(super) phrase: Phrase,
@@ -84,7 +80,7 @@ pub(super) struct Keys {
     /// Hash of the first URL. `None` if that URL is a front page.
     pub(super) page: Option<u64>,
     pub(super) clues: Vec<Clue>,
-    /// Whether the product's name was given without additions such as a version or a remark.
+    /// Whether the product's name has no version or remark attached.
     is_plain: bool,
 }
 
@@ -94,8 +90,7 @@ impl Keys {
         Self::new(name, address.as_slice(), vendor)
     }
 
-    /// Returns the keys that identify the product. If the product has a repository, only the key of
-    /// the repository is returned.
+    /// Returns the hashes that identify the product.
     pub(super) fn identities(&self) -> impl Iterator<Item = u64> {
         let count = if self.is_repository { 1 } else { KEYS_MAX };
         let keys = self.stated.iter().take(count);
@@ -183,8 +178,7 @@ impl Keys {
         keys
     }
 
-    /// Adds the keys that combine each of `makers` with the product's name. `name` is the full
-    /// name, and `own` is the name without the vendor.
+    /// Adds a product hash for each of `makers`. `own` is the product's `name` without the vendor.
     fn add_makers(&mut self, makers: &[Maker], name: &[String], own: &[String]) {
         for maker in makers {
             let is_called = maker.is_called(&name.concat());
@@ -222,15 +216,14 @@ fn split(slug: &str) -> Vec<String> {
     slug.split('-').map(str::to_owned).collect()
 }
 
-/// What an asset, a mirror or a product adoption says about its product, mostly in the form of
-/// hashes.
+/// An entry's description of its product, mostly as hashes.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(in crate::derived) struct Claim {
     pub(super) role: SolutionRole,
     pub(super) keys: Keys,
     /// Whether the adoption has ended, or the mirrored entry was removed from its source.
     pub(super) is_over: bool,
-    /// The version, if the entry is an asset. It is compared with recalls.
+    /// The version, if the entry is an asset.
     pub(super) version: Option<Box<str>>,
     /// The entry's topics, as a bit set of their positions in the topic vocabulary.
     pub(super) topics: u64,
@@ -239,8 +232,7 @@ pub(in crate::derived) struct Claim {
     pub(super) wording: Wording,
 }
 
-/// Hashes of the texts that a search hit would show for an entry. They are used to pick the wording
-/// that most counties use.
+/// Hashes of an entry's display texts, used to find the most common wording.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(super) struct Wording {
     /// Hash of the domain of the first URL.
@@ -252,17 +244,16 @@ pub(super) struct Wording {
     pub(super) details: u64,
     /// Whether the name or the vendor has additions such as a version or a remark.
     pub(super) has_extras: bool,
-    /// Combined length of the name and the vendor. On a tie the shorter wording wins, so that
-    /// nobody can slip in extra words.
+    /// Combined length of the name and the vendor. The shorter wording wins a tie, so that nobody
+    /// can slip in extra words.
     pub(super) length: usize,
-    /// An arbitrary number that breaks ties. A publisher can change it only by changing the
-    /// product's name.
+    /// An arbitrary number that breaks ties. A publisher can change it only by renaming the
+    /// product.
     pub(super) lot: u64,
 }
 
 impl Claim {
-    /// Extracts what `entry` says about its product. Returns `None` unless the entry is a product
-    /// adoption or software with a URL.
+    /// Extracts the product description from `entry`, if it has one.
     pub(in crate::derived) fn from_entry(publisher: PublisherId, entry: &Entry) -> Option<Self> {
         let linked = |rel: &'static str| {
             let links = entry.links().filter(move |link| link.rel() == Some(rel));

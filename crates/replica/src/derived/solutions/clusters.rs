@@ -17,19 +17,17 @@ use super::claim::Keys;
 use super::groups::{Entry, Fit, Group};
 use super::support::{Counties, QUORUM, Sets, Witness};
 
-/// Maximum number of groups that a group is compared with for each term they share. The groups with
-/// the most counties are preferred.
+/// Maximum number of groups that are compared per shared term.
 const CANDIDATES_MAX: usize = 6;
-/// Maximum number of groups per county that are compared with others although only that county
-/// lists them.
+/// Maximum number of single-county groups that are compared, per county.
 const LONE_GROUPS_MAX: usize = 1_000;
 
-/// The keys of an entry, and the county of its publisher. The county is `None` for a partner
+/// An entry's product hashes and its publisher's county. The county is `None` for a partner
 /// organisation.
 pub(super) type Input<'a> = (&'a Keys, Option<Ags>);
 
-/// Finds the clusters of entries that describe the same product. Each cluster is a sorted list of
-/// at least two indices into `inputs`.
+/// Finds the clusters of entries about the same product, as lists of indices into `inputs`. Each
+/// list is sorted and has at least two indices.
 pub(super) fn find(inputs: &[Input<'_>]) -> Vec<Vec<usize>> {
     let mut numbers: BTreeMap<Ags, usize> =
         inputs.iter().filter_map(|it| Some((it.1?, 0))).collect();
@@ -54,8 +52,7 @@ pub(super) fn find(inputs: &[Input<'_>]) -> Vec<Vec<usize>> {
     clusters
 }
 
-/// Groups the entries that share a key, and returns the indices of each group's entries. Entries
-/// without a key are left out.
+/// Groups the entries that share a key. Returns each group as a list of indices.
 fn group_by_key(entries: &[Entry<'_>]) -> Vec<Vec<usize>> {
     let mut mentions = Vec::new();
     for (at, entry) in entries.iter().enumerate() {
@@ -104,7 +101,7 @@ fn group_by_key(entries: &[Entry<'_>]) -> Vec<Vec<usize>> {
     groups
 }
 
-/// Returns the index pairs of the groups that are similar enough to be compared in detail.
+/// Returns the index pairs of the groups that are worth comparing.
 fn candidates(groups: &[Group<'_>]) -> Vec<(usize, usize)> {
     let (mut index, mut lone) = (Vec::new(), BTreeMap::new());
     for (at, group) in groups.iter().enumerate() {
@@ -130,8 +127,9 @@ fn candidates(groups: &[Group<'_>]) -> Vec<(usize, usize)> {
     pairs
 }
 
-/// Merges the groups that describe the same product, and returns the resulting sets. `groups` must
-/// be sorted by descending number of counties.
+/// Merges the groups that describe the same product.
+///
+/// `groups` must be sorted by descending number of counties.
 fn attach(groups: &[Group<'_>]) -> Sets {
     let mut fits = Vec::new();
     for (at, other) in candidates(groups) {

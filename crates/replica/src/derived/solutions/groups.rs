@@ -6,28 +6,25 @@ use super::claim::{Clue, Keys};
 use super::likeness::Phrase;
 use super::support::{Counties, QUORUM, Witness};
 
-/// Maximum number of clues that are kept per group. Clues that several counties give are preferred.
+/// Maximum number of identifying details kept per group.
 const CLUES_MAX: usize = 16;
 
 pub(super) struct Entry<'a> {
     pub(super) keys: &'a Keys,
-    /// The bit that stands for the publisher's county in [`Counties`].
+    /// Index of the publisher's county.
     pub(super) county: Option<usize>,
 }
 
-/// A reason to merge one group of entries into another. The variants are ordered from strongest to
-/// weakest.
+/// A reason to merge two groups of entries, from strongest to weakest.
 #[derive(Clone, Copy, Eq, Ord, PartialEq, PartialOrd)]
 pub(super) enum Fit {
     /// The names are equal, or one is an alias of the other.
     Name,
-    /// Both groups give the same web page. In addition, one name contains the other, or the page is
-    /// named after one of them.
+    /// The groups link to the same web page and have related names.
     Page,
-    /// This group's name is the other group's name plus generic words, like "Nova Enterprise" and
-    /// "Nova".
+    /// The name only adds generic words, like "Nova Enterprise" compared with "Nova".
     Longer,
-    /// This group's name is part of the other group's name, or is just the name of the maker.
+    /// The name is a shortened form, like "Nova" compared with "Nova Server".
     Shorter,
 }
 
@@ -35,16 +32,16 @@ pub(super) struct Group<'a> {
     pub(super) entries: Vec<usize>,
     pub(super) counties: Counties,
     pub(super) witness: Witness,
-    /// An id that breaks ties between groups. It is the smallest of the entries' first keys.
+    /// An id that breaks ties between groups.
     pub(super) id: Option<u64>,
     /// The product name that most counties in the group use.
     pub(super) name: &'a Phrase,
-    /// The hash that a maker would have if it were named like this product.
+    /// The product's name, hashed like the name of a maker.
     as_maker: u64,
     has_address: bool,
     pub(super) has_repository: bool,
     clues: Vec<(&'a Clue, Witness)>,
-    /// The clues that are trusted because no single member can have made them up.
+    /// The trusted details about the product. No single member can have made them up.
     facts: Vec<&'a Clue>,
 }
 
@@ -95,9 +92,7 @@ impl<'a> Group<'a> {
         self.facts.iter().copied()
     }
 
-    /// Returns the hashes under which this group is indexed for finding similar groups. There is
-    /// one for each web page, each maker, and each combination of a maker with the start of a word
-    /// in the name.
+    /// Returns the hashes by which similar groups are found.
     pub(super) fn terms(&self) -> Vec<u64> {
         let aliases = self.clues.iter().filter_map(|(clue, _)| match clue {
             Clue::Alias(alias) => Some(alias.text()),
@@ -123,8 +118,7 @@ impl<'a> Group<'a> {
         terms
     }
 
-    /// Looks for a clue that both groups have and for which `accept` returns `true`. Returns the
-    /// source of the best-supported one.
+    /// Returns the best source of an accepted detail that both groups share.
     fn shares(&self, other: &Self, accept: impl Fn(&Clue) -> bool) -> Option<Witness> {
         let own = self.clues.iter().filter(|it| accept(it.0));
         let both = own.filter_map(|(clue, witness)| {
@@ -138,31 +132,27 @@ impl<'a> Group<'a> {
         both.max()
     }
 
-    /// Returns the words that this group's name has in addition to the name of `other`, as a bit
-    /// set. Returns `None` unless the name of `other` is part of this name or is the name of this
-    /// group's maker.
+    /// Returns the words that this group's name adds to the name of `other`, as a bit set. Returns
+    /// `None` unless the name of `other` is part of this name or names this group's maker.
     pub(super) fn added_to(&self, other: &Self) -> Option<u8> {
         let is_maker = || self.facts().any(|it| *it == Clue::Maker(other.as_maker));
         (self.name.added_to(other.name)).or_else(|| is_maker().then(|| self.name.all()))
     }
 
-    /// If this group has the name of `other` as an alias, returns the source of that alias.
+    /// Returns who stated that the name of `other` is an alias of this group.
     fn alias_for(&self, other: &Self) -> Option<Witness> {
         let is_name =
             |clue: &Clue| matches!(clue, Clue::Alias(it) if it.text() == other.name.text());
         self.clues.iter().find(|it| is_name(it.0)).map(|it| it.1)
     }
 
-    /// Whether `page` is named after this product rather than after `other`. That requires a word
-    /// of this group's name that is not in the name of `other`. Always `false` if this group's name
-    /// starts with a number.
+    /// Whether `page` is named after this product and not after `other`.
     fn owns(&self, page: &Phrase, other: &Self) -> bool {
         let is_number = (self.name.words().next()).is_some_and(|it| it.parse::<u32>().is_ok());
         !is_number && self.name.shared_with(page) & !self.name.shared_with(other.name) != 0
     }
 
-    /// Finds the web pages that belong to this product but not to `other`, and returns the source
-    /// of each.
+    /// Returns the sources of the web pages that distinguish this product from `other`.
     pub(super) fn own_pages(&self, other: &Self) -> impl Iterator<Item = Witness> {
         let pages = self.clues.iter().filter(|(clue, _)| {
             matches!(clue, Clue::Page(_, page) if self.owns(page, other))
@@ -175,14 +165,13 @@ impl<'a> Group<'a> {
         (self.own_pages(other)).any(|it| it == Witness::Quorum || self.counties.len() < QUORUM)
     }
 
-    /// Whether trusted clues show that this group and `other` have the same maker.
+    /// Whether this group and `other` are known to have the same maker.
     fn has_maker_of(&self, other: &Self) -> bool {
         let mut makers = self.facts().filter(|it| matches!(it, Clue::Maker(_)));
         makers.any(|own| other.facts().any(|it| it == own))
     }
 
-    /// If the names of both groups mean the same product, returns the source of the evidence for
-    /// that.
+    /// Returns who stated that both groups have equivalent names, if anyone did.
     fn same_name(&self, other: &Self) -> Option<Witness> {
         if self.name.text() != other.name.text() {
             let witness = self.alias_for(other).max(other.alias_for(self));
@@ -201,8 +190,8 @@ impl<'a> Group<'a> {
         maker.max(is_brand.then_some(Witness::Quorum))
     }
 
-    /// Returns how many counties `other` must have for this group to be merged into it. `own` is
-    /// the number of counties on this group's side.
+    /// Returns how many counties `other` needs in order to absorb this group. `own` is the number
+    /// of counties on this group's side.
     pub(super) fn support_needed(&self, other: &Self, fit: Fit, own: u32) -> u32 {
         let is_generic = |added| other.name.are_generic(added);
         match fit {
@@ -216,8 +205,7 @@ impl<'a> Group<'a> {
         }
     }
 
-    /// Returns up to two reasons for merging this group into `other`, each with the source of its
-    /// evidence.
+    /// Returns up to two reasons for merging this group into `other`, each with its source.
     pub(super) fn fits(&self, other: &Self) -> [Option<(Fit, Witness)>; 2] {
         let by_name = self.same_name(other).map(|witness| (Fit::Name, witness));
         if by_name.is_some() || !self.has_maker_of(other) {

@@ -5,8 +5,7 @@ use super::names::{CONJUNCTIONS, is_generic};
 
 /// Maximum number of words of a name that are compared.
 const WORDS_MAX: usize = 8;
-/// Word endings that are split off and compared as separate words, so that "Jagd" is found in
-/// "Jagdverwaltung".
+/// Word endings that are compared as separate words, such as "verwaltung".
 const ENDINGS: &str = "verwaltung management manager server portal online";
 
 /// A product name or the last segment of a URL, split into words for comparison.
@@ -16,7 +15,7 @@ pub(super) struct Phrase {
     text: Box<str>,
     /// The offset in `text` at which each word ends. Unused slots are zero.
     ends: [u8; WORDS_MAX],
-    /// A bit set that marks the generic words, which name an edition or a purpose.
+    /// Bit set of the generic words, such as "Pro".
     generic: u8,
 }
 
@@ -49,20 +48,19 @@ impl Phrase {
         })
     }
 
-    /// Returns a bit set with one bit set for each word of the phrase.
+    /// Returns the bit set of all words in the phrase.
     pub(super) fn all(&self) -> u8 {
         (self.ends.iter()).fold(0, |all, end| if *end > 0 { all << 1 | 1 } else { all })
     }
 
-    /// Whether this phrase starts with the words of `other`. A three-letter `other` may also be an
-    /// abbreviation of the first word.
+    /// Whether this phrase starts with `other`.
     fn begins_with(&self, other: &Self) -> bool {
         let is_abbreviation = other.text.len() == 3 && other.generic == 0 && self.ends[0] > 5;
         let is_end = |end: &u8| *end > 0 && usize::from(*end) == other.text.len();
         self.text.starts_with(&*other.text) && (is_abbreviation || self.ends.iter().any(is_end))
     }
 
-    /// Returns a bit set that marks the words of this phrase that also occur in `other`.
+    /// Returns the bit set of this phrase's words that also occur in `other`.
     pub(super) fn shared_with(&self, other: &Self) -> u8 {
         let prefix = usize::from(self.begins_with(other)) * other.text.len();
         let (mut shared, mut start) = (0, 0);
@@ -74,8 +72,9 @@ impl Phrase {
         shared
     }
 
-    /// Returns a bit set that marks the words of this phrase that are not in `other`. Returns
-    /// `None` unless this phrase contains all of `other`.
+    /// Returns the bit set of the words that this phrase has in addition to `other`.
+    ///
+    /// Returns `None` if this phrase does not contain `other`.
     pub(super) fn added_to(&self, other: &Self) -> Option<u8> {
         let is_contained = (1..=self.text.len()).contains(&other.text.len())
             && (self.begins_with(other) || other.shared_with(self) == other.all());
@@ -103,8 +102,7 @@ fn split_ending(word: &str) -> [&str; 2] {
     word.split_at(stem.len()).into()
 }
 
-/// Whether two words are equal, apart from a trailing "n" or "s" that links the parts of a German
-/// compound.
+/// Whether two words are equal, ignoring a trailing "n" or "s".
 fn is_same_word(a: &str, b: &str) -> bool {
     let extends = |long: &str, short: &str| {
         short.len() > 3 && matches!(long.strip_prefix(short), Some("n" | "s"))

@@ -4,7 +4,7 @@ use kreisnetz_entries::text::slugify;
 
 use super::address::is_in;
 
-/// Legal forms of companies, such as "GmbH". A company's name is cut off at the first legal form.
+/// Legal forms of companies, such as "GmbH".
 const LEGAL_FORMS: &str = "gmbh ggmbh mbh ag kg kgaa se eg ev aoer kdoer ug ohg gbr inc ltd llc \
     corp corporation limited plc pty bv sa sas srl sarl oy ab";
 /// Generic words that are ignored in the name of a maker.
@@ -13,7 +13,7 @@ const MAKER_NOISE: &str = "the die der und and fuer for of co software soft hard
     deutschland germany international vertriebs foundation stiftung project projekt team \
     community developers entwickler labs org online app stadt landeshauptstadt hansestadt \
     zweckverband verein firma";
-/// Generic words that are often appended to a maker's name in its domain, without a hyphen.
+/// Generic words that are often appended to a maker's name in its domain.
 const MAKER_SUFFIXES: [&str; 7] = [
     "software",
     "systems",
@@ -23,23 +23,23 @@ const MAKER_SUFFIXES: [&str; 7] = [
     "gmbh",
     "group",
 ];
-/// Words that start the name of an institution that is usually known by its initials.
+/// First words of institution names that are usually abbreviated.
 const INSTITUTIONS: &str = "anstalt gesellschaft institut zentrum bundesamt landesamt";
 /// Placeholders that people enter instead of a vendor, such as "unknown". They are written without
 /// spaces or punctuation.
 const NO_VENDOR: &str = "eigenentwicklung eigen intern inhouse unbekannt unknown diverse div \
     verschiedene keine keiner keineangabe ka na nn eigeneit eigeneentwicklung eigenbau selbst \
     hausintern itabteilung kreis landkreis kreisverwaltung landratsamt stadt";
-/// Terms that people enter as the vendor of a product that a community makes.
+/// Vendor names that stand for an open-source community.
 const COMMUNITY: &str = "opensource oss community opensourcecommunity opensourceprojekt \
     opensourceproject freiesoftware";
 pub(super) const CONJUNCTIONS: &str = "and und fuer for";
 /// Words that join a product's name to its maker's.
 const CONNECTORS: &str = "von by der fa firma";
-/// Words that always denote an edition when they follow a product's name.
+/// Words that always name an edition of a product.
 const EDITIONS: &str = "edition version release community ce ee lts ltr ltsc esr standard basic \
     premium professional onpremise onpremises onprem saas";
-/// Words that can denote an edition or a platform, but can also denote a different product.
+/// Words that may name an edition of a product, such as "pro".
 const POSSIBLE_EDITIONS: &str = "pro enterprise business cloud suite hub free oss kommunal \
     kommunen classic neu alt plus advanced corporate ultimate essentials express lite light \
     raw core datacenter data center desktop online open next \
@@ -71,10 +71,10 @@ const CATEGORY_ENDINGS: [&str; 8] = [
     "anwendung",
     "tool",
 ];
-/// Endings of descriptive product names, which several makers may use independently.
+/// Endings of generic product names, such as "portal".
 const PURPOSE_ENDINGS: &str = "portal app melder kalender planer manager management ung wesen \
     vergabe service dienst server client karte rechner finder assistent";
-/// Minimum length of a maker's name that is recognised within a word, as in `citkoPortal`.
+/// Minimum length at which a maker's name is recognised inside a word.
 const GLUED_MAKER_MIN: usize = 4;
 
 /// Splits text into lowercase ASCII words.
@@ -108,8 +108,7 @@ fn split_remarks(text: &str) -> (String, String) {
     }
 }
 
-/// The normalised name of a product's maker. It comes from a vendor, a repository owner or a
-/// domain.
+/// The normalised name of a product's maker.
 #[derive(Debug)]
 pub(super) struct Maker {
     /// The significant words, concatenated.
@@ -194,8 +193,8 @@ impl Maker {
         name == self.id || name == self.full
     }
 
-    /// Returns the short names by which the maker may be known, such as `prosoz` for "PROSOZ
-    /// Herten". The name of a county is not shortened, because a city may have the same name.
+    /// Returns the maker's short names, such as `prosoz` for "PROSOZ Herten". A county's name is
+    /// not shortened, because a city may have the same name.
     pub(super) fn short_names(&self) -> impl Iterator<Item = &str> {
         let has_some = self.significant.len() > 1 && !self.id.starts_with("kreis");
         let ends = [self.significant.first(), self.significant.last()];
@@ -204,7 +203,7 @@ impl Maker {
         ends.chain((self.acronym.len() > 1).then_some(self.acronym.as_str()))
     }
 
-    /// Removes the maker from the start or the end of a name, unless nothing would remain.
+    /// Removes the maker's name from the start or the end of `words`.
     pub(super) fn strip_from(&self, words: &[String]) -> Vec<String> {
         if self.is_called(&words.concat()) {
             return words.to_vec();
@@ -253,8 +252,8 @@ pub(super) struct Name {
 }
 
 impl Name {
-    /// Parses a product name, dropping any version or remark. They are kept if `page`, the last
-    /// segment of the product's URL, also ends with them.
+    /// Parses a product name, dropping any version or remark. `page` is the last segment of the
+    /// product's URL. A version or remark is kept if `page` also ends with it.
     pub(super) fn parse(text: &str, page: Option<&str>) -> Self {
         let (outside, remark) = split_remarks(text);
         let bare = without_version(&outside);
@@ -285,7 +284,7 @@ impl Name {
         }
     }
 
-    /// Whether `label`, which is part of a URL, could be another name for this product.
+    /// Whether the URL part `label` could be another name for this product.
     pub(super) fn may_mean(&self, label: &str) -> bool {
         let (name, label) = (self.words.concat(), label.replace('-', ""));
         let is_prefixed = |long: &str, short: &str| {
@@ -317,8 +316,8 @@ fn without_version(text: &str) -> Vec<String> {
     parts.concat()
 }
 
-/// Whether `words` form a version number, such as `7`, `v2.1`, `3.x` or `2024`. Round numbers are
-/// not versions, because they are often part of a name, as in "Sage 100".
+/// Whether `words` form a version number, such as `7`, `v2.1` or `2024`. Round numbers do not
+/// count, because they are often part of a name such as "Sage 100".
 fn is_version(words: &[String]) -> bool {
     let Some((first, rest)) = words.split_first() else {
         return false;
@@ -353,7 +352,7 @@ pub(super) fn is_generic(word: &str) -> bool {
 }
 
 /// Returns the part of `text` before its subtitle, if it has one. A subtitle needs at least three
-/// words, since shorter additions usually name a module.
+/// words. Shorter additions usually name a module.
 pub(super) fn before_subtitle(text: &str) -> Option<&str> {
     let separators = [" - ", " – ", " — ", ": ", ", "];
     let splits = separators.iter().filter_map(|it| text.split_once(it));
@@ -361,7 +360,7 @@ pub(super) fn before_subtitle(text: &str) -> Option<&str> {
     (subtitle.split_whitespace().count() > 2).then_some(head)
 }
 
-/// Whether `name` merely describes the product's purpose, and so does not identify a maker.
+/// Whether `name` only describes the product's purpose.
 pub(super) fn is_descriptive(name: &[String]) -> bool {
     name.last().is_none_or(|last| is_purpose(last))
 }

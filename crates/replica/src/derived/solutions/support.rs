@@ -25,11 +25,10 @@ impl Counties {
     }
 }
 
-/// The source of a statement about a product: either a single publisher or several counties.
+/// The source of a statement about a product.
 #[derive(Clone, Copy, Eq, Ord, PartialEq, PartialOrd)]
 pub(super) enum Witness {
-    /// A single publisher, with the index of its county. The index is `None` for a partner
-    /// organisation or if the county is unknown.
+    /// A single publisher, with the index of its county if it has one.
     Single(Option<usize>),
     Quorum,
 }

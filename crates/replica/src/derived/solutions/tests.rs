@@ -10,7 +10,7 @@ use kreisnetz_identity::Digest;
 use super::claim::Keys;
 use super::{clusters, product_key};
 
-/// A product adoption for tests: the county's number, and the product's name, URL and vendor.
+/// An inventory row: county number, product name, URL and vendor.
 type Row = (usize, String, String, String);
 
 fn row(county: usize, name: &str, url: &str, vendor: &str) -> Row {
@@ -35,8 +35,7 @@ fn cluster(rows: &[Row]) -> Vec<usize> {
     numbers
 }
 
-/// Generates 20 inventories in which each product occurs with a probability of `percent`. Returns
-/// all rows, each with the number of its product.
+/// Generates the rows of 20 random inventories, each row with its product's number.
 fn tables(seed: u64, percent: usize) -> Vec<(usize, Row)> {
     let mut state = Digest::of(&seed.to_be_bytes());
     let mut below = move |bound: usize| {

@@ -7,7 +7,7 @@ use kreisnetz_identity::Class;
 
 use crate::derived::KnownPublisher;
 
-/// Returns the names of an entry's publisher, Land, kind, topics, audience, licence and programmes.
+/// Builds an entry's search labels, such as its publisher, topics and licence.
 pub(super) fn build(publisher: &KnownPublisher, entry: &Entry, programmes: &[Entry]) -> String {
     let (name, slug) = (publisher.claim().name(), publisher.stable_slug());
     let ags = publisher.identity.ags().map(|ags| ags.to_string());

@@ -19,7 +19,7 @@ use kreisnetz_home::Home;
 use kreisnetz_home::system::clock::Clock;
 
 const MARKER: &str = "Erika Mustermann";
-/// Index of a test county that is a member only while the local policy allows it.
+/// Index of a test county that only the local policy admits.
 const GUEST: usize = 3;
 
 fn id(county: usize) -> PublisherId {
@@ -30,7 +30,7 @@ fn marked() -> Change {
     put("kuubu", MARKER)
 }
 
-/// The home directory of the county of Uelzen, in a network that it founded with Coesfeld.
+/// The home directory of a node in a network of two counties.
 struct Fixture {
     home: Home,
     charter: Arc<Chain>,
@@ -72,7 +72,7 @@ impl Fixture {
         }
     }
 
-    /// Blocks an entry of Coesfeld in the charter.
+    /// Blocks one of the other county's entries in the charter.
     fn block(&mut self, name: &str) {
         self.charter = Arc::new(refounded(&self.charter, |terms| {
             terms.blocked_entries.insert((id(COESFELD), slug(name)));
@@ -205,8 +205,8 @@ async fn former_member_is_deleted_after_a_year() {
     assert!(!county.marker_is_in_a_store());
 }
 
-/// Creates a former identity of Coesfeld and stores its catalog, which has one recognisable entry.
-/// Returns the identity and a policy that admits it.
+/// Stores a catalog under a county's former identity. Returns the identity and a policy that admits
+/// it.
 async fn earlier_identity(node: &Running) -> (County, Policy) {
     let ags = County::new(COESFELD).identity().ags().unwrap();
     let mut old = County::with_keys(network(), ags.as_str(), "Kreis", key(99), key(98));

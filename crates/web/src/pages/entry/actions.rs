@@ -7,7 +7,7 @@ use crate::links::{Link, encode_segments};
 use crate::pages::search::SOLUTIONS;
 use crate::ui::Ui;
 
-/// Returns the buttons that change nothing: council paper, files and comparison.
+/// Returns the buttons for read-only actions, such as comparing.
 pub(super) fn reading(ui: &Ui<'_>, data: &ShowData, has_files: bool) -> Vec<Link> {
     let entry = &data.entry;
     let this = ("ref", entry.reference.as_str());

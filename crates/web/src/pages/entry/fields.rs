@@ -93,8 +93,8 @@ fn measure(ui: &Ui<'_>, data: &ShowData) -> Option<(String, String)> {
     Some((format!("{strategy}#{id}"), line(&found.title)))
 }
 
-/// Renders `facts` and turns entry references into links. `lookups` is the budget for resolving
-/// references, and each lookup consumes one item. Once it is used up, references stay plain text.
+/// Renders `facts` with entry references as links. `lookups` limits the number of references
+/// resolved.
 fn details(
     ui: &Ui<'_>,
     facts: &[Fact],

@@ -15,7 +15,7 @@ use crate::ui::Ui;
 /// Number of years in an adoption timeline, including the current one.
 const TIMELINE_YEARS: i16 = 6;
 
-/// Returns the key figures that are known for an entry, and a sentence that lists the unknown ones.
+/// Returns an entry's key figures, and a sentence that lists the missing ones.
 pub(super) fn figures(ui: &Ui<'_>, data: &ShowData) -> (Vec<Figure>, Option<String>) {
     if data.entry.kind != "asset" && data.entry.adopters == AdoptionCounts::default() {
         return (Vec::new(), None);
@@ -145,8 +145,7 @@ pub(super) fn adopter_table(ui: &Ui<'_>, data: &ShowData) -> Table {
     }
 }
 
-/// Draws an adoption timeline on a yearly grid. A bar is thin before the rollout, has half height
-/// during the rollout, and has full height during operation.
+/// Draws an adoption's stages as bars on a yearly grid.
 fn timeline(experience: &Experience, today: Day) -> Vec<Bar> {
     let year_width = 99.0 / f64::from(TIMELINE_YEARS);
     let offset = |day: Day| {

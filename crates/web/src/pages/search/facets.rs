@@ -11,7 +11,7 @@ use crate::ui::Ui;
 /// Number of values shown while a facet is collapsed.
 const VALUES_SHOWN: usize = 6;
 
-/// Name of the URL parameter that filters by a minimum number of adopters or by a kind of evidence.
+/// Name of the URL parameter that filters by adopters or evidence.
 const PROVEN_PARAMETER: &str = "proven";
 
 /// Value of the parameter `kind` that selects all [`solution_kinds`].
@@ -33,8 +33,7 @@ pub(super) struct Group {
     pub(super) rest: Vec<Link>,
 }
 
-/// Returns the entry kinds that count as solutions. These are the adoptable kinds, plus `adoption`
-/// for third-party products.
+/// Returns the entry kinds that count as solutions.
 pub(super) fn solution_kinds() -> Vec<String> {
     let names = schema::names(|schema| schema.adoptable || schema.name == "adoption");
     names.into_iter().map(str::to_owned).collect()
@@ -76,8 +75,7 @@ pub(super) fn active_filters(ui: &Ui<'_>) -> Vec<Link> {
         .collect()
 }
 
-/// Returns the filter links to offer, grouped by facet. Skips facets that are already filtered, and
-/// values that all hits have.
+/// Returns the filter links to offer, grouped by facet.
 pub(super) fn groups(ui: &Ui<'_>, data: &SearchData) -> Vec<Group> {
     let values = |facet| data.facets.get(facet).into_iter().flatten();
     let unfiltered = FACETS

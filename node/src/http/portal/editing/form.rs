@@ -23,10 +23,10 @@ use crate::service::Node;
 /// Maximum total size of the text fields, including their names.
 const TEXT_BYTES_MAX: usize = 512 * 1024;
 const FIELDS_MAX: usize = 4_000;
-/// Maximum size of a request body. It is larger than the limit on uploads, so that the text fields
-/// after an oversized file can still be read.
+/// Maximum size of a request body. It exceeds the upload limit, so that the text fields after an
+/// oversized file can still be read.
 const BODY_BYTES_MAX: u64 = 1024 * 1024 * 1024;
-/// Maximum number of bytes that the parser may buffer while it looks for a boundary or headers.
+/// Maximum number of bytes that the multipart parser may buffer.
 const BUFFER_BYTES_MAX: usize = 256 * 1024;
 /// Maximum time without receiving a byte.
 const STALL_TIMEOUT: Duration = Duration::from_secs(30);
@@ -96,10 +96,10 @@ fn parse(media_type: &str, body: &mut Body<'_>, receive: &Receive<'_>) -> Result
     Err(Rejection::Size)
 }
 
-/// Re-encodes uploaded PNG files that are too large, and all uploaded JPEG files.
+/// Re-encodes oversized PNG uploads, and all JPEG uploads to strip their metadata.
 ///
-/// JPEG files from a camera can reveal the location and the owner. A JPEG file that cannot be
-/// re-encoded is therefore rejected.
+/// A JPEG file that cannot be re-encoded is rejected. Its metadata could reveal the location and
+/// the owner.
 fn reencode_pictures((submission, files): &mut Form, receive: &Receive<'_>, runtime: &Handle) {
     let stored = (submission.uploads.iter_mut()).filter(|upload| upload.refusal.is_none());
     for (upload, file) in stored.zip(std::mem::take(files)) {
@@ -149,8 +149,7 @@ fn url_encoded(body: &mut Body<'_>) -> Result<Submission, Rejection> {
     })
 }
 
-/// Writes an uploaded file to disk. If the file is rejected, records the reason and discards the
-/// rest of its data.
+/// Writes an uploaded file to disk, or records why it was rejected.
 fn upload(
     feeder: &mut Feeder<'_, '_>,
     field: &mut Field<'_>,
@@ -177,8 +176,7 @@ fn upload(
     Ok(())
 }
 
-/// Feeds the request body to the multipart parser one chunk at a time. If the parser read the body
-/// itself, it would buffer all available data.
+/// Feeds the request body to the multipart parser one chunk at a time, to bound memory use.
 struct Feeder<'a, 'b> {
     body: &'a mut Body<'b>,
     sender: UnboundedSender<io::Result<Bytes>>,

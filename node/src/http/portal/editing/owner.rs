@@ -32,7 +32,7 @@ use crate::service::{Handler, Node};
 const LINK_LIFETIME: Duration = Duration::from_hours(1);
 const SESSION_LIFETIME: Duration = Duration::from_hours(12);
 const COOKIE: &str = "kreisnetz";
-/// The user name that proposals and the log show for the node's operator.
+/// The user name shown for the node's operator.
 const OWNER: &str = "kreisnetz web --edit";
 
 /// The secrets of one session.
@@ -83,8 +83,7 @@ impl Secrets {
         }
     }
 
-    /// Completes when the session expires. This happens early if the login link was not used in
-    /// time.
+    /// Completes when the session or its unused login link expires.
     async fn expired(&self) {
         sleep(LINK_LIFETIME).await;
         if self.is_link_used.swap(true, Ordering::SeqCst) {

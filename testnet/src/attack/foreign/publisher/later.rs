@@ -11,8 +11,7 @@ const ML_DSA: [u8; 4] = [0xa1, 0x01, 0x38, 0x30];
 const ML_DSA_SIGNATURE: [u8; 3_309] = [9; 3_309];
 
 impl Publisher {
-    /// Creates a publisher as a future version might. Its identity document and key delegation each
-    /// have an unknown field and an extra ML-DSA signature.
+    /// Creates a publisher whose documents have unknown fields and extra signatures.
     pub(crate) fn extended(network: Id, name: &str) -> Self {
         let [root, signer] = ["root", "signer"].map(|role| key(&format!("{name}: {role}")));
         let payload = cbor::map([

@@ -4,7 +4,7 @@ use std::io::Read;
 
 use super::*;
 
-/// Returns the field of each column of a CSV table, or `-` if it is not read.
+/// Returns the recognised field of each CSV column, or `-` for an ignored column.
 fn fields(table: &str) -> String {
     read_columns(&Importer::new().try_run(table).unwrap())
 }
@@ -213,8 +213,7 @@ fn reports_one_change_per_price() {
     );
 }
 
-/// LibreOffice saved both files from one sheet with a title row, merged cells, a link, a comment,
-/// formulas, a sum, a hidden column and a hidden sheet. Each private cell contains `GEHEIM`.
+/// Reads two files that LibreOffice saved from the same sheet.
 #[test]
 fn reads_files_saved_by_libreoffice() {
     for bytes in [
