@@ -103,9 +103,7 @@ impl NetworkMemory {
     pub fn addresses(&self) -> BTreeMap<AddressSource, Vec<Contact>> {
         let mut addresses: BTreeMap<AddressSource, Vec<Contact>> = BTreeMap::new();
         for record in &self.addresses {
-            if let Ok(contact) =
-                Contact::of(&record.peer, record.addresses.iter().map(String::as_str))
-            {
+            if let Some(contact) = record.contact() {
                 addresses.entry(record.source).or_default().push(contact);
             }
         }
@@ -123,6 +121,18 @@ pub struct AddressRecord {
     pub addresses: Vec<String>,
 }
 
+impl AddressRecord {
+    fn contact(&self) -> Option<Contact> {
+        let texts = self.addresses.iter().map(String::as_str);
+        if self.source != AddressSource::ByHand {
+            return Contact::of(&self.peer, texts).ok();
+        }
+        // Unlike a peer, the operator may name a host on the intranet.
+        let addresses = texts.filter_map(|text| text.parse().ok()).collect();
+        Some(Contact::new(self.peer.parse().ok()?, addresses))
+    }
+}
+
 /// The saved back-off state of a peer.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
@@ -133,4 +143,23 @@ pub struct BackoffRecord {
     pub failures: u32,
     /// End of the back-off, in seconds since the Unix epoch.
     pub until_seconds: u64,
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+    use crate::test_peers::{UELZEN, peer};
+
+    #[test]
+    fn restores_intranet_names_only_if_the_operator_entered_them() {
+        for (source, count) in [(AddressSource::ByHand, 1), (AddressSource::Reached, 0)] {
+            let record = AddressRecord {
+                peer: peer(UELZEN).to_base58(),
+                source,
+                addresses: vec!["/dns/intranet/tcp/443/https".to_owned()],
+            };
+            assert_eq!(record.contact().unwrap().addresses().len(), count);
+        }
+    }
 }
