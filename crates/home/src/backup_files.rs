@@ -64,7 +64,7 @@ fn matches_pattern(c: char, pattern: char) -> bool {
     }
 }
 
-/// Lists the files in `folder` that are named like backups, newest first.
+/// Lists the files in `folder` that are named like backups. Each county's newest comes first.
 ///
 /// # Errors
 ///

@@ -52,7 +52,7 @@ pub struct ForeignHead {
     pub skipped: u64,
     /// Whether this head's changes have been merged into the local catalog.
     pub is_merged: bool,
-    /// Number of changes that the merge discarded.
+    /// Number of changes that the merge discarded. An alarm counts at most 1,000 of them.
     pub lost_count: u64,
     /// Number of slugs that the merge changed.
     pub changed_count: u64,

@@ -213,7 +213,7 @@ pub struct ForeignHead {
     pub recalled: Vec<String>,
     /// Slugs of the first 100 changes that the merge discarded.
     pub lost: Vec<String>,
-    /// Number of changes that the merge discarded.
+    /// Number of changes that the merge discarded. An alarm counts at most 1,000 of them.
     pub lost_count: u64,
 }
 
