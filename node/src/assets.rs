@@ -48,18 +48,18 @@ pub(crate) struct Assets {
     storage: StorageHandle,
     clock: Clock,
     stewardship: Arc<Mutex<stewardship::Stewardship>>,
-    /// Notified when an audit changes the stewards of an asset.
+    /// Notified when a failing replica holder is replaced.
     substituted: Arc<Notify>,
     spare: spare::SpareCopies,
     withheld: withheld::WithheldSender,
     sightings: sightings::Sightings,
-    /// Notified when a fetch finds a checksum mismatch, to trigger deletion of the files.
+    /// Notified when downloaded files fail their checksum.
     rejected: Arc<Notify>,
-    /// Notified when files of a blocked entry are on disk.
+    /// Notified when the files of a blocked entry are found on disk.
     blocked: Arc<Notify>,
-    /// State of the housekeeping rounds that [`Self::tidy`] runs.
+    /// The state that [`Self::tidy`] keeps between its runs.
     rounds: Arc<Mutex<housekeeping::State>>,
-    /// Set once a listener for pages has started.
+    /// Whether the node serves web pages.
     serves_pages: tokio::sync::watch::Sender<bool>,
     /// Set by the picture task, for `status`.
     pub(crate) picture_error: tokio::sync::watch::Sender<Option<String>>,
@@ -108,8 +108,7 @@ impl Assets {
     }
 }
 
-/// Fetches the files that this node should hold and audits other nodes' copies, until `stop` is
-/// cancelled.
+/// Downloads this node's replicas and checks those of other nodes, until `stop` is cancelled.
 pub(crate) async fn run(assets: Assets, is_steward: bool, stop: CancellationToken) {
     tokio::select! {
         () = copies::run(assets.clone()) => {}
@@ -118,7 +117,7 @@ pub(crate) async fn run(assets: Assets, is_steward: bool, stop: CancellationToke
     }
 }
 
-/// Like [`run`], for an embedded node: serves the stored files, but neither fetches nor audits.
+/// Serves the stored files without downloading or checking any replicas.
 pub(crate) async fn serve_only(assets: Assets, is_steward: bool) {
     // Files are withheld until the first round.
     assets.tidy(is_steward).await;

@@ -41,23 +41,23 @@ use outbox::{Audience, Origin};
 use relay::Relay;
 use schedule::{Hits, Schedule};
 
-/// Maximum interval between two passes. Health checks change without a notification.
+/// Maximum interval between two checks for events to report.
 const POLL_INTERVAL: Duration = Duration::from_secs(60);
-/// After a pass, the task pauses for this multiple of its duration, to limit its share of the CPU.
+/// Ratio of pause to work time. Limits the mail task's CPU use.
 const PAUSE_FACTOR: u32 = 10;
 const PAUSE_MIN: Duration = Duration::from_millis(500);
 const PAUSE_MAX: Duration = Duration::from_secs(5);
-/// After startup, a due digest waits this long for the first reconciliation.
+/// How long the daily or weekly summary mail waits for the first sync after startup.
 const SYNC_TIMEOUT: Duration = Duration::from_secs(120);
 /// Time limit of one delivery.
 const DELIVERY_TIMEOUT: Duration = Duration::from_secs(180);
-/// Time limit of one delivery by `doctor`.
+/// Timeout for sending a test message with the `doctor` command.
 const TEST_TIMEOUT: Duration = Duration::from_secs(45);
-/// Time that a delivery in progress gets at shutdown.
+/// How long a delivery in progress may continue after shutdown has begun.
 const SHUTDOWN_GRACE: Duration = Duration::from_secs(3);
-/// Well above the size of a full outbox.
+/// Maximum size of the file with the mail state. A full outbox is much smaller.
 const STATE_BYTES_MAX: u64 = 64 * 1024 * 1024;
-/// Number of the freshest hits that are examined for each saved search.
+/// Maximum number of hits examined per saved search.
 const HITS_MAX: u64 = 200;
 
 /// Queues and delivers mail until `stop` is cancelled. Idles while `mail.relay` is empty.
@@ -111,8 +111,8 @@ pub(crate) async fn run(
     }
 }
 
-/// Sends a test message to every configured mailbox, bypassing the outbox. Returns `None` if mail
-/// is disabled.
+/// Sends a test message to every configured mailbox. Returns `None` if mail is disabled. It
+/// bypasses the outbox.
 pub async fn send_test(loaded: &LoadedConfig, now: Timestamp, language: Language) -> Option<Check> {
     let config = &loaded.config;
     if config.mail.relay.is_empty() {
@@ -182,18 +182,17 @@ impl Backoff {
 struct Mailer {
     path: PathBuf,
     schedule: Schedule,
-    /// Contents of the file at `path`.
+    /// The state as it was last written to disk.
     saved: Vec<u8>,
     save_error: Option<MailError>,
-    /// Delays all deliveries.
+    /// The back-off after a relay failure.
     outage: Option<Backoff>,
-    /// Delays single deliveries, keyed by message id and mailbox.
+    /// The back-off of each refused delivery, by message id and mailbox.
     refusals: BTreeMap<(String, String), Backoff>,
 }
 
 impl Mailer {
-    /// Loads the state. An unreadable file is replaced and reported by mail, so that it cannot
-    /// suppress future recalls.
+    /// Loads the mail state from disk. An unreadable file is reported by mail and treated as empty.
     fn open(home: &Home, config: &Config, now: Timestamp) -> Self {
         let path = home.mail();
         let schedule = load(&path).unwrap_or_else(|error| {
@@ -267,8 +266,7 @@ impl Mailer {
         result
     }
 
-    /// Writes the state if it has changed. After a failure the task continues from memory, so that
-    /// it can report a full disk.
+    /// Writes the mail state to disk if it has changed. Errors are not fatal.
     async fn save(&mut self) {
         let (path, schedule) = (self.path.clone(), &self.schedule);
         let result = match serde_json::to_vec(schedule) {
@@ -284,8 +282,8 @@ impl Mailer {
         self.save_error = result.err().map(|it| MailError::new("storage", it));
     }
 
-    /// Attempts the due deliveries, oldest first. Returns after [`POLL_INTERVAL`] plus one attempt
-    /// at the latest.
+    /// Sends the due messages, oldest first. Starts no further delivery once [`POLL_INTERVAL`] has
+    /// passed.
     async fn deliver(&mut self, relay: &Relay, config: &Config, stop: &CancellationToken) {
         let (pending, began) = (self.schedule.outbox.pending(config), Instant::now());
         self.refusals.retain(|key, _| pending.contains(key));
@@ -333,7 +331,7 @@ impl Mailer {
         })
     }
 
-    /// Returns the time of the next retry or poll, given the start of the last pass.
+    /// Returns when the mail task should run next, given that it last ran at `last`.
     fn next_pass(&self, last: Instant) -> Instant {
         let backoffs = self.outage.iter().chain(self.refusals.values());
         let retries = backoffs.map(|it| it.until).filter(|until| *until > last);
@@ -354,8 +352,8 @@ fn load(path: &Path) -> std::io::Result<Schedule> {
     }
 }
 
-/// Returns the freshest foreign hits that match all words, or `None` if the index is incomplete or
-/// has failed. The health checks report both.
+/// Returns the newest entries of other publishers that match all `words`. Returns `None` if the
+/// search index is incomplete or has failed.
 fn search(view: &QueryView, words: &str, composer: &Composer) -> Option<Hits> {
     let request = SearchRequest {
         q: words.to_owned(),

@@ -20,11 +20,11 @@ const INPUT_SIDE_MAX: u32 = 8192;
 const INPUT_PIXELS_MAX: u64 = 13_000_000;
 /// Maximum size of the decoded pixels and the decoder's buffers.
 const MEMORY_BYTES_MAX: u64 = 40 << 20;
-/// Maximum memory for the chunks of a PNG file, which may be compressed.
+/// Maximum memory for the metadata chunks of a PNG file after decompression.
 const PNG_CHUNK_BYTES_MAX: u64 = 4 << 20;
-/// Buffer size per pixel for a JPEG file with several scans: four components of four bytes.
+/// Decoder memory per pixel for a progressive JPEG file, in bytes.
 const JPEG_BUFFER_BYTES: u64 = 16;
-/// Side length of the largest minimum coded unit. JPEG buffers are padded to whole units.
+/// Side length of the largest JPEG block (MCU), in pixels.
 const JPEG_UNIT: u32 = 32;
 const JPEG_QUALITY: u8 = 85;
 
@@ -34,7 +34,8 @@ const SCREENSHOT_PIXELS_MAX: u32 = 1920 * 1200;
 /// Allows one conversion at a time in the whole process.
 static DECODER: Semaphore = Semaphore::const_new(1);
 
-/// An opaque picture of at most [`IMAGE_BYTES_MAX`] bytes, without metadata.
+/// A re-encoded picture without transparency or metadata. Its size is at most [`IMAGE_BYTES_MAX`]
+/// bytes.
 #[derive(Debug)]
 pub(crate) struct Encoded {
     pub(crate) bytes: Vec<u8>,
@@ -60,8 +61,8 @@ pub(crate) fn media_type(name: &str) -> &'static str {
     }
 }
 
-/// Decodes, shrinks and encodes a picture. Returns `None` if it is neither PNG nor JPEG, is invalid
-/// or exceeds a limit, or if the decoder panics.
+/// Decodes, shrinks and re-encodes a PNG or JPEG picture. Returns `None` if it is invalid or too
+/// large. A decoder panic also yields `None`.
 pub(crate) async fn convert(source: impl Read + Send + 'static, role: Role) -> Option<Encoded> {
     let permit = DECODER.acquire().await.ok()?;
     // The thread continues if this future is dropped, so it owns the permit.
@@ -119,8 +120,7 @@ fn encode(image: &DynamicImage, extension: &'static str) -> Option<Encoded> {
     })
 }
 
-/// Averages squares of `factor` pixels over a white background, so that dark logos stay visible on
-/// a dark page. Unlike `imageops::resize`, this needs no intermediate buffer.
+/// Scales `image` down by `factor` and replaces transparency with white.
 fn shrink(image: DynamicImage, factor: u32) -> DynamicImage {
     if factor == 1 && image.as_rgb8().is_some() {
         return image;
@@ -160,8 +160,8 @@ fn decode_jpeg(bytes: Vec<u8>) -> Option<(DynamicImage, Orientation)> {
     Some((decode(decoder, buffer_bytes)?, orientation))
 }
 
-/// Decodes a picture if it is within the limits. The decoder needs `buffer_bytes` per pixel in
-/// addition to its output.
+/// Decodes a picture if it is within the limits. `buffer_bytes` is the extra memory needed per
+/// pixel.
 fn decode(decoder: impl ImageDecoder, buffer_bytes: u64) -> Option<DynamicImage> {
     let (width, height) = decoder.dimensions();
     if width.min(height) == 0 || width.max(height) > INPUT_SIDE_MAX {
@@ -178,8 +178,9 @@ const SOI: [u8; 2] = [0xff, 0xd8];
 const EOI: [u8; 2] = [0xff, 0xd9];
 const SOS: u8 = 0xda;
 
-/// Removes comments, Exif, XMP, colour profiles and trailing data. They may contain thumbnails,
-/// whose markers would mislead [`has_single_scan`]. Also returns the Exif orientation.
+/// Strips the metadata from a JPEG file. Also returns its Exif orientation.
+///
+/// Metadata can contain a thumbnail, whose markers would mislead [`has_single_scan`].
 fn strip_metadata(jpeg: &[u8]) -> Option<(Vec<u8>, Orientation)> {
     let (mut rest, mut kept) = (jpeg.strip_prefix(&SOI)?, SOI.to_vec());
     let mut orientation = None;
@@ -208,9 +209,9 @@ fn strip_metadata(jpeg: &[u8]) -> Option<(Vec<u8>, Orientation)> {
     }
 }
 
-/// Whether the file has one sequential frame and one scan with all components, which is decoded
-/// without buffering. Every pair of bytes counts as a possible marker, so the result does not depend
-/// on how the decoder parses a malformed file.
+/// Whether the JPEG file has a single sequential scan, which needs little memory to decode.
+///
+/// Every byte pair counts as a possible marker, so a malformed file cannot hide a scan.
 fn has_single_scan(jpeg: &[u8]) -> bool {
     let only = |is_marker: fn(u8) -> bool| {
         let pairs = jpeg.windows(2).enumerate();

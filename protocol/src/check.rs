@@ -7,10 +7,7 @@ use std::sync::Arc;
 use kreisnetz_catalog::{Head, HeadVerifyError, verify_head};
 use kreisnetz_identity::{Identity, Signed, Verified};
 
-/// Verifies head signatures against the publisher's identity.
-///
-/// Only a real signature check can produce a [`Verified`]. An implementation can therefore cache
-/// results or reject more heads, but cannot accept an invalid one.
+/// A strategy for verifying the signatures of a catalog head. Implementations may cache results.
 pub trait HeadCheck: fmt::Debug + Send + Sync {
     /// Verifies the head and its delegation, as [`verify_head`] does.
     ///

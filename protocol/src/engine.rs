@@ -52,11 +52,11 @@ use crate::{
     Notice, Offence, Output, Reason,
 };
 
-/// Progress towards [`Output::CaughtUp`].
+/// The phase of the engine's startup.
 #[derive(Clone, Copy, Debug)]
 enum Startup {
     Comparing,
-    /// Waiting for a newer version of our own catalog, until this deadline.
+    /// Fetching a newer version of the node's own catalog, until this deadline.
     Pulling(u64),
     Done,
 }
@@ -74,10 +74,9 @@ pub struct Engine<P> {
     other_members: usize,
     clocks: Clocks<P>,
     knowledge: Knowledge,
-    /// Each publisher's newest gossiped head whose catalog is not stored yet.
+    /// Each publisher's newest catalog head that was announced but is not stored yet.
     announced: BTreeMap<PublisherId, Verified<Head>>,
-    /// Publishers that were not members yet when their heads arrived, each with the last sender and
-    /// the rank that it claimed. Those heads were ignored.
+    /// The last announcement of each non-member, as its sender and catalog version.
     announced_too_early: BTreeMap<PublisherId, (P, Rank)>,
     head_verdicts: VerdictCache,
     relays: Relays<P>,
@@ -86,8 +85,7 @@ pub struct Engine<P> {
     backoff: Backoff<P>,
     reconciles: Reconciles<P>,
     fetches: Fetches<P>,
-    /// One timer per pending catalog. When a timer expires, we request the catalog from members
-    /// instead of its current source.
+    /// Timers for switching slow catalog downloads to another peer.
     fallbacks: BTreeMap<PublisherId, fallback::Fallback>,
     next_fallback_comparison: u64,
     inquiries: InquiryQueue<P>,
@@ -95,9 +93,9 @@ pub struct Engine<P> {
     newcomers: Newcomers,
     unreadable: later_versions::Unreadable,
     intake: Intake,
-    /// When this node next announces its own head. Only used while the node is not a member.
+    /// Time at which this node next announces itself, if it is not a member.
     next_self_announcement: u64,
-    /// Number of self-announcements since a peer last connected.
+    /// Number of times that this node has announced itself since the last new connection.
     self_announcements: u32,
     parked_requests: ParkedRequests,
     followed: Followed<P>,
@@ -112,7 +110,7 @@ pub struct Engine<P> {
 }
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Creates an engine from the node's stored knowledge and persisted back-off state.
+    /// Creates an engine from the node's stored state.
     #[must_use]
     pub fn new(
         config: Config,
@@ -221,7 +219,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.outbox.pop_front()
     }
 
-    /// Returns when [`Input::DeadlineReached`] is next due, in [`Moment`] milliseconds.
+    /// Returns the monotonic time at which to send [`Input::DeadlineReached`].
     #[must_use]
     pub fn deadline(&self) -> u64 {
         let startup = match self.startup {
@@ -242,7 +240,7 @@ impl<P: Clone + Ord> Engine<P> {
             .min(self.fallback_deadline())
     }
 
-    /// Returns the newest stored head of each member.
+    /// Returns the node's version vector: the newest stored catalog head of each member.
     #[must_use]
     pub const fn frontier(&self) -> &Frontier {
         &self.knowledge.frontier
@@ -260,14 +258,13 @@ impl<P: Clone + Ord> Engine<P> {
         self.backoff.backoff_states(self.now.millis)
     }
 
-    /// Returns the recorded conflict of a member.
+    /// Returns the proof that `publisher` has signed two conflicting catalogs, if there is one.
     #[must_use]
     pub fn conflict(&self, publisher: &PublisherId) -> Option<&Conflict> {
         self.knowledge.frontier.conflict(publisher)
     }
 
-    /// Returns the offset of the local wall clock from other members' clocks, or `None` without
-    /// samples.
+    /// Returns the offset of the local clock from the members' clocks, if known.
     #[must_use]
     pub fn clock_difference(&self) -> Option<ClockDifference> {
         self.clocks
@@ -280,7 +277,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.fetches.len()
     }
 
-    /// Whether the node is in catch-up mode, fetching many members' catalogs for the first time.
+    /// Whether the node is fetching many catalogs for the first time.
     #[must_use]
     pub const fn is_catching_up(&self) -> bool {
         self.catch_up.is_active()
@@ -310,7 +307,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Greets all peers. A peer that is behind requests our frontier in return.
+    /// Schedules a handshake with every connected peer.
     fn greet_all(&mut self) {
         let peers: Vec<P> = self.sessions.peers().cloned().collect();
         for peer in peers {
@@ -318,7 +315,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Replaces the set of followed publishers and reconciles with their nodes immediately.
+    /// Sets the publishers that this node follows, and reconciles with their nodes.
     fn follow(&mut self, nodes: BTreeMap<PublisherId, BTreeSet<P>>) {
         self.followed.set(nodes);
         self.fetches
@@ -406,7 +403,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.other_members = self.admission.members().filter(counts).count();
     }
 
-    /// Adds a stored head to the in-memory state.
+    /// Records the head of a stored catalog. Returns whether the head is new.
     fn hold(&mut self, head: Verified<Head>) -> bool {
         let is_member = self.is_member(&head.publisher);
         self.knowledge.hold(Arc::new(head), is_member)
@@ -416,17 +413,16 @@ impl<P: Clone + Ord> Engine<P> {
         self.admission.membership(publisher).is_member()
     }
 
-    /// Whether a peer is another member's node.
+    /// Whether `peer` is the node of another member.
     ///
-    /// Returns `false` while that member is moving to a new epoch, because an attacker with the old
-    /// key may have listed the peer.
+    /// Members in the middle of a key change do not count, because their old key may be stolen.
     fn is_members_node(&self, peer: &P) -> bool {
         self.owners
             .of(peer)
             .any(|owner| self.is_other_member(owner) && !self.is_recovering(owner))
     }
 
-    /// Schedules a pull from a peer if `target` outranks the stored head.
+    /// Schedules fetching the catalog version `target` from `peer`, unless it is already stored.
     fn want(
         &mut self,
         publisher: PublisherId,
@@ -457,7 +453,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Returns a publisher's highest gossiped head, if the publisher's catalog is being fetched.
+    /// Returns the announced head of a catalog that is being fetched.
     fn awaited(&self, publisher: &PublisherId) -> Option<&Verified<Head>> {
         let target = self.fetches.target(publisher)?;
         self.announced
@@ -465,13 +461,13 @@ impl<P: Clone + Ord> Engine<P> {
             .filter(|head| head.rank() <= target)
     }
 
-    /// Whether we are fetching a catalog of `publisher` whose epoch is higher than `epoch`.
+    /// Whether we are fetching a catalog of `publisher` from a later epoch than `epoch`.
     fn awaits_later_epoch(&self, publisher: &PublisherId, epoch: u64) -> bool {
         self.awaited(publisher)
             .is_some_and(|head| head.epoch > epoch)
     }
 
-    /// Whether we are fetching a catalog whose epoch is higher than the stored catalog's epoch.
+    /// Whether we are still fetching the first catalog that `publisher` signed with its new key.
     fn is_recovering(&self, publisher: &PublisherId) -> bool {
         let held = self.held(publisher);
         held.is_some_and(|held| self.awaits_later_epoch(publisher, held.epoch))

@@ -14,7 +14,7 @@ use kreisnetz_identity::{PublisherId, Verified};
 
 use crate::limits::BUCKETS;
 
-/// The newest head of each publisher. Cheap to clone.
+/// A version vector: the newest signed catalog head of each publisher. Cheap to clone.
 #[derive(Clone, Debug)]
 pub struct Frontier {
     buckets: Vec<Arc<Bucket>>,
@@ -22,10 +22,10 @@ pub struct Frontier {
     fingerprint: OnceLock<Fingerprint>,
 }
 
-/// Publishers whose IDs share the same first byte.
+/// The publishers whose IDs start with the same byte.
 #[derive(Clone, Debug, Default)]
 struct Bucket {
-    /// Rows are shared individually, so copying a bucket only copies pointers.
+    /// One row per publisher, sorted by ID.
     rows: Vec<Arc<Row>>,
     fingerprint: OnceLock<Fingerprint>,
 }
@@ -34,7 +34,7 @@ struct Bucket {
 struct Row {
     item: FrontierItem,
     head: Arc<Verified<Head>>,
-    /// Conflict within the head's epoch, if any.
+    /// Proof that the publisher has signed two conflicting catalogs, if any.
     conflict: Option<Arc<Conflict>>,
 }
 
@@ -63,7 +63,7 @@ impl Default for Frontier {
 }
 
 impl Frontier {
-    /// Inserts a head if it outranks the current one. Returns whether it was inserted.
+    /// Replaces the publisher's head if `head` is newer. Returns whether the frontier changed.
     pub(crate) fn advance(&mut self, head: Arc<Verified<Head>>) -> bool {
         let held = self.row(&head.publisher);
         if held.is_some_and(|held| held.item.rank >= head.rank()) {
@@ -77,8 +77,7 @@ impl Frontier {
         true
     }
 
-    /// Records a conflict and returns `true`. Returns `false` if the conflict is from another epoch
-    /// or does not supersede the recorded one.
+    /// Records a conflict unless it is outdated. Returns whether it was recorded.
     pub(crate) fn keep_conflict(&mut self, conflict: &Conflict) -> bool {
         let Some(row) = self.row(&conflict.publisher()).filter(|row| {
             row.head.epoch == conflict.position().epoch
@@ -100,7 +99,7 @@ impl Frontier {
         self.row(publisher)?.conflict.as_deref()
     }
 
-    /// Moves the selected publishers to another frontier.
+    /// Moves the publishers for which `is_moved` returns `true` to `other`.
     pub(crate) fn move_to(&mut self, other: &mut Self, is_moved: impl Fn(&PublisherId) -> bool) {
         let moved: Vec<PublisherId> = self
             .items()
@@ -115,13 +114,13 @@ impl Frontier {
         }
     }
 
-    /// Returns the position of a publisher's head.
+    /// Returns the epoch and sequence number of a publisher's head.
     #[must_use]
     pub fn position(&self, publisher: &PublisherId) -> Option<Position> {
         self.rank(publisher).map(Rank::position)
     }
 
-    /// Returns the rank of a publisher's head.
+    /// Returns the version of a publisher's newest catalog.
     #[must_use]
     pub fn rank(&self, publisher: &PublisherId) -> Option<Rank> {
         self.item(publisher).map(|item| item.rank)
@@ -139,7 +138,7 @@ impl Frontier {
             .flat_map(|bucket| bucket.rows.iter().map(|row| &row.head))
     }
 
-    /// Returns a publisher's frontier item, as exchanged during reconciliation.
+    /// Returns the version vector item of a publisher.
     #[must_use]
     pub fn item(&self, publisher: &PublisherId) -> Option<&FrontierItem> {
         self.row(publisher).map(|row| &row.item)
@@ -168,7 +167,7 @@ impl Frontier {
             .collect()
     }
 
-    /// Returns the fingerprint over the fingerprints of all buckets.
+    /// Returns a hash of the whole version vector.
     pub(crate) fn fingerprint(&self) -> Fingerprint {
         *self
             .fingerprint
@@ -210,8 +209,7 @@ impl Frontier {
         &self.buckets[usize::from(bucket_of(publisher))]
     }
 
-    /// Returns a publisher's bucket for mutation (copy-on-write). Invalidates the cached
-    /// fingerprints.
+    /// Returns a publisher's bucket for modification, and clears the cached hashes.
     fn bucket_mut(&mut self, publisher: &PublisherId) -> &mut Bucket {
         self.fingerprint = OnceLock::new();
         let bucket = Arc::make_mut(&mut self.buckets[usize::from(bucket_of(publisher))]);

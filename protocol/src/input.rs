@@ -12,7 +12,7 @@ use crate::{NodeOwners, SmallDelta};
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct RequestId(pub(crate) u64);
 
-/// Identifies an inbound stream that awaits a response. Assigned by the driver.
+/// A caller-chosen ID of an inbound stream that awaits a response.
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct StreamToken(pub u64);
 
@@ -22,14 +22,14 @@ pub enum Input<P> {
     /// The first connection to a peer was established.
     Connected {
         peer: P,
-        /// Whether we dialled. The dialler sends the greeting.
+        /// Whether this node dialled the peer. The dialling side starts the handshake.
         outbound: bool,
     },
-    /// Reports the IP address block of a connected peer. When the engine evicts identities of
-    /// non-members, it treats all senders in one block as a single source.
+    /// The IP address block of a connected peer is now known. The engine uses it to stop one block
+    /// from filling the store with identities.
     Located {
         peer: P,
-        /// Identifier of the block, or 0 for none.
+        /// Identifier of the address block, or 0 if there is none.
         block: u64,
     },
     /// The last connection to a peer was closed.
@@ -38,7 +38,7 @@ pub enum Input<P> {
     Gossip {
         /// The peer that forwarded the message.
         peer: P,
-        /// Identifies the message in the verdict.
+        /// An ID for the message, which the engine returns with its verdict.
         token: u64,
         bytes: Vec<u8>,
     },
@@ -62,10 +62,10 @@ pub enum Input<P> {
         publisher: PublisherId,
         outcome: StoreOutcome,
     },
-    /// This node signed and stored a new head of its own.
+    /// This node has signed and stored a new version of its own catalog.
     Published {
         head: Verified<Head>,
-        /// The change, if it is small.
+        /// The changes since the previous version, if they are small enough for gossip.
         change: Option<SmallDelta>,
     },
     /// The store has completed an [`Output::Examine`](crate::Output::Examine).
@@ -73,18 +73,16 @@ pub enum Input<P> {
         /// The peer that sent the head.
         peer: P,
         head: Box<Verified<Head>>,
-        /// Conflict with a head in the stored history, if any.
+        /// The conflict that the store found, if any.
         conflict: Option<Box<Conflict>>,
-        /// Whether the head is an unmerged foreign head. A head is foreign if another machine
-        /// signed it with this node's key.
+        /// Whether the head is an unmerged fork of this node's own catalog.
         is_unmerged: bool,
     },
     /// The store has completed an [`Output::Merge`](crate::Output::Merge).
     Merged { outcome: StoreOutcome },
-    /// The set of stored catalogs that lost a fork has changed. The engine offers these catalogs to
-    /// their publishers' nodes.
+    /// The set of stored catalogs that lost a fork has changed.
     Losers {
-        /// Heads of all losing catalogs.
+        /// The signed heads of all stored catalogs that lost a fork.
         heads: Vec<Signed<Head>>,
     },
     /// A catalog was imported from a file and stored.
@@ -106,30 +104,25 @@ pub enum Input<P> {
         /// The complete new mapping.
         owners: NodeOwners<P>,
     },
-    /// Sets the publishers whose inceptions this node needs, e.g. because a member vouches for
-    /// them. The engine fetches the missing inceptions and protects the known ones from eviction.
+    /// Sets the publishers whose identities the engine should fetch and keep.
     IdentitiesWanted {
-        /// Replaces the previous list. Up to
-        /// [`STRANGERS_WANTED_MAX`](crate::limits::STRANGERS_WANTED_MAX) inceptions are requested
-        /// per reconciliation round.
+        /// The complete new list.
         publishers: Vec<PublisherId>,
     },
-    /// Asks peers for witnesses, i.e. signed evidence that they have seen this publisher's head.
+    /// Asks the peers for evidence that they have seen the catalog of `publisher`.
     WitnessesWanted { publisher: PublisherId },
-    /// Sets the publishers whose entries are in use locally. Their nodes are contacted in every
-    /// round, and their updates are pulled first.
+    /// Sets the publishers to follow. Their updates are fetched first.
     Followed {
-        /// Nodes of each publisher. Replaces the previous map.
+        /// The nodes of each followed publisher.
         nodes: BTreeMap<PublisherId, BTreeSet<P>>,
     },
     /// Triggers an immediate reconciliation with a peer.
     ReconcileNow { peer: P },
-    /// New data was stored, but gossip could not announce it. Prompts all connected peers to
-    /// reconcile with us.
+    /// New data was stored without a gossip announcement. All peers are prompted to reconcile.
     Unannounced,
-    /// Controls a sync. [`Engine::sync_status`](crate::Engine::sync_status) reports its progress.
+    /// Starts, retries or ends an explicit sync with the connected peers.
     Sync(SyncCommand),
-    /// Pauses or resumes pulling, e.g. while the store is full. Wanted catalogs stay queued.
+    /// Pauses or resumes the fetching of catalogs. Pending fetches stay queued.
     Intake {
         /// Whether pulling is enabled.
         is_open: bool,
@@ -160,27 +153,27 @@ pub enum Failure {
 pub enum StoreOutcome {
     /// The catalog was verified and is durable.
     Stored(Verified<Head>),
-    /// The catalog was our own. The store merged it and signed this head for the result.
+    /// A fork of this node's own catalog was merged, resulting in this head.
     Repaired(Verified<Head>),
     /// The stored catalog takes precedence and was kept.
     Superseded,
-    /// The leaves do not match the root. Requesting the full catalog may help.
+    /// The resulting catalog does not match the signed Merkle root.
     RootMismatch,
     /// The catalog does not match its head. The sender is to blame.
     BadCatalog,
-    /// An entry's bytes are missing. The sender is not penalised, because its charter may block the
-    /// entry.
+    /// The content of an entry is missing. The sender is not to blame. It may have deleted an entry
+    /// that its charter blocks.
     Incomplete,
-    /// A local error, reported to the driver separately.
+    /// Storing failed because of a local error, which is reported separately.
     Failed,
 }
 
-/// A step of a sync.
+/// A command that controls an explicit sync with the connected peers.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum SyncCommand {
-    /// Reconciles with the connected peers and starts recording which catalogs they offer.
+    /// Starts a sync with the connected peers.
     Start,
-    /// Requests the missing data again now, instead of waiting for the next reconciliation round.
+    /// Requests the missing data again immediately.
     Retry,
     End,
 }

@@ -9,7 +9,7 @@ use crate::limits::INQUIRIES_WAITING_MAX;
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) enum InquiryKind {
     Conflict,
-    /// Offers a catalog that lost a fork. The digest identifies the catalog's head.
+    /// An offer to send a publisher the forked catalog with this head digest.
     Offer(Digest),
     Witness,
 }
@@ -20,7 +20,7 @@ pub(crate) struct Inquiry {
     pub(crate) kind: InquiryKind,
 }
 
-/// Inquiries that wait for a free slot at their peer.
+/// A queue of small requests that are waiting to be sent.
 #[derive(Debug)]
 pub(crate) struct InquiryQueue<P>(BTreeSet<(P, Inquiry)>);
 
@@ -38,7 +38,7 @@ impl<P: Ord + Clone> InquiryQueue<P> {
         has_capacity
     }
 
-    /// Takes the next inquiry that can be sent, and drops those for disconnected peers.
+    /// Dequeues the next inquiry that can be sent.
     pub(crate) fn pop(
         &mut self,
         is_connected: impl Fn(&P) -> bool,

@@ -12,7 +12,7 @@ use kreisnetz_identity::PublisherId;
 use crate::limits::{DAY_MS, HEADS_BURST, HEADS_REFILL_MS, QUOTA_RENEWALS_PER_DAY};
 use crate::quota::{Bucket, Taken};
 
-/// Quotas of all members that have published since startup.
+/// Per-publisher quotas on announcements and downloaded bytes.
 #[derive(Debug)]
 pub(crate) struct Intake {
     bytes_per_day: u64,
@@ -21,11 +21,11 @@ pub(crate) struct Intake {
 
 #[derive(Debug)]
 struct Quota {
-    /// Highest epoch seen in a verified head.
+    /// Generation number of the publisher's newest known signing key.
     epoch: u64,
     heads: Bucket,
     day: Day,
-    /// Daily quota shared by all epochs below `epoch`.
+    /// Today's download volume for catalogs signed with the publisher's former keys.
     older_day: Day,
     renewals: Bucket,
 }
@@ -44,13 +44,13 @@ impl Intake {
         }
     }
 
-    /// Takes a token for relaying a verified head.
+    /// Counts a verified announcement against its publisher's rate limit.
     pub(crate) fn take_head(&mut self, head: &Head, now: u64) -> Taken {
         self.quota(head.publisher, head.epoch, now).heads.take(now)
     }
 
-    /// Charges the bytes of a verified catalog. Returns whether this call exhausted the daily
-    /// quota.
+    /// Counts the bytes of a verified catalog against its publisher's daily quota. Returns `true`
+    /// if these bytes used up the quota.
     pub(crate) fn charge(
         &mut self,
         publisher: PublisherId,
@@ -76,14 +76,13 @@ impl Intake {
         was_open && day.bytes >= limit
     }
 
-    /// Returns the earliest time at which a verified head's catalog may be pulled.
+    /// Returns when the publisher's quota next allows a download.
     pub(crate) fn available_at(&mut self, head: &Head, now: u64) -> u64 {
         self.quota(head.publisher, head.epoch, now);
         self.available_at_unverified(&head.publisher, head.epoch, now)
     }
 
-    /// Returns the earliest time at which a catalog may be requested. `epoch` is an unverified
-    /// claim.
+    /// Returns when the publisher's quota next allows a download. Does not trust `epoch`.
     pub(crate) fn available_at_unverified(
         &self,
         publisher: &PublisherId,
@@ -152,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn thief_cannot_use_the_next_epochs_quota() {
+    fn old_key_cannot_use_up_new_keys_quota() {
         let mut intake = Intake::new(INTAKE_BYTES_PER_DAY);
         intake.charge(LOUD, 1, INTAKE_BYTES_PER_DAY, 0);
         intake.charge(LOUD, 2, 1, 1);
@@ -162,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn limits_quota_renewals() {
+    fn repeated_key_changes_stop_renewing_the_quota() {
         let mut intake = Intake::new(INTAKE_BYTES_PER_DAY);
         let fresh = (1..100).filter(|epoch| intake.charge(LOUD, *epoch, INTAKE_BYTES_PER_DAY, 0));
         assert_eq!(fresh.count(), 1 + QUOTA_RENEWALS_PER_DAY as usize);

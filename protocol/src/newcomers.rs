@@ -6,26 +6,26 @@ use kreisnetz_identity::PublisherId;
 
 use crate::limits::STRANGERS_KNOWN_MAX;
 
-/// Non-members whose identities are stored only because they announced themselves.
+/// The stored identities of non-members that nobody has asked for.
 #[derive(Debug, Default)]
 pub(crate) struct Newcomers {
     known: BTreeMap<PublisherId, Arrival>,
-    /// Publishers that are exempt from eviction, because they have received a vouch or were
-    /// requested locally.
+    /// Publishers that are exempt from eviction.
     pinned: BTreeSet<PublisherId>,
     arrivals: u64,
 }
 
 #[derive(Clone, Copy, Debug)]
 struct Arrival {
-    /// Address block of the peer that sent the identity.
+    /// IP address block of the peer that sent the identity.
     block: u64,
     number: u64,
 }
 
 impl Newcomers {
-    /// Adds a newcomer. If the table is full, evicts another newcomer and returns it. The evicted
-    /// newcomer is the oldest one from the address block with the most newcomers.
+    /// Adds a newcomer. Returns the newcomer that was evicted to make room, if any.
+    ///
+    /// Eviction targets the IP address block with the most newcomers.
     pub(crate) fn arrived(&mut self, publisher: PublisherId, block: u64) -> Option<PublisherId> {
         if self.pinned.contains(&publisher) {
             return None;
@@ -57,8 +57,7 @@ impl Newcomers {
         Some(first)
     }
 
-    /// Replaces the set of publishers that are exempt from eviction. Returns those that lost the
-    /// exemption.
+    /// Sets the publishers that are exempt from eviction. Returns those that are no longer exempt.
     pub(crate) fn set_pinned(&mut self, publishers: BTreeSet<PublisherId>) -> Vec<PublisherId> {
         self.known
             .retain(|publisher, _| !publishers.contains(publisher));
@@ -87,7 +86,7 @@ mod tests {
     }
 
     #[test]
-    fn evicts_oldest_newcomer_of_fullest_block() {
+    fn evicts_oldest_newcomer_from_busiest_address_block() {
         let (mut newcomers, most) = (Newcomers::default(), STRANGERS_KNOWN_MAX as u64);
         assert_eq!(newcomers.arrived(stranger(0), 1), None);
         for number in 1..most {

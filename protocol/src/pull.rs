@@ -27,7 +27,7 @@ pub enum Progress {
 }
 
 impl Pull {
-    /// Starts a pull from a verified head and the base of the delta.
+    /// Starts receiving the delta for `head`.
     #[must_use]
     pub const fn begin(head: Verified<Head>, since: Since) -> Self {
         Self {
@@ -39,8 +39,7 @@ impl Pull {
         }
     }
 
-    /// Returns the bytes that this pull counts against the in-flight limits. A full catalog counts
-    /// with its declared size. A delta counts with the bytes received so far.
+    /// Returns the number of bytes to reserve for this download.
     pub(crate) fn bytes_held(&self) -> u64 {
         if self.since == Since::Start {
             self.head.bytes
@@ -84,8 +83,7 @@ impl Pull {
         }
     }
 
-    /// Whether `entries` can be added. The total size must not exceed the size declared in the
-    /// head, and there must not be more entries than leaves.
+    /// Whether `entries` fit within the declared size of the catalog.
     fn has_capacity(&self, entries: &[Vec<u8>]) -> bool {
         let more: u64 = entries.iter().map(|entry| entry.len() as u64).sum();
         self.bytes + more <= self.head.bytes

@@ -20,36 +20,35 @@ pub(crate) struct Reconciles<P> {
 /// Next step of a reconciliation.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) enum ReconcileStep {
-    /// Request these buckets, whose fingerprints differ.
+    /// Request the buckets of the peer's version vector that differ from ours.
     Lists(Buckets),
-    /// Request the full list.
+    /// Request the peer's whole version vector.
     FullList,
-    /// Request the peer's frontier without a greeting. For a large frontier, request its bucket
-    /// fingerprints instead.
+    /// Request the peer's version vector or its hashes, without a handshake.
     List,
-    /// Start with a greeting.
+    /// Start with a handshake.
     Greet,
 }
 
 /// The part of a reconciliation response received so far.
 #[derive(Debug)]
 pub(crate) struct Reconciliation {
-    /// The requested buckets, or `None` for the full list.
+    /// The requested buckets, or `None` if the whole version vector was requested.
     pub(crate) buckets: Option<Buckets>,
     pub(crate) is_greeted: bool,
     pub(crate) items: Vec<FrontierItem>,
-    /// Buckets whose fingerprints differ. Set once the peer's fingerprints arrive.
+    /// The buckets whose hashes differ from ours. `None` until the peer's hashes arrive.
     pub(crate) differing: Option<Buckets>,
 }
 
-/// Difference between a peer's list and our frontier.
+/// The differences between a peer's version vector and ours.
 #[derive(Debug, Default)]
 pub(crate) struct Difference {
-    /// Heads that are newer than ours, or that we lack.
+    /// The peer's catalog versions that are newer than ours.
     pub(crate) remote_newer: Vec<(PublisherId, Rank)>,
     /// Number of publishers for which the peer has an older head or none.
     pub(crate) local_newer: usize,
-    /// Publishers for which the peer has a different conflict.
+    /// Publishers for which the peer knows of a conflict that we do not.
     pub(crate) conflicts: Vec<PublisherId>,
 }
 
@@ -61,7 +60,7 @@ impl<P: Ord + Clone> Reconciles<P> {
         }
     }
 
-    /// Schedules a reconciliation with a peer. A list request takes precedence over a greeting.
+    /// Schedules a reconciliation step with a peer. Each peer has at most one scheduled step.
     pub(crate) fn plan(&mut self, peer: &P, step: ReconcileStep) {
         let planned = self.due.entry(peer.clone()).or_insert(step);
         *planned = (*planned).min(step);
@@ -71,10 +70,9 @@ impl<P: Ord + Clone> Reconciles<P> {
         self.due.remove(peer);
     }
 
-    /// Removes and returns the reconciliations that can start now, at most one per peer.
+    /// Dequeues the reconciliations that can start now.
     ///
-    /// Together with the `active` ones, they do not exceed [`COMPARISONS_MAX`]. Priority peers are
-    /// exempt from this limit.
+    /// At most [`COMPARISONS_MAX`] run at once, but priority peers may exceed this limit.
     pub(crate) fn take_due<'a>(
         &mut self,
         active: impl Iterator<Item = &'a P>,
@@ -128,8 +126,7 @@ impl Reconciliation {
         }
     }
 
-    /// Appends a chunk of the peer's frontier. Fails if the items are unsorted, outside the
-    /// requested buckets or too many.
+    /// Appends a part of the peer's version vector. Fails if the items are invalid.
     pub(crate) fn add_items(&mut self, items: Vec<FrontierItem>) -> Result<(), Reason> {
         let is_requested = |item: &FrontierItem| {
             (self.buckets).is_none_or(|buckets| buckets.contains(bucket_of(&item.publisher)))
@@ -143,8 +140,7 @@ impl Reconciliation {
         is_valid.then_some(()).ok_or(Reason::Malformed)
     }
 
-    /// Records which of the peer's bucket fingerprints differ from ours. Fails if fingerprints are
-    /// not expected at this point of the response.
+    /// Records which of the peer's bucket hashes differ from ours.
     pub(crate) fn set_fingerprints(
         &mut self,
         ours: &[Fingerprint],
@@ -163,8 +159,7 @@ impl Reconciliation {
 }
 
 impl ReconcileStep {
-    /// Returns the step that fetches the `differing` buckets. If more than half of all buckets
-    /// differ, the step fetches the entire frontier.
+    /// Returns the cheapest step that fetches the `differing` buckets.
     pub(crate) fn after(differing: Buckets) -> Self {
         if differing.count() as usize * 2 > BUCKETS {
             Self::FullList
@@ -175,7 +170,7 @@ impl ReconcileStep {
 }
 
 impl Difference {
-    /// Compares a peer's full or partial list with our frontier.
+    /// Compares a peer's version vector, or a part of it, with ours.
     pub(crate) fn between(
         ours: &Frontier,
         counts: impl Fn(&PublisherId) -> bool,

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
-/// Attribution and licence are stored next to the file.
+/// The official list of German counties, as CSV. Its attribution and licence are stored next to the
+/// file.
 const LIST: &str = include_str!("../../crates/entries/data/counties.csv");
 
-/// The seven model regions of Smarte.Land.Regionen and one county without funding.
+/// Municipality codes of the demo counties.
 const DEMO: [&str; 8] = [
     "03360", "03354", "05558", "07231", "08336", "09374", "12069", "13075",
 ];
@@ -13,7 +14,7 @@ const DEMO: [&str; 8] = [
 /// A county or independent city.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(crate) struct County {
-    /// Official five-digit key.
+    /// The official five-digit municipality code.
     pub(crate) ags: String,
     /// Official name without "Landkreis" or "Stadt".
     pub(crate) name: String,
@@ -21,7 +22,7 @@ pub(crate) struct County {
     pub(crate) slug: String,
 }
 
-/// Returns `count` counties: the demo counties first, then the rest ordered by AGS.
+/// Returns the first `count` counties, starting with the demo counties.
 pub(crate) fn first(count: usize) -> Vec<County> {
     let mut all = official();
     all.sort_by_key(|county| {
@@ -35,13 +36,13 @@ pub(crate) fn first(count: usize) -> Vec<County> {
     all
 }
 
-/// Finds a county by slug, AGS or unambiguous name.
+/// Finds a county by slug, municipality code or unambiguous name.
 pub(crate) fn find(name: &str) -> Option<County> {
     let slug = slugify(name);
     (official().into_iter()).find(|county| county.ags == name || county.slug == slug)
 }
 
-/// Returns all counties, ordered by AGS.
+/// Returns all counties, ordered by municipality code.
 pub(crate) fn official() -> Vec<County> {
     let rows = rows();
     let mut name_counts = BTreeMap::<String, usize>::new();
@@ -65,8 +66,7 @@ pub(crate) fn official() -> Vec<County> {
         .collect()
 }
 
-/// Converts a name to a slug: lowercases it, transliterates umlauts and replaces runs of
-/// non-alphanumeric characters with a hyphen.
+/// Converts a name to a lowercase ASCII slug.
 pub(crate) fn slugify(name: &str) -> String {
     let mut slug = String::with_capacity(name.len());
     for c in name.chars().flat_map(char::to_lowercase) {

@@ -33,12 +33,12 @@ const CATALOG_SYNC_MAX: Duration = Duration::from_secs(30);
 const HEAD_LATENCY_MAX: Duration = Duration::from_secs(5);
 /// Number of heads published to measure latency.
 const HEAD_SAMPLES: usize = 5;
-/// Time for the traffic to die down after the file transfers, before idle requests are counted.
+/// Time to wait for traffic to die down before measuring.
 const SETTLE_TIME: Duration = Duration::from_secs(30);
-/// Length of the period in which idle requests are counted. Equals the duration of a long poll that
-/// returns no data.
+/// Period over which the requests of an idle session are counted. It equals the timeout of one long
+/// poll.
 const IDLE_TIME: Duration = Duration::from_secs(25);
-/// Limit on the requests per minute of an idle session. Keep-alives need about 10.
+/// Maximum number of requests per minute in an idle session. Keep-alives account for about 10.
 const REQUESTS_PER_MINUTE_MAX: u64 = 60;
 
 /// Arguments of the `firewalls` command.
@@ -66,8 +66,8 @@ pub(crate) struct Obstacles {
     /// Restart the proxy during a 200 MB transfer.
     #[arg(long)]
     restart_proxy: bool,
-    /// Put a web application firewall (ModSecurity with the Core Rule Set) in front of the open
-    /// node.
+    /// Put a web application firewall (ModSecurity with the Core Rule Set) in front of the node
+    /// that is reachable through a web server.
     #[arg(long)]
     web_firewall: bool,
 }

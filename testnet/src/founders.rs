@@ -14,16 +14,15 @@ pub(crate) fn network_id(seed: u64) -> NetworkId {
     NetworkId::derive(NAME, &u128::from(seed).to_be_bytes())
 }
 
-/// Returns a placeholder charter without trustees. `init` needs a charter before the founders
-/// exist.
+/// Returns a placeholder charter for use before the founders' identities exist.
 pub(crate) fn unfounded(seed: u64) -> Chain {
     Chain::unfounded(network_id(seed), NAME)
 }
 
-/// Returns the first charter.
+/// Returns the first charter of the testnet, with `founders` and `others` as members.
 ///
-/// `others` and any founders beyond [`TRUSTEES_MAX`] are listed as former trustees. That makes them
-/// members without an address.
+/// The first [`TRUSTEES_MAX`] founders become trustees. All other members are listed as former
+/// trustees.
 ///
 /// # Errors
 ///

@@ -15,13 +15,11 @@ use serde_json::Value;
 use crate::interrupt;
 use crate::wait::{Deadline, STALL_MAX, retry};
 
-/// Minimum and maximum interval for polling a running command. Polling backs off because hundreds
-/// of commands may run at once.
+/// Initial interval for polling a running command.
 const POLL_MIN: Duration = Duration::from_millis(3);
 const POLL_MAX: Duration = Duration::from_millis(500);
 const BACKOFF_DIVISOR: u32 = 20;
-/// Error codes that are worth retrying. They occur while a slow node is still waiting for its
-/// peers.
+/// Error codes that are worth retrying.
 const TRANSIENT_CODES: [&str; 3] = ["node_starting", "no_holder", "files_incomplete"];
 /// Inherited environment variables that would change a node's behaviour.
 const REMOVED_VARIABLES: [&str; 11] = [
@@ -161,11 +159,11 @@ impl Node {
         })
     }
 
-    /// Repeats a query until `accept` returns `Ok`. Each new error message counts as progress.
+    /// Repeats a query until `accept` returns `Ok`. Each new error message restarts the timeout.
     ///
     /// # Errors
     ///
-    /// Returns the last error after `timeout` elapses without progress.
+    /// Returns the last error once `timeout` has passed without a new error message.
     pub(crate) fn poll_until<T>(
         &self,
         arguments: &[&str],
@@ -306,8 +304,7 @@ impl Node {
     }
 }
 
-/// Returns the extra arguments that disable the CLI's own timeout. The result is empty if
-/// `arguments` already set a timeout.
+/// Returns the arguments that disable the CLI's timeout, unless `arguments` sets one.
 pub(crate) fn no_timeout(arguments: &[&str]) -> &'static [&'static str] {
     if arguments.contains(&"--timeout") {
         &[]
@@ -423,7 +420,7 @@ mod tests {
     }
 
     #[test]
-    fn error_includes_slug() {
+    fn command_error_includes_its_error_code() {
         let (_folder, node) = scripted_node(
             r#"echo '{"schema":"kreisnetz.error/1","error":{"slug":"not_found","message":"no such entry"}}'; exit 4"#,
         );

@@ -20,14 +20,15 @@ pub fn describe(chain: &Chain) -> CharterData {
     NameResolver::new(&Derived::default(), &membership, &[]).describe(chain)
 }
 
-/// Checks that a trustee can see everything that signing `chain` would approve. `description` must
-/// describe `chain`.
+/// Checks that a trustee can review every change in `chain` before signing it.
+///
+/// `description` must describe `chain`.
 ///
 /// # Errors
 ///
 /// - `usage` for the first version of a charter
-/// - `import_invalid` if a predecessor is missing or some content cannot be displayed
-/// - `expectation_failed` if the file forks the node's charter
+/// - `import_invalid` if a preceding version is missing or some content cannot be displayed
+/// - `expectation_failed` if `chain` conflicts with the node's charter
 pub fn require_signable(chain: &Chain, description: &CharterData) -> Result<(), Failure> {
     let refuse = |code, detail: &str| Err(Failure::new(code).detail(detail).hint(detail));
     if chain.predecessors().is_empty() {
@@ -48,8 +49,8 @@ pub fn require_signable(chain: &Chain, description: &CharterData) -> Result<(), 
     Ok(())
 }
 
-/// Signs the charter for each trustee that has a recovery sheet in `sheets`. If a trustee needs
-/// more keys, `prompt` is called to ask for them.
+/// Signs the charter with the keys on the trustees' recovery `sheets`. Calls `prompt` for any
+/// missing keys.
 ///
 /// # Errors
 ///

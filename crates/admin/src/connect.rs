@@ -16,7 +16,7 @@ use kreisnetz_net::invitation::{self, FetchError, Invitation, refused_ranges};
 use kreisnetz_net::peer_address::Contact;
 use kreisnetz_replica::address_book::AddressBook;
 
-/// URL path of the invitation, relative to a county's public page.
+/// URL path at which a county's website serves the invitation.
 const PAGE_PATH: &str = "/invitation";
 const PAGE_BYTES_MAX: u64 = 4096;
 
@@ -29,24 +29,24 @@ pub enum Origin {
     Page,
 }
 
-/// A charter, and the means to reach its network.
+/// A network's charter, and the addresses of nodes in that network.
 #[derive(Debug)]
 pub struct Network {
     pub charter: Chain,
     /// The nodes that sent the charter.
     pub contacts: Vec<Contact>,
-    /// Private IPs among `contacts` that the settings do not allow yet.
+    /// The contacts' private IP addresses that are not yet allowed in the settings.
     pub private_ranges: Vec<String>,
 }
 
-/// Whether `text` is meant as an invitation, even if it is damaged.
+/// Whether `text` looks like an invitation. It may still be invalid.
 #[must_use]
 pub fn is_invitation(text: &str) -> bool {
     let text: String = text.split_whitespace().collect();
     text.to_ascii_lowercase().contains(invitation::PREFIX) || Invitation::parse(&text).is_some()
 }
 
-/// Returns an invitation with the trustees' addresses, if there are any.
+/// Builds an invitation from the node addresses in `charter`. Returns `None` if there are none.
 #[must_use]
 pub fn invitation_of(charter: &Chain) -> Option<String> {
     let nodes = AddressBook::charter_contacts(charter).into_iter();
@@ -54,12 +54,13 @@ pub fn invitation_of(charter: &Chain) -> Option<String> {
 }
 
 impl Network {
-    /// Fetches the charter that an invitation names.
+    /// Fetches the network's charter from the nodes listed in an invitation.
     ///
     /// # Errors
     ///
-    /// `usage` for a damaged invitation, `timeout` if no node is reached, `hash_mismatch` if none
-    /// has the charter.
+    /// - `usage` if the invitation is damaged
+    /// - `timeout` if no node responds
+    /// - `hash_mismatch` if no node has the charter
     pub async fn from_invitation(
         loaded: &LoadedConfig,
         text: &str,
@@ -98,11 +99,11 @@ impl Network {
         })
     }
 
-    /// Fetches the invitation of the public page at `url`, and then its charter.
+    /// Downloads an invitation from `url`, then fetches the network's charter.
     ///
     /// # Errors
     ///
-    /// `import_invalid` if the page has no invitation, or as [`Self::from_invitation`].
+    /// `import_invalid` if the page has no invitation, and the errors of [`Self::from_invitation`].
     pub async fn from_page(loaded: &LoadedConfig, url: &str) -> Result<Self, Failure> {
         let base = url.split(['?', '#']).next().unwrap_or(url);
         let base = base.trim_end_matches('/');
@@ -136,8 +137,9 @@ impl Network {
         })
     }
 
-    /// Checks that an existing home belongs to this network. Comparing network IDs is not enough,
-    /// because separately founded networks can have the same ID.
+    /// Checks that an existing home belongs to this network.
+    ///
+    /// Compares the charters, because different networks can have the same ID.
     ///
     /// # Errors
     ///
@@ -154,8 +156,7 @@ impl Network {
             .with("name", &self.charter.name))
     }
 
-    /// Returns a copy of `loaded` that also allows the contacts' private IP addresses. Writes
-    /// nothing.
+    /// Returns a copy of the settings that allows dialling the contacts' private IP addresses.
     #[must_use]
     pub fn settings(&self, loaded: &LoadedConfig) -> LoadedConfig {
         let mut loaded = loaded.clone();
@@ -164,12 +165,12 @@ impl Network {
         loaded
     }
 
-    /// Adds the contacts and their private ranges to the home's settings. A contact replaces an
-    /// earlier one at the same address.
+    /// Saves the contacts' addresses in the settings, and allows the node to dial them. Each
+    /// contact replaces any saved contact with the same address.
     ///
     /// # Errors
     ///
-    /// As [`LoadedConfig::set`].
+    /// Same as [`LoadedConfig::set`].
     pub fn save(&self, loaded: &LoadedConfig) -> Result<(), Failure> {
         let set = |key: &str, items: &[String]| {
             let list: toml_edit::Array = items.iter().map(String::as_str).collect();
@@ -194,8 +195,8 @@ impl Network {
     }
 }
 
-/// Guard for a newly created reader home. The home is removed on drop and on Ctrl-C. Call
-/// [`keep`](Self::keep) to prevent that.
+/// Guard that removes a new read-only home on drop or Ctrl-C. Call [`keep`](Self::keep) to keep the
+/// home.
 #[must_use]
 pub struct NewHome {
     home: Option<Home>,
@@ -204,11 +205,11 @@ pub struct NewHome {
 }
 
 impl NewHome {
-    /// Creates the home. Files that were there before, such as the settings, are never removed.
+    /// Creates a read-only home for `charter`. The guard removes only newly created files.
     ///
     /// # Errors
     ///
-    /// As [`reader::create`].
+    /// Same as [`reader::create`].
     pub fn create(home: &Home, charter: &Chain) -> Result<Self, Failure> {
         let created = reader::absent_paths(home);
         let marks = created.iter().map(|path| Scratch::mark(path)).collect();

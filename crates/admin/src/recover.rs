@@ -44,17 +44,19 @@ pub struct RecoverRequest {
     pub sheets: Vec<Sheet>,
     /// Backup or bundle to restore the catalog from.
     pub from: Option<PathBuf>,
-    /// Charter file that overrides the one in the home or on the sheet.
+    /// Path of a charter file that overrides the stored charter.
     pub network: Option<PathBuf>,
-    /// Slugs to omit. A trailing `*` matches any suffix.
+    /// Slugs of the entries to leave out of the recovered catalog. A trailing `*` matches any
+    /// suffix.
     pub drop: Vec<String>,
-    /// Slugs to take from the newest catalog, with the same syntax as `drop`.
+    /// Slugs of the entries to keep in their newest version. A trailing `*` matches any suffix.
     pub keep: Vec<String>,
-    /// Do not contact any peers.
+    /// Whether to recover without contacting any peers.
     pub offline: bool,
-    /// Sign the county's final head. The new signing key is never saved and the old one is deleted.
+    /// Whether the county stops publishing after this recovery. If so, the old signing key is
+    /// deleted and the new one is never saved.
     pub retire: bool,
-    /// Only return the preview.
+    /// Whether to only return the preview, without writing anything.
     pub dry_run: bool,
     /// Language of the titles in the preview.
     pub language: Language,
@@ -77,11 +79,9 @@ pub trait Operator {
     fn confirm(&mut self, preview: &ApiResponse<RecoverData>) -> Result<(), Failure>;
 }
 
-/// A catalog with the bytes of its entries.
 #[derive(Debug)]
 struct Catalog {
-    /// The catalog's head. It may not match `leaves`, because changes signed by another machine can
-    /// be left out of them.
+    /// The signed head of the catalog. It may cover changes that `leaves` omits.
     head: Verified<Head>,
     leaves: Vec<Leaf>,
     entries: BTreeMap<Digest, Vec<u8>>,
@@ -97,17 +97,17 @@ impl From<VerifiedUpdate> for Catalog {
     }
 }
 
-/// Recovers the identity from the recovery sheets into the home. The node must be stopped.
+/// Recovers the county's identity from its recovery sheets. The node must be stopped.
 ///
 /// # Errors
 ///
-/// Nothing is modified after any of these errors:
+/// These errors leave the home unchanged:
 ///
 /// - `home_in_use`
 /// - `signature_invalid` if a sheet belongs to another identity
 /// - `key_missing` if there are too few sheets
 /// - `timeout` or `not_found` if the newest catalog cannot be determined
-/// - `import_invalid` if that catalog lacks entries
+/// - `import_invalid` if the newest catalog lacks entries
 /// - any error from the [`Operator`]
 pub fn run(
     loaded: &LoadedConfig,
@@ -270,8 +270,7 @@ fn known_identity(
         .cloned())
 }
 
-/// Finds the identity that a manually entered key belongs to. Searches the bundle if one is given,
-/// and otherwise the network.
+/// Searches a bundle or the network for the identity that a recovery key belongs to.
 fn find_identity(
     sheet: &Sheet,
     file: Option<&SourceFile>,
@@ -290,7 +289,8 @@ fn find_identity(
     })
 }
 
-/// Verifies the keys on the sheets and prompts for more until the threshold is reached.
+/// Collects the root keys of `identity` from `sheets`, and calls `prompt` for any missing ones.
+/// Fails if a key belongs to another identity.
 pub(crate) fn root_keys<'a>(
     identity: &Identity,
     sheets: impl IntoIterator<Item = &'a Sheet>,

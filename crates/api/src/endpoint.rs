@@ -12,16 +12,15 @@ use crate::uri;
 /// A request of the control API, paired with its route and its response.
 pub trait Endpoint: Serialize + DeserializeOwned + Send + Sync + 'static {
     const ROUTE: Route;
-    /// The doc comment of the endpoint's row in the table.
+    /// Summary of the endpoint, taken from its doc comment in the `endpoints!` table.
     const SUMMARY: &'static str;
 
     /// The body of a successful response.
     type Response: Send + 'static;
-    /// One of the markers in [`kind`].
+    /// The marker type from [`kind`] that selects how the node handles this endpoint.
     type Kind;
 
-    /// Returns a command that the user can run to see whether this request took effect, in case the
-    /// response is lost.
+    /// Returns a command that shows whether the request took effect.
     ///
     /// Returns `None` if the request is safe to repeat.
     fn check_command(&self) -> Option<Vec<String>> {
@@ -83,44 +82,43 @@ pub trait Endpoint: Serialize + DeserializeOwned + Send + Sync + 'static {
     }
 }
 
-/// Markers that select the trait through which the node handles an endpoint.
+/// Marker types that specify how the node handles an endpoint.
 pub mod kind {
-    /// Handled by `kreisnetz_query::Query`. Such an endpoint also works while the node is stopped.
+    /// Marks a query endpoint, which works even while the node is stopped.
     #[derive(Debug)]
     pub enum Query {}
 
-    /// Handled by a `Handler` in `node/src/service`.
+    /// Marks an endpoint that the running node handles.
     #[derive(Debug)]
     pub enum Operation {}
 
-    /// The request or the response is a stream. Such an endpoint has its own function in the server
-    /// and in the client.
+    /// Marks an endpoint whose request or response is a stream.
     #[derive(Debug)]
     pub enum Stream {}
 }
 
-/// An operation on endpoints, applied to all of them by
-/// [`visit_endpoints`](crate::visit_endpoints).
+/// A visitor for [`visit_endpoints`](crate::visit_endpoints).
 pub trait Visit<E: Endpoint> {
     fn visit(&mut self);
 }
 
-/// The HTTP method, which also determines access.
+/// The HTTP method of a route.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Method {
-    /// Served on every socket.
+    /// A GET route, served on every socket.
     Get,
-    /// Served only on `control.sock`.
+    /// A POST route, served only on `control.sock`.
     Post,
 }
 
-/// The type of a request's body. For any type other than JSON, the request's fields are sent as
-/// query parameters.
+/// The type of a request's body.
+///
+/// Requests without a JSON body send their fields as query parameters.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Body {
     None,
     Json,
-    /// A bundle of catalogs.
+    /// A bundle, which is a file that contains several catalogs.
     Bundle,
 }
 
@@ -135,12 +133,13 @@ pub struct Route {
     /// - `{county}/{slug}`: the field `ref`.
     pub path: &'static str,
     pub body: Body,
-    /// Whether `Idempotency-Key` and `Accept: application/jsonl` are supported.
+    /// Whether the route supports `Idempotency-Key` and `Accept: application/jsonl`.
     pub idempotent: bool,
-    /// Whether `If-Match` is supported. It overrides the field `expect`.
+    /// Whether the route supports the `If-Match` header. The header overrides the request's
+    /// `expect` field.
     pub conditional: bool,
-    /// Whether the client can keep the request open for a long time. Such requests may use at most
-    /// half of a socket's request slots.
+    /// Whether a request may stay open for a long time. Long requests may use at most half of a
+    /// socket's request slots.
     pub long: bool,
 }
 
@@ -191,7 +190,7 @@ impl Route {
     }
 }
 
-/// A JSON response without the usual envelope, already serialised.
+/// A raw JSON response, without an `ApiResponse` wrapper.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Json(pub Vec<u8>);
 
@@ -209,7 +208,7 @@ pub struct Rdf {
     pub bytes: Vec<u8>,
     /// Media type of the requested format.
     pub media_type: String,
-    /// Number of files omitted because their publisher's `node` entry has no `export_url`.
+    /// Number of files omitted for lack of a public URL.
     pub left_out: usize,
 }
 
@@ -221,7 +220,7 @@ pub enum Bundle {}
 #[derive(Debug)]
 pub enum Download {}
 
-/// Implements [`Endpoint`] for each row of the table, and defines `visit_endpoints`.
+/// Implements [`Endpoint`] for each listed request type, and defines `visit_endpoints`.
 macro_rules! endpoints {
     ($($kind:ident { $(
         $(#[doc = $summary:literal])+

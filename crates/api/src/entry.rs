@@ -6,41 +6,40 @@ use serde::{Deserialize, Serialize};
 
 use super::{Day, Moment, UntrustedText};
 
-/// Text between a slug and its id suffix. The suffix is added if two members claim the same AGS.
+/// Separator in the slug of a publisher whose municipality code is disputed.
 pub const DISPUTED_INFIX: &str = "-umstritten-";
 
-/// A publisher: an identity with a catalog.
+/// A county, municipality or partner organisation that publishes a catalog.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Publisher {
     /// The `PublisherId`, 64 hex digits.
     pub id: String,
-    /// Official key: 5 digits for a county, 8 for a municipality, `null` for a partner.
+    /// Official municipality code (AGS); `null` for a partner organisation. It has 5 digits for a
+    /// county and 8 for a municipality.
     pub ags: Option<String>,
     /// Short name used in references and commands.
     pub slug: String,
-    /// Display name. A county has its official name. The name of any other publisher includes its
-    /// class, and that of a municipality also includes its county.
+    /// Display name of the publisher.
     pub name: UntrustedText,
-    /// Two-digit Land code; `null` for a partner without one.
+    /// Two-digit code of the federal state; `null` for a partner that has no state.
     pub land: Option<String>,
     pub kind: PublisherKind,
     pub admission: Admission,
-    /// Whether another member has the same AGS. `name` and `slug` then end with part of the id.
+    /// Whether another member claims the same municipality code. If so, part of the publisher's id
+    /// is appended to `name` and `slug`.
     #[serde(default)]
     pub disputed: bool,
 }
 
 impl Publisher {
-    /// Returns the key under which the publisher is counted: the AGS of its county, or the id of a
-    /// partner.
+    /// Returns the publisher's five-digit county code, or its id if it has no county.
     #[must_use]
     pub fn voice(&self) -> &str {
         let county = self.ags.as_ref().and_then(|ags| ags.get(..5));
         county.unwrap_or(&self.id)
     }
 
-    /// Returns the slug without the suffix added for disputed members. Used in facets and file
-    /// names.
+    /// Returns the slug without the suffix that marks a disputed publisher.
     #[must_use]
     pub fn stable_slug(&self) -> &str {
         match self.slug.rsplit_once(DISPUTED_INFIX) {
@@ -59,11 +58,11 @@ pub enum PublisherKind {
     County,
     /// A municipality (Gemeinde).
     Municipality,
-    /// For example a research institute or an association.
+    /// A partner organisation, such as a research institute or an association.
     Partner,
 }
 
-/// The membership of a publisher in this node's view.
+/// The membership status of a publisher, as seen by this node.
 #[derive(
     Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Ord, PartialEq, PartialOrd, Serialize,
 )]
@@ -72,11 +71,11 @@ pub enum Admission {
     /// The node's own publisher.
     #[serde(rename = "self")]
     Own,
-    /// A trustee or former trustee of the charter.
+    /// The publisher is a current or former trustee of the network.
     Founding,
-    /// Members vouch for it.
+    /// The publisher is a member because other members vouch for it.
     Admitted,
-    /// Does not have enough vouches.
+    /// Too few members vouch for the publisher.
     Pending,
     /// Blocked by the charter or the local policy.
     Blocked,
@@ -92,7 +91,7 @@ pub enum Freshness {
     Current,
     /// The entry has not changed for more than a year.
     Unchanged,
-    /// The entry's publisher has not signed its catalog for 30 days.
+    /// The publisher has not signed its catalog for 30 days.
     Silent,
     /// The entry's deadline or end date has passed.
     Expired,
@@ -100,16 +99,16 @@ pub enum Freshness {
     Withdrawn,
 }
 
-/// Number of counties that use an entry, according to their signed adoptions.
+/// Number of counties that use an entry, by state of adoption.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct AdoptionCounts {
-    /// In operation, confirmed within 12 months.
+    /// Number of counties that confirmed using the solution in the last 12 months.
     pub confirmed: u64,
-    /// In operation, last confirmed more than 12 months ago.
+    /// Number of counties whose use of the solution was not confirmed in the last 12 months.
     pub unconfirmed: u64,
-    /// Adoption in progress, at any stage from first interest to rollout.
+    /// Number of counties that are still planning or rolling out the solution.
     pub on_the_way: u64,
-    /// No longer in use.
+    /// Number of counties that no longer use the solution.
     pub ended: u64,
 }
 
@@ -131,12 +130,12 @@ pub struct FileCounts {
     pub held_bytes: u64,
 }
 
-/// The result of this node's last audit of an asset's files.
+/// The result of the last check of how many members store an asset's files.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct Copies {
-    /// Number of members that proved they have the files, including this node's publisher.
+    /// Number of members with a verified copy of the files, including this node's publisher.
     pub confirmed: u64,
-    /// Time of the audit.
+    /// Time of the check.
     pub checked: Moment,
 }
 
@@ -156,7 +155,8 @@ pub struct Entry {
     pub lang: String,
     /// The publisher's version string.
     pub version: Option<UntrustedText>,
-    /// Sequence number of the head in which the entry last changed; 1 after a recovery.
+    /// Sequence number of the catalog version in which the entry last changed. It restarts at 1
+    /// when the publisher replaces its signing key.
     pub seq: u64,
     /// SHA-256 of the entry's bytes, 64 hex digits.
     pub digest: String,
@@ -164,18 +164,20 @@ pub struct Entry {
     /// Kind-specific state or stage, if the kind has one.
     pub state: Option<String>,
     pub freshness: Freshness,
-    /// Date of the publisher's last head, if that head is older than 30 days. Otherwise `null`.
+    /// Time of the publisher's last signature; `null` if it is at most 30 days old.
     #[serde(default)]
     pub silent_since: Option<Moment>,
-    /// Whether the publisher recalled the version shown, meaning that it should no longer be used.
+    /// Whether the publisher has recalled this version.
     #[serde(default)]
     pub recalled: bool,
-    /// Origin of the entry if it is mirrored, otherwise `null`. A mirrored entry is not signed by
-    /// its maker.
+    /// The public directory that the entry was copied from, if any. A copied entry is not signed by
+    /// the software's maker.
     #[serde(default)]
     pub mirror: Option<Mirror>,
-    /// Set if the entry is the use of a product that has no entry. `title` is then the name of the
-    /// product, `adopters` counts all its users, and `publisher` is one of them.
+    /// Details of the third-party product, if this item summarises the adoptions of one.
+    ///
+    /// For a product, `title` is its name and `adopters` counts all counties that use it.
+    /// `publisher` is one of these counties.
     #[serde(default)]
     pub product: Option<Product>,
     /// Time of the last signed change.
@@ -198,14 +200,13 @@ impl Entry {
         self.product.is_some() || schema::by_name(&self.kind).is_some_and(|schema| schema.solution)
     }
 
-    /// Whether the entry, or the product that it names, can be adopted.
+    /// Whether a county can adopt this entry.
     #[must_use]
     pub fn is_adoptable(&self) -> bool {
         self.product.is_some() || schema::by_name(&self.kind).is_some_and(|schema| schema.adoptable)
     }
 
-    /// Whether to suggest adopting the entry: it must belong to another publisher and still be
-    /// available.
+    /// Whether this county can currently adopt the entry from another publisher.
     #[must_use]
     pub fn is_offered(&self) -> bool {
         self.is_adoptable()
@@ -216,25 +217,25 @@ impl Entry {
     }
 }
 
-/// The maker and address of a product, as one of its users states them.
+/// The maker and URL of a third-party product.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Product {
     pub vendor: Option<UntrustedText>,
-    /// `null` if this user states none, or if `addresses` is not empty.
+    /// URL of the product; `null` if it is unknown or if `addresses` is not empty.
     pub url: Option<UntrustedText>,
-    /// The addresses that the users state, if the other users do not confirm this user's domain.
+    /// The conflicting URLs that counties give for the product. Empty if the counties agree.
     #[serde(default)]
     pub addresses: Vec<StatedAddress>,
-    /// What this user says the product is for.
+    /// Keywords with which the county describes the product.
     #[serde(default)]
     pub keywords: Vec<UntrustedText>,
 }
 
-/// An address of a product, and who states it.
+/// A product's URL, together with the counties that state it.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct StatedAddress {
     pub url: UntrustedText,
-    /// Names of the users that state an address in this domain.
+    /// Names of the counties that state a URL with this domain.
     pub stated_by: Vec<UntrustedText>,
 }
 
@@ -245,12 +246,13 @@ pub struct Mirror {
     pub source: UntrustedText,
     /// Address of the maker's repository.
     pub repository: UntrustedText,
-    /// The day on which the entry was compared with the directory.
+    /// Day of the last comparison with the public directory.
     pub as_of: Option<Day>,
-    /// Whether the directory no longer lists the software. Searches then leave the entry out.
+    /// Whether the public directory no longer lists the software. Delisted entries do not appear in
+    /// search results.
     pub delisted: bool,
-    /// Reference of an entry for the same software that a member publishes in its own name. Nothing
-    /// proves that the member is the maker, so the mirror stays visible.
+    /// Reference to a member's own entry for the same software. Nothing proves that the member is
+    /// the maker, so the mirrored entry stays visible.
     pub superseded_by: Option<String>,
 }
 

@@ -22,8 +22,7 @@ pub const FAMILIES: [Family; 5] = [
     Family::NotOpen,
 ];
 
-/// The facet used by `--min-adopters`. It is cumulative: the count for value `n` is the number of
-/// entries with at least `n` confirmed adopters.
+/// Name of the facet for the minimum number of adopters.
 pub const MIN_ADOPTERS: &str = "min_adopters";
 
 /// A search facet, which can be filtered with `--where`.
@@ -37,7 +36,7 @@ pub struct Facet {
 #[derive(Debug)]
 enum Values {
     Kinds,
-    /// Two-digit Land codes.
+    /// Two-digit codes of the federal states.
     Laender,
     Terms(Vec<&'static Vocabulary>),
     Families,
@@ -48,13 +47,13 @@ enum Values {
 
 use Values::{Codes, Families, Kinds, Laender, Open, Terms};
 
-/// The value of the facet `kind` for all kinds that this version does not know.
+/// Value of the `kind` facet for unknown entry kinds.
 pub const OTHER_KINDS: &str = "other";
 
-/// An additional value of the facet `kind` for adoptions that name a product.
+/// Value of the `kind` facet for third-party products.
 pub const PRODUCTS: &str = "product";
 
-/// Whether `word` means [`PRODUCTS`] in either language.
+/// Whether `word` is the German or English word for [`PRODUCTS`].
 pub fn names_products(word: &str) -> bool {
     matches!(
         &*slugify(word),
@@ -62,8 +61,7 @@ pub fn names_products(word: &str) -> bool {
     )
 }
 
-/// All facets. The facets that the index derives for every kind come first, followed by those
-/// declared in the schemas.
+/// All search facets, with the common ones first.
 pub static FACETS: LazyLock<Vec<Facet>> = LazyLock::new(|| {
     let common = [
         ("kind", Kinds),
@@ -92,8 +90,7 @@ pub static FACETS: LazyLock<Vec<Facet>> = LazyLock::new(|| {
     facets
 });
 
-/// Adds a facet. If several kinds use the same facet with different vocabularies, the facet accepts
-/// the terms of all of them.
+/// Adds a facet to `facets`, merging facets of the same name.
 fn add(facets: &mut Vec<Facet>, name: &'static str, values: FacetValues) {
     if let Some(known) = facets.iter_mut().find(|facet| facet.name == name) {
         if let (Terms(vocabularies), FacetValues::Terms(terms)) = (&mut known.values, values)
@@ -190,8 +187,9 @@ impl Facet {
         joined
     }
 
-    /// Returns the error for an invalid `word`, listing the allowed values. Returns `None` if the
-    /// facet is not backed by a single vocabulary.
+    /// Returns an error if `word` is not an allowed value.
+    ///
+    /// Only facets with a single vocabulary are checked.
     pub fn invalid_value_error(&self, flag: &str, word: &str) -> Option<Failure> {
         match &self.values {
             Kinds => choice::kind(flag, word).err(),
@@ -221,8 +219,8 @@ impl Facet {
         }
     }
 
-    /// Returns the label of `value`, in German for `de` and in English otherwise. `None` means that
-    /// the value is displayed as is.
+    /// Returns the label of `value`, if it has one. The label is German if `language` is `de`, and
+    /// English otherwise.
     pub fn label(&self, language: &str, value: &str) -> Option<&'static str> {
         match &self.values {
             Kinds if value == PRODUCTS && language == "de" => Some("Produkt"),
@@ -242,8 +240,7 @@ impl Facet {
     }
 }
 
-/// Returns the only term whose label contains `word`. For example, *Verkehr* matches *Mobilität und
-/// Verkehr*.
+/// Returns the only term whose label contains `word`.
 fn find_by_word(vocabularies: &[&Vocabulary], word: &str) -> Option<&'static Term> {
     let word = slugify(word);
     let contains_word = |label: &str| slugify(label).split('-').any(|part| part == word);
@@ -298,7 +295,7 @@ mod tests {
     }
 
     #[test]
-    fn labels_survive_comma_splitting() {
+    fn label_split_at_comma_is_rejoined() {
         for facet in FACETS.iter() {
             for value in facet.values() {
                 for label in ["de", "en"]

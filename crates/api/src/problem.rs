@@ -28,29 +28,29 @@ pub struct Problem {
     pub level: ProblemLevel,
     /// Display path, relative to the home directory if the file is inside it.
     pub file: String,
-    /// Line number, starting at 1; `null` if the problem is a missing item.
+    /// Line number, starting at 1, if the problem has a position.
     pub line: Option<u32>,
     /// Column in characters, starting at 1.
     pub column: Option<u32>,
     /// The field, such as `costs[0].eur`.
     pub key: Option<String>,
-    /// The violated rule. Identifies the Fluent message `problem-<slug>`.
+    /// Identifier of the violated rule. The localised message has the Fluent key `problem-<slug>`.
     pub slug: String,
     /// Message arguments.
     #[serde(default)]
     pub args: BTreeMap<String, String>,
-    /// The English message. Also the fallback if the slug is unknown.
+    /// The English message.
     pub message: String,
 }
 
 impl Problem {
-    /// Creates an error without a position, looking up the English message by `slug`.
+    /// Creates an error without a position.
     #[must_use]
     pub fn error(file: impl Into<String>, slug: &str, args: BTreeMap<String, String>) -> Self {
         Self::new(ProblemLevel::Error, file, slug, args)
     }
 
-    /// Creates a problem without a position, looking up the English message by `slug`.
+    /// Creates a problem without a position.
     #[must_use]
     pub fn new(
         level: ProblemLevel,
@@ -72,7 +72,7 @@ impl Problem {
         problem
     }
 
-    /// Creates an error for an invalid entry, using `reference` as the file name.
+    /// Creates an error for the invalid entry `reference`.
     #[must_use]
     pub fn from_violation(reference: impl Into<String>, violation: &Issue) -> Self {
         let args = violation
@@ -91,7 +91,7 @@ impl Problem {
         self
     }
 
-    /// Sets the field, which is also available to the message as `key`.
+    /// Sets the name of the affected field.
     #[must_use]
     pub fn with_key(mut self, key: impl Into<String>) -> Self {
         self.key = Some(key.into());
@@ -99,8 +99,7 @@ impl Problem {
         self
     }
 
-    /// Returns the localised message without the position, falling back to `message` if the slug is
-    /// unknown.
+    /// Returns the localised message, without the position.
     #[must_use]
     pub fn text(&self, language: Language) -> String {
         let mut args = Args::default();

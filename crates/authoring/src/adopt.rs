@@ -32,19 +32,18 @@ use kreisnetz_replica::storage::PublishedHead;
 const PREFIX: &str = "nachnutzung";
 /// Maximum slug length.
 const SLUG_BYTES_MAX: usize = 64;
-/// Default language in which an asset's requirements are shown.
+/// Default language for showing an asset's requirements.
 const LANGUAGE: &str = "de";
 
-/// A planned adoption.
 #[derive(Clone, Debug, Default)]
 struct PlannedAdoption {
     reference: String,
-    /// Name of the product, if no entry is adopted.
+    /// Name of the adopted product, if it has no catalog entry.
     product: Option<String>,
     adoption_ref: String,
     version: Option<String>,
     version_public: bool,
-    /// Arguments for the private record: our slug, the adopted entry and the version.
+    /// The version in use, to be recorded privately: adoption slug, adopted entry and version name.
     record: Option<(Slug, EntryRef, Option<String>)>,
     offered: Option<String>,
     digest: String,
@@ -57,23 +56,26 @@ struct PlannedAdoption {
     recalled: bool,
     discontinued: bool,
     files_unconfirmed: bool,
-    /// Whether our adoption referred to another entry of the solution.
+    /// Whether an existing adoption switches to another entry for the same software.
     is_moved: bool,
     warnings: Vec<Warning>,
 }
 
 impl<N: Announce> Authoring<N> {
-    /// Plans or declares an adoption.
+    /// Publishes an adoption, which states that this county uses an entry or a product. A dry run
+    /// only returns the plan.
     ///
-    /// The stage of a new adoption defaults to `interest`, or to `operation` for a product that is
-    /// named by URL or title. For an existing adoption, only the fields set in the request change;
-    /// in the `operation` stage, the confirmation date is also renewed.
+    /// The default stage is `interest`, or `operation` for a product named by URL or title.
+    ///
+    /// An update changes only the fields set in the request. It also renews the confirmation date
+    /// in the `operation` stage.
     ///
     /// # Errors
     ///
-    /// `not_found`, `withdrawn`, `recalled`, `ambiguous`, `not_admitted`, and the errors of
-    /// [`publish`](Self::publish). `usage` if a value or stage is invalid or the entry is our own.
-    /// `missing_input` if a field required by the stage is missing.
+    /// - `usage` if a value or stage is invalid or the entry is our own
+    /// - `missing_input` if a field required by the stage is missing
+    /// - `not_found`, `withdrawn`, `recalled`, `ambiguous`, `not_admitted`, and the errors of
+    ///   [`publish`](Self::publish)
     pub async fn adopt(&self, request: AdoptRequest) -> Result<ApiResponse<AdoptData>, Failure> {
         let options = std::sync::Arc::new(AdoptOptions::from_request(&request)?);
         let (input, shown, dry_run) = (
@@ -179,16 +181,16 @@ impl<N: Announce> Authoring<N> {
     }
 }
 
-/// The adopted entry and our adoption of it.
+/// The entry to adopt, and our existing adoption of it.
 pub(super) struct Selection {
     /// Reference of the adopted entry, `county/slug`.
     pub(super) name: String,
     pub(super) slug: Slug,
     pub(super) before: Option<Entry>,
     pub(super) adopted: AdoptionTarget,
-    /// Whether `before` refers to another entry of the solution.
+    /// Whether our existing adoption switches to another entry for the same software.
     pub(super) is_moved: bool,
-    /// Whether the reference names a version.
+    /// Whether the user asked for a specific version.
     is_pinned: bool,
 }
 
@@ -349,7 +351,7 @@ fn plan(
     Ok((plan, planned))
 }
 
-/// Returns the options with their documents resolved to our own assets.
+/// Returns a copy of `options` with the document names resolved to our assets.
 fn resolve_documents(
     sources: &PlanSources,
     options: &AdoptOptions,
@@ -377,8 +379,8 @@ fn resolve_documents(
     Ok(resolved)
 }
 
-/// Returns our current adoption of a mirror or product in the solution of `subject`. Adopting
-/// `subject` moves it there, so that we do not state the same use twice.
+/// Returns the slug of an existing adoption that can be moved to `subject`. It must be about the
+/// same software.
 fn movable(view: &View, subject: &Subject) -> Option<Slug> {
     let solutions = &view.derived.solutions;
     let entries = solutions.entries(subject).into_iter();
@@ -389,8 +391,7 @@ fn movable(view: &View, subject: &Subject) -> Option<Slug> {
         .next()
 }
 
-/// Whether the change starts or restarts an adoption, or advances its stage. Confirming and ending
-/// do not count.
+/// Whether `after` starts or restarts an adoption, or advances it to a later stage.
 pub(super) fn starts_or_advances(before: Option<&Entry>, after: &Entry) -> bool {
     let stage_index = |entry: &Entry| {
         STAGE
@@ -402,7 +403,6 @@ pub(super) fn starts_or_advances(before: Option<&Entry>, after: &Entry) -> bool 
         && (old.is_none() || old < new || before.and_then(Entry::state) == Some("ended"))
 }
 
-/// Resolves a reference to an entry and its publisher.
 fn resolve_provider<'v>(
     view: &'v View,
     reference: &Reference,
@@ -437,7 +437,7 @@ fn resolve_provider<'v>(
     }
 }
 
-/// Returns the entry and the version that an existing adoption stands for.
+/// Returns the entry and version that the adoption `before` refers to.
 fn existing_version(
     sources: &PlanSources,
     view: &View,
@@ -464,8 +464,7 @@ fn states_version(entry: &Entry) -> bool {
     })
 }
 
-/// Selects the entry version to adopt. An existing adoption keeps its version unless the request
-/// pins a version or asks for an update.
+/// Selects the version of an entry to adopt. An existing adoption keeps its version by default.
 fn select_version(
     sources: &PlanSources,
     view: &View,
@@ -586,7 +585,7 @@ fn select_version(
     })
 }
 
-/// Whether `after` only renews the confirmation date of `before`.
+/// Whether `before` and `after` differ only in their confirmation date.
 fn only_confirms(before: &Entry, after: &Entry) -> bool {
     let undated = |entry: &Entry| {
         let mut root = entry.root().clone();
@@ -599,17 +598,12 @@ fn only_confirms(before: &Entry, after: &Entry) -> bool {
     undated(before) == undated(after)
 }
 
-/// Resolves `pin` to a version name.
-///
-/// Returns `offered` if the pin selects the current version. Otherwise returns the pin's text as
-/// the name of another version.
+/// Resolves `pin` to a version name. `offered` is the name of the entry's current version.
 ///
 /// # Errors
 ///
-/// Returns the pin's text if it cannot name another version:
-///
-/// - The entry has no version name.
-/// - The pin is a number, but `offered` is not.
+/// Returns the text of `pin` if the entry does not name its versions, or if `pin` is a number but
+/// `offered` is not.
 fn resolve_pin<'a>(
     pin: &'a Pin,
     offered: Option<&'a str>,
@@ -624,7 +618,7 @@ fn resolve_pin<'a>(
     }
 }
 
-/// Loads the referenced entry, or returns `None` if it is not pinned or not stored locally.
+/// Loads the entry version that `about` refers to, if that version is stored.
 fn load_entry(sources: &PlanSources, about: &EntryRef) -> Result<Option<Entry>, Failure> {
     let Some((_, digest)) = about.pin() else {
         return Ok(None);
@@ -638,7 +632,7 @@ fn load_entry(sources: &PlanSources, about: &EntryRef) -> Result<Option<Entry>, 
         .map_err(|_| Failure::new(ErrorCode::StoreDamaged).with("ref", about.slug()))
 }
 
-/// Returns `nachnutzung-<slug>`, or a variant with the provider's name if that slug is taken.
+/// Returns an unused slug for a new adoption.
 fn free_slug(
     sources: &PlanSources,
     view: &View,
@@ -663,8 +657,7 @@ fn truncate_slug(name: &str) -> &str {
     name[..name.len().min(SLUG_BYTES_MAX)].trim_end_matches('-')
 }
 
-/// Validates the entry with the same rules that readers apply. If the stage requires a missing
-/// field, the error names the flag that sets it.
+/// Validates an adoption entry as other nodes would.
 pub(super) fn validate(entry: &Entry, own: &KnownPublisher, name: &str) -> Result<(), Failure> {
     let writer = own.writer();
     let Conformance::Nonconforming(violations) =

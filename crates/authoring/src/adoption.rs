@@ -25,18 +25,18 @@ const EFFORT_DAYS_MAX: u64 = 5000;
 
 /// The entry to adopt.
 pub(super) struct AdoptionTarget {
-    /// Pinned if the adopted entry is known.
+    /// Reference to the adopted entry, with its version if known.
     pub(super) about: EntryRef,
-    /// Whether the adoption states the version.
+    /// Whether the published adoption reveals which version is in use.
     pub(super) is_public: bool,
-    /// Whether the pinned entry describes the version in use.
+    /// Whether the reference points to the exact version in use.
     pub(super) is_exact: bool,
     /// Adopted version, if known.
     pub(super) version: Option<String>,
     /// Version that the publisher currently offers.
     pub(super) offered: Option<String>,
     pub(super) files: Option<ManifestSummary>,
-    /// Only set for assets.
+    /// Licence of the adopted entry. Only assets have a licence.
     pub(super) licence: Option<String>,
     /// Requirements that an adopter must meet.
     pub(super) needs: Option<String>,
@@ -46,8 +46,7 @@ pub(super) struct AdoptionTarget {
 }
 
 impl AdoptionTarget {
-    /// Returns the reference as it is signed. It is pinned only if the version is public and is
-    /// that of the pinned entry.
+    /// Returns the reference to publish in the adoption. A private or inexact version is omitted.
     pub(super) fn signed_reference(&self) -> EntryRef {
         let pin = self.about.pin().filter(|_| self.is_public && self.is_exact);
         self.about.clone().with_pin(pin)
@@ -61,15 +60,15 @@ pub(super) struct AdoptOptions {
     operating_model: Option<String>,
     ended_reason: Option<String>,
     note: Option<String>,
-    /// An empty text removes the field, also for `provider` and `contract_until`.
+    /// The new summary. An empty string removes the summary.
     summary: Option<String>,
     topics: Vec<&'static str>,
     provider: Option<String>,
     procurement: Option<String>,
     contract_until: Option<String>,
-    /// Names of own assets, as the user wrote them.
+    /// Names of our assets to attach as documents.
     pub(super) documents: Vec<String>,
-    /// The assets that `documents` resolve to.
+    /// References to the assets to attach as documents.
     pub(super) document_refs: Vec<EntryRef>,
     once_cents: Option<u64>,
     year_cents: Option<u64>,
@@ -146,8 +145,8 @@ impl AdoptOptions {
     }
 }
 
-/// Rejects a note that contains a personal name or a phone number. In a draft, such data only
-/// causes a warning. Notes are checked more strictly because they are signed without review.
+/// Rejects a note that contains a personal name or a phone number. A draft only gets a warning for
+/// such data, but a note is signed without review.
 pub(super) fn reject_personal_data(flag: &str, note: &str) -> Result<(), Failure> {
     let number = || {
         let first = person::find_phone_numbers(note).into_iter().next()?;
@@ -159,8 +158,8 @@ pub(super) fn reject_personal_data(flag: &str, note: &str) -> Result<(), Failure
     }
 }
 
-/// Rejects personal mailboxes in the texts of a request, and versions unless the request publishes
-/// the version. A version in the title is cut off later.
+/// Fails if `request` would reveal personal data, or a version number that should stay private. The
+/// caller must remove version numbers from the title.
 fn reject_private_data(request: &AdoptRequest) -> Result<(), Failure> {
     let title = request.title.as_deref().unwrap_or_default();
     if let Some(found) = privacy::personal_data(title) {
@@ -196,7 +195,7 @@ fn personal_data(flag: &str, value: &str) -> Failure {
         .with("value", value)
 }
 
-/// Returns the date in ISO form, or an empty text for empty input.
+/// Converts the end date of a contract to ISO format. Empty input stays empty.
 fn parse_contract_end(input: &str) -> Result<String, Failure> {
     match lenient::date(input) {
         Some(date) => Ok(date.to_string()),
@@ -237,7 +236,7 @@ fn invalid_value(flag: &str, value: &str, allowed: &str) -> Failure {
         .with("allowed", allowed)
 }
 
-/// Builds the tree of the new or updated adoption. The caller validates it.
+/// Builds a new or updated adoption entry. The caller must validate the result.
 pub(super) fn build_entry(
     slug: &Slug,
     adopted: &AdoptionTarget,
@@ -255,7 +254,8 @@ pub(super) fn build_entry(
     apply_options(slug, body, before, options, today)
 }
 
-/// Completes an adoption whose `body` already names the entry or product.
+/// Builds an adoption entry by applying `options` to `body`. `body` must already name the adopted
+/// entry or product.
 pub(super) fn apply_options(
     slug: &Slug,
     mut body: TreeMap,
@@ -338,8 +338,8 @@ fn new_root(slug: &Slug, today: Date) -> TreeMap {
     .collect()
 }
 
-/// Sets the stage and its date. Moving back clears the dates of later stages; restarting an ended
-/// adoption clears all dates.
+/// Sets the stage of an adoption and its date. Clears the dates of any later stages. Restarting an
+/// ended adoption clears all dates.
 fn set_stage(
     body: &mut TreeMap,
     before: Option<&str>,
@@ -395,8 +395,7 @@ fn set_stage(
     Ok(())
 }
 
-/// Returns the stage to which `after` must be reset to undo the change. Returns `None` if resetting
-/// the stage would not restore `before` exactly.
+/// Returns the stage of `before` if going back to that stage would undo the whole change.
 pub(super) fn previous_stage<'a>(before: &'a Entry, after: &Entry, today: Date) -> Option<&'a str> {
     let stage = before.state()?;
     let mut body = after.body()?.clone();
@@ -419,12 +418,13 @@ fn set_end(body: &mut TreeMap, stage: &str, options: &AdoptOptions) -> Result<()
     Ok(())
 }
 
-/// Sets the current year's cost for `basis`, keeping other years. If the list is full, drops the
-/// oldest cost with the same basis.
+/// Sets one of this year's costs. `basis` is the type of cost, such as `per-year`.
+///
+/// If the list is full, the oldest cost of that type is dropped.
 ///
 /// # Errors
 ///
-/// `usage` if a draft has itemised this year's costs, since a single amount cannot replace them.
+/// `usage` if this year's costs consist of several items.
 fn set_cost(
     body: &mut TreeMap,
     basis: &str,

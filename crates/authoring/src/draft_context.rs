@@ -19,7 +19,7 @@ use super::files::{FileLister, ProposalFiles};
 use kreisnetz_replica::derived::{KnownPublisher, NamingError};
 use kreisnetz_replica::storage::referenced_versions;
 
-/// Provides the lookups needed to resolve drafts into entries.
+/// The data needed to convert drafts into entries.
 pub(crate) struct DraftContext {
     view: View,
     reader: Reader,
@@ -27,17 +27,16 @@ pub(crate) struct DraftContext {
     today: Date,
     files: FileLister,
     predecessors: BTreeSet<Ags>,
-    /// Sequence number of the head that this run will sign.
+    /// Sequence number of the catalog version to be signed.
     next_seq: u64,
-    /// The publishing node, if its entry is maintained automatically.
+    /// This node's peer ID and addresses, if they are published automatically.
     node: Option<LocalNode>,
-    /// Entries resolved so far in this run.
+    /// The entries that were converted from drafts so far.
     resolved: RefCell<BTreeMap<Slug, Entry>>,
 }
 
 impl DraftContext {
-    /// Creates the context for one run. `files` is the folder that contains one subfolder per
-    /// asset.
+    /// Creates a context. `files` is the folder that has one subfolder per asset.
     pub(crate) fn new(
         view: View,
         reader: Reader,
@@ -60,45 +59,45 @@ impl DraftContext {
         }
     }
 
-    /// Fills in the `node` entry from the current state of the publishing node.
+    /// Sets the peer ID and addresses that are written into the `node` entry.
     pub(crate) fn with_node(self, node: Option<LocalNode>) -> Self {
         Self { node, ..self }
     }
 
-    /// Lists the files of `proposal`, if any, instead of those in the drafts folder.
+    /// Reads asset files from `proposal`, if given, instead of the drafts folder.
     pub(crate) fn with_proposal(mut self, proposal: Option<ProposalFiles>) -> Self {
         self.files.proposal = proposal;
         self
     }
 
-    /// Registers an entry so that later drafts in this run can refer to it.
+    /// Adds an entry so that later drafts can refer to it.
     pub(crate) fn add_resolved(&self, entry: Entry) {
         self.resolved
             .borrow_mut()
             .insert(entry.slug().clone(), entry);
     }
 
-    /// Whether `name`, the part of a reference before the `/`, resolves to our own publisher.
+    /// Whether the publisher name `name` refers to us.
     pub(crate) fn is_own(&self, name: &str) -> bool {
         self.resolve(name)
             .is_ok_and(|(id, _)| id == self.view.own())
     }
 
-    /// Whether our catalog has a live entry for `slug`.
+    /// Whether our catalog currently contains the entry `slug`.
     pub(crate) fn is_published(&self, slug: &Slug) -> bool {
         self.reader
             .leaf(&self.view.own(), slug)
             .is_ok_and(|leaf| leaf.is_some_and(|leaf| leaf.entry().is_some()))
     }
 
-    /// Whether our catalog has a tombstone for `slug`.
+    /// Whether we have withdrawn the entry `slug`.
     pub(crate) fn is_withdrawn(&self, slug: &Slug) -> bool {
         self.reader
             .leaf(&self.view.own(), slug)
             .is_ok_and(|leaf| leaf.is_some_and(|leaf| leaf.entry().is_none()))
     }
 
-    /// Whether our catalog has a permanent tombstone for `slug`.
+    /// Whether we have permanently withdrawn the entry `slug`.
     pub(crate) fn is_recalled(&self, slug: &Slug) -> bool {
         self.reader
             .leaf(&self.view.own(), slug)
@@ -115,9 +114,8 @@ impl DraftContext {
         }
     }
 
-    /// Resolves `pin` to an older version that one of our published entries already references.
-    /// This keeps the draft of an adoption or evaluation valid after the referenced entry has been
-    /// updated.
+    /// Finds the version `pin` among the versions that our published entries refer to. This keeps a
+    /// draft valid after the entry that it refers to is updated.
     fn find_referenced_version(
         &self,
         publisher: &PublisherId,
@@ -142,7 +140,8 @@ impl DraftContext {
         self.view.derived.publisher(publisher)?.identity.ags()
     }
 
-    /// Returns a live entry with the `rev` of its leaf.
+    /// Returns an entry and the sequence number of its last change. Fails if it is unknown or
+    /// withdrawn.
     fn live_entry(&self, publisher: &PublisherId, slug: &Slug) -> Result<(u64, Entry), RefError> {
         let leaf = self
             .reader

@@ -6,19 +6,19 @@ use std::ops::Range;
 use kreisnetz_entries::person;
 use kreisnetz_entries::text::slugify;
 
-/// Last labels of host names that are not on the internet.
+/// Top-level domains of internal networks.
 const INTERNAL_DOMAINS: &str = "local lan intern internal intra intranet home corp localhost loc";
-/// Pages that only an installation has.
+/// Words that mark a URL as a login page.
 const LOGIN_PAGES: &str = "login signin logon";
 /// Query parameters that select a page.
 const PAGE_PARAMETERS: &str = "id p page_id title q type";
-/// Words that make the next number a version.
+/// Words that introduce a version number.
 const VERSION_WORDS: &str = "version versionsstand release ver build patch patchlevel";
-/// Prefixes that make a number a version, as in `v5` and `CU23`.
+/// Prefixes of version numbers, as in `v5` and `CU23`.
 const VERSION_PREFIXES: &str = "v cu sp";
-/// Words in a sentence that make a following `7.13` a version.
+/// Words that can introduce a version number in a sentence, as in "still running 7.13".
 const RUNNING_WORDS: &str = "auf noch ist stand aktuell derzeit installiert on is still running";
-/// Minimum length of a token in an address.
+/// Minimum length of an access token in a URL.
 const TOKEN_MIN: usize = 20;
 
 fn is_in(list: &str, word: &str) -> bool {
@@ -34,10 +34,10 @@ pub(crate) fn personal_data(text: &str) -> Option<String> {
 
 /// A number in a text, such as `5` or `7.13.2`.
 struct Number<'a> {
-    /// Includes a word or prefix that marks the number as a version.
+    /// Position of the number in the text, including a prefix such as `v`.
     range: Range<usize>,
     is_marked: bool,
-    /// Number of dotted parts. Dates, amounts and the slogan `4.0` count as one.
+    /// Number of dot-separated parts. Dates, amounts and `4.0` count as one part.
     parts: usize,
     word_before: &'a str,
 }
@@ -83,9 +83,10 @@ fn is_date_or_amount(digits: &str) -> bool {
     }
 }
 
-/// Cuts a product name before a version such as `5.2.1`, `v5` or `Version 5`.
+/// Returns a product name without its version, such as `5.2.1` or `v5`.
 ///
-/// A whole number stays, as in `Windows 11`. So does `4.0`, which is a slogan.
+/// Names such as `Windows 11` and `Verwaltung 4.0` are unchanged. Any text after a version is
+/// removed too.
 pub(crate) fn without_version(name: &str) -> &str {
     numbers(name)
         .filter(|number| number.is_marked || number.parts > 1)
@@ -95,10 +96,7 @@ pub(crate) fn without_version(name: &str) -> &str {
         .unwrap_or(name)
 }
 
-/// Returns the first version in a text about `product`.
-///
-/// A bare `2.1` may belong to a standard or a department. It only counts after the product's name
-/// or after a word such as "auf".
+/// Returns the first number in `text` that looks like a version of `product`.
 pub(crate) fn stated_version<'a>(text: &'a str, product: &str) -> Option<&'a str> {
     let is_introduced =
         |word: &str| !word.is_empty() && (is_in(RUNNING_WORDS, word) || is_in(product, word));
@@ -107,15 +105,15 @@ pub(crate) fn stated_version<'a>(text: &'a str, product: &str) -> Option<&'a str
         .map(|number| &text[number.range])
 }
 
-/// Splits a URL into scheme with host, and the rest.
+/// Splits a URL after its host.
 fn split_origin(url: &str) -> (&str, &str) {
     let host = url.find("://").map_or(0, |at| at + 3);
     let rest = url[host..].find(['/', '?', '#']);
     url.split_at(rest.map_or(url.len(), |at| host + at))
 }
 
-/// Whether `url` leads to an installation rather than to a product page. That includes every host
-/// whose name contains the slug `own_domain`.
+/// Whether `url` points to an internal installation. Hosts that contain `own_domain` count as
+/// internal.
 pub(crate) fn is_internal(url: &str, own_domain: Option<&str>) -> bool {
     let (origin, rest) = split_origin(url);
     let host = origin.rsplit('/').next().unwrap_or_default();
@@ -133,8 +131,7 @@ pub(crate) fn contains_slug(text: &str, slug: &str) -> bool {
     format!("-{}-", slugify(text)).contains(&format!("-{slug}-"))
 }
 
-/// Cuts `url` before a version, a token or an e-mail address. Keeps only the parameters that select
-/// a page.
+/// Shortens `url` so that it contains no version number, access token or e-mail address.
 #[must_use]
 pub fn public_url(url: &str) -> String {
     let (origin, rest) = split_origin(url);
@@ -205,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn finds_versions_in_sentences() {
+    fn detects_version_numbers_in_free_text() {
         for (text, expected) in [
             ("läuft noch auf 7.13.2 (Update folgt)", Some("7.13.2")),
             ("läuft noch auf 7.13.", Some("7.13")),
@@ -221,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn shortens_addresses() {
+    fn removes_private_parts_from_urls() {
         for (rest, expected) in [
             ("/?token=SECRET123&user=max@kreis.de", "/"),
             ("/wiki/download/7.13.2?id=5", "/wiki/download/"),

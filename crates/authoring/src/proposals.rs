@@ -37,7 +37,7 @@ use crate::{Announce, Authoring};
 /// Maximum length of a comment in characters.
 const COMMENT_CHARS_MAX: usize = 4_000;
 
-/// Serves one request of one user. Must be used on a blocking thread.
+/// Handles the proposal operations of one web request. Its methods block.
 pub struct ProposalDesk<'a, N> {
     pub proposals: &'a Proposals,
     pub authoring: &'a Authoring<N>,
@@ -248,7 +248,8 @@ impl<N: Announce> ProposalDesk<'_, N> {
         Ok((record, target))
     }
 
-    /// Reads a proposal and merges it with its entry. It stays readable if the entry is gone.
+    /// Reads a proposal and updates it with its entry's published values. The inner `Result` is the
+    /// entry.
     fn read(&self, id: &str) -> Result<(Record, Result<Target, Failure>), Failure> {
         let mut record = self.proposals.read(id)?.ok_or_else(not_found)?;
         let (action, created) = (&record.summary.action, record.created.as_deref());

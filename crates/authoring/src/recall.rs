@@ -21,18 +21,18 @@ use super::{Announce, Authoring, PlanSources, View};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{is_version_range, may_cover};
 
-/// Bytes of the recalled entry's slug that fit into the slug of a recall.
+/// Maximum length of an entry's slug within the slug of its recall.
 const STEM_BYTES_MAX: usize = 46;
 /// Link types that identify a product.
 const ADDRESS_LINKS: [&str; 2] = ["repository", "homepage"];
 
 impl<N: Announce> Authoring<N> {
-    /// Plans or publishes a recall, or the all-clear for existing ones.
+    /// Publishes or lifts a recall of one of our entries. A dry run only returns the plan.
     ///
     /// # Errors
     ///
-    /// `usage` unless exactly one text is given, `not_found`, and the errors of
-    /// [`publish`](Self::publish).
+    /// - `usage` unless the request has exactly one of a reason and an all-clear text
+    /// - `not_found`, and the errors of [`publish`](Self::publish)
     pub async fn recall(
         &self,
         request: RecallRequest,
@@ -51,7 +51,7 @@ impl<N: Announce> Authoring<N> {
     }
 }
 
-/// Warns if the named versions may not be the intended ones. Only the current version is known.
+/// Returns warnings about likely mistakes in a recall's version numbers.
 pub(super) fn version_warnings(
     sources: &PlanSources,
     request: &RecallRequest,
@@ -149,7 +149,7 @@ pub(super) fn plan(
     Plan::new(sources, view.clone(), next, change_set)
 }
 
-/// The title and addresses by which counties may list recalled software as a product.
+/// The title and URLs of recalled software.
 struct Product {
     title: String,
     addresses: Vec<String>,
@@ -163,7 +163,7 @@ impl Product {
         Self::new(title, asset.asset_type(), asset.repository(), linked)
     }
 
-    /// Reads the draft, which is all that remains of a withdrawn entry.
+    /// Reads the product from the draft `slug`.
     fn of_draft(sources: &PlanSources, slug: &Slug) -> Option<Self> {
         let file = format!("{slug}.toml");
         let text = read_draft(&sources.drafts.join(&file)).ok()?;
@@ -204,8 +204,8 @@ impl Product {
     }
 }
 
-/// Builds a recall. Its slug depends on its content, so that a second run changes nothing, and two
-/// copies of a home cannot overwrite each other's recalls.
+/// Builds a recall entry. Its slug is derived from its content, so repeating a recall changes
+/// nothing.
 fn new_recall(about: &EntryRef, versions: &[&str], reason: &str, today: &Tree) -> TreeMap {
     let mut body = TreeMap::default();
     body.insert("about", about.to_tree());
@@ -231,8 +231,8 @@ fn new_recall(about: &EntryRef, versions: &[&str], reason: &str, today: &Tree) -
     .collect()
 }
 
-/// Returns our recalls of `slug` with the all-clear added. If `versions` is not empty, selects the
-/// recalls that name no other version.
+/// Returns our active recalls of `slug` with the all-clear `text` added. A non-empty `versions`
+/// selects only the recalls that are limited to those versions.
 fn cleared(
     sources: &PlanSources,
     view: &View,

@@ -26,7 +26,7 @@ use crate::test_home::test_home;
 use kreisnetz_home::{Home, own_identity};
 use kreisnetz_replica::storage;
 
-/// Maximum number of index polls, 10 ms apart, before a test fails.
+/// Maximum number of times that a test polls the search index.
 const POLLS_MAX: usize = 40_000;
 const SERVICE: &str = r#"
 kind = "service"
@@ -62,7 +62,6 @@ cost = "free"
 valid_until = 2027-06-30
 "#;
 
-/// A test county with its home and storage thread.
 struct TestNode {
     folder: TempDir,
     authoring: Authoring<NoNetwork>,
@@ -134,7 +133,7 @@ impl TestNode {
         fs::write(self.drafts().join(format!("{slug}.toml")), text).unwrap();
     }
 
-    /// Reads all drafts, like the CLI.
+    /// Returns a request to publish all drafts.
     fn request(&self) -> PublishRequest {
         let mut drafts: Vec<DraftText> = fs::read_dir(self.drafts())
             .unwrap()
@@ -161,7 +160,7 @@ impl TestNode {
         }
     }
 
-    /// Reads all drafts and marks them as unchanged since publication.
+    /// Returns a request to publish all drafts, with each marked as unedited.
     fn unedited_request(&self) -> PublishRequest {
         let request = self.request();
         PublishRequest {
@@ -210,7 +209,7 @@ impl TestNode {
             .collect()
     }
 
-    /// Waits until a search returns `number` hits. Pulled catalogs are indexed asynchronously.
+    /// Waits until a search returns `number` hits.
     async fn wait_for_hits(&self, text: &str, number: usize) -> Vec<String> {
         for _ in 0..POLLS_MAX {
             let found = self.search(text);
@@ -222,7 +221,7 @@ impl TestNode {
         self.search(text)
     }
 
-    /// Copies the entire catalog to `other`, simulating a pull.
+    /// Copies this node's catalog to `other`.
     async fn replicate_to(&self, other: &Self) -> StoreOutcome {
         let view = self.authoring.sources.view();
         let identity = view
@@ -757,7 +756,7 @@ async fn restoring_files_does_not_revert_the_entry() {
 }
 
 #[tokio::test]
-async fn signs_only_confirmed_plan() {
+async fn signing_fails_if_plan_changed_after_confirmation() {
     let [uelzen] = network(["uelzen"]);
     uelzen.write("buergerbus", SERVICE);
     let plan = uelzen
@@ -978,7 +977,7 @@ async fn shutdown_flushes_index() {
 }
 
 #[tokio::test]
-async fn own_entry_is_indexed_even_when_index_has_a_backlog() {
+async fn own_entry_is_searchable_despite_index_backlog() {
     let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
@@ -1054,7 +1053,7 @@ async fn rejects_catalog_that_does_not_match_its_head() {
     assert!(coesfeld.store_view.derived().head(&view.own()).is_none());
 }
 
-/// Uelzen publishes its bus service, and Lüchow-Dannenberg has a copy.
+/// Returns two nodes. The first has published a bus service and replicated it to the second.
 async fn with_bus() -> [TestNode; 2] {
     let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
     uelzen.write("buergerbus", SERVICE);
@@ -1152,7 +1151,7 @@ async fn note_must_not_name_a_person() {
 }
 
 #[tokio::test]
-async fn confirmation_survives_a_node_entry_update() {
+async fn confirmed_plan_stays_valid_after_address_change() {
     let [uelzen] = network(["uelzen"]);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
     let entry = changes::published_entry(
@@ -1438,7 +1437,7 @@ async fn adopts_older_version_by_name() {
 }
 
 #[tokio::test]
-async fn update_on_a_later_day_signs_nothing() {
+async fn updating_the_private_version_signs_nothing() {
     let [uelzen, mut luechow] = network(["uelzen", "luechow-dannenberg"]);
     for (version, now) in [
         ("2.1.0", "2026-11-23T13:00:00Z"),
@@ -1542,7 +1541,7 @@ async fn recall_prevents_adoption_unless_overridden() {
 }
 
 #[tokio::test]
-async fn draft_can_be_republished_after_its_subject_changes() {
+async fn draft_stays_valid_when_referenced_entry_changes() {
     let [uelzen, luechow] = with_bus().await;
     let opinion = |text: &str| {
         format!(

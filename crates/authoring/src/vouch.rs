@@ -25,14 +25,16 @@ use super::{Announce, Authoring, PlanSources, View};
 use kreisnetz_query::{naming_failure, vouch_items};
 use kreisnetz_replica::derived::{KnownPublisher, NamingError};
 
-/// Default method by which the check digits were compared.
+/// Default method for verifying a publisher's identity.
 const DEFAULT_METHOD: &str = "phone";
-/// Number of hex digits of a partner's ID used in the slug of a vouch.
+/// Number of hex digits of a partner's ID to use in a slug.
 const SLUG_ID_DIGITS: usize = 16;
 
 impl<N: Announce> Authoring<N> {
-    /// Plans or publishes a vouch. If we already vouch for another identity with the same AGS, that
-    /// vouch is replaced.
+    /// Publishes a vouch, which states that another publisher's identity is genuine. A dry run only
+    /// returns the plan.
+    ///
+    /// Replaces our previous vouch for the same county or municipality.
     ///
     /// # Errors
     ///
@@ -137,7 +139,7 @@ pub(super) fn plan(
     Ok((plan, issued))
 }
 
-/// Returns the slug, or the id if another identity has the same slug.
+/// Returns the publisher's slug, or its ID if the slug is ambiguous.
 fn unique_name(view: &View, known: &KnownPublisher) -> String {
     let slug = known.stable_slug();
     let namesakes = view
@@ -152,8 +154,7 @@ fn unique_name(view: &View, known: &KnownPublisher) -> String {
     }
 }
 
-/// Resolves the identity to vouch for. If several identities have the same AGS, `county` must be
-/// the exact id or slug of one of them.
+/// Resolves the name `county` to a publisher. Fails if the name is ambiguous.
 pub(super) fn resolve<'v>(view: &'v View, county: &str) -> Result<&'v KnownPublisher, Failure> {
     let (id, known) = (view.membership.resolve(&view.derived, county)).map_err(|error| {
         let failure = naming_failure(county, error);
@@ -204,13 +205,12 @@ fn check_eligible(
     Ok(())
 }
 
-/// Whether two vouches are for the same AGS or partner. An author has only one vouch per subject.
+/// Whether two vouches are for the same county, municipality or partner organisation.
 fn has_same_subject(one: &Vouch, other: &Vouch) -> bool {
     one.ags() == other.ags() && (one.ags().is_some() || one.publisher() == other.publisher())
 }
 
-/// Returns the slug of our existing vouch for this subject, or `vouch-<AGS or id>` if there is
-/// none.
+/// Returns the slug for `vouch`. An existing vouch for the same organisation keeps its slug.
 fn slug_for(view: &View, vouch: &Vouch) -> Result<Slug, Failure> {
     let own = view.own();
     let mut existing = view.derived.vouches.by_author(&own);
@@ -220,8 +220,9 @@ fn slug_for(view: &View, vouch: &Vouch) -> Result<Slug, Failure> {
     }
 }
 
-/// Returns the AGS of the vouched-for publisher, or a prefix of its ID. Its name is not used,
-/// because it could not erase that name from our catalog.
+/// Returns the municipality code or shortened ID of the publisher that receives `vouch`.
+///
+/// Names are avoided, because their owners could not erase them from our catalog.
 fn subject(vouch: &Vouch) -> String {
     vouch.ags().map_or_else(
         || (vouch.publisher().to_string().chars().take(SLUG_ID_DIGITS)).collect(),
@@ -265,7 +266,7 @@ fn build_entry(
     Entry::parse(&Tree::Map(root).encode()).map_err(Failure::internal)
 }
 
-/// Rejects a vouch that exceeds the limit, or that would push another vouch over the limit.
+/// Fails if adding `vouch` would exceed the limit on our vouches.
 fn require_capacity(view: &View, vouch: &Vouch, changes: &[Change]) -> Result<(), Failure> {
     let own = view.own();
     let mut register = view.membership.current_register(&view.derived);

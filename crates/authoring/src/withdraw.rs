@@ -91,10 +91,7 @@ impl<N: Announce> Authoring<N> {
         Ok(response)
     }
 
-    /// Warns if the erased entry is still live in another catalog. Two places are checked:
-    ///
-    /// - The predecessor's catalog, if our entry was copied from there.
-    /// - The same slug in the catalog of any other member with our AGS.
+    /// Returns a warning if our predecessor or previous identity still publishes the erased entry.
     fn originals_warning(&self, slug: &str) -> Result<Option<Warning>, Failure> {
         let (view, Ok(slug)) = (self.sources.view(), slug.parse::<Slug>()) else {
             return Ok(None);
@@ -117,7 +114,7 @@ impl<N: Announce> Authoring<N> {
         Ok((!names.is_empty()).then(|| Warning::new("original_remains", Some(names.join(", ")))))
     }
 
-    /// Warns if an entry is withdrawn as recalled and no recall tells its users why.
+    /// Returns a warning if an entry is withdrawn as recalled, but has no recall notice.
     fn unexplained_warning(&self, slug: &str, reason: &str) -> Option<Warning> {
         let view = self.sources.view();
         let subject = (view.own(), slug.parse().ok()?);
@@ -126,7 +123,7 @@ impl<N: Announce> Authoring<N> {
             .then(|| Warning::new("recall_unexplained", Some(slug.to_owned())))
     }
 
-    /// Warns if withdrawing this entry makes the predecessor's original visible again.
+    /// Returns a warning if withdrawing a copied entry makes the original visible again.
     fn predecessor_warning(&self, slug: &str) -> Option<Warning> {
         let view = self.sources.view();
         let own = (view.own(), slug.parse().ok()?);
@@ -137,7 +134,7 @@ impl<N: Announce> Authoring<N> {
             .then(|| Warning::new("predecessor_returns", Some(name)))
     }
 
-    /// Moves the drafts aside and returns a warning with their new location, if there were any.
+    /// Moves the drafts of `slugs` aside. Returns a warning with their new location.
     async fn set_drafts_aside(&self, slugs: BTreeSet<Slug>) -> Result<Option<Warning>, Failure> {
         let (drafts, now) = (self.sources.drafts.clone(), self.sources.clock.now());
         blocking(move || {

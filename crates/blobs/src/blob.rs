@@ -7,7 +7,7 @@ use bao_tree::{BaoTree, BlockSize, ChunkNum, ChunkRanges};
 use kreisnetz_catalog::groups::{GROUP_BYTES, Groups, group_count};
 use kreisnetz_entries::manifest::ManifestFile;
 
-/// log₂ of the number of 1 KiB chunks per group.
+/// Base-2 logarithm of the number of BLAKE3 chunks per group.
 const GROUP_CHUNKS_LOG: u8 = 4;
 /// Number of BLAKE3 chunks per group.
 pub(crate) const GROUP_CHUNKS: u64 = 1 << GROUP_CHUNKS_LOG;
@@ -16,7 +16,7 @@ const _: () = assert!(
     "tree block size must equal the group size"
 );
 
-/// Content address of a file. Files with equal content are the same blob.
+/// A file, identified by its hash and size.
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct Blob {
     root: [u8; 32],
@@ -41,13 +41,13 @@ impl Blob {
         self.size
     }
 
-    /// Returns all groups of the file.
+    /// Returns the set of all 16 KiB chunk groups of the file.
     #[must_use]
     pub fn groups(&self) -> Groups {
         Groups::all(self.size)
     }
 
-    /// Returns the encoded size of a slice of `groups`: the data plus 64 bytes per parent node.
+    /// Returns the transfer size of the chunk groups in `groups`, including their hashes.
     #[must_use]
     pub fn slice_bytes(&self, groups: &Groups) -> u64 {
         if groups.is_empty() {
@@ -69,7 +69,7 @@ impl Blob {
             .sum()
     }
 
-    /// Whether `slice` is a valid encoding of `groups` of this file.
+    /// Whether `slice` is a valid encoding of the given chunk groups of this file.
     #[must_use]
     pub fn is_valid_slice(&self, groups: &Groups, slice: &[u8]) -> bool {
         let ranges = chunk_ranges(groups);
@@ -78,7 +78,7 @@ impl Blob {
                 .all(|item| item.is_ok())
     }
 
-    /// Verifies a slice of all groups and returns the content of the file.
+    /// Decodes the whole file from `slice`. Returns `None` if verification fails.
     #[must_use]
     pub fn decode(&self, slice: &[u8]) -> Option<Vec<u8>> {
         let (ranges, mut content) = (chunk_ranges(&self.groups()), Vec::new());
@@ -103,8 +103,9 @@ impl Blob {
         groups.end() <= group_count(self.size)
     }
 
-    /// Returns the blob's file name. It includes the size, so that a peer cannot overwrite a file
-    /// by claiming a wrong size for its hash.
+    /// Returns the blob's file name on disk.
+    ///
+    /// The name includes the size, so a peer cannot overwrite a file by claiming a wrong size.
     pub(crate) fn file_name(&self) -> String {
         format!("{}-{}", hex::encode(self.root), self.size)
     }

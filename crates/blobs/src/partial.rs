@@ -16,14 +16,13 @@ use crate::blob::{GROUP_CHUNKS, chunk_ranges};
 use crate::outboard::OutboardFile;
 use crate::{Blob, WriteError};
 
-/// Maximum number of groups per write. Groups are batched because most of the file system's cost is
-/// per call.
+/// Maximum number of chunk groups that are written in one system call.
 const BATCH_GROUPS: usize = 16;
 
 /// State shared by all open handles to a partial file.
 #[derive(Debug, Default)]
 pub(crate) struct SharedState {
-    /// The stored groups. `None` until the file has been scanned.
+    /// The chunk groups that are on disk. `None` until the file has been scanned.
     stored_groups: Mutex<Option<Groups>>,
 }
 
@@ -36,7 +35,8 @@ impl SharedState {
     }
 }
 
-/// An open partial file. Several threads may write different groups concurrently.
+/// An open file that is still being downloaded. Several threads may write different parts of it
+/// concurrently.
 #[derive(Debug)]
 pub struct PartialFile {
     blob: Blob,
@@ -46,13 +46,13 @@ pub struct PartialFile {
     state: Arc<SharedState>,
 }
 
-/// Error receiving a slice. Groups verified before the error remain stored.
+/// Error receiving part of a file. Previously verified data is kept.
 #[derive(Debug, thiserror::Error)]
 pub enum ReceiveError {
-    /// The slice failed verification. The sender is to blame.
+    /// A chunk group does not match its hash. The sender is at fault.
     #[error("group {group} failed verification")]
     InvalidGroup {
-        /// The first invalid group.
+        /// Index of the first invalid chunk group.
         group: u64,
     },
     /// The slice was truncated or could not be read.
@@ -64,8 +64,7 @@ pub enum ReceiveError {
 }
 
 impl PartialFile {
-    /// Opens or creates the data and outboard files. They are sparse, so disk space is allocated on
-    /// write.
+    /// Opens or creates the sparse files for the data and its hash tree.
     pub(crate) fn open(
         folder: &Path,
         blob: Blob,
@@ -103,21 +102,22 @@ impl PartialFile {
         &self.blob
     }
 
-    /// Returns the stored groups.
+    /// Returns the chunk groups that have been verified and written.
     #[must_use]
     pub fn stored_groups(&self) -> Groups {
         lock(&self.state.stored_groups).clone().unwrap_or_default()
     }
 
-    /// Decodes a slice produced by [`BlobStore::slice`](crate::BlobStore::slice) and writes each
-    /// group once it is verified. Calls `on_group` with the index of each written group.
+    /// Reads chunk groups from `source`, verifies them and writes them to the file without syncing.
     ///
-    /// Parent hashes are written before their group. No sync is needed: after a crash, reopening
-    /// the file rehashes it to find the valid groups.
+    /// `source` must yield the output of [`BlobStore::slice`](crate::BlobStore::slice). `on_group`
+    /// is called with the index of each written group.
+    ///
+    /// After a crash, the file is hashed again to find the valid groups.
     ///
     /// # Errors
     ///
-    /// Fails if the slice is invalid or truncated, or if writing fails.
+    /// Fails if the data is invalid or truncated, or if writing fails.
     pub fn receive(
         &self,
         groups: &Groups,
@@ -157,7 +157,8 @@ impl PartialFile {
         Ok(self.write_batch(&mut batch, on_group)?)
     }
 
-    /// Writes a run of consecutive verified groups and clears `batch`.
+    /// Writes the chunk groups in `batch` to the file, and clears `batch`. The groups must be
+    /// consecutive and verified.
     fn write_batch(
         &self,
         batch: &mut Vec<Leaf>,
@@ -217,7 +218,7 @@ impl PartialFile {
         Ok(is_match)
     }
 
-    /// Syncs the data and outboard files to disk.
+    /// Syncs the data and its hash tree to disk.
     pub(crate) fn sync(&self) -> Result<(), WriteError> {
         if let Some(outboard) = &self.outboard {
             outboard
@@ -233,7 +234,7 @@ impl PartialFile {
         (&self.data, self.outboard.as_ref())
     }
 
-    /// Scans the file for valid groups, once per process.
+    /// Scans the file for valid chunk groups. Only the first call has an effect.
     fn scan_once(&self) -> Result<(), WriteError> {
         let mut stored_groups = lock(&self.state.stored_groups);
         if stored_groups.is_none() {
@@ -246,7 +247,7 @@ impl PartialFile {
     }
 }
 
-/// Returns the groups that verify against the root.
+/// Returns the chunk groups in `data` that match the blob's hash.
 fn valid_groups(blob: &Blob, data: &File, outboard: Option<&File>) -> io::Result<Groups> {
     let mut groups = Groups::none();
     add_valid_groups(
@@ -259,7 +260,7 @@ fn valid_groups(blob: &Blob, data: &File, outboard: Option<&File>) -> io::Result
     Ok(groups)
 }
 
-/// Adds the groups in `range` that pass verification, finding them by bisection.
+/// Finds the valid chunk groups in `range` by bisection.
 fn add_valid_groups(
     blob: &Blob,
     data: &File,
@@ -289,7 +290,7 @@ fn add_valid_groups(
     Ok(())
 }
 
-/// Returns the path of the outboard file.
+/// Returns the path of the hash tree for the file at `path`.
 pub(crate) fn outboard_path(path: &Path) -> PathBuf {
     path.with_extension("tree")
 }
@@ -319,7 +320,8 @@ struct TeeReader<'f, R> {
     source: R,
     target: &'f File,
     offset: u64,
-    /// The write error, kept separately so that it is not mistaken for a read error.
+    /// The error from writing the copy, if any. It is kept separately so that it is not mistaken
+    /// for a read error.
     write_error: Option<io::Error>,
 }
 

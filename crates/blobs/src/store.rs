@@ -32,7 +32,7 @@ use crate::outboard::OutboardFile;
 use crate::partial::{SharedState, outboard_path};
 use crate::{Blob, PartialFile, WriteError};
 
-/// Maximum number of files to sync individually. Larger batches use `syncfs`.
+/// Maximum number of files to sync individually instead of syncing the whole file system.
 const INDIVIDUAL_SYNCS_MAX: usize = 8;
 
 /// Stores the files of assets. The caller must ensure that only one process uses the folder.
@@ -44,17 +44,17 @@ pub struct BlobStore {
     /// State of the partial files opened since startup.
     partials: Mutex<BTreeMap<Blob, Arc<SharedState>>>,
     checksums: checksum::Cache,
-    /// Held during renames, so that a file is not opened while it is being moved.
+    /// Lock that prevents opening a file while it is being renamed.
     rename_lock: Mutex<()>,
 }
 
-/// Error reading a slice.
+/// Error reading part of a file.
 #[derive(Debug, thiserror::Error)]
 pub enum SliceError {
-    /// Some of the requested groups are not stored.
+    /// Some of the requested chunk groups are not stored.
     #[error("requested groups are not stored")]
     NotStored,
-    /// The file is corrupt on disk. It becomes a partial file and keeps its valid groups.
+    /// The file is corrupt on disk, and has been marked as incomplete. Its intact parts are kept.
     #[error("file is corrupt on disk")]
     Corrupt,
     #[error("failed to read file: {0}")]
@@ -71,11 +71,12 @@ pub enum ImportError {
     Write(#[from] WriteError),
 }
 
-/// Reads a small, complete file from a store's folder. The store need not be open.
+/// Reads a file from the store in `folder` without opening the store. Returns `None` if the file is
+/// missing or corrupt.
 ///
 /// # Errors
 ///
-/// I/O errors. A file that does not match both of its digests counts as absent.
+/// Fails on I/O errors.
 pub fn read_complete(folder: &Path, file: &ManifestFile) -> io::Result<Option<Vec<u8>>> {
     match fs::read(folder.join("files").join(Blob::from(file).file_name())) {
         Ok(bytes) => Ok(Some(bytes).filter(|bytes| {
@@ -92,7 +93,7 @@ impl BlobStore {
     ///
     /// # Errors
     ///
-    /// Fails if the folders cannot be created or the records of kept assets cannot be read.
+    /// Fails on I/O errors, or if a retention record is unreadable.
     pub fn open(folder: &Path, limits: Limits) -> Result<Self, WriteError> {
         for part in ["files", "partial", "kept"] {
             let path = folder.join(part);
@@ -116,8 +117,8 @@ impl BlobStore {
             .is_ok_and(|metadata| metadata.is_file() && metadata.len() == blob.size())
     }
 
-    /// Returns the stored groups of a file. A partial file is rehashed on first access after
-    /// startup.
+    /// Returns the chunk groups of a file that are on disk. The first call hashes an incomplete
+    /// file.
     ///
     /// # Errors
     ///
@@ -133,8 +134,7 @@ impl BlobStore {
         }
     }
 
-    /// Opens a file for writing. A complete file is opened in place, which is safe because verified
-    /// writes cannot change its content.
+    /// Opens a file for writing received data. The file may already be complete.
     ///
     /// # Errors
     ///
@@ -174,8 +174,7 @@ impl BlobStore {
         }
     }
 
-    /// Syncs fully received files and marks them complete. Skips files that are already complete or
-    /// still lack groups.
+    /// Syncs the fully received files among `blobs`, and marks them as complete.
     ///
     /// # Errors
     ///
@@ -211,8 +210,7 @@ impl BlobStore {
         }
     }
 
-    /// Reads `groups` in bao-tree encoding, each preceded by its parent hashes. The data is
-    /// verified again while reading.
+    /// Reads and verifies chunk groups of a file, and encodes them with their hashes for transfer.
     ///
     /// # Errors
     ///
@@ -263,8 +261,8 @@ impl BlobStore {
         }
     }
 
-    /// Syncs the entire file system, since syncing each file costs several milliseconds. `syncfs`
-    /// reports write errors since Linux 5.8.
+    /// Syncs the entire file system, which is faster than syncing many files. Write errors are
+    /// reported only on Linux 5.8 and later.
     fn sync_all(&self) -> Result<(), WriteError> {
         let folder =
             File::open(&self.folder).map_err(|error| WriteError::at(&self.folder, error))?;
@@ -280,8 +278,7 @@ impl BlobStore {
         }
     }
 
-    /// Turns a corrupt file back into a partial one, so that it is rehashed and can be repaired by
-    /// a fetch.
+    /// Marks a corrupt file as incomplete, so that a later download can repair it.
     fn demote(&self, blob: &Blob) -> io::Result<()> {
         let _guard = lock(&self.rename_lock);
         let (from, to) = (self.complete_path(blob), self.partial_path(blob));

@@ -15,7 +15,7 @@ use crate::frames::{self, Frame, RunningDigest};
 use crate::record::{self, Trailer, kind};
 use crate::{Refusal, RefusedCatalog};
 
-/// Maximum number of parts, including refused ones: one per possible publisher, plus the trailer.
+/// Maximum number of catalogs in a bundle, plus one for the trailer.
 const PARTS_MAX: usize = PUBLISHERS_MAX + 1;
 
 /// Streaming bundle reader.
@@ -28,7 +28,7 @@ pub struct Reader<R> {
     catalogs: u64,
     entries: u64,
     state: State,
-    /// One record of lookahead.
+    /// The next record, if it has already been read.
     lookahead: Option<Vec<u8>>,
     charter: Vec<u8>,
 }
@@ -45,28 +45,28 @@ enum State {
 pub enum Part {
     /// The start of a catalog. The caller may read or skip its body.
     Catalog(CatalogHeader),
-    /// A catalog with an unreadable inception or head.
+    /// A catalog whose header is malformed or truncated.
     Refused(RefusedCatalog),
     End(Integrity),
 }
 
-/// The unverified start of a catalog.
+/// The unverified header of a catalog.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct CatalogHeader {
-    /// Digest of the inception.
+    /// The publisher's ID, which is the digest of its identity document.
     pub publisher: PublisherId,
-    /// The signed inception.
+    /// The publisher's signed identity document.
     pub inception: Vec<u8>,
-    /// The newest head.
+    /// The signed head of the catalog, which states its version and Merkle root.
     pub head: Vec<u8>,
 }
 
-/// The leaves and entries of a catalog.
+/// Result of reading the contents of one catalog.
 #[derive(Debug)]
 pub enum Body {
-    /// Complete, but not yet verified against the head.
+    /// The complete but unverified contents.
     Complete(Box<Delta>),
-    /// Truncated or malformed.
+    /// The contents are truncated or malformed.
     Refused(Refusal),
 }
 
@@ -94,7 +94,7 @@ pub enum OpenError {
     Source(#[from] io::Error),
 }
 
-/// A local I/O error, which does not imply that the bundle is invalid.
+/// An I/O error while reading a bundle. The bundle itself may be valid.
 #[derive(Debug, thiserror::Error)]
 #[error("failed to read bundle: {0}")]
 pub struct ReadError(#[from] pub io::Error);
@@ -151,8 +151,8 @@ impl<R: Read> Reader<R> {
         Ok(())
     }
 
-    /// Returns the exporter's charter, if the bundle has a readable one. It is untrusted: use it
-    /// only with [`Chain::extend`].
+    /// Returns the bundle's network charter, if any. It is untrusted, so only pass it to
+    /// [`Chain::extend`].
     #[must_use]
     pub fn charter(&self) -> Option<Chain> {
         Chain::parse(&self.charter).ok()
@@ -170,8 +170,8 @@ impl<R: Read> Reader<R> {
         self.checksum.bytes()
     }
 
-    /// Returns the SHA-256 of the bytes read. At the end of an intact bundle, this is the file's
-    /// digest.
+    /// Returns the SHA-256 of the bytes read so far. At the end of an intact bundle, this is the
+    /// file's digest.
     #[must_use]
     pub fn sha256(&self) -> Digest {
         self.checksum.digest()
@@ -211,8 +211,7 @@ impl<R: Read> Reader<R> {
         }
     }
 
-    /// Reads the leaves and entries of the current catalog, bounded by the totals in its verified
-    /// head.
+    /// Reads the contents of the current catalog, up to the size that `head` declares.
     ///
     /// # Errors
     ///
@@ -240,7 +239,8 @@ impl<R: Read> Reader<R> {
         }
     }
 
-    /// Reads the head that follows an inception. A repeated or unsorted publisher is refused.
+    /// Reads a catalog header that starts with the record `first`. Rejects repeated or unsorted
+    /// publishers.
     fn read_header(&mut self, first: &[u8]) -> Result<Part, ReadError> {
         self.state = State::InCatalog;
         let refused = |publisher, refusal| Ok(Part::Refused(RefusedCatalog { publisher, refusal }));
@@ -264,7 +264,7 @@ impl<R: Read> Reader<R> {
         }
     }
 
-    /// Skips the rest of a catalog, still counting its entries for the trailer check.
+    /// Skips the rest of the current catalog, but counts its entries.
     fn skip_catalog(&mut self) -> Result<(), ReadError> {
         while let Some(record) = self.next_record_until(kind::INCEPTION)? {
             match record::peek_kind(&record) {
@@ -284,8 +284,8 @@ impl<R: Read> Reader<R> {
         self.state = State::BetweenCatalogs;
     }
 
-    /// Returns the next record. Returns `None` if that record is the trailer or has the type
-    /// `stop`, or if the file has ended.
+    /// Returns the next record. Returns `None` at the end of the bundle or at a record of type
+    /// `stop`.
     fn next_record_until(&mut self, stop: u64) -> Result<Option<Vec<u8>>, ReadError> {
         match self.next_record()? {
             Some(record)
@@ -300,8 +300,7 @@ impl<R: Read> Reader<R> {
         }
     }
 
-    /// Returns the next record of a known type. Adds every record but the trailer to the running
-    /// digest.
+    /// Returns the next record, skipping those of unknown types. Updates the running digest.
     fn next_record(&mut self) -> Result<Option<Vec<u8>>, ReadError> {
         if matches!(self.state, State::Ended(_)) {
             return Ok(None);

@@ -34,7 +34,7 @@ pub struct BundleReport {
 pub struct CatalogReport {
     pub identity: Identity,
     pub head: Verified<Head>,
-    /// Number of live entries in the bundle. Entries that the exporter had blocked are absent.
+    /// Number of entries in the catalog, excluding withdrawn and blocked ones.
     pub entries: u64,
 }
 
@@ -56,8 +56,7 @@ pub enum FindError {
     /// The catalog is present but invalid.
     #[error(transparent)]
     Refused(#[from] Refusal),
-    /// The catalog was not found. It may have been lost, because the bundle is truncated or
-    /// altered.
+    /// The catalog was not found, but may have been in a damaged part of the bundle.
     #[error("the bundle is truncated or altered")]
     Damaged,
     #[error(transparent)]
@@ -71,7 +70,7 @@ impl BundleReport {
         self.integrity == Integrity::Intact && self.refused.is_empty()
     }
 
-    /// Returns the number of live entries in the valid catalogs.
+    /// Returns the total number of entries in the valid catalogs, excluding withdrawn entries.
     #[must_use]
     pub fn entries(&self) -> u64 {
         self.catalogs.iter().map(|catalog| catalog.entries).sum()
@@ -79,10 +78,9 @@ impl BundleReport {
 }
 
 impl Bundle {
-    /// Verifies every catalog in a bundle.
+    /// Verifies the signatures and contents of every catalog in a bundle.
     ///
-    /// Does not check membership, whether a higher head exists, or whether absent entries are
-    /// really blocked. An import checks all three.
+    /// Does not check membership, freshness or why entries were omitted.
     ///
     /// # Errors
     ///
@@ -94,8 +92,7 @@ impl Bundle {
         Self::verify_with_progress(source, expected_network, |_| {})
     }
 
-    /// Like [`verify`](Self::verify), but calls `progress` with the running count after each
-    /// catalog.
+    /// Like [`verify`](Self::verify), but reports the number of checked catalogs to `progress`.
     ///
     /// # Errors
     ///
@@ -141,8 +138,8 @@ impl Bundle {
 }
 
 impl<R: Read> Reader<R> {
-    /// Skips to the catalog of `publisher` and verifies it. Returns `None` if the bundle is intact
-    /// and does not contain it.
+    /// Finds and verifies the catalog of `publisher`. Returns `None` if the bundle does not contain
+    /// it.
     ///
     /// # Errors
     ///
@@ -190,7 +187,7 @@ impl<R: Read> Reader<R> {
 }
 
 impl CatalogHeader {
-    /// Verifies the inception and the head's signature.
+    /// Verifies the publisher's identity document and the signature on the catalog.
     ///
     /// # Errors
     ///

@@ -58,8 +58,8 @@ pub fn decode<T: Serialize + DeserializeOwned>(
     }
 }
 
-/// A writer that compares the written bytes with the expected ones. Holds the bytes that are still
-/// expected, or `None` after a mismatch.
+/// A writer that compares everything written to it with the expected bytes. Holds `None` after a
+/// mismatch.
 struct ComparingWriter<'a>(Option<&'a [u8]>);
 
 impl io::Write for ComparingWriter<'_> {
@@ -74,9 +74,9 @@ impl io::Write for ComparingWriter<'_> {
     }
 }
 
-/// Decodes only some fields of a map, so that the caller can choose how to decode the rest.
+/// Decodes only the fields of a CBOR map that `T` declares.
 ///
-/// This does not replace [`decode`]: fields that `T` lacks are skipped regardless of their content.
+/// This does not replace full validation with [`decode`].
 ///
 /// # Errors
 ///
@@ -93,7 +93,8 @@ pub fn peek<T: DeserializeOwned>(bytes: &[u8], limit: usize) -> Result<T, Decode
         .map_err(|error| DecodeError::Type(error.to_string()))
 }
 
-/// Checks the form of a map and returns the encoded values for `keys`, without decoding or copying.
+/// Looks up `keys` in a CBOR map and returns their values, still encoded. The whole map must be
+/// deterministically encoded.
 ///
 /// # Errors
 ///
@@ -144,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn reencoding_detects_ignored_field() {
+    fn rejects_field_that_the_type_ignores() {
         #[derive(serde::Serialize, serde::Deserialize, Debug, PartialEq)]
         struct Lenient {
             a: u8,
@@ -154,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn fields_function_extracts_values_and_checks_form() {
+    fn extracts_fields_only_from_valid_maps() {
         let map: BTreeMap<&str, &str> = BTreeMap::from([
             ("kind", "service"),
             ("slug", "kuubu"),

@@ -10,12 +10,11 @@ use serde::{Deserialize, Serialize, Serializer, forward_to_deserialize_any, ser}
 use crate::DecodeError;
 use crate::form::{self, DEPTH_MAX};
 
-/// Decodes deterministic CBOR of at most `limit` bytes, ignoring unknown struct keys and extra
-/// tuple elements. Known fields must have exactly the declared type.
+/// Decodes deterministic CBOR, ignoring unknown struct fields and extra tuple elements.
 ///
 /// Different inputs can decode to the same value, so always hash and relay the original bytes.
 ///
-/// CBOR tags may appear only in the ignored parts. Enums may have only unit variants.
+/// `T` must not contain CBOR tags or enums with data.
 ///
 /// # Errors
 ///
@@ -34,7 +33,7 @@ pub fn decode_extensible<T: DeserializeOwned>(
     T::deserialize(&mut Reader(bytes)).map_err(|error| DecodeError::Type(error.to_string()))
 }
 
-/// Returns the first element of an array if it is an unsigned integer. Nothing after it is read.
+/// Returns the unsigned integer at the start of a CBOR array, if there is one.
 #[must_use]
 pub fn leading_number(bytes: &[u8]) -> Option<u64> {
     let (Header::Array(Some(1..)), elements) = form::read_header(bytes).ok()? else {
@@ -46,7 +45,7 @@ pub fn leading_number(bytes: &[u8]) -> Option<u64> {
     }
 }
 
-/// Splits a leading tag from the item that it encloses.
+/// Splits a tagged CBOR item into its tag and its content. Returns `None` if the item has no tag.
 #[must_use]
 pub fn split_tag(bytes: &[u8]) -> Option<(u64, &[u8])> {
     match form::read_header(bytes).ok()? {
@@ -55,7 +54,7 @@ pub fn split_tag(bytes: &[u8]) -> Option<(u64, &[u8])> {
     }
 }
 
-/// An uninterpreted, untagged value that re-encodes to the same bytes.
+/// An untagged CBOR value that is kept as raw bytes.
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub struct Opaque(Box<[u8]>);
 
@@ -84,7 +83,7 @@ impl Serialize for Opaque {
     }
 }
 
-/// The unread input, which has already passed [`form::check`].
+/// A deserializer for input that has passed [`form::check`].
 struct Reader<'de>(&'de [u8]);
 
 impl<'de> Reader<'de> {
@@ -118,8 +117,8 @@ impl<'de> Reader<'de> {
         form::read_header(self.0).is_ok_and(|(header, _)| predicate(header))
     }
 
-    /// Visits the next item if its header satisfies `predicate`. Serde's visitors alone would coerce
-    /// between text, bytes and arrays.
+    /// Passes the next item to `visitor`. Fails if `predicate` rejects the item's header. Without
+    /// this check, Serde would silently convert between text, bytes and arrays.
     fn expect<V: Visitor<'de>>(
         &mut self,
         visitor: V,
@@ -214,7 +213,7 @@ impl<'de> de::Deserializer<'de> for &mut Reader<'de> {
         visitor.visit_enum(self.text()?.into_deserializer())
     }
 
-    /// Only text keys identify fields. Serde would treat an integer key as a field index.
+    /// Deserializes a field name. Integer keys never match a field.
     fn deserialize_identifier<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
         if self.next_is(|header| matches!(header, Header::Text(_))) {
             self.deserialize_str(visitor)
@@ -312,7 +311,7 @@ mod tests {
     }
 
     #[test]
-    fn known_fields_keep_their_types() {
+    fn rejects_known_field_with_wrong_type() {
         assert!(from_hex::<String>("41 61").is_err());
         assert!(from_hex::<ByteBuf>("61 61").is_err());
         assert!(from_hex::<ByteBuf>("81 01").is_err());
@@ -332,7 +331,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn additions_do_not_change_the_value(extra in values()) {
+        fn ignores_unknown_keys_and_extra_elements(extra in values()) {
             let row = Value::Array(vec![1.into(), "x".into(), extra.clone()]);
             let map = Value::Map(vec![
                 (0.into(), extra.clone()),

@@ -29,7 +29,7 @@ fn profile(number: usize) -> Profile {
     }
 }
 
-/// Each county vouches for its municipalities and for the next `vouches` counties.
+/// Builds a register of all German counties and municipalities.
 fn germany(vouches: usize) -> Register {
     let mut register = Register::starting_from((0..FOUNDERS).map(id));
     for number in 0..PUBLISHERS {

@@ -8,18 +8,18 @@ use kreisnetz_identity::{Digest, Verified};
 
 use crate::{ENTRIES_MAX, Head, LEAVES_MAX, Leaf, LeafTree};
 
-/// The base of a delta.
+/// The catalog version that a delta is relative to.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Since {
-    /// No base: the delta lists all leaves, and the stored leaves are ignored.
+    /// The delta contains the whole catalog. Any stored leaves are ignored.
     Start,
-    /// The base is the catalog with this sequence number. The delta lists only the leaves that
-    /// changed later.
+    /// The delta contains only the leaves that changed after this sequence number.
     Seq(u64),
 }
 
 impl Since {
-    /// Returns the `seq` of the base, or 0 if there is none.
+    /// Returns the sequence number that the delta starts from, or 0 if the delta contains the whole
+    /// catalog.
     #[must_use]
     pub const fn seq(self) -> u64 {
         match self {
@@ -29,15 +29,14 @@ impl Since {
     }
 }
 
-/// A catalog update from a peer. Only the head has been verified.
+/// A catalog update from a peer. Only its signed head has been verified.
 #[derive(Clone, Debug)]
 pub struct Delta {
     pub head: Verified<Head>,
     pub since: Since,
-    /// The leaves that changed since the base.
+    /// The Merkle leaves of the changed entries.
     pub leaves: Vec<Leaf>,
-    /// Encoded entries for these leaves, in any order. Entries that are already stored may be
-    /// omitted.
+    /// The encoded entries, in any order. Entries that the receiver already has may be omitted.
     pub entries: Vec<Vec<u8>>,
 }
 
@@ -50,18 +49,16 @@ pub enum CatalogError {
     /// The catalog has too many leaves or live entries.
     #[error("too many leaves in the catalog")]
     TooManyLeaves,
-    /// A leaf's `rev` is out of range. It must be above the base's `seq` and at most the head's
-    /// `seq`.
+    /// A leaf's revision is outside the range of versions that the delta covers.
     #[error("entry {0} has a `rev` out of range")]
     InvalidRev(Slug),
-    /// The leaves do not match the head's root, count or size. Retry once with the full leaf list.
+    /// The resulting catalog does not match its signed head. Retry with the full catalog.
     #[error("the leaves do not match the head's Merkle root")]
     RootMismatch,
-    /// The delta contains an entry that none of its leaves references.
+    /// The delta contains an entry without a matching leaf.
     #[error("received an entry that the catalog does not list")]
     UnlistedEntry,
-    /// A leaf references an entry that is not in the delta and not in the store. This is not
-    /// misbehaviour, since the sender's charter may block the entry.
+    /// An entry is neither in the delta nor in the store. The sender is not at fault.
     #[error("content of entry {0} is missing")]
     MissingEntry(Slug),
     /// An entry is malformed, or its slug or kind differs from its leaf.
@@ -69,7 +66,7 @@ pub enum CatalogError {
     InvalidEntry(Slug),
 }
 
-/// A catalog verified against its head. The store accepts updates only in this form.
+/// A catalog update that has been verified against its signed head.
 #[derive(Clone, Debug)]
 pub struct VerifiedUpdate {
     head: Verified<Head>,
@@ -80,14 +77,15 @@ pub struct VerifiedUpdate {
 }
 
 impl Delta {
-    /// Applies the delta to the sorted leaves `stored` and verifies the result against the head.
+    /// Applies the delta to the `stored` leaves and verifies the result against the signed head.
     ///
-    /// `lookup_entry` looks up stored entries by digest. These are checked against their leaves too.
+    /// `stored` must be sorted by slug. `lookup_entry` loads a stored entry by its digest.
     ///
     /// # Errors
     ///
-    /// If an incremental delta fails with [`CatalogError::RootMismatch`], the caller should request the full
-    /// leaf list once. All other errors except [`CatalogError::MissingEntry`] are the sender's fault.
+    /// If an incremental delta fails with [`CatalogError::RootMismatch`], the caller should request
+    /// the full catalog once. [`CatalogError::MissingEntry`] is not the sender's fault, but all
+    /// other errors are.
     pub fn verify(
         self,
         stored: &[Leaf],
@@ -109,8 +107,7 @@ impl Delta {
         self.verify_excluding(stored, &BTreeSet::new(), lookup_entry)
     }
 
-    /// Like [`Self::verify_with_tree`], but ignores the entries of `blocked` slugs. They may be
-    /// missing, and are discarded if present.
+    /// Like [`Self::verify_with_tree`], but skips the entries in `blocked`.
     ///
     /// # Errors
     ///
@@ -146,7 +143,7 @@ impl Delta {
         })
     }
 
-    /// Returns the slugs of live leaves whose entries are not in the delta.
+    /// Returns the slugs of the entries whose content is missing from the delta.
     #[must_use]
     pub fn absent_slugs(&self) -> BTreeSet<Slug> {
         let received: BTreeSet<Digest> =
@@ -185,7 +182,7 @@ impl Delta {
 }
 
 impl VerifiedUpdate {
-    /// Creates the update for a head that was just signed locally over `tree`.
+    /// Creates the update for a catalog that this node has just signed.
     pub(crate) fn from_local(
         head: Verified<Head>,
         stored: &LeafTree,
@@ -224,7 +221,7 @@ impl VerifiedUpdate {
         self.tree.leaves()
     }
 
-    /// Returns the leaves with their cached hashes, for verifying the next update.
+    /// Returns the catalog's Merkle tree.
     #[must_use]
     pub const fn tree(&self) -> &LeafTree {
         &self.tree
@@ -236,7 +233,7 @@ impl VerifiedUpdate {
         &self.changed
     }
 
-    /// Returns the slugs that are no longer listed.
+    /// Returns the slugs that the update removes from the catalog.
     #[must_use]
     pub fn removed(&self) -> &[Slug] {
         &self.removed
@@ -269,8 +266,7 @@ fn check_entry(leaf: &Leaf, length: u64, bytes: &[u8]) -> Result<(), CatalogErro
     }
 }
 
-/// Checks the entries of all unblocked leaves in `listed`. Returns the received entries, keyed by
-/// digest. Each entry is hashed once and is not copied.
+/// Checks the `received` entries against their leaves, and returns them keyed by digest.
 fn check_entries(
     listed: &[Leaf],
     received: Vec<Vec<u8>>,
@@ -336,10 +332,9 @@ fn difference(stored: &LeafTree, tree: &LeafTree) -> (Vec<Leaf>, Vec<Slug>) {
     (changed, removed)
 }
 
-/// Checks that `tree` matches the head, then checks the limit on live entries.
+/// Checks that `tree` matches the signed head and is within the entry limit.
 ///
-/// The order matters: after a fork, an honest delta can exceed the limit, and must be reported as a
-/// root mismatch.
+/// A mismatch is reported first, because a fork can push an honest delta over the limit.
 fn check_summary(head: &Head, tree: &LeafTree) -> Result<(), CatalogError> {
     let summary = (tree.root(), tree.count() as u64, tree.bytes());
     // Stored leaves from another epoch may have a `rev` that peers would reject in a full list.

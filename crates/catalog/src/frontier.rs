@@ -7,19 +7,22 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Head, Rank, Ranked, merkle_root};
 
-/// One publisher's position in a frontier, encoded as CBOR `[publisher, epoch, seq, head digest,
-/// []]`. The final array contains the id of the publisher's [`Conflict`](crate::Conflict), if any.
+/// One item of a version vector: a publisher and its newest known catalog version.
+///
+/// Encoded as CBOR `[publisher, epoch, seq, head digest, [conflict id]]`. The last array may be
+/// empty.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(from = "Row", into = "Row")]
 pub struct FrontierItem {
     pub publisher: PublisherId,
     pub rank: Rank,
-    /// Id of the publisher's conflict, if any. Always `None` when computing a head's `seen_root`.
+    /// Id of the publisher's [`Conflict`](crate::Conflict), if any. Must be `None` when passed to
+    /// `seen_root`.
     pub conflict: Option<Digest>,
 }
 
 impl FrontierItem {
-    /// Returns the item of a head, without a conflict.
+    /// Creates the item for `head`.
     #[must_use]
     pub fn from_head(head: &Verified<Head>) -> Self {
         Self {
@@ -55,8 +58,7 @@ impl From<FrontierItem> for Row {
     }
 }
 
-/// A 16-byte digest of a frontier. Nodes compare fingerprints to check whether they have the same
-/// heads.
+/// A 16-byte hash of a version vector. Nodes with equal fingerprints have the same catalogs.
 #[derive(Clone, Copy, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(try_from = "serde_bytes::ByteBuf", into = "serde_bytes::ByteBuf")]
 pub struct Fingerprint([u8; 16]);
@@ -89,8 +91,8 @@ impl fmt::Debug for Fingerprint {
     }
 }
 
-/// Returns the SHA-256 of the encoded items, truncated to 16 bytes. The items must be sorted by
-/// publisher and include the node's own.
+/// Returns the fingerprint (truncated SHA-256) of `items`, which must be sorted by publisher. They
+/// must include the item for the node's own catalog.
 #[must_use]
 pub fn fingerprint<'a>(items: impl IntoIterator<Item = &'a FrontierItem>) -> Fingerprint {
     let mut bytes = Vec::new();
@@ -100,8 +102,7 @@ pub fn fingerprint<'a>(items: impl IntoIterator<Item = &'a FrontierItem>) -> Fin
     truncated_hash(&bytes)
 }
 
-/// Combines the ordered fingerprints of a frontier's parts with SHA-256, truncated to 16 bytes.
-/// After a change, only the affected part needs rehashing.
+/// Hashes a list of fingerprints into one, using SHA-256 truncated to 16 bytes.
 #[must_use]
 pub fn combine_fingerprints(parts: &[Fingerprint]) -> Fingerprint {
     truncated_hash(&parts.iter().map(|part| part.0).collect::<Vec<_>>().concat())
@@ -113,8 +114,9 @@ fn truncated_hash(bytes: &[u8]) -> Fingerprint {
     Fingerprint(first)
 }
 
-/// Computes a head's `seen_root`: the Merkle root over the items of all other publishers, sorted by
-/// publisher.
+/// Returns the Merkle root over the catalog versions that a publisher has seen.
+///
+/// `items` must cover all other publishers and be sorted by publisher.
 #[must_use]
 pub fn seen_root<'a>(items: impl IntoIterator<Item = &'a FrontierItem>) -> Digest {
     merkle_root(items.into_iter().map(kreisnetz_canonical::encode))

@@ -6,41 +6,39 @@ use kreisnetz_identity::{
 };
 use serde::{Deserialize, Serialize};
 
-/// Maximum size of a signed head. A head with one root key takes about 700 bytes. The rest is
-/// reserved for later versions, e.g. three post-quantum signatures.
+/// Maximum size of a signed catalog head. A typical head takes about 700 bytes. The rest is
+/// reserved for future additions, such as post-quantum signatures.
 pub const HEAD_BYTES_MAX: usize = 16 * 1024;
 const VERSION: u64 = 1;
 
-/// Payload of a signed head. It commits to the publisher's catalog, and to the other publishers'
-/// heads that were known at signing time.
+/// The summary of a catalog that its publisher signs, including the Merkle root.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Head {
     v: u64,
-    /// Sequence number, starting at 1 in each epoch.
+    /// Sequence number of the head. It restarts at 1 when the signing key changes.
     pub seq: u64,
     /// Digest of the previous head. `None` if and only if `seq` is 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub prev: Option<Digest>,
-    /// Merkle root over the leaves.
+    /// Merkle root of the catalog.
     pub root: Digest,
-    /// Sum of the lengths of the live entries.
+    /// Total size of the catalog's entries in bytes, excluding withdrawn entries.
     pub bytes: u64,
     /// Number of leaves, including tombstones.
     pub count: u64,
-    /// Epoch of the delegation.
+    /// Generation number of the signing key.
     pub epoch: u64,
-    /// Time of signing, by the signer's clock. Used for display only, and may have any value.
+    /// Signing time, for display only. Not validated.
     pub issued: Timestamp,
     /// The network that the publisher belongs to.
     pub network: NetworkId,
     /// The owner of the catalog.
     pub publisher: PublisherId,
-    /// Merkle root over the newest heads of all other publishers, as known at signing time.
+    /// Merkle root over the catalog versions that the publisher had seen when signing.
     pub seen_root: Digest,
-    /// The delegation to this head's signing key. Embedded so that any head can be verified with
-    /// just the inception.
+    /// The certificate that authorises the signing key.
     pub delegation: Signed<Delegation>,
-    /// Tombstones with a `rev` up to this value are purged, unless they are permanent.
+    /// Revision up to which expired tombstones have been removed.
     pub purge_floor: u64,
 }
 
@@ -49,22 +47,23 @@ impl cose::Payload for Head {
     const BYTES_MAX: usize = HEAD_BYTES_MAX;
 }
 
-/// Epoch and sequence number of a head. After a fork, two heads can have the same position.
+/// The version number of a catalog: an epoch and a sequence number. After a fork, two heads can
+/// have the same version number.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Hash, Ord, PartialEq, PartialOrd, Serialize)]
 pub struct Position {
-    /// Epoch of the delegation; compared first.
+    /// Generation number of the signing key.
     pub epoch: u64,
     /// Sequence number within the epoch.
     pub seq: u64,
 }
 
-/// The total order of a publisher's heads, encoded as CBOR `[epoch, seq, digest]`.
+/// The sort key of a publisher's catalog heads. A higher rank means a newer head.
 ///
-/// The highest-ranked head with a valid signature and a valid catalog is the current one.
+/// Encoded as CBOR `[epoch, seq, digest]`.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Hash, PartialEq, Serialize)]
 #[serde(from = "(u64, u64, Digest)", into = "(u64, u64, Digest)")]
 pub struct Rank {
-    /// Epoch of the delegation.
+    /// Generation number of the signing key.
     pub epoch: u64,
     /// Sequence number within the epoch.
     pub seq: u64,
@@ -106,7 +105,7 @@ impl From<Rank> for (u64, u64, Digest) {
     }
 }
 
-/// A signed head, verified or not.
+/// A signed catalog head that has a [`Rank`].
 pub trait Ranked {
     fn rank(&self) -> Rank;
 }
@@ -126,10 +125,10 @@ impl Ranked for Signed<Head> {
 /// Error parsing a head.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum HeadError {
-    /// Not a `COSE_Sign1` with a head as its payload.
+    /// The bytes are not a head in a `COSE_Sign1` envelope.
     #[error(transparent)]
     Cose(#[from] cose::CoseError),
-    /// A later version of the format, which is not the sender's fault.
+    /// The head's format is too new for this software. The sender is not at fault.
     #[error("head with {0} needs a newer kreisnetz")]
     UnknownVersion(#[from] cose::Unsupported),
     /// The named field is invalid.
@@ -140,19 +139,19 @@ pub enum HeadError {
 /// Error verifying a well-formed head.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum HeadVerifyError {
-    /// The head's network differs from the one in the publisher's inception.
+    /// The head names a different network than the publisher's identity document.
     #[error("the head and its publisher belong to different networks")]
     WrongNetwork,
-    /// The publisher's root keys did not sign the delegation.
+    /// The signing key is not authorised by the publisher.
     #[error(transparent)]
     Delegation(#[from] DelegationError),
-    /// The delegated key did not sign the head.
+    /// The head's signature is invalid.
     #[error("invalid head signature")]
     Signature,
 }
 
 impl Head {
-    /// Returns the unsigned first head of the signer's epoch, for an empty catalog.
+    /// Returns an unsigned head for an empty catalog, with sequence number 1.
     ///
     /// Most callers should use [`Revision::sign`](crate::Revision::sign) instead.
     #[must_use]
@@ -183,8 +182,8 @@ impl Head {
         }
     }
 
-    /// Whether the head embeds `delegation`. Signatures are not compared, because a key holder can
-    /// create several valid signatures for the same delegation.
+    /// Whether the head contains `delegation`. Signatures are not compared. The same delegation can
+    /// have several valid signatures.
     #[must_use]
     pub fn has_delegation(&self, delegation: &Signed<Delegation>) -> bool {
         self.delegation.claims() == delegation.claims()
@@ -239,8 +238,8 @@ fn unsupported_delegation(head: &[u8]) -> Option<cose::Unsupported> {
     cose::check_supported::<Delegation>(&delegation, VERSION).err()
 }
 
-/// Verifies that the publisher's root keys signed the delegation, and that the delegated key signed
-/// the head. Does not check whether a higher head exists.
+/// Verifies the signatures of a catalog head against its publisher's identity. Does not check
+/// whether a newer head exists.
 ///
 /// # Errors
 ///

@@ -7,14 +7,13 @@ use kreisnetz_identity::Digest;
 use crate::Leaf;
 use crate::merkle::root_of_hashes;
 
-/// Number of leaves per block. A power of two, so that every block is a subtree of the Merkle tree
-/// (RFC 9162 §2.1.1).
+/// Number of leaves per block. Must be a power of two (RFC 9162 §2.1.1).
 const BLOCK_LEAVES: usize = 64;
 
-/// Leaves sorted by slug. Clones and updated trees share unchanged blocks.
+/// The Merkle tree of a catalog. Versions of a tree share their unchanged parts.
 #[derive(Clone, Debug, Default)]
 pub struct LeafTree {
-    /// All blocks are non-empty, and all but the last are full.
+    /// The leaves, in blocks. All blocks but the last are full.
     blocks: Arc<[Arc<Block>]>,
     /// Contiguous copy of the leaves, built on demand.
     leaves: OnceLock<Arc<[Leaf]>>,
@@ -23,10 +22,10 @@ pub struct LeafTree {
 #[derive(Debug)]
 struct Block {
     leaves: Vec<Leaf>,
-    /// Number of live entries. `bytes` is their total size.
+    /// Number of entries in the block that are not withdrawn.
     live: usize,
     bytes: u64,
-    /// The `rev` of the oldest tombstone that can be purged.
+    /// Revision of the block's oldest non-permanent tombstone.
     oldest_tombstone: Option<u64>,
     highest_rev: u64,
     root: OnceLock<Digest>,
@@ -62,7 +61,7 @@ impl LeafTree {
         self.blocks.iter().map(|block| block.leaves.len()).sum()
     }
 
-    /// Returns the `rev` of the oldest tombstone that can be purged.
+    /// Returns the revision of the oldest tombstone, ignoring permanent tombstones.
     #[must_use]
     pub fn oldest_tombstone(&self) -> Option<u64> {
         self.blocks
@@ -112,8 +111,7 @@ impl LeafTree {
             .flat_map(|(_, block)| &block.leaves)
     }
 
-    /// Applies the sorted `changed` leaves and purges tombstones up to `purge_floor`. Adding or
-    /// removing a leaf shifts all later leaves, so the blocks after it are rebuilt.
+    /// Returns a new tree with the sorted `changed` leaves applied and expired tombstones removed.
     pub(crate) fn merge<'a>(
         &self,
         changed: impl Iterator<Item = &'a Leaf>,

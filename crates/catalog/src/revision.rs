@@ -20,8 +20,7 @@ pub enum Change {
         /// The encoded entry.
         entry: Vec<u8>,
     },
-    /// Withdraws an entry, or upgrades an earlier withdrawal to a [permanent](Leaf::is_permanent)
-    /// reason.
+    /// Withdraws an entry, or makes an existing withdrawal [permanent](Leaf::is_permanent).
     Withdraw {
         slug: Slug,
         /// The reason code.
@@ -53,7 +52,7 @@ pub enum RevisionError {
     /// The entry to withdraw does not exist or is already withdrawn.
     #[error("there is no entry {0} to withdraw")]
     NotFound(Slug),
-    /// The sequence number would overflow. A new epoch is required.
+    /// The sequence number would overflow. A new signing key resets it.
     #[error("sequence numbers of this epoch are exhausted")]
     SeqExhausted,
     /// An entry is malformed, does not match its leaf, or is missing.
@@ -61,7 +60,7 @@ pub enum RevisionError {
     Catalog(#[from] CatalogError),
 }
 
-/// The next, unsigned state of the local catalog.
+/// The next version of the local catalog, before it is signed.
 #[derive(Clone, Debug)]
 pub struct Revision {
     seq: u64,
@@ -74,9 +73,12 @@ pub struct Revision {
 }
 
 impl Revision {
-    /// Applies `changes` to the catalog with head `prev` and leaves `stored`. If `prev` is `None`,
-    /// `stored` must be empty. `purge_floor` must be between the `purge_floor` and the `seq` of
-    /// `prev`, inclusive.
+    /// Creates the next version of a catalog by applying `changes`.
+    ///
+    /// `prev` and `stored` describe the current version. For a new catalog, pass `None` and an
+    /// empty tree.
+    ///
+    /// `purge_floor` must be in `prev.purge_floor..=prev.seq`.
     ///
     /// # Errors
     ///
@@ -126,8 +128,10 @@ impl Revision {
         Self::new(prev, tree, purge_floor, entries)
     }
 
-    /// Creates a revision that contains the merged leaves. It follows `winner`, which is the higher
-    /// of the two merged heads. `entries` are the entries that arrived with the other catalog.
+    /// Creates the catalog version that merges a fork.
+    ///
+    /// `winner` is the newer of the two forked heads. `entries` are the entries that are not stored
+    /// yet.
     ///
     /// # Errors
     ///
@@ -141,8 +145,9 @@ impl Revision {
         Self::new(Some(winner), tree, merge.purge_floor, entries)
     }
 
-    /// Starts an epoch with `leaves`, resetting each `rev` to 1. For duplicate slugs, the last leaf
-    /// wins. `entries` are the entries that are not stored yet.
+    /// Creates the first catalog version for a new signing key.
+    ///
+    /// All `leaves` are reset to revision 1. `entries` are the entries that are not stored yet.
     ///
     /// # Errors
     ///
@@ -180,7 +185,7 @@ impl Revision {
         })
     }
 
-    /// Sets the blocked slugs. Their entries are not required, and are discarded if present.
+    /// Marks entries as blocked, so that their content is left out.
     #[must_use]
     pub fn with_blocked(self, blocked: BTreeSet<Slug>) -> Self {
         Self { blocked, ..self }
@@ -198,9 +203,9 @@ impl Revision {
         self.tree.count()
     }
 
-    /// Signs the head and runs the same checks on the changed entries as a peer would.
+    /// Validates and signs the revision, and returns the update to store.
     ///
-    /// The update is relative to `stored`, the stored leaves. `lookup_entry` looks up stored entries.
+    /// `stored` is the previous tree. `lookup_entry` loads a stored entry by its digest.
     ///
     /// # Errors
     ///

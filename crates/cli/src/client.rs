@@ -130,8 +130,10 @@ impl Client {
     }
 }
 
-/// A response type from the endpoint table. The entire response is read into memory.
+/// A response type that can be decoded from a buffered HTTP body.
 pub trait FromBody: Sized {
+    /// Decodes the response from its headers and body.
+    ///
     /// # Errors
     ///
     /// `internal` if the body is malformed.
@@ -198,8 +200,9 @@ async fn read_body(body: Incoming) -> Result<Bytes, Failure> {
     }
 }
 
-/// Maps a lost response to a write request to `outcome_unknown`. `check_command` is the command
-/// that shows whether the write took effect.
+/// Converts a timeout or lost connection into the error `outcome_unknown`.
+///
+/// The error suggests `check_command` for finding out whether the write succeeded.
 pub(crate) fn map_lost_response<T>(
     response: Result<T, Failure>,
     dry_run: bool,
@@ -218,7 +221,7 @@ pub(crate) fn map_lost_response<T>(
     })
 }
 
-/// Error for a connection that closed before the response was complete.
+/// Returns the error for a connection that closed early.
 fn connection_lost() -> Failure {
     Failure::new(ErrorCode::NodeNotRunning)
         .detail("broken_off")

@@ -18,7 +18,7 @@ pub(crate) fn references(text: &str) -> Result<Option<Vec<String>>, Failure> {
     Ok((!found.is_empty()).then_some(found))
 }
 
-/// Like [`references`], for a command that takes one entry.
+/// Extracts a single entry reference from the URL of a web page.
 pub(crate) fn reference(text: &str) -> Result<Option<String>, Failure> {
     match references(text)? {
         Some(found) if found.len() > 1 => Err(not_an_entry(text)),
@@ -26,8 +26,10 @@ pub(crate) fn reference(text: &str) -> Result<Option<String>, Failure> {
     }
 }
 
-/// Returns the URL in `text` unless it leads to an entry. Other websites use `?ref=` for tracking,
-/// so that parameter counts only if it has the form `county/slug`.
+/// Returns the URL in `text`, unless it points to a catalog entry.
+///
+/// A `ref` query parameter marks an entry only in the form `county/slug`. Other websites use `ref`
+/// for tracking.
 pub(crate) fn outside(text: &str) -> Option<&str> {
     let url = without_brackets(text);
     let is_entry =
@@ -35,7 +37,7 @@ pub(crate) fn outside(text: &str) -> Option<&str> {
     (url.contains("://") && !is_entry).then_some(url)
 }
 
-/// Returns the publisher whose page is at `text`.
+/// Returns the publisher's name if `text` is the URL of a publisher's page.
 pub(crate) fn publisher(text: &str) -> Option<&str> {
     let url = without_brackets(text);
     let path = url.split(['?', '#']).next()?.trim_end_matches('/');
@@ -91,7 +93,7 @@ mod tests {
     }
 
     #[test]
-    fn reads_comparisons_and_publishers() {
+    fn parses_comparison_and_publisher_urls() {
         let url = "https://x/kn/compare?ref=a%2Fb&ref=c%2Fd";
         assert_eq!(references(url).unwrap().unwrap(), ["a/b", "c/d"]);
         assert!(reference(url).is_err());
@@ -102,7 +104,7 @@ mod tests {
     }
 
     #[test]
-    fn tells_products_from_entries() {
+    fn distinguishes_product_urls_from_entry_urls() {
         let product = "https://vendor.example/product?ref=newsletter";
         assert_eq!(outside(&format!("<{product}>")), Some(product));
         for text in [
@@ -115,7 +117,7 @@ mod tests {
     }
 
     #[test]
-    fn rejects_other_pages_and_keeps_references() {
+    fn rejects_other_urls_and_ignores_plain_references() {
         assert!(reference("https://x/entries?q=a/entries/b/c").is_err());
         for text in ["uelzen/kuubu@2.1#a/entries/b/c", "entries/kuubu", "3"] {
             assert_eq!(reference(text), Ok(None), "{text}");

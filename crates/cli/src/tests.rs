@@ -38,7 +38,7 @@ fn stopped_home() -> TempDir {
     home
 }
 
-/// Creates a home whose read socket serves the fixed responses of [`respond`].
+/// Creates a home with a mock node that sends fixed responses.
 fn mock_node() -> TempDir {
     let home = tempfile::tempdir().unwrap();
     std::fs::create_dir(home.path().join("run")).unwrap();
@@ -246,7 +246,7 @@ fn import_asks_before_including_images() {
 }
 
 #[test]
-fn rejects_ineffective_flags() {
+fn rejects_flags_that_would_have_no_effect() {
     for line in [
         "search bus --offline",
         "search bus --no-pager",
@@ -459,7 +459,7 @@ fn unknown_publisher_is_not_found() {
 }
 
 #[test]
-fn no_hits_fails_only_with_fail_empty() {
+fn empty_search_fails_only_with_fail_empty() {
     let home = stopped_home();
     assert_eq!(piped_in(&home, &["search", "gibtesnicht"]).exit, 0);
     assert_eq!(
@@ -790,7 +790,7 @@ fn translated_commands_parse_identically() {
     }
 }
 
-/// Only checks that the commands parse. `packaging/trial/run` executes them, but needs root.
+/// Checks that the commands in the operating manual parse.
 #[test]
 fn operating_manual_commands_parse() {
     let manual = concat!(

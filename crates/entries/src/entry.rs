@@ -60,12 +60,12 @@ pub enum EntryParseError {
     /// The top-level value is not a map.
     #[error("malformed entry: not a map")]
     NotAMap,
-    /// `v`, `kind` or `slug` is missing or malformed.
+    /// The named field (`v`, `kind` or `slug`) is missing or malformed.
     #[error("malformed entry: `{0}` is missing or invalid")]
     Envelope(&'static str),
 }
 
-/// The result of the strict check applied before publishing. Readers use [`Status`] instead.
+/// The result of strictly validating an entry before publication.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Conformance {
     /// The entry satisfies all rules, possibly with warnings.
@@ -83,7 +83,8 @@ impl Entry {
     ///
     /// # Errors
     ///
-    /// Returns [`EntryParseError`] if the encoding or the envelope is invalid.
+    /// Returns [`EntryParseError`] if the encoding is invalid, or if the format version, kind or
+    /// slug is missing or malformed.
     pub fn parse(bytes: &[u8]) -> Result<Self, EntryParseError> {
         let Some(Tree::Map(root)) = Tree::decode_lossy(bytes, ENTRY_BYTES_MAX)? else {
             return Err(EntryParseError::NotAMap);
@@ -116,21 +117,21 @@ impl Entry {
         &self.bytes
     }
 
-    /// Returns the digest of the encoding, as stored in the entry's leaf.
+    /// Returns the digest of the encoded entry.
     #[must_use]
     pub fn digest(&self) -> Digest {
         Digest::of(&self.bytes)
     }
 
-    /// Checks the entry against its schema, skipping rules that need external context.
+    /// Checks the entry against its schema, skipping the rules that need a context.
     #[must_use]
     pub fn conformance(&self) -> Conformance {
         self.conformance_with(ValidationContext::default())
     }
 
-    /// Checks the entry against its schema, using the author and merged counties in `context`.
+    /// Checks the entry against its schema, using `context` for its author and the former counties.
     ///
-    /// The result depends only on the entry and `context`, not on the current date.
+    /// The result does not depend on the current date.
     #[must_use]
     pub fn conformance_with(&self, context: ValidationContext<'_>) -> Conformance {
         if self.version > schema::VERSION {
@@ -175,13 +176,13 @@ impl Entry {
         &self.kind
     }
 
-    /// Returns the entry's key in its catalog.
+    /// Returns the slug, which identifies the entry within its catalog.
     #[must_use]
     pub const fn slug(&self) -> &Slug {
         &self.slug
     }
 
-    /// Returns the title. Adoptions have none.
+    /// Returns the title, or `None` for kinds that have no title, such as adoptions.
     #[must_use]
     pub fn title(&self) -> Option<LangMap<'_>> {
         if self.schema().is_some_and(|schema| !schema.has_title) {
@@ -239,13 +240,14 @@ impl Entry {
         self.root.items("links").iter().filter_map(Link::from_tree)
     }
 
-    /// Returns the origin of a mirrored entry.
+    /// Returns the public directory that the entry was copied from, if any.
     #[must_use]
     pub fn mirror(&self) -> Option<MirrorView<'_>> {
         self.body()?.map(schema::mirror::KEY).map(MirrorView)
     }
 
-    /// Returns the manifest summary, regardless of the entry's kind and format version.
+    /// Returns the digest, total size and number of the entry's files. This works even if the
+    /// entry's kind or format version is unknown.
     #[must_use]
     pub fn manifest(&self) -> Option<ManifestSummary> {
         ManifestSummary::from_body(self.body()?)
@@ -264,7 +266,7 @@ impl Entry {
             .filter_map(|item| EntryRef::from_map(item.as_map()?))
     }
 
-    /// Returns the entry of a predecessor county that this entry claims to continue.
+    /// Returns the former county's entry that this entry continues.
     #[must_use]
     pub fn continues(&self) -> Option<EntryRef> {
         EntryRef::from_map(self.root.map("continues")?)
@@ -288,7 +290,7 @@ impl Entry {
         self.root.text("modified").and_then(scalar::date)
     }
 
-    /// Returns the last day on which the entry is relevant to searches, if its kind expires.
+    /// Returns the last day on which the entry appears in search results, if it expires.
     #[must_use]
     pub fn expiry_date(&self) -> Option<Date> {
         let expiry = self.schema()?.expiry?;
@@ -299,7 +301,8 @@ impl Entry {
         dates.filter_map(|date| scalar::date(date.as_text()?)).max()
     }
 
-    /// Iterates over the search facets of the entry's kind, with their values. Values can repeat.
+    /// Iterates over the entry's kind-specific search facets and their values. The values may
+    /// contain duplicates.
     pub fn facets(&self) -> impl Iterator<Item = (&'static str, Vec<String>)> {
         let context = self
             .kind()
@@ -310,7 +313,7 @@ impl Entry {
         })
     }
 
-    /// Returns references to the asset files that serve as this entry's documents.
+    /// Returns references to the entry's documents.
     #[must_use]
     pub fn documents(&self) -> Vec<EntryRef> {
         let field = self.schema().and_then(|schema| schema.documents);
@@ -325,11 +328,9 @@ impl Entry {
         references.filter(|to| to.part().is_some()).collect()
     }
 
-    /// Whether `part` is valid after the `#` in a reference to this entry. A valid part is one of:
+    /// Whether the entry has the given `part`, which is the text after `#` in a reference.
     ///
-    /// - the `id` of a list item, such as a measure
-    /// - a listed path
-    /// - a path inside a listed folder
+    /// A part is the `id` of a list item, a listed file, or a path inside a listed folder.
     #[must_use]
     pub fn has_part(&self, part: &str) -> bool {
         let values = self.body().into_iter().flat_map(TreeMap::iter);

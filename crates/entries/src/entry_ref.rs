@@ -10,8 +10,8 @@ const PART_BYTES_MAX: usize = 800;
 
 /// A reference to an entry, encoded as `{publisher, ags?, slug, seq?, digest?, part?}`.
 ///
-/// `seq` and `digest` pin one version. They would reveal which version the author runs, so they are
-/// signed only if the author names a version.
+/// The optional `seq` and `digest` select one version of the entry. They can reveal which version
+/// the author runs, so they are included only if the author names a version.
 #[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct EntryRef {
     publisher: PublisherId,
@@ -22,7 +22,7 @@ pub struct EntryRef {
 }
 
 impl EntryRef {
-    /// Creates a pinned reference. `seq` and `digest` are the `rev` and digest of the target's leaf.
+    /// Creates a reference to the entry version with the given `seq` and `digest`.
     #[must_use]
     pub const fn new(publisher: PublisherId, slug: Slug, seq: u64, digest: Digest) -> Self {
         Self {
@@ -34,7 +34,7 @@ impl EntryRef {
         }
     }
 
-    /// Creates a reference that names no version.
+    /// Creates a reference that does not select a particular version.
     #[must_use]
     pub const fn any_version(publisher: PublisherId, slug: Slug) -> Self {
         Self {
@@ -57,16 +57,13 @@ impl EntryRef {
         Self { part, ..self }
     }
 
-    /// Sets the AGS of the publisher. Partners have none.
+    /// Sets the municipality code of the referenced publisher.
     #[must_use]
     pub fn with_ags(self, ags: Option<Ags>) -> Self {
         Self { ags, ..self }
     }
 
-    /// The publisher's AGS, as claimed by the author of the reference.
-    ///
-    /// A reader that does not know the publisher's id can use the AGS to find the county's current
-    /// identity.
+    /// Returns the unverified municipality code of the referenced publisher.
     #[must_use]
     pub const fn ags(&self) -> Option<Ags> {
         self.ags
@@ -82,7 +79,7 @@ impl EntryRef {
         &self.slug
     }
 
-    /// Returns the `seq` of the head that published the pinned version, and the digest of its bytes.
+    /// Returns the sequence number and digest of the selected version, if any.
     #[must_use]
     pub const fn pin(&self) -> Option<(u64, Digest)> {
         self.pin

@@ -25,7 +25,9 @@ pub fn file_name(kind: Kind) -> String {
     format!("{kind}.json")
 }
 
-/// Returns the `#:schema` line for a draft, including the newline. It must precede the first key.
+/// Returns the `#:schema` line that points editors to the schema for `kind`.
+///
+/// The line ends with a newline. It must be placed before the draft's first key.
 #[must_use]
 pub fn directive(kind: Kind) -> String {
     format!("#:schema ./{FOLDER}/{}\n", file_name(kind))
@@ -67,12 +69,12 @@ pub fn document(kind: Kind) -> Value {
     root
 }
 
-/// Relaxed rules that apply to a value.
+/// Options that relax the generated schema for a value.
 #[derive(Clone, Copy)]
 struct Rules {
-    /// The draft is a mirror, which may use more languages.
+    /// Whether the draft is a copy from a public directory.
     mirrored: bool,
-    /// The value may be incomplete. Required fields and minimum lengths are not enforced inside it.
+    /// Whether required fields and minimum lengths are ignored.
     partial: bool,
 }
 
@@ -198,7 +200,7 @@ impl Rules {
         })
     }
 
-    /// A German string, or a table of strings by language.
+    /// Returns the schema of a multilingual text.
     fn multilingual(self, min: usize, max: usize) -> Value {
         let text = self.text(min, max);
         let extra = if self.mirrored {
@@ -215,7 +217,7 @@ impl Rules {
     }
 }
 
-/// Returns the allowed values of a term or state.
+/// Returns the allowed values if `shape` is a vocabulary term or a lifecycle state.
 fn terms(shape: &Shape) -> Vec<&'static Term> {
     match shape {
         Shape::Term(vocabulary) => vocabulary.terms.iter().collect(),
@@ -227,8 +229,7 @@ fn terms(shape: &Shape) -> Vec<&'static Term> {
     }
 }
 
-/// Returns an `if`/`then` schema. It applies `then` to drafts in which `condition` evaluates to
-/// `outcome`.
+/// Returns an `if`/`then` schema that applies when `condition` equals `outcome`.
 fn conditional(
     fields: &[Field],
     condition: Condition,
@@ -245,7 +246,7 @@ fn conditional(
     }))
 }
 
-/// A table whose keys are terms.
+/// Returns the schema of a table with keys from the vocabulary `keys`.
 fn keyed(keys: &'static Vocabulary, value: &Value) -> Value {
     let properties: Map<_, _> = keys
         .values()
@@ -272,10 +273,9 @@ fn term_pattern(shape: &Shape) -> String {
     )
 }
 
-/// Returns a regular expression that matches any spelling of one of `words`. Two spellings are
-/// equal if they have the same slug.
+/// Returns a regular expression for `words` that ignores case and punctuation.
 ///
-/// For simplicity, the expression also matches every non-ASCII string.
+/// It also matches every non-ASCII string.
 fn pattern<'a>(words: impl IntoIterator<Item = &'a str>) -> String {
     const SEPARATOR: &str = "[^A-Za-z0-9]";
     let slugs: BTreeSet<String> = words.into_iter().map(slugify).collect();

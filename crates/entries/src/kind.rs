@@ -52,7 +52,7 @@ impl Kind {
             })
     }
 
-    /// Returns the fixed slug if a catalog can have only one entry of this kind.
+    /// Returns the fixed slug of a kind that occurs only once per catalog.
     #[must_use]
     pub const fn fixed_slug(self) -> Option<&'static str> {
         if schema::of(self).singleton {

@@ -71,10 +71,9 @@ pub fn integer(text: &str) -> Option<u64> {
     is_grouped.then(|| text.replace(separator, "").parse().ok())?
 }
 
-/// Parses an amount of up to ten billion euros into cents: `3500.5`, `3.500,00 €`, `3,500 EUR` or
-/// `3.500,-`.
+/// Parses a euro amount such as `3500.5` or `3.500,00 €` and returns it in cents.
 ///
-/// A point or comma followed by three digits is a thousands separator.
+/// A separator before three digits is a thousands separator. The maximum is ten billion euros.
 #[must_use]
 pub fn cents(text: &str) -> Option<u64> {
     let text = text.trim().to_lowercase();
@@ -90,10 +89,9 @@ pub fn cents(text: &str) -> Option<u64> {
     scalar::cents(&normalise_number(number)?)
 }
 
-/// Parses a decimal such as `1462.59` or `1.462,59` into the canonical form used in entries.
+/// Parses a decimal such as `1462.59` or `1.462,59` into its canonical form.
 ///
-/// A single point is the decimal point, as in TOML. `1,462` is rejected because it means different
-/// numbers in German and English.
+/// Ambiguous input such as `1,462` is rejected.
 pub(crate) fn decimal(text: &str) -> Option<String> {
     scalar::decimal(text).or_else(|| {
         let (sign, digits) = text
@@ -126,7 +124,7 @@ pub fn boolean(text: &str) -> Option<bool> {
     }
 }
 
-/// Parses a Land given as `03`, `NI` or `Niedersachsen`, and returns its two-digit code.
+/// Parses a federal state given as `03`, `NI` or `Niedersachsen`, and returns its two-digit code.
 #[must_use]
 pub fn land(text: &str) -> Option<String> {
     let wanted = text::slugify(text);

@@ -15,18 +15,18 @@ use crate::{confusable, text};
 
 /// Number of hex digits of a publisher id that appear in a slug.
 const ID_DIGITS: usize = 8;
-/// Maximum length of the part of a slug that comes from a chosen name.
+/// Maximum length of the name part of a slug.
 const SLUG_NAME_MAX: usize = 36;
-/// Characters that could be read as the end of a quoted name.
+/// Characters that look like quotation marks.
 const QUOTES: &str = "\"„“”‟«»″‶〝〞〟＂ʺ˝ˮ❝❞";
 
-/// The class, AGS and name claimed in a publisher's inception.
+/// The class, municipality code and name that a publisher claims.
 #[derive(Clone, Copy, Debug)]
 pub struct Claim<'a> {
     pub class: Class,
-    /// `None` for a partner.
+    /// Official municipality code, or `None` for a partner organisation.
     pub ags: Option<Ags>,
-    /// The chosen name. It is untrusted, and ignored for a county.
+    /// The publisher's self-chosen name. It is untrusted, and is ignored for counties.
     pub name: &'a str,
 }
 
@@ -40,8 +40,10 @@ impl<'a> Claim<'a> {
         }
     }
 
-    /// Returns the display name: `Uelzen`, `Gemeinde „Bad Bevensen“ (Landkreis Uelzen)` or `Partner
-    /// „TU Ilmenau“`. The class comes first so that truncation cannot remove it.
+    /// Returns the display name, such as `Uelzen` or `Partner „TU Ilmenau“`.
+    ///
+    /// The prefix `Gemeinde` or `Partner` comes first, so that a truncated name cannot be mistaken
+    /// for a county's name.
     #[must_use]
     pub fn name(&self) -> String {
         match (self.class, self.ags) {
@@ -56,7 +58,7 @@ impl<'a> Claim<'a> {
         }
     }
 
-    /// Like [`name`](Self::name), but includes a county's designation: `Landkreis Uelzen`.
+    /// Returns the display name with its official prefix, such as `Landkreis Uelzen`.
     #[must_use]
     pub fn full_name(&self) -> String {
         match (self.class, self.ags) {
@@ -82,8 +84,9 @@ impl<'a> Claim<'a> {
         text::slugify(&format!("{class} {name} {suffix}"))
     }
 
-    /// Whether `input` may be used as a short form of this municipality's or partner's slug. Input
-    /// that resembles a county name or an AGS is rejected.
+    /// Whether `input` is an accepted short name for this municipality or partner.
+    ///
+    /// Names that resemble a county's name are rejected.
     #[must_use]
     pub fn is_short_name(&self, input: &str) -> bool {
         let slug = text::slugify(input);

@@ -7,9 +7,9 @@
 use crate::county::{County, CountyType};
 use crate::entry::CountyView;
 
-/// Distance added if the Länder differ.
+/// Distance that is added if two counties are in different federal states.
 const LAND_PENALTY: f64 = 0.25;
-/// Distance added if the rural types differ.
+/// Distance that is added if two counties are different types of rural area.
 const RURAL_TYPE_PENALTY: f64 = 0.5;
 
 /// The attributes by which counties are compared.
@@ -22,17 +22,16 @@ pub struct Profile {
     rural: Option<(String, String)>,
 }
 
-/// The components of the distance between two counties. A component is 0 if the counties are equal
-/// in that attribute.
+/// The components of the distance between two counties.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Distance {
-    /// `|ln(p₁/p₂)|`.
+    /// Difference in population, as the absolute logarithm of the ratio: `|ln(p₁/p₂)|`.
     pub population: f64,
-    /// `|ln(ρ₁/ρ₂)|`.
+    /// Difference in population density, as the absolute logarithm of the ratio: `|ln(ρ₁/ρ₂)|`.
     pub density: f64,
-    /// 0.25 if the Länder differ.
+    /// 0.25 if the counties are in different federal states, and 0 otherwise.
     pub land: f64,
-    /// 0.5 if the rural types differ. `None` unless both counties use the same scheme.
+    /// 0.5 for different types of rural area, and 0 for the same type. `None` if not comparable.
     pub rural_type: Option<f64>,
 }
 
@@ -50,7 +49,7 @@ impl Profile {
         Self::new(view.level()?.to_owned(), land, population, area, rural)
     }
 
-    /// Builds a profile from the official list, which has no rural types.
+    /// Builds a profile from the official county list.
     #[must_use]
     pub fn from_county(county: &County) -> Option<Self> {
         let level = match county.county_type() {
@@ -100,7 +99,7 @@ impl Profile {
         self.population
     }
 
-    /// Returns the distance to `other`, or `None` if their levels differ.
+    /// Returns the distance to `other`, or `None` for different administrative levels.
     #[must_use]
     pub fn distance(&self, other: &Self) -> Option<Distance> {
         if self.level != other.level {
@@ -130,8 +129,7 @@ impl Profile {
 }
 
 impl Distance {
-    /// Whether the counties may be called similar: the populations differ by a factor of at most 2,
-    /// and the densities by a factor of at most 3.
+    /// Whether the populations are within a factor of 2 and the densities within a factor of 3.
     #[must_use]
     pub fn is_similar(&self) -> bool {
         self.population <= 2_f64.ln() && self.density <= 3_f64.ln()
@@ -143,8 +141,7 @@ impl Distance {
         self.population + self.density + self.land + self.rural_type.unwrap_or_default()
     }
 
-    /// Returns a similarity weight that is 1 for identical counties and decays exponentially with
-    /// the distance.
+    /// Returns a similarity weight between 0 and 1, where 1 means identical.
     #[must_use]
     pub fn weight(&self) -> f64 {
         (-self.sum()).exp()
@@ -205,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn rural_types_are_compared_only_within_one_scheme() {
+    fn different_rural_schemes_are_not_compared() {
         let profile = |scheme: &str, code: &str| Profile {
             rural: Some((scheme.to_owned(), code.to_owned())),
             ..Profile::from_county(county::by_slug("uelzen").unwrap()).unwrap()
@@ -228,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn different_levels_are_incomparable() {
+    fn different_administrative_levels_are_not_compared() {
         let profile = |slug: &str| Profile::from_county(county::by_slug(slug).unwrap()).unwrap();
         assert_eq!(
             profile("muenchen-land").distance(&profile("muenchen-stadt")),

@@ -37,7 +37,7 @@ impl Term {
     }
 }
 
-/// A closed list of values.
+/// A fixed list of the values that a field allows.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Vocabulary {
     /// Name of the vocabulary in the format specification.
@@ -58,16 +58,9 @@ impl Vocabulary {
         self.terms.iter().map(|term| term.value)
     }
 
-    /// Looks up a term from user input. Ignores case and treats `ae` as `ä`.
+    /// Looks up a term by its value, label or synonym.
     ///
-    /// The input can be:
-    ///
-    /// - the term's value
-    /// - its German or English label
-    /// - a synonym
-    /// - one comma-separated part of a label, if that part is unique
-    ///
-    /// A procurement procedure can be followed by details, as in "Direktauftrag nach § 14 UVgO".
+    /// Ignores case and treats `ae` as `ä`. An unambiguous part of a label is accepted too.
     #[must_use]
     pub fn by_label(&self, label: &str) -> Option<&'static Term> {
         let wanted = slugify(label);

@@ -25,9 +25,7 @@ pub fn file_name(slug: &str, now: Moment) -> String {
     format!("{PREFIX}{slug}-{digits}{SUFFIX}")
 }
 
-/// Whether `name` was produced by [`file_name`] for `slug`.
-///
-/// A prefix check is not enough, because one slug can be a prefix of another.
+/// Whether `name` is the file name of a backup of the county `slug`.
 pub fn belongs_to(name: &str, slug: &str) -> bool {
     parse_timestamp(name, slug).is_some()
 }
@@ -47,9 +45,7 @@ fn parse_timestamp(name: &str, slug: &str) -> Option<Moment> {
     if is_match { moment.parse().ok() } else { None }
 }
 
-/// Returns the time of the county's newest backup in `folder`, ignoring future timestamps.
-///
-/// Returns `None` if there is no backup or the directory is unreadable.
+/// Returns the time of the county's newest backup in `folder`, if any. Ignores future timestamps.
 pub fn newest(folder: &Path, slug: &str, now: Moment) -> Option<Moment> {
     let names = fs::read_dir(folder)
         .ok()?
@@ -68,7 +64,7 @@ fn matches_pattern(c: char, pattern: char) -> bool {
     }
 }
 
-/// Lists the files in `folder` that are named like backups, newest first.
+/// Lists the files in `folder` that are named like backups. Each county's newest comes first.
 ///
 /// # Errors
 ///
@@ -103,7 +99,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn distinguishes_slugs_with_common_prefix() {
+    fn backups_of_similarly_named_counties_are_distinguished() {
         let now = Moment::from_unix(1_795_000_000).unwrap();
         let name = file_name("oldenburg-oldb", now);
         assert!(belongs_to(&name, "oldenburg-oldb"), "{name}");

@@ -11,7 +11,7 @@ use kreisnetz_identity::{Digest, NetworkId};
 
 use crate::{Home, PLAIN_MODE, io_failure, read_file, replace};
 
-/// File name used in homes, backups and the system-wide config directory.
+/// File name of the charter.
 pub const FILE_NAME: &str = "charter.cbor";
 
 /// Reads a charter from a user-supplied path.
@@ -40,7 +40,7 @@ pub fn parse(file: &str, bytes: &[u8]) -> Result<Chain, Failure> {
     })
 }
 
-/// Reads the home's current charter.
+/// Reads the current charter from the node's home folder.
 ///
 /// # Errors
 ///
@@ -62,7 +62,7 @@ pub fn load(home: &Home) -> Result<Arc<Chain>, Failure> {
     Ok(Arc::new(chain))
 }
 
-/// Whether the charter has any trustees. A new network has none until it is founded.
+/// Whether the network has been founded, that is, its charter has trustees.
 #[must_use]
 pub fn is_founded(chain: &Chain) -> bool {
     !chain.trustees.is_empty()
@@ -82,15 +82,15 @@ pub fn require_network(chain: &Chain, network: NetworkId) -> Result<(), Failure>
 /// A change to the current charter.
 #[derive(Clone, Debug)]
 pub enum Update {
-    /// Appends versions approved by a majority of trustees. They may come from an untrusted source.
+    /// Appends the new versions from an untrusted chain, if a majority of trustees signed them.
     Extend(Arc<Chain>),
-    /// Replaces the current charter with one that the administrator chose. `expected` is the digest
-    /// of the version to replace.
+    /// Replaces the current charter with `chain`. `expected` must be the current charter's digest.
     Replace { expected: Digest, chain: Arc<Chain> },
 }
 
 impl Update {
-    /// Durably writes the change to `path`. Returns the new chain, or `None` if nothing changed.
+    /// Applies the update and saves the charter to `path`. Returns the new chain, or `None` if
+    /// nothing changed.
     ///
     /// # Errors
     ///

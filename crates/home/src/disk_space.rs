@@ -16,28 +16,27 @@ use crate::{Home, SECRET_MODE};
 
 /// Percentage of the disk that must be free to accept other counties' catalogs.
 const OTHERS_FREE_PERCENT: u64 = 5;
-/// Cap on the free space required by `OTHERS_FREE_PERCENT`. Without it, a disk full of asset files
-/// could block the much smaller catalogs.
+/// Upper bound on the free bytes required to accept other counties' catalogs.
 const OTHERS_FREE_MAX: u64 = 256 << 20;
-/// Free space required for a publication, and the step by which the reserve shrinks. A publication
-/// writes only a few hundred kilobytes each to the store and the index.
+/// Number of free bytes to provide before publishing a change. Reserved space is released in steps
+/// of this size.
 const RESERVE_STEP: u64 = 8 << 20;
-/// Minimum free space for starting a write. If the disk fills up during a transaction, the store
-/// must be reopened.
+/// Minimum number of free bytes for starting a write. If the disk fills up during a transaction,
+/// the store must be reopened.
 const FREE_MIN: u64 = 2 << 20;
 
 /// The amount of free space on the disk.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum SpaceLevel {
-    /// Enough for all writes.
+    /// There is enough space for all writes.
     Plenty,
-    /// Enough for own publications, but not for other counties' catalogs.
+    /// There is only enough space for our own publications.
     Low,
     /// The disk is full.
     Full,
 }
 
-/// Free space and reserve of a home's disk. Every call queries the file system.
+/// Monitors the free disk space, and keeps a reserve for emergencies.
 #[derive(Clone, Debug)]
 pub struct DiskSpace {
     reserve: PathBuf,
@@ -67,8 +66,7 @@ impl DiskSpace {
         self.disk().is_none_or(|disk| disk.free >= FREE_MIN)
     }
 
-    /// Frees space for a publication, shrinking the reserve if necessary. Returns whether enough is
-    /// available.
+    /// Releases reserved disk space if necessary. Returns whether there is room to publish.
     pub fn make_space(&self) -> bool {
         while self.disk().is_some_and(|disk| disk.free < RESERVE_STEP) {
             let reserved = self.reserved();
@@ -89,8 +87,7 @@ impl DiskSpace {
         true
     }
 
-    /// Resizes the reserve to `bytes`. The reserve grows only if that leaves enough space for other
-    /// counties' catalogs.
+    /// Resizes the disk space reserve to `bytes`. The reserve does not grow if space is low.
     ///
     /// # Errors
     ///
@@ -145,8 +142,7 @@ impl DiskSpace {
     }
 }
 
-/// Whether the disk containing `folder` is too full to start a write. Uses the parent directory if
-/// `folder` does not exist.
+/// Whether the disk that contains `folder` is too full to start a write.
 pub fn is_full(folder: &Path) -> bool {
     let disk = Disk::containing(folder).or_else(|| Disk::containing(folder.parent()?));
     disk.is_some_and(|disk| disk.free < FREE_MIN)
@@ -179,7 +175,7 @@ impl Disk {
     }
 }
 
-/// Grows `file` from `reserved` to `bytes` bytes of allocated space.
+/// Grows `file` from `reserved` to `bytes` bytes, and allocates the disk space.
 fn preallocate(mut file: File, reserved: u64, bytes: u64) -> io::Result<()> {
     match fallocate(&file, FallocateFlags::empty(), 0, bytes) {
         Err(Errno::OPNOTSUPP | Errno::NOSYS) => {}

@@ -10,15 +10,15 @@ use kreisnetz_api::failure::Failure;
 use crate::{io_failure, is_absent};
 
 const HOME_PREFIX: &str = "/var/lib/kreisnetz@";
-/// Folder in the system-wide settings that has one subfolder per instance.
+/// Name of the folder that contains the settings of all instances.
 const SETTINGS_FOLDER: &str = "instances";
 
-/// Name of an instance. Displayed as `@NAME`, the form that `--home` accepts.
+/// Name of an instance of `kreisnetz@.service`. It is displayed as `@NAME`.
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub struct Instance(String);
 
 impl Instance {
-    /// Recognises `@NAME` and the path of an instance's home.
+    /// Returns the instance that `home` refers to, either by path or as `@NAME`.
     #[must_use]
     pub fn of_home(home: &Path) -> Option<Self> {
         let text = home.to_str()?.trim_end_matches('/');
@@ -53,7 +53,7 @@ impl Instance {
         &self.0
     }
 
-    /// Returns the folder whose settings override those in `system` for this instance.
+    /// Returns this instance's settings folder, which is inside `system`.
     #[must_use]
     pub fn settings_folder(&self, system: &Path) -> PathBuf {
         system.join(SETTINGS_FOLDER).join(&self.0)

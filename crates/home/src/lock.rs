@@ -65,8 +65,7 @@ impl HomeLock {
         })
     }
 
-    /// Takes a lock that allows only one command at a time to start a temporary node. Returns
-    /// `None` if another command holds it.
+    /// Takes the lock for starting a temporary node. Returns `None` if another command holds it.
     ///
     /// # Errors
     ///
@@ -78,14 +77,12 @@ impl HomeLock {
         }))
     }
 
-    /// Takes a shared lock, for a reader that must repair the store first. Fails like
-    /// [`Self::acquire`].
+    /// Takes the lock in shared mode. Fails like [`Self::acquire`].
     pub(crate) fn acquire_shared(home: &Home) -> Result<Self, Failure> {
         Self::try_lock_shared(home, open(home)?)
     }
 
-    /// Fails with `home_in_use` if a writer has the lock. The writer may be a node that is waiting
-    /// to open the store.
+    /// Fails with `home_in_use` if a process holds the lock for writing.
     pub fn require_no_writer(home: &Home) -> Result<(), Failure> {
         open_file(&home.lock_file())
             .map_or(Ok(()), |file| Self::try_lock_shared(home, file).map(drop))
@@ -102,8 +99,8 @@ impl HomeLock {
     }
 }
 
-/// Signals that the [`HomeLock`] is held by a temporary node, which exits when its command ends. A
-/// permanent node then waits for the lock instead of failing to start.
+/// Marks the [`HomeLock`] as held by a short-lived command. A starting service then waits for the
+/// lock.
 #[derive(Debug)]
 pub struct EmbeddedMark {
     _file: LockFile,

@@ -26,7 +26,7 @@ const HEADING: &str =
 const POLICY_BYTES_MAX: u64 = 1024 * 1024;
 
 impl Decision {
-    /// Applies the decision to `data` as a preview, without writing the file.
+    /// Updates `data` to show the effect of this decision, without saving it.
     pub fn preview(self, data: &mut TrustData, today: Date) {
         match self {
             Self::Allow => data.local = LocalRule::Allowed,
@@ -46,21 +46,21 @@ impl Decision {
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq)]
 #[serde(deny_unknown_fields)]
 struct PolicyFile {
-    /// Number of vouches that a county or partner needs. Must be at least the network's quorum.
+    /// Number of vouches required to admit a publisher. Must be at least the network's default.
     quorum: Option<usize>,
-    /// Publishers admitted without vouches. Ids are 64 hex digits.
+    /// Hex IDs of the publishers that are admitted without vouches.
     #[serde(default)]
     allow: BTreeSet<String>,
     /// Publishers that are never admitted.
     #[serde(default)]
     block: BTreeSet<String>,
-    /// Publishers whose check digits were verified out of band.
+    /// Publishers whose identity the administrator has verified.
     #[serde(default)]
     confirmed: BTreeSet<String>,
-    /// Publishers whose admission request is hidden.
+    /// Publishers whose membership requests are hidden.
     #[serde(default)]
     ignored: BTreeSet<String>,
-    /// Publishers whose admission request is hidden until the given date.
+    /// Publishers whose membership requests are postponed, each with an end date.
     #[serde(default)]
     later: BTreeMap<String, String>,
 }
@@ -68,17 +68,17 @@ struct PolicyFile {
 /// An administrator's local decision about a publisher.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Decision {
-    /// Admit without vouches.
+    /// Admit the publisher without vouches.
     Allow,
-    /// Never admit.
+    /// Never admit the publisher.
     Block,
-    /// Record that the check digits were verified.
+    /// Mark the publisher's identity as verified.
     Confirm,
-    /// Hide the admission request.
+    /// Hide the publisher's membership request.
     Ignore,
-    /// Hide the admission request for 30 days.
+    /// Hide the publisher's membership request for 30 days.
     Later,
-    /// Remove all earlier decisions.
+    /// Remove all previous decisions about the publisher.
     Forget,
 }
 
@@ -88,17 +88,17 @@ pub fn path(home: &Home, config: &Config) -> PathBuf {
     home.resolve(&config.node.policy_file)
 }
 
-/// Reads a policy file. If it does not exist, the network's default rule applies.
+/// Reads the policy file. Returns the default policy if the file does not exist.
 ///
 /// # Errors
 ///
-/// `config_invalid` if the file is malformed or its quorum is below the network's;
+/// `config_invalid` if the file is malformed or requires fewer vouches than the network does;
 /// `permission_denied`.
 pub fn read(path: &Path) -> Result<Policy, Failure> {
     load(path).map(|(policy, _)| policy)
 }
 
-/// Reads the notes from a policy file.
+/// Reads the administrator's notes from the policy file.
 ///
 /// # Errors
 ///
@@ -165,8 +165,7 @@ pub fn undo_command(before: &TrustData, decision: Decision) -> Option<String> {
     Some(format!("kreisnetz trust {} --{rule}", before.publisher.id))
 }
 
-/// Records a decision in the policy file, preserving its other contents, and returns the new
-/// policy.
+/// Saves a decision in the policy file, and returns the new policy.
 ///
 /// # Errors
 ///
@@ -182,7 +181,7 @@ pub fn decide(
     Ok(policy)
 }
 
-/// Returns the policy and file contents that a decision would produce, without writing them.
+/// Returns the policy and file contents after a decision, without saving them.
 ///
 /// # Errors
 ///
@@ -337,7 +336,7 @@ mod tests {
     }
 
     #[test]
-    fn decisions_preserve_other_contents() {
+    fn saving_a_decision_keeps_rest_of_file() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("policy.toml");
         let luechow: PublisherId = "ab".repeat(32).parse().unwrap();

@@ -11,7 +11,7 @@ use rustix::fs::{FileType, Mode, OFlags, fstat, open};
 
 use super::text::decode;
 
-/// Reason for rejecting a readable file.
+/// Reason for refusing to read a file.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub(crate) enum FileRejection {
     /// The path is a directory, pipe, socket or device.
@@ -22,8 +22,8 @@ pub(crate) enum FileRejection {
     TooLong(u64),
 }
 
-/// Whether `error` means that an optional file or folder does not exist. A dangling link does not
-/// count as absent, because its target may be on an unmounted disk.
+/// Whether `error` means that nothing exists at `path`. A dangling symlink counts as existing,
+/// because its target may be on an unmounted disk.
 #[must_use]
 pub fn is_absent(path: &Path, error: &io::Error) -> bool {
     error.kind() == io::ErrorKind::NotFound && !path.is_symlink()

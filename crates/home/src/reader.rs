@@ -18,10 +18,9 @@ use crate::{
 /// Maximum size of the file with the time of the last sync.
 const SYNC_RECORD_BYTES_MAX: u64 = 32;
 
-/// Creates a home without an identity. The caller must have verified `charter`.
+/// Creates a read-only home. The caller must have verified `charter`.
 ///
-/// An interrupted call can be repeated, because the home counts as initialised only after the last
-/// step.
+/// Safe to retry after an interruption.
 ///
 /// # Errors
 ///
@@ -56,8 +55,7 @@ pub fn create(home: &Home, charter: &Chain) -> Result<(), Failure> {
     sync_parent(&path)
 }
 
-/// Returns the paths that do not exist yet and that [`create`] or a sync would add. They are sorted
-/// in deletion order.
+/// Returns the paths of a read-only home that do not exist yet, in deletion order.
 #[must_use]
 pub fn absent_paths(home: &Home) -> Vec<PathBuf> {
     let mut paths = vec![
@@ -76,8 +74,9 @@ pub fn absent_paths(home: &Home) -> Vec<PathBuf> {
     paths
 }
 
-/// Undoes [`create`] by deleting the paths in `created`. Obtain them from [`absent_paths`]
-/// beforehand. Does nothing if the home does not belong to a reader.
+/// Undoes [`create`] by deleting the paths in `created`. Does nothing unless the home is read-only.
+///
+/// `created` must be the result of calling [`absent_paths`] before [`create`].
 ///
 /// # Errors
 ///
@@ -104,8 +103,9 @@ pub fn remove(home: &Home, created: &[PathBuf]) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Converts a reader's home into a publisher's home. The caller must hold the home lock, and must
-/// have written the identity and the keys.
+/// Converts a read-only home into one that can publish.
+///
+/// The caller must hold the home lock. The identity and keys must already be written.
 ///
 /// # Errors
 ///
@@ -121,7 +121,7 @@ pub fn last_sync(home: &Home) -> Option<Timestamp> {
     text.trim().parse().ok().map(Timestamp::from_seconds)
 }
 
-/// Records that the store was current at the given time.
+/// Records the time of a successful sync.
 ///
 /// # Errors
 ///
@@ -166,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn remove_keeps_earlier_files() {
+    fn removing_a_home_keeps_preexisting_files() {
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
         let earlier = [
@@ -185,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn create_refuses_to_overwrite() {
+    fn creating_a_home_never_overwrites_files() {
         for name in ["charter.cbor", "reader", "synced", "reserve", "index/mine"] {
             let folder = tempfile::tempdir().unwrap();
             let path = folder.path().join(name);

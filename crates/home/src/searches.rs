@@ -9,14 +9,14 @@ use crate::read::{is_absent, read_text};
 use crate::write::{io_failure, replace};
 use crate::{Home, PLAIN_MODE};
 
-/// File name in the home.
+/// Name of the file in the home folder that lists the saved searches.
 pub const FILE_NAME: &str = "saved-searches.txt";
 const SEARCHES_MAX: usize = 30;
 /// Maximum length of a search, in characters.
 const CHARS_MAX: usize = 100;
 const FILE_BYTES_MAX: u64 = 64 * 1024;
 
-/// Serialises changes to the file.
+/// Lock that is held while the file is changed.
 static WRITER: Mutex<()> = Mutex::new(());
 
 /// Returns the saved searches, oldest first.
@@ -35,7 +35,7 @@ pub fn read(home: &Home) -> Result<Vec<String>, Failure> {
     }
 }
 
-/// Adds or removes a search.
+/// Saves the search `words`, or removes it if `is_saved` is false.
 ///
 /// # Errors
 ///
@@ -66,7 +66,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn list_is_normalised_and_limited() {
+    fn saved_searches_are_normalised_and_limited() {
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
         for words in ["Rufbus\nApp", " Rufbus  App", "", "Kita"] {

@@ -13,7 +13,7 @@ use crate::{Home, HomeLock};
 
 /// Opens the store for writing. The caller must hold the home lock.
 ///
-/// A store with an older layout is copied and then migrated.
+/// An outdated store is backed up and migrated.
 ///
 /// # Errors
 ///
@@ -33,8 +33,7 @@ pub fn open(home: &Home) -> Result<Store, Failure> {
     })
 }
 
-/// Opens the store of a stopped node for reading. After a crash, it is first repaired under the
-/// home lock.
+/// Opens the store of a stopped node for reading. If the node crashed, repairs the store first.
 ///
 /// # Errors
 ///
@@ -82,7 +81,7 @@ pub fn own_identity(home: &Home) -> Result<Identity, Failure> {
     query_store(home, || read_own_identity(&open_reader(home)?))
 }
 
-/// Returns the error for a request that needs an identity, in a home that has none.
+/// Returns the error for trying to publish from a read-only node.
 #[must_use]
 pub fn needs_identity() -> Failure {
     Failure::new(ErrorCode::NotInitialised)

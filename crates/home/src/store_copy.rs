@@ -10,13 +10,13 @@ use kreisnetz_store::layout_version;
 use super::disk_space::free_bytes;
 use super::{AtomicFile, Home, SECRET_MODE, io_failure, open_file, read_text, replace};
 
-/// Hours of node uptime after which the copy is deleted.
+/// Hours of uptime after which the pre-migration copy is deleted.
 const RETENTION_HOURS: u64 = 24;
 const MIB: u64 = 1 << 20;
-/// Free space required in addition to the copy, for the migration itself.
+/// Number of free bytes that a migration needs in addition to the copy.
 const SPARE_BYTES: u64 = 8 * MIB;
 
-/// Handle to the pre-migration copy. Modifying it requires the home lock.
+/// A copy of the store from before a migration. Modifying it requires the home lock.
 #[derive(Clone, Debug)]
 pub struct StoreCopy {
     store: PathBuf,
@@ -38,8 +38,8 @@ impl StoreCopy {
         &self.path
     }
 
-    /// Copies the closed store, whose layout version is `layout`. Fails with `disk_full` if the
-    /// copy does not fit.
+    /// Copies the store, which must be closed. `layout` is the store's format version. Fails with
+    /// `disk_full` if the copy does not fit.
     pub fn create(&self, layout: u64) -> Result<(), Failure> {
         // A copy from an interrupted attempt may be stale and takes up space.
         if layout_version(&self.path).is_ok_and(|copied| copied == layout) {
@@ -98,9 +98,7 @@ impl StoreCopy {
     }
 }
 
-/// Deletes all copies of the store, since they may contain data that must be erased.
-///
-/// This covers the pre-migration copy, and any damaged stores that were moved aside by `recover`.
+/// Deletes all copies of the store, including damaged ones. They may contain erased data.
 pub fn discard_all(home: &Home) -> Result<(), Failure> {
     let copy = StoreCopy::new(home);
     let failed = |error| io_failure(home.root(), &error);

@@ -5,11 +5,10 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
-/// An official municipality code: five digits for a county or independent city (`03360`), eight for
-/// a municipality.
+/// An official German municipality code (Amtlicher Gemeindeschlüssel).
 ///
-/// Only the syntax is validated, including the Land prefix (01 to 16). A valid code need not belong
-/// to a real place.
+/// A county's code has five digits, such as `03360`, and a municipality's has eight. Only the
+/// syntax is validated.
 #[derive(Clone, Copy, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct Ags {
     digits: [u8; 8],
@@ -24,7 +23,7 @@ pub enum AgsError {
     Length,
     #[error("an AGS must contain only digits")]
     NotADigit,
-    /// The first two digits are not a valid Land code.
+    /// The first two digits are not the code of a federal state.
     #[error("an AGS must start with a Land code from 01 to 16")]
     Land,
 }
@@ -35,7 +34,7 @@ impl Ags {
         std::str::from_utf8(&self.digits[..self.length]).unwrap_or_default()
     }
 
-    /// Returns the two-digit Land code.
+    /// Returns the two-digit code of the federal state.
     #[must_use]
     pub fn land(&self) -> &str {
         &self.as_str()[..2]

@@ -63,14 +63,14 @@ pub enum CoseError {
 /// Maximum size of a signed statement in any format version, including future ones.
 pub const STATEMENT_BYTES_MAX: usize = 64 * 1024;
 
-/// Reason why a statement from a later format version cannot be parsed. This is not the sender's
+/// The reason why a signed statement needs a newer version of this software. The sender is not at
 /// fault.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum Unsupported {
-    /// The value of `v`.
+    /// The statement has this newer format version.
     #[error("version {0}")]
     Version(u64),
-    /// None of the signatures uses the supported algorithm and protected header.
+    /// No signature uses a supported algorithm.
     #[error("an unknown signature algorithm")]
     Algorithm,
     /// The publisher's class is unknown.
@@ -81,10 +81,9 @@ pub enum Unsupported {
     Size(usize),
 }
 
-/// Checks that a statement's version (`v`) and signature algorithm are supported.
+/// Checks that a signed statement uses a supported format version and signature algorithm.
 ///
-/// Malformed input passes this check, and so does input larger than `limit` bytes. The parser
-/// rejects both later.
+/// Malformed or oversized input passes this check and is left to the parser.
 ///
 /// # Errors
 ///
@@ -146,8 +145,7 @@ pub fn is_ed25519(protected: &[u8]) -> bool {
 
 /// A type that can be signed.
 pub trait Payload: Serialize + DeserializeOwned {
-    /// Domain separator, passed as `external_aad`, so that a signature for one type is invalid for
-    /// another.
+    /// Domain separator for signatures of this type (COSE's `external_aad`).
     const DOMAIN: &'static str;
     /// Maximum size of the signed document, including the envelope.
     const BYTES_MAX: usize;
@@ -263,8 +261,7 @@ pub fn sign_payload(bytes: &[u8], limit: usize) -> Result<Vec<u8>, CoseError> {
     }
 }
 
-/// Verifies all Ed25519 signatures of a `COSE_Sign`. Fails early if `is_authorised` rejects the
-/// sorted list of signing keys.
+/// Verifies the Ed25519 signatures of a `COSE_Sign`. `is_authorised` must accept the signers' keys.
 pub(crate) fn verify_sign<T: Payload>(
     signed: &Signed<T>,
     is_authorised: impl FnOnce(&[PublicKey]) -> bool,
@@ -305,7 +302,7 @@ fn parse_cosigner(protected: &[u8], signature: &[u8]) -> Result<Cosigner, CoseEr
     })
 }
 
-/// The protected header `{1: -19, 4: public key}`.
+/// Returns the protected COSE header for a signature by `key`: `{1: -19, 4: public key}`.
 fn cosigner_protected(key: &PublicKey) -> Vec<u8> {
     #[derive(Serialize)]
     #[serde(untagged)]
@@ -373,8 +370,8 @@ pub fn cosign(bytes: &[u8], domain: &str, keys: &[&SecretKey]) -> Result<Vec<u8>
     Ok(kreisnetz_canonical::encode(&Required::<_, SIGN_TAG>(body)))
 }
 
-/// Returns the subset of `keys` that validly signed a `COSE_Sign`. Only the first signature by each
-/// key is verified.
+/// Returns the `keys` that have validly signed a `COSE_Sign`. Only the first signature of each key
+/// is checked.
 #[must_use]
 pub fn valid_signers(
     bytes: &[u8],

@@ -41,7 +41,7 @@ impl<T> Signed<T> {
         Digest::of(&self.bytes)
     }
 
-    /// The only constructor of [`Verified`]. The caller must have verified the signature.
+    /// Marks the document as [`Verified`]. The caller must have checked the signature.
     pub(crate) fn assume_verified(self) -> Verified<T> {
         let digest = self.digest();
         Verified {
@@ -57,8 +57,7 @@ impl<T: fmt::Debug> fmt::Debug for Signed<T> {
     }
 }
 
-/// A document with a verified signature. There is no public constructor, so unverified data cannot
-/// be stored.
+/// A document whose signature has been verified.
 #[derive(Clone, Eq, PartialEq)]
 pub struct Verified<T> {
     signed: Signed<T>,

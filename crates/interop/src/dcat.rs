@@ -44,7 +44,7 @@ pub enum Profile {
     Cpsv,
     /// [`Profile::De3`] plus the ADMS status of each asset.
     Adms,
-    /// All other profiles, plus the remaining entry kinds in the kreisnetz vocabulary.
+    /// All entries, using kreisnetz's own vocabulary where no standard applies.
     Full,
 }
 
@@ -53,7 +53,7 @@ pub enum Profile {
 pub struct Catalog<'a> {
     pub id: PublisherId,
     pub class: Class,
-    /// `None` for partners.
+    /// Official municipality code, or `None` for a partner organisation.
     pub ags: Option<Ags>,
     /// Official name.
     pub name: &'a str,
@@ -70,9 +70,9 @@ pub struct Item<'a> {
     pub entry: &'a Entry,
     /// The manifest, if the entry is an asset and its manifest is available.
     pub manifest: Option<Manifest>,
-    /// The asset files that a strategy, evaluation or training references.
+    /// The documents that the entry refers to.
     pub documents: &'a [Document],
-    /// Whether a recall is in force for this version. The exported title then says so.
+    /// Whether this version of the entry is recalled.
     pub is_recalled: bool,
 }
 
@@ -83,7 +83,7 @@ pub struct Document {
     pub target: EntryRef,
     /// The asset's licence.
     pub licence: Option<String>,
-    /// Public base URL of the asset publisher's exports.
+    /// Public base URL under which the asset's publisher serves its exports.
     pub export_url: Option<String>,
     /// The asset's manifest, if available.
     pub manifest: Option<Manifest>,
@@ -142,7 +142,7 @@ impl Profile {
         }
     }
 
-    /// Returns the file stem under which a node serves this profile, if any.
+    /// Returns the stem of the file that serves this profile, if there is one.
     #[must_use]
     pub const fn file_stem(self) -> Option<&'static str> {
         match self {
@@ -173,7 +173,7 @@ pub fn export(
     Ok(write::write(graph.triples(), format)?)
 }
 
-/// Counts the files that the export omits because their publisher has no public export URL.
+/// Counts the files that the export omits for lack of a public URL.
 #[must_use]
 pub fn count_omitted_files(catalogs: &[Catalog<'_>], profile: Profile) -> usize {
     if profile == Profile::Cpsv {

@@ -12,26 +12,26 @@ use serde::{Deserialize, Serialize};
 use super::dial_rules::DialRules;
 use super::ip_block::network;
 
-/// Maximum number of anchors.
+/// Maximum number of long-term outbound connections (anchors).
 pub const ANCHORS_MAX: usize = 8;
 
 /// Maximum number of anchors per IPv4 /16 or IPv6 /32.
 pub(super) const PER_BLOCK_MAX: usize = 2;
 
-/// A peer that may become an anchor.
+/// A candidate for a long-term outbound connection.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Candidate {
     /// The peer's ID. Only nodes of members should be candidates.
     pub peer: PeerId,
     /// The address at which the peer was reached.
     pub ip: IpAddr,
-    /// Current anchors are always kept, so a peer with more uptime cannot displace them.
+    /// Whether the peer is already a long-term peer.
     pub is_anchor: bool,
     /// Total uptime of our outbound connections to the peer.
     pub held_seconds: u64,
 }
 
-/// The persisted form of an anchor.
+/// The saved state of a long-term peer.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct AnchorRecord {
     /// Peer ID in base58.
@@ -40,10 +40,10 @@ pub struct AnchorRecord {
     pub held_seconds: u64,
 }
 
-/// Selects the anchors, preferring current anchors, then longer uptime. Ties are broken by peer ID.
+/// Chooses the peers to keep long-term connections to.
 ///
-/// Private ranges are exempt from the per-block limit, because all nodes of a testnet share one
-/// address.
+/// Previously chosen peers come first, then those with the longest uptime. The number of peers per
+/// IP block is limited. The configured private ranges are exempt from this limit.
 pub fn choose(candidates: &[Candidate], rules: &DialRules) -> Vec<PeerId> {
     let mut ranked: Vec<&Candidate> = candidates.iter().collect();
     ranked.sort_by_key(|candidate| {
@@ -90,7 +90,7 @@ mod tests {
     }
 
     #[test]
-    fn limits_anchors_per_block() {
+    fn anchors_per_ip_block_are_limited() {
         let mut candidates: Vec<_> = (0..200)
             .map(|number| candidate(number, &format!("84.200.{}.7", number), 1_000_000))
             .collect();
@@ -102,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn prefers_current_anchors_then_uptime() {
+    fn existing_and_long_connected_peers_are_preferred() {
         let mut candidates: Vec<_> = (0..20)
             .map(|number| candidate(number, &format!("{}.10.0.1", 80 + number), number * 100))
             .collect();

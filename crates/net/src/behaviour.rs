@@ -40,7 +40,7 @@ pub struct BehaviourSettings<'a> {
     pub connections_out: u32,
     /// New connections are refused while the process uses more memory than this.
     pub memory_bytes_max: usize,
-    /// Initial peer reputation.
+    /// The peers' penalty points and bans at startup.
     pub standing: Reputation,
 }
 
@@ -64,18 +64,18 @@ pub enum Event {
     Stream(StreamEvent),
     /// An event on a file stream.
     Files(StreamEvent),
-    /// A peer identified itself. The information is untrusted; only the version is used, for
-    /// display.
+    /// A peer identified itself. The information is untrusted.
     Identify(Box<identify::Event>),
     Ping(ping::Event),
 }
 
-/// Outcome of an announcement. Failures need no retry, because reconciliation makes up for them.
+/// Outcome of publishing a gossip message. Failures need no retry. Peers also compare their
+/// catalogs periodically.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Announced {
     /// Queued for at least one peer.
     Sent,
-    /// Already announced, by us or by another node.
+    /// The message was already gossiped, by us or by another node.
     Known,
     /// No peer is subscribed, or all send queues are full.
     NoPeers,
@@ -115,15 +115,14 @@ impl Behaviour {
         })
     }
 
-    /// Sets the transport keys listed in the catalogs of admitted publishers.
+    /// Sets the peer IDs of the nodes that belong to members.
     pub fn set_members(&mut self, members: BTreeSet<PeerId>) {
         let members = Arc::new(members);
         self.gossip.set_members(Arc::clone(&members));
         self.limits.set_members(members);
     }
 
-    /// Deducts reputation points from a peer and updates its gossip score. Disconnects the peer if
-    /// too few points remain.
+    /// Lowers a peer's reputation by `points`, which may ban the peer.
     pub fn penalise(&mut self, peer: PeerId, points: u32) -> Penalty {
         let penalty = self.limits.penalise(peer, points);
         self.score(&peer);
@@ -165,8 +164,7 @@ impl Behaviour {
         }
     }
 
-    /// Reports the engine's validation result to gossipsub. Returns whether the message was still
-    /// cached. A message that has left the cache can no longer be forwarded.
+    /// Tells gossipsub whether a message is valid. Returns `false` if the message has expired.
     pub fn gossip_verdict(
         &mut self,
         message: &MessageId,

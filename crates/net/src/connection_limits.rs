@@ -61,8 +61,7 @@ pub(super) struct Connection {
     block: IpBlock,
     is_inbound: bool,
     since: Duration,
-    /// Time of the peer's last request. Before the first request, the time at which the connection
-    /// was established.
+    /// Time of the peer's last activity.
     active: Duration,
 }
 
@@ -78,7 +77,7 @@ pub struct ConnectionLimits {
     anchors: BTreeSet<PeerId>,
     accept_rate: AcceptRate,
     eviction: Eviction,
-    /// The handshakes in progress, each with its origin. The origin is `None` for outbound dials.
+    /// The handshakes in progress, with the IP block and transport of each inbound one.
     pending: BTreeMap<ConnectionId, Option<(IpBlock, Carrier)>>,
     connections: BTreeMap<ConnectionId, Connection>,
     clock: Clock,
@@ -87,7 +86,7 @@ pub struct ConnectionLimits {
 }
 
 impl ConnectionLimits {
-    /// `clock` must be monotonic. It is not used for `standing`, which runs on wall time.
+    /// Creates the behaviour. `clock` must be monotonic.
     pub(super) fn new(
         inbound_max: usize,
         outbound_max: usize,
@@ -114,7 +113,7 @@ impl ConnectionLimits {
         }
     }
 
-    /// Sets the transport keys listed by admitted publishers.
+    /// Sets the peer IDs of the nodes that belong to members.
     pub(super) fn set_members(&mut self, members: Arc<BTreeSet<PeerId>>) {
         self.members = members;
     }
@@ -144,7 +143,7 @@ impl ConnectionLimits {
         })
     }
 
-    /// Deducts reputation points from a peer, and disconnects it if too few remain.
+    /// Lowers a peer's reputation by `points`, which may ban the peer.
     pub(super) fn penalise(&mut self, peer: PeerId, points: u32) -> Penalty {
         let was_banned = self.is_banned(&peer);
         let penalty = self.standing.penalise(self.wall.now(), peer, points);
@@ -166,8 +165,7 @@ impl ConnectionLimits {
         self.standing.is_banned(self.wall.now(), peer)
     }
 
-    /// Whether `remote` is in a configured private range. Per-block limits do not apply there,
-    /// because a testnet runs 401 nodes on one address.
+    /// Whether `remote` is exempt from the per-address limits.
     fn is_exempt(&self, remote: &Multiaddr) -> bool {
         ip_of(remote).is_some_and(|ip| self.rules.is_private_range(ip))
     }
@@ -204,7 +202,7 @@ impl ConnectionLimits {
         Ok(from)
     }
 
-    /// Checks an authenticated peer.
+    /// Checks whether an authenticated peer may connect.
     fn check_peer(&mut self, peer: &PeerId, is_inbound: bool, max: usize) -> Result<(), Denied> {
         if self.is_banned(peer) {
             return Err(Denied::Banned);
@@ -254,9 +252,9 @@ impl ConnectionLimits {
         }
     }
 
-    /// Tries to evict a member to free a slot for `peer`. Returns whether a member was evicted.
+    /// Tries to evict another member to make room for `peer`. Returns whether it did.
     ///
-    /// Call this only after `peer` has passed all other checks.
+    /// Call this after all other checks.
     fn replace_member(&mut self, peer: PeerId) -> bool {
         let members = self.connections.iter().filter(|(_, other)| {
             other.is_inbound
@@ -292,7 +290,9 @@ impl ConnectionLimits {
         self.guest_to_evict(block).map(drop)
     }
 
-    /// Returns the guest to evict in favour of a new guest, or `None` if a slot is free.
+    /// Picks the non-member connection to close for a `newcomer`.
+    ///
+    /// Returns `None` if a slot is free, and fails if no connection may be closed.
     fn guest_to_evict(&self, newcomer: IpBlock) -> Result<Option<ConnectionId>, Denied> {
         let free = self.inbound_max.saturating_sub(self.inbound_members());
         if self.guests().count() < free.clamp(reserved_for_guests(self.inbound_max), GUESTS_MAX) {
@@ -451,8 +451,7 @@ impl NetworkBehaviour for ConnectionLimits {
         match event {}
     }
 
-    /// No waker is needed: the swarm polls this behaviour after each call into it, and the driver
-    /// polls the swarm.
+    /// Returns the next queued event. No waker is needed, because the swarm polls after each call.
     fn poll(&mut self, _: &mut Context<'_>) -> Poll<ToSwarm<Self::ToSwarm, THandlerInEvent<Self>>> {
         self.events.pop_front().map_or(Poll::Pending, Poll::Ready)
     }

@@ -11,7 +11,7 @@ use super::https::{CertificateProblem, HttpsError};
 use super::proxy::ProxyError;
 use super::swarm::DialRefused;
 
-/// The reason a dial to an address failed, most informative first.
+/// The reason why a dial failed. The most informative variants come first.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum DialFailure {
     /// A node with a different key responded.
@@ -102,7 +102,7 @@ impl DialFailure {
 pub enum DialOutcome {
     /// Every address failed.
     Failed(Vec<(Multiaddr, DialFailure)>),
-    /// The wrong peer responded at one address, which aborted the attempts at the others.
+    /// The wrong peer responded, which aborted the dial.
     Answered {
         address: Multiaddr,
         /// The peer that responded, or `None` if it was this node.

@@ -15,8 +15,8 @@ use super::proxy::Proxy;
 use super::public_ip::is_public;
 use super::web_address::{PORT_HTTPS, WebAddress};
 
-/// Lowest port that may be dialled, so that nodes cannot be used to scan system services. Port 443
-/// is exempt, because many firewalls allow nothing else.
+/// Lowest port that may be dialled, apart from 443. This prevents scans of system services. Port
+/// 443 is exempt because many firewalls allow nothing else.
 pub const PORT_MIN: u16 = 1024;
 
 /// The reason an address may not be dialled.
@@ -37,7 +37,7 @@ pub enum Refusal {
     NotPublic(IpAddr),
     #[error("the address is our own")]
     Ourselves,
-    /// The address requires a proxy, but none applies to it.
+    /// The address requires a proxy, but none is configured.
     #[error("no proxy applies to this address")]
     NoProxy,
 }
@@ -47,10 +47,8 @@ pub enum Refusal {
 pub(super) enum Destination {
     /// `/ip4/…/tcp/…` or `/ip4/…/udp/…/quic-v1`: a direct connection.
     Socket(SocketAddr),
-    /// `/ip4/…/tcp/…/http`. Never advertised. Its meaning depends on the use:
-    ///
-    /// - When dialling, it is a socket to reach through the proxy.
-    /// - When listening, it is the local socket behind the county's web server.
+    /// `/ip4/…/tcp/…/http`: a socket behind the proxy, or a listener behind a web server. Such
+    /// addresses are never advertised to peers.
     Http(SocketAddr),
     /// `/dns/…/tcp/443/https`: a node behind a web server.
     Web(WebAddress),
@@ -76,9 +74,7 @@ impl Destination {
     }
 }
 
-/// Allows dials to public addresses and to the configured private ranges.
-///
-/// Cheap to clone.
+/// The rules for which addresses may be dialled. Cheap to clone.
 #[derive(Clone, Debug, Default)]
 pub struct DialRules {
     private_ranges: Arc<[IpNet]>,
@@ -87,9 +83,8 @@ pub struct DialRules {
 }
 
 impl DialRules {
-    /// Creates rules that allow `private_ranges` and refuse `own_addresses`.
-    ///
-    /// Own addresses without a literal IP and port are ignored.
+    /// Creates rules that allow `private_ranges` and refuse `own_addresses`. Own addresses without
+    /// a literal IP and port are ignored.
     pub fn new(private_ranges: &[IpNet], own_addresses: &[Multiaddr]) -> Self {
         let ourselves = own_addresses
             .iter()
@@ -108,8 +103,8 @@ impl DialRules {
         Self { proxy, ..self }
     }
 
-    /// Returns a copy of the rules in which `ip` is the only private address that may be dialled.
-    /// The copy never allows more than the original.
+    /// Returns the rules with the allowed private ranges narrowed to the single address `ip`. If
+    /// the original rules forbid `ip`, it stays forbidden.
     #[must_use]
     pub(super) fn narrowed_to(&self, ip: Option<IpAddr>) -> Self {
         let allowed = ip.filter(|ip| self.is_private_range(*ip));
@@ -123,12 +118,14 @@ impl DialRules {
         &self.proxy
     }
 
-    /// Checks whether an address may be dialled. Web addresses always pass, because they are
-    /// checked when learned: see [`Contact::of`](crate::peer_address::Contact::of).
+    /// Checks whether an address may be dialled.
+    ///
+    /// Host names always pass. They are checked in
+    /// [`Contact::of`](crate::peer_address::Contact::of).
     ///
     /// # Errors
     ///
-    /// The first rule that the address violates.
+    /// Returns the first rule that the address violates.
     pub fn check(&self, address: &Multiaddr) -> Result<(), Refusal> {
         match Destination::of(address)? {
             Destination::Socket(socket) => self.check_socket(socket),
@@ -138,8 +135,7 @@ impl DialRules {
         }
     }
 
-    /// Returns the ways to reach `address`. The first is the address itself. A public TCP address
-    /// may also be reached through the proxy.
+    /// Returns the routes to `address`: direct and, if possible, through the proxy.
     pub(super) fn routes(&self, address: &Multiaddr) -> impl Iterator<Item = Multiaddr> + use<> {
         let through_proxy = match Destination::of(address) {
             Ok(Destination::Socket(socket))
@@ -164,7 +160,7 @@ impl DialRules {
         }
     }
 
-    /// Whether `socket` is reached through the proxy. Private addresses never are.
+    /// Whether the proxy is used to reach `socket`. It is never used for private addresses.
     fn is_behind_proxy(&self, socket: SocketAddr) -> bool {
         is_public(socket.ip()) && self.proxy.is_for(&socket.ip().to_string(), socket.port())
     }

@@ -28,23 +28,25 @@ use super::dial_rules::DialRules;
 use super::ip_block::ip_of;
 use super::peer_address::Contact;
 
-/// Target number of outbound connections: the anchors, plus two for trying new peers.
+/// Target number of outbound connections.
 pub const OUTBOUND_WANTED: usize = ANCHORS_MAX + 2;
 
-/// Minimum number of outbound connections. Below it, the node also retries peers that are full.
+/// Minimum number of outbound connections. A node with fewer also redials peers that recently had
+/// no free slot.
 pub const OUTBOUND_NEEDED: usize = 3;
 
-/// A peer that closes a connection within this time is assumed to be full.
+/// A new connection that closes within this time counts as rejected. The peer is assumed to have no
+/// free slot.
 const REJECTED_WITHIN: Duration = Duration::from_secs(5);
 
-/// How long a node with enough connections avoids a full peer.
+/// How long to avoid a peer that had no free slot.
 const FULL_PEER_BACKOFF: Duration = Duration::from_secs(30 * 60);
 
-/// Delay between dials, before jitter, once the node has enough connections.
+/// Maximum pause between dials while the node has enough connections.
 const SEEK_PAUSE_MS: u64 = 120_000;
-/// The shorter delay that replaces `SEEK_PAUSE_MS` after a failed dial.
+/// Pause after a failed dial to an additional peer.
 const SEEK_AGAIN_AFTER: Duration = Duration::from_secs(5);
-/// Maximum number of contacts: one per publisher in a full frontier.
+/// Maximum number of peers whose addresses are stored. Equals the maximum number of publishers.
 const CONTACTS_MAX: usize = 16_384;
 
 /// Number of dials in the initial burst. After that, one dial starts per [`DIAL_EVERY`].
@@ -53,10 +55,10 @@ const DIALS_AT_ONCE: u32 = 8;
 /// Steady-state interval between dials.
 const DIAL_EVERY: Duration = Duration::from_secs(1);
 
-/// With no connections, some peer is dialled at least this often, regardless of back-off.
+/// Dial interval while the node has no connections.
 const ALONE_DIAL_EVERY: Duration = Duration::from_secs(5);
 
-/// Maximum back-off for anchors and for full peers.
+/// Maximum back-off for long-term peers and full peers, in milliseconds.
 const ANCHOR_PAUSE_MS_MAX: u64 = 60_000;
 
 /// A connection that lasts this long resets the peer's back-off.
@@ -98,17 +100,19 @@ struct Known {
     addresses: PeerAddresses,
     /// Whether any of the addresses may be dialled.
     is_dialable: bool,
-    /// Random dial order, so that nodes do not all try the same peers first.
+    /// A random number that determines the dial order. It keeps nodes from all trying the same
+    /// peers first.
     rank: u64,
     held: Duration,
     is_anchor: bool,
     /// Time of the last dial.
     tried: Option<Duration>,
-    /// Until this time, the peer is dialled only if the node has too few connections.
+    /// Time until which the peer is avoided. The peer is still dialled if the node has too few
+    /// connections.
     avoid_until: Duration,
     /// Per-address failures of the last dial.
     failures: Vec<(Multiaddr, DialFailure)>,
-    /// Addresses at which a different peer responded, each with the ID of that peer.
+    /// The other peers that responded at this peer's addresses.
     occupants: BTreeMap<Multiaddr, PeerId>,
 }
 
@@ -119,19 +123,18 @@ pub struct Dialler {
     rules: DialRules,
     contacts: BTreeMap<PeerId, Known>,
     links: BTreeMap<PeerId, Link>,
-    /// Nodes of publishers that have signed nothing for a long time. Their addresses are probably
-    /// dead, so they are dialled last.
+    /// Peers of long-inactive publishers. They are dialled last.
     silent: BTreeSet<PeerId>,
     backoff: Backoff<PeerId>,
     tokens: u32,
     refilled: Duration,
     last_dial: Duration,
-    /// Earliest time for the next optional dial.
+    /// Earliest time at which to dial an additional peer.
     seeks_from: Duration,
 }
 
 impl Dialler {
-    /// All times passed to the dialler must come from the same monotonic clock.
+    /// Creates a dialler. `now` and all later times must come from the same monotonic clock.
     pub fn new(own: PeerId, rules: DialRules, now: Duration) -> Self {
         Self {
             own,
@@ -147,8 +150,7 @@ impl Dialler {
         }
     }
 
-    /// Updates the addresses that `source` provides for the given contacts. Other sources and other
-    /// peers are unaffected. A new address resets the peer's back-off.
+    /// Updates the contacts' addresses from `source`. A new address resets the peer's back-off.
     pub fn learn(
         &mut self,
         source: AddressSource,
@@ -183,12 +185,12 @@ impl Dialler {
         }
     }
 
-    /// Sets the nodes of silent publishers.
+    /// Sets the peers of long-inactive publishers, which are dialled last.
     pub fn set_silent(&mut self, peers: BTreeSet<PeerId>) {
         self.silent = peers;
     }
 
-    /// Restores the anchors saved before a restart.
+    /// Restores the saved long-term peers and their uptimes.
     pub fn restore_anchors(&mut self, anchors: impl IntoIterator<Item = (PeerId, Duration)>) {
         for (peer, held) in anchors.into_iter().take(ANCHORS_MAX) {
             if let Some(known) = self.contacts.get_mut(&peer) {
@@ -230,10 +232,7 @@ impl Dialler {
         }
     }
 
-    /// Returns whether the dialler is still looking for peers. This is true in two cases:
-    ///
-    /// - A dial is in progress to a peer that has not failed before.
-    /// - The node has too few connections, and some peer has not been tried yet.
+    /// Returns whether the dialler is still looking for peers.
     pub fn is_busy(&self, is_banned: impl Fn(&PeerId) -> bool) -> bool {
         let is_untried = |(peer, known): (&PeerId, &Known)| {
             known.tried.is_none() && self.is_open(peer, known) && !is_banned(peer)
@@ -375,7 +374,7 @@ impl Dialler {
         self.choose_anchors(now);
     }
 
-    /// Returns the anchors and their total uptime.
+    /// Returns the long-term peers and their total uptimes.
     pub fn anchors(&self) -> impl Iterator<Item = (PeerId, Duration)> + '_ {
         self.contacts
             .iter()
@@ -432,7 +431,7 @@ impl Dialler {
         })
     }
 
-    /// Like [`Self::retry_at`], for a given number of outbound connections.
+    /// Returns the earliest time at which `peer` may be dialled.
     fn wait(&self, peer: &PeerId, known: &Known, outbound: usize) -> Duration {
         let wait = Duration::from_millis(self.backoff.until(peer));
         if outbound < OUTBOUND_NEEDED {
@@ -504,7 +503,7 @@ impl Dialler {
             .map(|(peer, _)| *peer)
     }
 
-    /// Returns whether peers other than anchors may be dialled now.
+    /// Returns whether the dialler may try new peers now.
     fn is_seeking(&self, now: Duration) -> bool {
         let dialling = self
             .links
@@ -516,7 +515,7 @@ impl Dialler {
             || self.seeks_from <= now
     }
 
-    /// Returns a peer to dial regardless of back-off, if the node has no connections.
+    /// Returns the least recently dialled peer, if the node has no connections and a dial is due.
     fn least_recently_tried(
         &self,
         now: Duration,
@@ -539,10 +538,9 @@ impl Dialler {
             && (known.occupants.is_empty() || !self.unoccupied(known).is_empty())
     }
 
-    /// Returns the addresses to dial for a peer.
+    /// Returns a peer's addresses, except those occupied by another connected peer.
     ///
-    /// Skips addresses that lead to another, already connected peer. That peer would take a second
-    /// handshake as a sign that its first connection is dead.
+    /// Dialling such an address would make the other peer assume that its connection to us is dead.
     fn unoccupied(&self, known: &Known) -> Vec<Multiaddr> {
         let mut addresses = known.addresses.for_dial(&self.rules);
         addresses.retain(|it| {
@@ -597,7 +595,7 @@ impl Dialler {
         }
     }
 
-    /// Returns the address blocks that have reached the per-block anchor limit.
+    /// Returns the IP blocks that already have their share of outbound connections.
     fn full_blocks(&self) -> Vec<IpAddr> {
         let mut blocks: BTreeMap<IpAddr, usize> = BTreeMap::new();
         for link in self.links.values() {
@@ -622,8 +620,7 @@ impl Dialler {
             .any(|ip| full.contains(&anchors::block(ip)))
     }
 
-    /// Selects the anchors among the connected peers. If that yields fewer than eight, disconnected
-    /// anchors fill the remaining places and so keep their dial priority.
+    /// Chooses the long-term peers, preferring connected ones.
     fn choose_anchors(&mut self, now: Duration) {
         let candidates: Vec<Candidate> = self
             .links
@@ -663,7 +660,7 @@ impl Dialler {
     }
 }
 
-/// Scales a delay to between 50% and 100%.
+/// Returns a function that shortens a delay by up to half, depending on `entropy`.
 fn jitter(entropy: u64) -> impl FnOnce(u64) -> u64 {
     move |pause| pause / 2 + entropy % (pause / 2 + 1)
 }
@@ -690,7 +687,7 @@ mod tests {
     }
 
     #[test]
-    fn dials_configured_peers_first_and_silent_peers_last() {
+    fn configured_peers_are_dialled_before_inactive_ones() {
         let mut dialler = Dialler::new(peer(UELZEN), DialRules::default(), at(0));
         dialler.learn(AddressSource::Entry, (1..=40).map(contact), || 0);
         dialler.learn(AddressSource::Entry, [contact(41)], || 1);
@@ -722,7 +719,7 @@ mod tests {
         DialOutcome::Failed(vec![(address(number), DialFailure::Refused)])
     }
 
-    /// Fails every dial during `seconds`. Returns the time and peer of each.
+    /// Fails every dial during `seconds`, and returns the time and peer of each.
     fn failed_dials(dialler: &mut Dialler, seconds: std::ops::Range<u64>) -> Vec<(u64, PeerId)> {
         let mut dialled = Vec::new();
         for second in seconds {
@@ -739,7 +736,7 @@ mod tests {
     }
 
     #[test]
-    fn dials_a_burst_and_then_once_per_second() {
+    fn dials_are_rate_limited_after_initial_burst() {
         let mut dialler = dialler(100);
         let begun = std::iter::from_fn(|| dialler.next(at(0), anyone)).count();
         assert_eq!(begun, 8);
@@ -766,7 +763,7 @@ mod tests {
     }
 
     #[test]
-    fn repeated_dial_does_not_count_as_busy() {
+    fn dialler_is_idle_while_retrying_failed_peers() {
         let mut dialler = dialler(1);
         assert!(dialler.is_busy(anyone));
         dialler.next(at(0), anyone).unwrap();
@@ -790,7 +787,7 @@ mod tests {
     }
 
     #[test]
-    fn redials_lost_anchor_first() {
+    fn lost_long_term_peer_is_redialled_first() {
         let mut dialler = dialler(30);
         for number in 20..28 {
             dialler.connected(at(0), numbered(number), Some(&address(number)));
@@ -806,7 +803,7 @@ mod tests {
     }
 
     #[test]
-    fn peers_in_crowded_block_are_dialled_later() {
+    fn peers_in_unused_ip_blocks_are_dialled_first() {
         let mut dialler = Dialler::new(peer(UELZEN), DialRules::default(), at(0));
         let crowd = (0..20).map(|number| {
             let text = format!("/ip4/84.200.0.{number}/tcp/4480");
@@ -830,7 +827,7 @@ mod tests {
     }
 
     #[test]
-    fn retries_full_peer_only_if_needed() {
+    fn full_peer_is_redialled_only_if_needed() {
         let rejected = |dialler: &mut Dialler, second, number| {
             dialler.connected(at(second), numbered(number), Some(&address(number)));
             dialler.disconnected(at(second), numbered(number), u64::MAX);
@@ -859,7 +856,7 @@ mod tests {
     }
 
     #[test]
-    fn paces_optional_dials() {
+    fn well_connected_node_dials_new_peers_slowly() {
         let mut dialler = dialler(30);
         for number in 0..3 {
             dialler.connected(at(0), numbered(number), Some(&address(number)));
@@ -887,14 +884,14 @@ mod tests {
     }
 
     #[test]
-    fn anchors_survive_restart() {
+    fn long_term_peers_are_dialled_first_after_restart() {
         let mut dialler = dialler(30);
         dialler.restore_anchors([(numbered(29), Duration::from_secs(99))]);
         assert_eq!(dialler.next(at(0), anyone).unwrap().peer, numbered(29));
     }
 
     #[test]
-    fn falls_back_to_the_charter_address() {
+    fn charter_address_is_used_if_none_is_published() {
         let mut dialler = dialler(2);
         dialler.connected(at(0), numbered(0), Some(&address(0)));
         dialler.connected(at(0), numbered(1), None);
@@ -933,7 +930,7 @@ mod tests {
     }
 
     #[test]
-    fn isolated_node_cycles_through_peers() {
+    fn node_without_connections_keeps_trying_all_peers() {
         let mut dialler = dialler(3);
         failed_dials(&mut dialler, 0..100_000);
         let dialled = failed_dials(&mut dialler, 100_000..100_060);
@@ -960,7 +957,7 @@ mod tests {
     }
 
     #[test]
-    fn ignores_failure_after_inbound_connection() {
+    fn failed_dial_is_ignored_if_peer_has_connected() {
         let mut dialler = dialler(1);
         dialler.next(at(0), anyone).unwrap();
         dialler.connected(at(1), numbered(0), None);
@@ -970,7 +967,7 @@ mod tests {
     }
 
     #[test]
-    fn old_key_is_not_dialled_while_new_key_is_connected() {
+    fn address_of_another_connected_peer_is_not_dialled() {
         let mut dialler = dialler(1);
         dialler.next(at(0), anyone).unwrap();
         let answered = DialOutcome::Answered {
@@ -986,7 +983,7 @@ mod tests {
     }
 
     #[test]
-    fn finds_a_new_key_at_the_charter_address() {
+    fn unexpected_peer_at_charter_address_becomes_a_contact() {
         let mut dialler = dialler(1);
         dialler.next(at(0), anyone).unwrap();
         let answered = DialOutcome::Answered {

@@ -70,7 +70,7 @@ const TICK: Duration = Duration::from_secs(1);
 /// Number of ticks between gossip score updates.
 const SCORES_EVERY: u64 = 60;
 
-/// Maximum sleep, since the engine's deadline can be "never".
+/// Maximum time that the main loop sleeps.
 const SLEEP_MAX: Duration = Duration::from_secs(3600);
 
 /// Timeout for closing connections at shutdown.
@@ -82,11 +82,11 @@ pub struct DriverSettings {
     pub engine: Config,
     /// The current charter.
     pub charter: Arc<Chain>,
-    /// The current membership.
+    /// The publishers that are currently members of the network.
     pub admission: Arc<Admission>,
     /// Maps peers to the members that run them.
     pub owners: NodeOwners<PeerId>,
-    /// The engine's initial view of the stored data.
+    /// The contents of the store at startup.
     pub knowledge: Knowledge,
     /// Known peer addresses, by source.
     pub contacts: BTreeMap<AddressSource, Vec<Contact>>,
@@ -98,9 +98,9 @@ pub struct DriverSettings {
     pub entropy: Box<dyn FnMut() -> u64 + Send>,
     /// Queue of jobs for the store.
     pub store: mpsc::Sender<StoreJob>,
-    /// Serves catalogs.
+    /// The source of the catalogs served to peers.
     pub source: Arc<dyn Source>,
-    /// Serves files of assets.
+    /// The source of the files served to peers.
     pub files: Arc<dyn FileSource>,
 }
 
@@ -121,7 +121,7 @@ pub enum DriverError {
     StoreStopped,
 }
 
-/// The network task. Its listeners are open, but it does nothing until it is run.
+/// The network task.
 pub struct Driver {
     engine: Engine<PeerId>,
     swarm: Swarm<Behaviour>,
@@ -141,8 +141,8 @@ pub struct Driver {
     events: broadcast::Sender<NetworkEvent>,
     is_caught_up: watch::Sender<bool>,
     store: mpsc::Sender<StoreJob>,
-    /// Jobs that are waiting for capacity in the store's queue. Their number is bounded by the
-    /// engine's in-flight limits.
+    /// Jobs waiting for room in the store's queue. The engine's in-flight limits bound their
+    /// number.
     to_store: VecDeque<StoreJob>,
     storing: FuturesUnordered<BoxFuture<'static, Input<PeerId>>>,
     source: Arc<dyn Source>,
@@ -153,15 +153,14 @@ pub struct Driver {
     task_events: (mpsc::Sender<TaskEvent>, mpsc::Receiver<TaskEvent>),
     /// Requests whose stream is being opened.
     opening: BTreeMap<OpenId, (RequestId, Vec<u8>)>,
-    /// Callers that are waiting for a catalog stream. Their requests bypass the engine.
+    /// Callers waiting for a stream to send a direct request.
     opening_direct: BTreeMap<OpenId, files::Waiting>,
     /// Outbound requests in flight.
     in_flight: BTreeMap<RequestId, AbortHandle>,
     /// Inbound streams awaiting the engine's response.
     waiting: BTreeMap<StreamToken, (PeerId, SyncStream)>,
     large_responses: Arc<Slots>,
-    /// Per-address limit on the file streams of guests, so that one address cannot crowd out other
-    /// guests. Does not limit the total.
+    /// Limit on the file streams of non-members, per IP address.
     guest_file_streams: Arc<Slots>,
     verdicts: Verdicts,
     witnesses: Witnesses,
@@ -181,7 +180,7 @@ impl std::fmt::Debug for Driver {
     }
 }
 
-/// Clocks for timeouts (`waiting`), signed data (`signed`) and persisted state (`wall`).
+/// The clocks for timeouts, validation and persisted state.
 #[derive(Debug)]
 struct Clocks {
     start: Instant,
@@ -203,8 +202,8 @@ impl Clocks {
         Timestamp::from_seconds(self.signed.now().as_secs())
     }
 
-    /// Converts an engine deadline to an `Instant`. The result is at least 1 ms from now, so that a
-    /// bug cannot cause a busy loop.
+    /// Converts a deadline in milliseconds to an `Instant` at least 1 ms ahead. The minimum
+    /// prevents a busy loop.
     fn instant(&self, millis: u64) -> Instant {
         let now = Instant::now();
         let due = self
@@ -229,8 +228,7 @@ enum Step {
     Swarm(Box<SwarmEvent<Event>>),
 }
 
-/// Creates the network task and opens its listeners. The task starts working once [`Driver::run`]
-/// is polled.
+/// Creates the network task and opens its listeners. Call [`Driver::run`] next.
 ///
 /// Must be called within a tokio runtime.
 ///
@@ -350,8 +348,7 @@ impl Driver {
         }
     }
 
-    /// Closes all connections, so that peers do not keep dead ones, and returns the state to
-    /// persist.
+    /// Closes all connections and returns the state to persist.
     async fn shut_down(mut self) -> NetworkMemory {
         let memory = self.memory();
         let peers: Vec<PeerId> = self.connections.peers().collect();
@@ -469,7 +466,7 @@ impl Driver {
             .failed(self.clocks.waiting.now(), peer, end, &mut self.entropy);
     }
 
-    /// Updates the set of anchors, which are exempt from the connection limits.
+    /// Passes the current long-term peers to the connection limits.
     fn refresh_anchors(&mut self) {
         let anchors = self.dialler.anchors().map(|(peer, _)| peer).collect();
         self.swarm.behaviour_mut().limits.set_anchors(anchors);

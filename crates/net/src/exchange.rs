@@ -44,10 +44,10 @@ pub enum TaskEvent {
     InvalidRequest { peer: PeerId, error: FrameError },
 }
 
-/// Sends a request and forwards the response frames until the peer closes the stream.
+/// Sends a request and forwards each response frame to `events`.
 ///
-/// A clean close is also reported as a failure, because only the engine knows whether the response
-/// was complete.
+/// Even a clean end of the stream is reported as a failure. Only the replication engine can tell
+/// whether the response was complete.
 pub async fn send_request(
     mut stream: impl Duplex,
     request: RequestId,
@@ -144,8 +144,7 @@ impl std::fmt::Debug for FrameSink {
 }
 
 impl FrameSink {
-    /// Wraps a stream whose request has been read. The response must finish within 120 s, and each
-    /// frame within 15 s.
+    /// Wraps a stream for sending a response. The timeout is 15 s per frame and 120 s in total.
     pub fn new(stream: impl Duplex + 'static) -> Self {
         Self {
             stream: Box::new(stream),

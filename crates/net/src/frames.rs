@@ -179,7 +179,7 @@ mod tests {
         Instant::now() + Duration::from_secs(20)
     }
 
-    /// Yields `bytes` and then stalls. Panics if the read buffer is larger than `largest_read`.
+    /// A reader that yields some bytes and then stalls forever.
     struct HalfSent {
         bytes: Vec<u8>,
         largest_read: usize,

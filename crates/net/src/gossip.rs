@@ -20,14 +20,17 @@ pub const MESSAGE_BYTES_MAX: usize = kreisnetz_protocol::limits::GOSSIP_RECEIVED
 /// Maximum protobuf overhead per message: topic name and lengths.
 const FRAMING_BYTES_MAX: usize = 128;
 
-/// Maximum size of an RPC. gossipsub applies this limit to its entire read buffer, which grows in 8
-/// KiB steps. If the buffer exceeds the limit, gossipsub silently drops the stream.
+/// Maximum size of a gossipsub RPC.
+///
+/// It includes some headroom, because gossipsub applies the limit to its whole read buffer. If the
+/// buffer exceeds the limit, gossipsub silently drops the stream.
 const RPC_BYTES_MAX: usize = MESSAGE_BYTES_MAX + 16 * 1024;
 
 /// Maximum size of the control messages in one RPC.
 const CONTROL_BYTES_MAX: usize = 16 * 1024;
 
-/// Maximum number of message IDs per IHAVE. The default of 5,000 would exceed the receiver's limit.
+/// Maximum number of message IDs in one IHAVE message. The default of 5,000 would make the message
+/// too large for our own nodes.
 const IDS_SENT_MAX: usize = 600;
 
 const ID_BYTES: usize = 20;
@@ -37,26 +40,21 @@ const _: () = assert!(
     "our largest IHAVE must be within our own receive limit"
 );
 
-/// Maximum length of a peer's send queue: 3.5 MiB of changes, or 16 MiB of maximum-size heads.
+/// Maximum number of messages in the send queue for one peer. A full queue takes at most 16 MiB.
 const QUEUE_MAX: usize = 1024;
 
 const MESSAGES_PER_RPC_MAX: usize = 32;
 
-/// Lifetime of the duplicate cache. The engine recognises older duplicates itself, and a longer
-/// lifetime would let untrusted peers fill the cache.
+/// How long gossipsub remembers a message to detect duplicates. A longer time would let untrusted
+/// peers fill the cache.
 const DUPLICATES_REMEMBERED: Duration = Duration::from_secs(120);
 
-/// Number of heartbeats for which a message may await validation.
-///
-/// The default of 5 is too short: to validate the head of an unknown county, the node must first
-/// fetch that county's identity and catalog. A higher value costs little memory, because validated
-/// messages are released immediately.
+/// Number of heartbeats for which a message may wait for validation. The default of 5 is too short
+/// to fetch an unknown county's identity and catalog.
 pub const VERDICT_HEARTBEATS: usize = 60;
 
-/// How long a disconnected peer's score is kept. Long enough for the invalid-message penalty (P4)
-/// to decay.
-///
-/// The default of one hour would let an attacker fill memory with new keys.
+/// How long the score of a disconnected peer is kept. With the default of one hour, an attacker
+/// could fill our memory by using new peer IDs.
 const SCORES_KEPT: Duration = Duration::from_secs(60);
 
 /// Gossipsub restricted to a whitelist of topics, for both local and remote subscriptions.
@@ -102,8 +100,7 @@ pub fn build(topic: &Topic) -> Result<Gossip, GossipError> {
     Ok(gossip)
 }
 
-/// Returns the message ID: the first 20 bytes of SHA-256 over topic and data. A resent message thus
-/// counts as a duplicate.
+/// Returns the message ID: the first 20 bytes of SHA-256 over topic and data.
 pub fn message_id(topic: &TopicHash, data: &[u8]) -> MessageId {
     MessageId::new(&Digest::of_parts(&[topic.as_str().as_bytes(), data]).as_bytes()[..ID_BYTES])
 }
@@ -132,8 +129,9 @@ fn config(topic: &Topic) -> Result<Config, libp2p::gossipsub::ConfigBuilderError
     builder.build()
 }
 
-/// Returns the score parameters of the topic. Two invalid messages graylist even a peer with the
-/// maximum score: 25 − 30·2² < −80.
+/// Returns the peer scoring parameters for the gossip topic.
+///
+/// Two invalid messages are enough to get any peer ignored.
 fn topic_score() -> TopicScoreParams {
     TopicScoreParams {
         topic_weight: 1.0,

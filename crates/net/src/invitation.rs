@@ -28,11 +28,11 @@ use super::peer_address::Contact;
 use super::web_address::WebAddress;
 
 pub const PREFIX: &str = "kreisnetz:";
-/// Number of members named in a new invitation, each with up to two addresses.
+/// Maximum number of members whose addresses appear in an invitation.
 const MEMBERS_MAX: usize = 4;
 const ADDRESSES_MAX: usize = 2 * MEMBERS_MAX;
 const DIGEST_CHARS: usize = 64;
-/// Maximum number of responses read from one node. Each has up to 64 versions and 256 KiB.
+/// Maximum number of pages of charter versions to read from one node.
 const PAGES_MAX: usize = 32;
 const FETCH_TIMEOUT: Duration = Duration::from_secs(45);
 /// How long to wait for the other nodes after the first has sent the charter.
@@ -51,19 +51,19 @@ pub struct Fetched {
     pub contacts: Vec<Contact>,
 }
 
-/// Error fetching the charter, most informative first.
+/// Error fetching the charter. The variants are ordered from most to least informative.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum FetchError {
-    /// A node responded, but without the version that the invitation names.
+    /// The node does not have the charter version named in the invitation.
     OtherCharter,
     Unreachable(DialFailure),
 }
 
 impl Invitation {
-    /// Creates an invitation from the nodes of `members`, which are in order of preference. Returns
-    /// `None` if none has a usable address.
+    /// Creates an invitation with the addresses of the first few `members`.
     ///
-    /// Private addresses are used only if the charter has no public one.
+    /// Returns `None` if no member has a usable address. Private addresses are used only if the
+    /// charter lists no public address.
     pub fn new(charter: &Chain, members: impl IntoIterator<Item = Vec<Contact>>) -> Option<Self> {
         let rules = DialRules::default();
         let is_public = |address: &Multiaddr| rules.check(address).is_ok() && !is_local(address);
@@ -107,8 +107,7 @@ impl Invitation {
         })
     }
 
-    /// Finds an invitation in `text`, ignoring the line breaks and quoting that mail programs add.
-    /// Skips addresses that this version cannot parse.
+    /// Finds an invitation in `text`, ignoring line breaks and email quoting.
     pub fn parse(text: &str) -> Option<Self> {
         let is_significant = |it: &char| it.is_ascii_alphanumeric() || "/.:,-".contains(*it);
         let text: String = text.chars().filter(is_significant).collect();
@@ -128,16 +127,16 @@ impl Invitation {
         &self.addresses
     }
 
-    /// Drops names that could lead a proxy to a host on the intranet.
+    /// Removes the addresses whose host name may refer to the intranet.
     pub fn drop_local_names(&mut self) {
         self.addresses.retain(|address| !is_local(address));
     }
 
-    /// Asks all addresses for the charter, as a guest. The result may be newer than the invitation.
+    /// Fetches the invitation's charter, or a newer version of it.
     ///
     /// # Errors
     ///
-    /// If no node sends the version that the invitation names.
+    /// Fails if no node sends the version that the invitation names.
     pub async fn fetch(&self, rules: &DialRules) -> Result<Fetched, FetchError> {
         let allowed = self.addresses.iter().filter(|it| rules.check(it).is_ok());
         let mut attempts: FuturesUnordered<_> = allowed
@@ -194,8 +193,7 @@ impl fmt::Display for Invitation {
     }
 }
 
-/// Finds the `addresses` that `rules` refuse because they are private. Returns each as a single-IP
-/// range.
+/// Returns the private IPs in `addresses` that `rules` refuse, as single-address ranges.
 pub fn refused_ranges<'a>(
     rules: &DialRules,
     addresses: impl IntoIterator<Item = &'a Multiaddr>,
@@ -247,7 +245,7 @@ fn is_web(address: &Multiaddr) -> bool {
     WebAddress::of(address).is_some()
 }
 
-/// Whether an address has a name or port that could lead a proxy to a host on the intranet.
+/// Whether `address` has a host name that may refer to the intranet.
 #[must_use]
 pub fn is_local(address: &Multiaddr) -> bool {
     WebAddress::of(address).is_some_and(|web| !web.is_public())
@@ -275,7 +273,7 @@ mod tests {
     }
 
     #[test]
-    fn survives_mail() {
+    fn invitation_survives_line_breaks_and_quoting() {
         let invitation = invitation(&[&[TCP, WEB], &["/ip6/2003:e5::1/tcp/443"]]).unwrap();
         let line = invitation.to_string();
         for index in 0..line.len() {
@@ -287,7 +285,7 @@ mod tests {
     }
 
     #[test]
-    fn prefers_tcp_and_keeps_a_slot_for_a_web_address() {
+    fn invitation_prefers_tcp_and_includes_https_address() {
         let quic = "/ip4/84.200.69.80/udp/4480/quic-v1";
         let [second, third, fourth] = [1, 2, 3].map(|it| format!("/ip4/84.200.70.{it}/tcp/4480"));
         let members: [&[&str]; 6] = [&[quic, TCP], &[], &[&second], &[&third], &[&fourth], &[WEB]];
@@ -297,7 +295,7 @@ mod tests {
     }
 
     #[test]
-    fn needs_a_dialable_address() {
+    fn invitation_needs_a_dialable_address() {
         assert_eq!(invitation(&[&["/ip4/84.200.69.80/tcp/22"]]), None);
     }
 }

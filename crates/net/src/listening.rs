@@ -51,7 +51,7 @@ pub struct Listeners {
 
 impl Listeners {
     /// Records that a listener closed. A QUIC listener closes permanently on its first socket
-    /// error, e.g. when an interface disappears.
+    /// error.
     pub fn ended(&mut self, listener: ListenerId) {
         self.ended.extend(
             self.open
@@ -76,8 +76,7 @@ impl Listeners {
 
 /// Listens on all addresses.
 ///
-/// Unavailable IPv6 addresses are skipped with a warning if another address remains, because the
-/// defaults include both families.
+/// Unavailable IPv6 addresses are skipped if another address works.
 ///
 /// # Errors
 ///
@@ -122,7 +121,7 @@ fn is_v6(address: &Multiaddr) -> bool {
     matches!(address.iter().next(), Some(Protocol::Ip6(_)))
 }
 
-/// Test-binds an address. Port 0 is never busy.
+/// Checks that `address` can be bound, by briefly binding a socket to it.
 fn probe(address: &Multiaddr) -> Result<(), ListenReason> {
     let Ok(Destination::Socket(socket) | Destination::Http(socket)) = Destination::of(address)
     else {
@@ -174,7 +173,7 @@ mod tests {
     }
 
     #[test]
-    fn rejects_foreign_and_unsupported_addresses() {
+    fn rejects_non_local_and_unsupported_addresses() {
         assert!(matches!(
             probe(&"/ip4/203.0.113.7/tcp/4480".parse().unwrap()),
             Err(ListenReason::NoSuchAddress)

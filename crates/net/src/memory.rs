@@ -17,8 +17,7 @@ use super::reputation::{Reputation, ReputationRecord};
 /// Maximum number of address records per source.
 const ADDRESSES_MAX: usize = 1_024;
 
-/// The persisted state. Losing it is safe: bans are lifted, and addresses come only from
-/// configuration files and catalogs.
+/// The network state that is saved across restarts. Losing it is harmless.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct NetworkMemory {
     /// Peers with penalties or bans.
@@ -27,7 +26,7 @@ pub struct NetworkMemory {
     /// Addresses that last worked, and those entered by the operator.
     #[serde(default)]
     pub addresses: Vec<AddressRecord>,
-    /// Reconciliation back-off per peer.
+    /// The saved back-off state of each peer.
     #[serde(default)]
     pub patience: Vec<BackoffRecord>,
 }
@@ -76,7 +75,7 @@ impl NetworkMemory {
         standing
     }
 
-    /// Returns the remaining reconciliation back-off per peer. Skips invalid records.
+    /// Returns the saved back-off state of each peer.
     pub fn patience(&self, now: Duration) -> Vec<BackoffState<PeerId>> {
         let read = |record: &BackoffRecord| {
             let left_ms = record.until_seconds.saturating_sub(now.as_secs()) * 1_000;
@@ -89,7 +88,7 @@ impl NetworkMemory {
         self.patience.iter().filter_map(read).collect()
     }
 
-    /// Returns the anchors and their total uptime. Skips invalid records.
+    /// Returns the saved long-term peers and their uptimes.
     pub fn anchors(&self) -> Vec<(PeerId, Duration)> {
         let read = |record: &AnchorRecord| {
             Some((
@@ -104,9 +103,7 @@ impl NetworkMemory {
     pub fn addresses(&self) -> BTreeMap<AddressSource, Vec<Contact>> {
         let mut addresses: BTreeMap<AddressSource, Vec<Contact>> = BTreeMap::new();
         for record in &self.addresses {
-            if let Ok(contact) =
-                Contact::of(&record.peer, record.addresses.iter().map(String::as_str))
-            {
+            if let Some(contact) = record.contact() {
                 addresses.entry(record.source).or_default().push(contact);
             }
         }
@@ -114,8 +111,7 @@ impl NetworkMemory {
     }
 }
 
-/// Saved addresses of a peer. Only used for addresses that appear in no configuration file or
-/// catalog.
+/// The saved addresses of a peer.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct AddressRecord {
     /// Peer ID in base58.
@@ -125,7 +121,19 @@ pub struct AddressRecord {
     pub addresses: Vec<String>,
 }
 
-/// The reconciliation back-off of one peer.
+impl AddressRecord {
+    fn contact(&self) -> Option<Contact> {
+        let texts = self.addresses.iter().map(String::as_str);
+        if self.source != AddressSource::ByHand {
+            return Contact::of(&self.peer, texts).ok();
+        }
+        // Unlike a peer, the operator may name a host on the intranet.
+        let addresses = texts.filter_map(|text| text.parse().ok()).collect();
+        Some(Contact::new(self.peer.parse().ok()?, addresses))
+    }
+}
+
+/// The saved back-off state of a peer.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct BackoffRecord {
@@ -135,4 +143,23 @@ pub struct BackoffRecord {
     pub failures: u32,
     /// End of the back-off, in seconds since the Unix epoch.
     pub until_seconds: u64,
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+    use crate::test_peers::{UELZEN, peer};
+
+    #[test]
+    fn restores_intranet_names_only_if_the_operator_entered_them() {
+        for (source, count) in [(AddressSource::ByHand, 1), (AddressSource::Reached, 0)] {
+            let record = AddressRecord {
+                peer: peer(UELZEN).to_base58(),
+                source,
+                addresses: vec!["/dns/intranet/tcp/443/https".to_owned()],
+            };
+            assert_eq!(record.contact().unwrap().addresses().len(), count);
+        }
+    }
 }

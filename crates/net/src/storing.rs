@@ -13,33 +13,32 @@ use super::exchange::FrameSink;
 use super::frames::FrameError;
 use super::streams::SyncStream;
 
-/// A job for the store. Jobs must run in order, because a catalog depends on the identity stored
-/// before it.
+/// A job for the store. Jobs must run in order. A publisher's identity has to be stored before its
+/// catalog.
 #[derive(Debug)]
 pub enum StoreJob {
     /// Store a new identity.
     Identity {
-        /// The verified inception.
+        /// The publisher's verified identity document.
         identity: Arc<Identity>,
     },
-    /// Delete an identity to free capacity, unless other data of the publisher is stored.
+    /// Delete the identity of a publisher that has no other stored data.
     ForgetIdentity { publisher: PublisherId },
-    /// Extend the stored charter with these versions and any competing version, then call
+    /// Store new charter versions, then call
     /// [`NetworkHandle::set_charter`](crate::handle::NetworkHandle::set_charter).
     Charter {
-        /// The most recently set chain, extended by versions from a peer.
+        /// The current charter, followed by the new versions that a peer sent.
         chain: Arc<Chain>,
     },
-    /// Store a pair of conflicting heads.
+    /// Store the evidence that a publisher has signed two conflicting versions of its catalog.
     Conflict { conflict: Box<Conflict> },
-    /// Compare a head with the stored history of its publisher.
+    /// Check a catalog version for conflicts with the stored versions.
     Examine {
         head: Box<Verified<Head>>,
         /// Receives the result. Dropping the sender means that nothing was found.
         reply: oneshot::Sender<Examined>,
     },
-    /// Verify a pulled catalog and store it atomically. Our own catalog is merged with the stored
-    /// one.
+    /// Verify and store a downloaded catalog. Our own catalog is merged instead.
     Catalog {
         delta: Box<Delta>,
         /// Receives the outcome once the data is durable or the job has failed. Dropping the sender
@@ -51,19 +50,19 @@ pub enum StoreJob {
 /// Result of [`StoreJob::Examine`].
 #[derive(Debug, Default)]
 pub struct Examined {
-    /// The conflict between the head and a stored one.
+    /// The conflict with a stored catalog version, if any.
     pub conflict: Option<Box<Conflict>>,
-    /// Whether the head is in our name but unknown here: this node neither signed nor merged it.
+    /// Whether this is an unmerged version of our own catalog from another machine.
     pub is_unmerged: bool,
 }
 
-/// Serves peers from the store.
+/// Answers peers' requests with catalog data from the store.
 pub trait Source: Send + Sync {
-    /// Sends the frames described by [`StoreRead`], then finishes the sink. Responds with
-    /// [`ResponseFrames::absent`](kreisnetz_protocol::ResponseFrames::absent) if the data is not stored.
+    /// Sends the data described by [`StoreRead`], then finishes the sink.
     ///
-    /// Must not block the runtime. Buffer only one frame at a time, since a slow peer can stall
-    /// sending for up to two minutes.
+    /// Missing data is answered with
+    /// [`ResponseFrames::absent`](kreisnetz_protocol::ResponseFrames::absent). Implementations must
+    /// not block, and should buffer only one frame at a time.
     fn serve(
         &self,
         reading: StoreRead,
@@ -73,11 +72,9 @@ pub trait Source: Send + Sync {
 
 /// Serves files of assets to peers.
 pub trait FileSource: Send + Sync {
-    /// Serves requests on a stream until it ends, and returns the peer's offence, if any. Members
-    /// have priority over guests.
+    /// Serves file requests on `stream`. Returns the peer's protocol violation, if any.
     ///
-    /// Must not block the runtime. The implementation is responsible for limiting concurrent
-    /// streams.
+    /// Implementations must not block, and must limit the number of concurrent streams.
     fn serve(
         &self,
         peer: PeerId,

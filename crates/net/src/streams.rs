@@ -25,13 +25,14 @@ use super::traffic::Traffic;
 
 pub use behaviour::Streams;
 
-/// The protocol of a stream. Each has its own limits, so that file transfers never block catalogs.
+/// The protocol of a stream. Each protocol has its own limits, so file transfers never block
+/// catalogs.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub enum StreamKind {
-    /// Heads and catalogs.
+    /// The protocol for replicating catalogs.
     #[default]
     Sync,
-    /// Files of assets.
+    /// The protocol for transferring files.
     Files,
 }
 
@@ -51,14 +52,14 @@ pub struct ProtocolEvent {
     pub event: StreamEvent,
 }
 
-/// Maximum number of bytes that are drained from a refused request. Draining ensures that the peer
-/// receives the response instead of a reset.
+/// Maximum number of bytes drained from a refused request. Draining ensures that the peer receives
+/// the response instead of a reset.
 const REFUSED_BYTES_MAX: usize = 8 * 1024;
 
 /// Maximum size of a write, and thus of a yamux frame.
 ///
-/// Larger frames cost an eighth of a transfer's CPU time: the receiver allocates zeroed memory per
-/// frame, and above 14 KiB jemalloc gets that memory from the kernel.
+/// For larger frames, jemalloc gets the receive buffer from the kernel. That costs an eighth of a
+/// transfer's CPU time.
 const WRITE_BYTES_MAX: usize = 14 * 1024;
 
 /// A bidirectional byte stream.
@@ -90,9 +91,9 @@ pub enum OpenError {
 /// A stream event. Each stream should be handled in its own task.
 #[derive(Debug)]
 pub enum StreamEvent {
-    /// A peer opened a stream within the limit.
+    /// A peer opened a stream.
     Arrived { peer: PeerId, stream: SyncStream },
-    /// A peer opened a stream over the limit. See [`refuse`].
+    /// A peer opened more streams than allowed. The stream should be passed to [`refuse`].
     Excess { stream: SyncStream },
     /// An outbound stream is ready.
     Opened { id: OpenId, stream: SyncStream },

@@ -21,7 +21,7 @@ struct Counters {
 /// Traffic since start-up.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub struct TrafficStats {
-    /// Number of outbound streams, one per request.
+    /// Number of requests sent to peers.
     pub asked: u64,
     /// Bytes received on streams, including length prefixes.
     pub stream_in: u64,
@@ -29,8 +29,7 @@ pub struct TrafficStats {
     pub stream_out: u64,
     /// Bytes of gossip messages received, excluding duplicates.
     pub gossip_in: u64,
-    /// Bytes of gossip messages that we published. Each message counts once, regardless of the
-    /// number of recipients.
+    /// Bytes of gossip messages published, counting each message once.
     pub gossip_out: u64,
 }
 

@@ -39,7 +39,8 @@ const READ_BYTES: usize = 32 * 1024;
 #[error("cannot generate a certificate from the transport key: {0}")]
 pub struct TransportError(#[from] tls::certificate::GenError);
 
-/// Wraps an error as a source, because libp2p's upgrade errors expose only the source.
+/// A wrapper that exposes an I/O error as its `source`. libp2p's upgrade errors pass on only the
+/// source of an error.
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
 struct NotOpened(#[source] io::Error);
@@ -99,8 +100,7 @@ pub(super) fn build(
     Ok(StaggeredDial::new(outbound, handshakes).boxed())
 }
 
-/// Flattens a timeout into `ErrorKind::TimedOut`, so that dial failures can be classified
-/// uniformly.
+/// Converts a transport timeout into `ErrorKind::TimedOut`.
 fn flatten_timeout(error: TransportTimeoutError<io::Error>) -> io::Error {
     match error {
         TransportTimeoutError::Timeout => ErrorKind::TimedOut.into(),
@@ -137,7 +137,7 @@ fn quic_config(key: &Keypair) -> quic::Config {
     config
 }
 
-/// Yamux has no setter for its total receive window, so the stream limit bounds it instead.
+/// Returns the yamux configuration. Its stream limit also bounds the total receive window.
 fn yamux_config() -> yamux::Config {
     let mut config = yamux::Config::default();
     config.set_max_num_streams(CONNECTION_STREAMS_MAX);

@@ -50,13 +50,13 @@ impl<'a> Report<'a> {
         .map(|(key, count)| (self.language.say(key), count))
     }
 
-    /// Returns each adoption of our offers, with the adopted entry.
+    /// Returns the adopters of this county's entries, each paired with the entry.
     pub fn adopters(&self) -> impl Iterator<Item = (&'a Entry, &'a AdopterItem)> + use<'a> {
         let offers = self.entries.offers.iter();
         offers.flat_map(|own| own.adopters.iter().map(move |item| (&own.entry, item)))
     }
 
-    /// Returns each judgement by others, with the judged entry.
+    /// Returns the evaluations, pilots and feedback on this county's entries.
     pub fn findings(&self) -> impl Iterator<Item = (&'a Entry, &'a JudgementInfo)> + use<'a> {
         let all = self.entries.offers.iter().chain(&self.entries.others);
         all.flat_map(|own| own.judgements.iter().map(move |item| (&own.entry, item)))
@@ -81,7 +81,7 @@ impl<'a> Report<'a> {
         join_nonempty(parts, ", ")
     }
 
-    /// Returns why an adoption ended, its lessons and its note, each of up to `max` characters.
+    /// Formats an adopter's experience, cutting quotations to `max` characters.
     #[must_use]
     pub fn experience(&self, item: &AdopterItem, max: usize) -> String {
         let texts = item.experience.lessons.iter().chain(&item.experience.note);
@@ -90,7 +90,7 @@ impl<'a> Report<'a> {
         join_nonempty([reason, quotes], ": ")
     }
 
-    /// Returns the day of an adopter's last confirmation, and whether a recall affects it.
+    /// Returns the caveats about an adopter, such as a recall.
     #[must_use]
     pub fn caveats(&self, item: &AdopterItem) -> String {
         let language = self.language;
@@ -381,7 +381,7 @@ impl<'a> Report<'a> {
         join_nonempty([Some(limits), self.mirrors()], " ")
     }
 
-    /// Reports the number of mirrored entries, if there are any.
+    /// Returns a sentence with the number of mirrored entries, or `None` if there are none.
     #[must_use]
     pub fn mirrors(&self) -> Option<String> {
         let count = self.entries.mirrors;
@@ -389,7 +389,7 @@ impl<'a> Report<'a> {
     }
 }
 
-/// Returns the publisher of an adopted entry, or the maker of a product.
+/// Returns the name of the publisher or vendor of a solution that we use.
 #[must_use]
 pub fn provider(own: &OwnUse) -> String {
     match own.adoption.product {

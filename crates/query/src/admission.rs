@@ -21,7 +21,7 @@ use kreisnetz_home::policy;
 use kreisnetz_replica::derived::{Derived, KnownPublisher, MembershipView};
 
 impl QueryView {
-    /// Lists the local publisher's vouches.
+    /// Lists the publishers that we have vouched for.
     ///
     /// # Errors
     ///
@@ -36,8 +36,7 @@ impl QueryView {
         }))
     }
 
-    /// Lists all non-members that are known to this node or have a vouch. The local publisher comes
-    /// first.
+    /// Lists the known publishers that are not members yet.
     #[must_use]
     pub fn pending(&self) -> ApiResponse<PendingData> {
         let admission = &self.membership.admission;
@@ -64,8 +63,7 @@ impl QueryView {
         self.respond(PendingData { items, hidden: 0 })
     }
 
-    /// Returns a publisher's check digits and its status in the local policy. Also works for
-    /// non-members.
+    /// Returns a publisher's fingerprint and its status in the local trust policy.
     ///
     /// # Errors
     ///
@@ -99,7 +97,7 @@ impl QueryView {
         }))
     }
 
-    /// Returns how a publisher was admitted, or which requirements it has yet to meet.
+    /// Returns a publisher's progress towards membership.
     pub(super) fn admission_path(&self, known: &KnownPublisher) -> AdmissionPath {
         let id = known.identity.publisher();
         let rule = match self.membership.admission.membership(&id) {
@@ -116,7 +114,7 @@ impl QueryView {
         }
     }
 
-    /// Returns member counts for `status`, and the vouches that our own membership depends on.
+    /// Returns the membership section of the `status` response.
     pub(super) fn members(&self, own: Option<&KnownPublisher>) -> Members {
         let (membership, admission) = (&self.membership, &self.membership.admission);
         let known = || self.derived.publishers.iter();
@@ -150,8 +148,7 @@ impl QueryView {
         }
     }
 
-    /// Warns in three cases: our publisher is not a member, it is disputed, or it vouches for a
-    /// disputed publisher.
+    /// Adds warnings about membership problems to `checks`.
     pub(super) fn check_membership(
         &self,
         checks: &mut Checks,
@@ -250,7 +247,8 @@ impl QueryView {
         lacks.iter().map(to_item).collect()
     }
 
-    /// `slug_counts` maps each slug to the number of known identities that use it.
+    /// Builds the list item for a publisher that is not a member yet. `slug_counts` holds the
+    /// number of known identities per slug.
     fn pending_item(&self, id: PublisherId, slug_counts: &BTreeMap<String, usize>) -> PendingItem {
         let (known, standing) = (self.derived.publisher(&id), self.pending_status(&id));
         PendingItem {
@@ -272,7 +270,7 @@ impl QueryView {
         }
     }
 
-    /// Suggests the next command to run on this node, or `None` if there is nothing to do locally.
+    /// Suggests the next command for the operator to run, if any.
     fn next_command(
         &self,
         known: &KnownPublisher,
@@ -336,7 +334,7 @@ impl Query for TrustRequest {
     }
 }
 
-/// Returns the local publisher's vouches, and whether each counts towards admission.
+/// Lists the publishers that we have vouched for.
 pub fn vouch_items(derived: &Derived, membership: &MembershipView) -> Vec<VouchItem> {
     let own = membership.own;
     let slug = derived

@@ -14,9 +14,7 @@ const CANDIDATES: u64 = 10;
 const SEARCHES_MAX: usize = 4;
 
 impl QueryView {
-    /// Suggests a widely adopted entry with the same kind and topic as `found`. For an asset or a
-    /// service, the suggestion must also have the same type and share a keyword. Returns `None` on
-    /// any error.
+    /// Returns the reference of a widely adopted alternative to `found`, if any.
     pub(super) fn alternative(&self, found: &ResolvedEntry<'_>) -> Option<String> {
         match found.entry.kind()? {
             kind if schema::of(kind).solution => found
@@ -29,8 +27,7 @@ impl QueryView {
         }
     }
 
-    /// Searches for `words` and returns the hit that shares the most keywords with `found`. A hit
-    /// must share at least `shared_min` keywords.
+    /// Searches for `words` and returns the hit that is most similar to `found`.
     fn most_similar(
         &self,
         found: &ResolvedEntry<'_>,

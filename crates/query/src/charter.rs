@@ -22,8 +22,7 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::address_book::{AddressBook, NODE_SLUG};
 use report::NameResolver;
 
-/// Recommended number of trustees. If two of five lose their keys, the other three are still a
-/// majority.
+/// Recommended number of trustees. Five trustees keep a majority if two lose their keys.
 const TRUSTEES_ADVISED: usize = 5;
 const LAENDER_ADVISED: usize = 3;
 
@@ -39,7 +38,7 @@ impl Query for CharterRequest {
 }
 
 impl QueryView {
-    /// Returns the response to `operation`, and any update the caller must store before responding.
+    /// Runs a charter operation. The caller must store the returned update before it responds.
     pub fn charter(
         &self,
         operation: &CharterOperation,
@@ -69,7 +68,7 @@ impl QueryView {
         Ok((self.respond(data), update))
     }
 
-    /// Returns the addresses from a member's `node` entry, in the charter's address format.
+    /// Returns the network addresses that a member has published.
     pub(super) fn published_addresses(&self, id: &PublisherId) -> Result<Vec<String>, Failure> {
         let Some(found) = self.live_entry(&(*id, NODE_SLUG.parse().map_err(Failure::internal)?))?
         else {
@@ -109,8 +108,8 @@ impl QueryView {
         Ok(chain)
     }
 
-    /// Checks that the entries to be blocked exist. A block cannot be undone, so a typo must be
-    /// caught here. Skips references that name the publisher by id.
+    /// Checks that the entries to be blocked exist. A block cannot be undone. References that name
+    /// the publisher by id are not checked.
     fn require_entries(&self, request: &CharterProposal) -> Result<(), Failure> {
         for reference in &request.block {
             let Some((name, slug)) = reference.split_once('/') else {
@@ -238,7 +237,7 @@ impl QueryView {
         }
     }
 
-    /// Returns the slugs of blocked entries that are still live in our own catalog.
+    /// Returns the slugs of our published entries that the charter blocks.
     fn live_blocked_slugs(&self) -> Vec<String> {
         let (chain, own) = (&self.membership.charter, self.membership.own);
         if !chain.blocked_entries.iter().any(|(id, _)| *id == own) {
@@ -270,10 +269,10 @@ fn relation(current: &Chain, file: &Chain) -> CharterRelation {
     }
 }
 
-/// Returns the first approval in `chain` that has too few signatures.
+/// Returns the first trustee approval that `chain` still lacks.
 ///
 /// A new charter needs a majority of the previous charter's trustees. A merge of two charters needs
-/// a majority in each, so that neither side can impose trustees on the other.
+/// a majority of the trustees of each.
 fn missing_approval(chain: &Chain) -> Option<Approval<'_>> {
     let mut approvals = chain.approvals().into_iter();
     approvals.find(|approval| approval.signers.len() < approval.needed)

@@ -5,7 +5,7 @@ use kreisnetz_api::failure::Failure;
 
 use super::{HomeView, QueryView, RunningNode};
 
-/// A read-only endpoint that works on a running node and on the store of a stopped one.
+/// A read-only API request.
 pub trait Query: Endpoint {
     /// Runs the query. May block.
     ///
@@ -14,8 +14,8 @@ pub trait Query: Endpoint {
     /// Depends on the query. Any query can fail with `not_initialised` or `store_damaged`.
     fn run(&self, context: &Context<'_>) -> Result<Self::Response, Failure>;
 
-    /// Returns the name of the publisher that this query is about. If a running node does not know
-    /// that publisher, it asks its peers before it runs the query.
+    /// Returns the name of the publisher that this query is about. If the publisher is unknown, a
+    /// running node asks its peers before it runs the query.
     fn publisher_to_look_up(&self) -> Option<&str> {
         None
     }
@@ -26,8 +26,8 @@ pub trait Query: Endpoint {
 pub struct Context<'a> {
     /// The stored catalogs and everything derived from them.
     pub catalogs: &'a QueryView,
-    /// The home's paths and settings.
+    /// The paths and settings of the node's home directory.
     pub home: &'a HomeView,
-    /// `None` if the node is stopped.
+    /// The running node, or `None` if the node is stopped.
     pub node: Option<&'a dyn RunningNode>,
 }

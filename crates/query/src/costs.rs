@@ -10,11 +10,11 @@ use kreisnetz_api::{
 };
 use kreisnetz_replica::derived::{Effort, KnownPublisher};
 
-/// Two figures are far apart if one exceeds this multiple of the other.
+/// Ratio above which a figure counts as an outlier.
 const OUTLIER_FACTOR: u64 = 3;
-/// Sums of money that differ by no more than this are never far apart.
+/// Largest cost difference that is always tolerated, in cents.
 pub(super) const TOLERANCE_CENTS: u64 = 50_000;
-/// The same for person-days.
+/// Largest effort difference that is always tolerated, in person-days.
 pub(super) const TOLERANCE_DAYS: u64 = 5;
 const MEDIAN_SOURCES: usize = CostRange::MEDIAN_SOURCES as usize;
 const UNIT_BASES: [&str; 3] = ["per-inhabitant-year", "per-user-year", "per-site-year"];
@@ -39,18 +39,18 @@ impl Source<'_> {
     }
 }
 
-/// The sources for one solution.
+/// The parties that have reported costs for one solution.
 struct Sources<'a> {
     adopters: Vec<Source<'a>>,
     publisher: Option<Source<'a>>,
     /// Number of adopters that state any price.
     priced_adopters: usize,
-    /// Whether the publisher's figures are counted together with those of the adopters.
+    /// Whether the publisher counts as a source.
     counts_publisher: bool,
     is_free: bool,
 }
 
-/// The figures for one component, lowest first.
+/// The reported figures for one cost component, in ascending order.
 #[derive(Default)]
 struct Sample<'a> {
     accepted: Vec<(u64, &'a Source<'a>)>,
@@ -163,7 +163,7 @@ impl<'a> Sources<'a> {
         self.adopters.iter().chain(publisher)
     }
 
-    /// Whether enough sources state prices for two of them to outvote a third.
+    /// Whether at least three sources state prices. Two of them can then outvote a false one.
     fn has_majority(&self) -> bool {
         self.counted().filter(|it| it.has_prices()).count() >= MEDIAN_SOURCES
     }
@@ -206,7 +206,7 @@ impl<'a> Sources<'a> {
         sample
     }
 
-    /// Calculates the five-year total from the ranges that are shown beside it.
+    /// Calculates the range of the total cost over five years.
     fn five_years(
         &self,
         once: Option<CostRange>,
@@ -240,10 +240,10 @@ impl<'a> Sources<'a> {
         })
     }
 
-    /// Returns the lowest and the highest amount that a component contributes to a total.
+    /// Returns the lower and upper bound of a cost component.
     ///
-    /// If only two of three or more sources state it, the higher amount could be false. The lower
-    /// one is then used as a lower bound, and marked with `partly_missing`.
+    /// If only two of three or more sources state the component, the higher amount could be false.
+    /// Both bounds are then the lower amount, marked with `partly_missing`.
     fn bounds(&self, range: CostRange, partly_missing: MissingCosts) -> [Amount; 2] {
         let amount = |cents, missing: MissingCosts| Amount {
             cents,
@@ -260,7 +260,7 @@ impl<'a> Sources<'a> {
         }
     }
 
-    /// Returns the amount to propose for one component. Incomplete amounts are ignored.
+    /// Returns the proposed budget for one cost component, in cents.
     fn budget(&self, amount: fn(&Costs) -> Option<Amount>) -> Option<u64> {
         let values = self.sorted(|costs| Some(amount(costs).filter(|it| !it.at_least)?.cents));
         match values[..] {
@@ -287,7 +287,7 @@ impl<'a> Sample<'a> {
         self.doubted.iter().map(remark).collect()
     }
 
-    /// Returns the source of the median. Of only two sources, prefers the publisher.
+    /// Returns the source with the most typical figure, usually the median.
     fn typical(&self) -> Option<&'a Source<'a>> {
         let is_pair = self.accepted.len() == 2 && self.outliers == 0;
         let best = self.accepted.iter().max_by_key(|(value, source)| {

@@ -11,12 +11,11 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::bundle::{Export, ExportPlan, start_export};
 use kreisnetz_replica::derived::KnownPublisher;
 
-/// Skip reason for a known publisher that has never published.
+/// Reason code for skipping a publisher that has no catalog.
 const NO_CATALOG: &str = "no_catalog";
 
 impl QueryView {
-    /// Selects the catalogs of the named publishers, in bundle order. If no publisher is named,
-    /// selects all searchable catalogs.
+    /// Selects the catalogs to export. The default is our own catalog and those of all members.
     ///
     /// # Errors
     ///
@@ -59,8 +58,8 @@ impl QueryView {
         })
     }
 
-    /// Finds the publisher's first erasure received on or after `day`. Returns the digest of the
-    /// head that preceded this erasure.
+    /// Returns the digest of the head that the catalog had just before an erasure. Uses the first
+    /// erasure received on or after `day`.
     fn snapshot(&self, request: &ExportRequest, day: &str) -> Result<Digest, Failure> {
         let start = day
             .parse::<Date>()

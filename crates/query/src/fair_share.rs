@@ -7,14 +7,14 @@ use kreisnetz_api::InboxItem;
 use kreisnetz_identity::Class;
 use kreisnetz_replica::derived::{Judgement, KnownPublisher, Voice};
 
-/// Maximum number of judgements per county and solution.
+/// Maximum number of reviews per county for one solution.
 const JUDGEMENTS_MAX: usize = 5;
-/// Maximum number of messages per county, apart from those that need a decision.
+/// Maximum number of informational inbox messages per county.
 const MESSAGES_MAX: usize = 5;
 
-/// Selects the judgements to list: a county's own before those of its municipalities, then results
-/// before plans, then the newest. The first judgement of each county is returned with the number
-/// of its omitted ones.
+/// Selects the reviews to show, with a limit per county.
+///
+/// Each county's first review comes with the number of omitted reviews.
 pub(super) fn judgements<'a>(
     all: impl IntoIterator<Item = (&'a KnownPublisher, &'a Judgement)>,
 ) -> Vec<(&'a KnownPublisher, &'a Judgement, u64)> {
@@ -38,11 +38,10 @@ pub(super) fn judgements<'a>(
     by_voice.into_values().flatten().collect()
 }
 
-/// Orders messages so that counties take turns, and holds back a county's excess. `items` must be
-/// sorted by urgency.
+/// Limits the messages per county and interleaves the counties. `items` must be sorted by urgency.
 ///
-/// Messages that need a decision come first and are never held back. They concern only entries that
-/// this county has published, adopted or fetched, so other members cannot add any.
+/// Messages that need a decision come first and are never dropped. They cannot flood the inbox,
+/// because they only concern entries that we have published, adopted or fetched.
 pub(super) fn messages(mut items: Vec<InboxItem>) -> Vec<InboxItem> {
     // Read messages must not use up a county's share.
     items.sort_by_key(|item| item.read);

@@ -18,8 +18,7 @@ use kreisnetz_home::{Home, SpaceLevel};
 use kreisnetz_replica::derived::{KnownPublisher, Subject};
 use kreisnetz_replica::index::IndexState;
 
-/// Names of the `DialFailure` variants that indicate a problem in the county's own network. The
-/// problem to fix first comes first.
+/// Dial failures caused by the local network, in the order in which to fix them.
 const LOCAL_CAUSES: [&str; 4] = [
     "proxy_unreachable",
     "proxy_password",
@@ -30,8 +29,7 @@ const LOCAL_CAUSES: [&str; 4] = [
 const DIAL_FAILURES_MAX: usize = 3;
 
 impl QueryView {
-    /// Runs the health checks. Returns all results for a running node, only failures for a stopped
-    /// one.
+    /// Runs the health checks. For a stopped node, returns only the failed checks.
     pub(super) fn checks(
         &self,
         own: Option<&KnownPublisher>,
@@ -167,8 +165,7 @@ impl QueryView {
         }
     }
 
-    /// Warns if the last backup is too old. Does nothing if no backup folder is configured or
-    /// nothing has been published yet.
+    /// Warns if the last backup is too old.
     fn check_backup(
         &self,
         checks: &mut Checks,
@@ -211,7 +208,7 @@ impl QueryView {
         }
     }
 
-    /// Warns of adopted entries that were recalled or have unconfirmed files.
+    /// Warns about adopted entries that were recalled or may be compromised.
     fn check_adopted(&self, checks: &mut Checks) {
         let recalled = Vec::from_iter(self.recalled_in_use().unwrap_or_default());
         if let Some(first) = recalled.first() {
@@ -247,7 +244,7 @@ fn dial_failures(network: &NetworkStatus, language: Language) -> Vec<String> {
     tries
 }
 
-/// Returns the local cause of the dial failures, or `unknown`.
+/// Returns the local network problem that makes dials fail, or `"unknown"`.
 fn local_cause(network: &NetworkStatus) -> &'static str {
     let has = |cause: &&str| {
         network

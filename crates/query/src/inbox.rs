@@ -28,13 +28,13 @@ use kreisnetz_replica::files::{Sighting, unconfirmed};
 pub const READ_IDS_KEY: &str = "inbox_read_1";
 /// Maximum number of messages. The most urgent are kept.
 const ITEMS_MAX: usize = 1_000;
-/// Length of a message id, in hex digits. With a short id, a member could craft a message that has
-/// the id of a recall. Reading that message would mark the recall as read.
+/// Length of a message id, in hex digits. A shorter id would allow crafted collisions.
 const ID_DIGITS: usize = 16;
-/// Months after the last confirmation at which a reminder appears. One month later the adoption
-/// counts as unconfirmed.
+/// Number of months after which the inbox asks the county to reconfirm an adoption. The
+/// confirmation expires one month later.
 const REMIND_MONTHS: i32 = 11;
-/// Maximum number of reminders for products. All rows of an imported table fall due on one day.
+/// Maximum number of reminders to reconfirm third-party products. Products that were imported
+/// together all become due on the same day.
 const PRODUCT_REMINDERS_MAX: usize = 5;
 /// Wildcard id that matches every message.
 const ALL: &str = "all";
@@ -77,8 +77,7 @@ impl QueryView {
             .count() as u64)
     }
 
-    /// Computes the new list of read message ids, with `id` added. The id `all` adds every message.
-    /// Ids of messages that no longer exist are dropped.
+    /// Returns the ids of the read messages, with `id` added. The id `all` adds every message.
     ///
     /// # Errors
     ///
@@ -101,7 +100,7 @@ impl QueryView {
             .collect())
     }
 
-    /// Returns the messages to show, the most urgent first, and the number already read.
+    /// Returns the messages to show, sorted by urgency, and the number of read messages.
     pub(super) fn messages(&self, lang: &str) -> Result<(Vec<InboxItem>, u64), Failure> {
         let all = self.all_messages(lang)?;
         let read_count = all.iter().filter(|item| item.read).count() as u64;
@@ -117,7 +116,7 @@ impl QueryView {
         Ok((items, read_count))
     }
 
-    /// Returns all messages, sorted by urgency and then newest first. Includes the read ones.
+    /// Returns all messages, read and unread, sorted by urgency.
     ///
     /// # Errors
     ///
@@ -161,7 +160,7 @@ impl QueryView {
             .unwrap_or_default())
     }
 
-    /// Returns a message about unconfirmed files, if this node fetched or adopted them.
+    /// Returns a warning if files that we use may have been published with a stolen key.
     fn unconfirmed_files_message(
         &self,
         sighting: Sighting,
@@ -194,7 +193,7 @@ impl QueryView {
         Ok((sighting.is_fetched || item.about.is_some()).then_some(item))
     }
 
-    /// Adds messages about new versions, withdrawals and due confirmations for one adoption.
+    /// Adds the messages about one adoption, such as a new version.
     fn add_adoption_messages(
         &self,
         subject: &Subject,
@@ -237,7 +236,7 @@ impl QueryView {
         Ok(())
     }
 
-    /// Returns a reminder if the operation has not been confirmed for nearly a year.
+    /// Returns a reminder to reconfirm our adoption of `subject`, if one is due.
     pub(super) fn confirmation_message(
         &self,
         subject: &Subject,
@@ -258,8 +257,7 @@ impl QueryView {
         })
     }
 
-    /// Adds messages about our own entries: adoptions, validation errors, and matching support
-    /// offers or requests.
+    /// Adds the messages about our own entries, such as new adoptions.
     fn add_own_entry_messages(
         &self,
         own: &KnownPublisher,
@@ -333,8 +331,7 @@ impl QueryView {
         Ok(())
     }
 
-    /// Adds a message for each judgement of one of our entries, and for each evaluation or pilot of
-    /// an entry that we adopted.
+    /// Adds messages about reviews of the entries that we publish or use.
     fn add_judgement_messages(
         &self,
         lang: &str,

@@ -16,13 +16,13 @@ use super::QueryView;
 use super::needs::{german_title, unfiltered};
 use super::resolve::ResolvedEntry;
 
-/// Maximum number of entries read per pool.
+/// Maximum number of candidates per category, such as open offers.
 const CANDIDATES_MAX: usize = 30;
 /// Maximum number of matches of one kind.
 const PER_KIND_MAX: usize = 10;
 /// Maximum number of matches from one county.
 const PER_COUNTY_MAX: usize = 3;
-/// The default topic of a request, which says nothing about its subject.
+/// The default topic of a request. It is ignored when topics are compared.
 const ANY_TOPIC: &str = "cross-cutting";
 
 pub(super) struct Match<'a> {
@@ -33,7 +33,7 @@ pub(super) struct Match<'a> {
 }
 
 impl QueryView {
-    /// Lists the matches for `show`, except the requests of the counties that `need` names.
+    /// Lists the entries that match `found`, for the `show` response.
     pub(super) fn match_list(
         &self,
         found: &ResolvedEntry<'_>,
@@ -63,8 +63,7 @@ impl QueryView {
         Ok(matches.into_iter().map(describe).collect())
     }
 
-    /// Returns other publishers' entries that match an open request or offer, by kind and then best
-    /// first.
+    /// Returns other publishers' entries that match a support request or offer.
     pub(super) fn matches(
         &self,
         found: &ResolvedEntry<'_>,
@@ -104,7 +103,8 @@ impl QueryView {
         Ok(matches)
     }
 
-    /// Compares `found`, which has the key terms `terms` and refers to `about`, with a candidate.
+    /// Compares two entries and returns a match if they fit. `terms` are the key terms of `found`.
+    /// `about` are the entries that `found` refers to.
     fn compare_with<'a>(
         &self,
         found: &ResolvedEntry<'_>,
@@ -151,7 +151,7 @@ impl QueryView {
         })
     }
 
-    /// Applies the limits per kind and county. A product is listed once, however many use it.
+    /// Drops duplicate matches and applies the limits per kind and per county.
     fn limit_matches(&self, matches: &mut Vec<Match<'_>>) {
         let (mut kinds, mut counties) = (BTreeMap::new(), BTreeMap::new());
         let mut solutions = BTreeSet::new();
@@ -191,7 +191,7 @@ fn fit(terms: &KeyTerms, entry: &Entry) -> Option<Fit> {
     })
 }
 
-/// Returns the title of the pending measure that fits `request` best.
+/// Finds the pending measure of `strategy` that fits `request` best.
 fn best_measure<'a>(
     terms: &KeyTerms,
     strategy: &'a Entry,
@@ -218,7 +218,7 @@ fn shares_topic(one: &Entry, other: &Entry) -> bool {
     (one.topics()).any(|topic| topic != ANY_TOPIC && other.topics().any(|theirs| theirs == topic))
 }
 
-/// Whether an offer has a requested form of support and covers the requester's Land.
+/// Whether `offer` covers the requested form of support and the requester's federal state.
 fn serves(offer: &ResolvedEntry<'_>, request: &ResolvedEntry<'_>) -> bool {
     let laender = terms_of(&offer.entry, "laender");
     let ags = request.known.identity.ags();

@@ -17,7 +17,7 @@ impl Query for ProofRequest {
 }
 
 impl QueryView {
-    /// Resolves a reference to its publisher, so that the caller can collect witness statements.
+    /// Returns the publisher of the referenced entry.
     ///
     /// # Errors
     ///
@@ -26,13 +26,12 @@ impl QueryView {
         Ok(self.subject(text)?.0)
     }
 
-    /// Builds the proof file for a reference. If the reference pins no version, the entry may also
-    /// be absent or withdrawn.
+    /// Builds a file that proves the presence, withdrawal or absence of the referenced entry.
     ///
     /// # Errors
     ///
-    /// `not_found` if the catalog or the pinned version is not stored locally, `usage`,
-    /// `ambiguous`, `not_admitted`, `store_damaged`.
+    /// `not_found` if the catalog or the named version is not stored locally, `usage`, `ambiguous`,
+    /// `not_admitted`, `store_damaged`.
     pub fn proof(&self, text: &str) -> Result<Vec<u8>, Failure> {
         let (publisher, slug) = self.subject(text)?;
         let (known, reference) = self.parse_reference(text)?;

@@ -16,7 +16,7 @@ use kreisnetz_identity::Class;
 
 use kreisnetz_home::system::clock::moment_of;
 
-/// Number of check digits.
+/// Number of digits in a publisher's fingerprint.
 const CHECK_DIGITS: usize = 32;
 
 /// Parses user-entered check digits: 32 digits, ignoring whitespace.
@@ -178,7 +178,7 @@ fn publisher(proven: &ProvenPublisher) -> ProofPublisher {
     }
 }
 
-/// Maps a verification error to an API error code and the part of the proof that failed.
+/// Converts a proof verification error to its API form.
 #[must_use]
 pub fn rejection(error: &ProofError) -> ProofRejection {
     let (slug, part) = match error {

@@ -103,7 +103,7 @@ fn head_info(head: &Verified<Head>, before: Option<Digest>, known: &KnownPublish
     }
 }
 
-/// Classifies a head's `prev` link against `before`, the digest of the preceding stored head.
+/// Classifies the link from a catalog head to its predecessor.
 fn classify_link(prev: Option<Digest>, before: Option<Digest>) -> HeadLink {
     match (prev, before) {
         (None, _) => HeadLink::First,

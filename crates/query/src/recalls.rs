@@ -26,28 +26,28 @@ use kreisnetz_replica::derived::{Adoption, RECALL, Recall, Subject, in_use};
 
 /// Maximum number of recalls reported for one entry.
 const RECALLS_MAX: usize = 5;
-/// Days for which an all-clear is shown.
+/// Number of days for which a lifted recall is still shown.
 const ALL_CLEAR_DAYS: i32 = 90;
 
-/// A `recall` entry, or a withdrawal with that reason.
+/// A recall of an entry.
 struct Found {
     info: RecallInfo,
     author: PublisherId,
     at: Moment,
-    /// Changes when the recall does.
+    /// A value that changes whenever the recall changes.
     key: String,
-    /// Whether it is in force for the version that was asked about.
+    /// Whether the recall is in force for the requested version.
     affects: bool,
 }
 
 impl QueryView {
-    /// Whether a recall is in force for the version that `found` describes.
+    /// Whether this version of the entry is recalled.
     pub(super) fn is_recalled(&self, found: &ResolvedEntry<'_>) -> bool {
         let mut recalls = self.derived.recalls_of(&found.subject(), &self.membership);
         found.is_recalled() || recalls.any(|recall| recall.affects(found.entry.content_version()))
     }
 
-    /// Whether a recall is in force for `version` of an entry, or for any if it is unknown.
+    /// Whether `version` of an entry is recalled. `None` matches a recall of any version.
     pub(super) fn is_version_recalled(
         &self,
         subject: &Subject,
@@ -57,8 +57,8 @@ impl QueryView {
         Ok(recalls.iter().any(|recall| recall.affects))
     }
 
-    /// Returns the recalls of an entry and, for a service, of the software that it runs. A use or
-    /// a mirror also gets the unverified ones; nobody can mark another maker's asset.
+    /// Returns the recalls of an entry, including those of the underlying software or product. For
+    /// a product adoption or a mirror, the result may include unverified recalls.
     pub(super) fn recalls(
         &self,
         found: &ResolvedEntry<'_>,
@@ -78,7 +78,7 @@ impl QueryView {
         Ok(recalls.into_iter().map(|recall| recall.info).collect())
     }
 
-    /// Returns the reason of the newest recall in force.
+    /// Returns the reason for the newest active recall.
     pub(super) fn recall_reason(
         &self,
         subject: &Subject,
@@ -93,8 +93,7 @@ impl QueryView {
         uses.map(|used| self.derived.resolve(&used)).collect()
     }
 
-    /// Returns the recalls of `subject`: first those that affect `version`, then the others in
-    /// force, then recent all-clears.
+    /// Returns the recalls of `subject`, starting with those that affect `version`.
     fn find_recalls(
         &self,
         subject: &Subject,
@@ -223,7 +222,7 @@ impl QueryView {
         Ok(items)
     }
 
-    /// Returns the references of adopted entries whose recall affects us, or may do so.
+    /// Returns the references of our adopted entries that a recall may affect.
     pub(super) fn recalled_in_use(&self) -> Result<BTreeSet<String>, Failure> {
         let items = self.adopter_messages("en")?.into_iter();
         let urgent = items.filter(|item| item.what == InboxKind::Recall);
@@ -235,7 +234,7 @@ impl QueryView {
         adoptions.filter(|(_, adoption)| adoption.stage != "ended")
     }
 
-    /// Whether we neither publish `subject` nor hear of its recalls as an adopter.
+    /// Whether we neither publish nor use `subject`.
     fn needs_indirect_message(&self, subject: &Subject) -> bool {
         let own = self.membership.own;
         subject.0 != own && in_use(&self.derived, own, subject).is_none()
@@ -270,8 +269,8 @@ impl QueryView {
         Ok(items)
     }
 
-    /// Returns the recalls of other entries of the same product, one per county. Anybody can claim
-    /// an address, so they are only hints, and mark neither our entry nor our status.
+    /// Returns the unverified recalls of entries that claim to be the same product as `subject`.
+    /// Anybody can make that claim. At most one recall per county is returned.
     fn claimed_recalls(
         &self,
         subject: &Subject,

@@ -12,7 +12,7 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::{Adoption, in_use};
 
-/// Fields that can change without a message to the adopters.
+/// Descriptive fields of an entry. Changes to them do not notify adopters.
 const WORDING: [&str; 8] = [
     "modified",
     "title",
@@ -25,8 +25,7 @@ const WORDING: [&str; 8] = [
 ];
 
 impl QueryView {
-    /// Returns the version that one of our adoptions stands for. It may be private, so it must not
-    /// appear beside the entry, in a paper or on the public page.
+    /// Returns the version that we use. It may be confidential and must not be made public.
     pub(super) fn own_version(
         &self,
         adoption: &Adoption,
@@ -44,8 +43,7 @@ impl QueryView {
         Ok(bytes.and_then(|bytes| Entry::parse(&bytes).ok()))
     }
 
-    /// Whether another version is offered than the one in use. If that is unknown, whether a version
-    /// has appeared since the adoption.
+    /// Whether the publisher offers an update to the version that we use.
     pub(super) fn is_newer(
         &self,
         upstream: &ResolvedEntry<'_>,
@@ -68,7 +66,7 @@ impl QueryView {
         })
     }
 
-    /// Whether the files have changed since we adopted the entry, although its version has not.
+    /// Whether an adopted entry's files have changed without a new version.
     pub(super) fn has_changed_files(&self, found: &ResolvedEntry<'_>) -> Result<bool, Failure> {
         let Some(adoption) = in_use(&self.derived, self.membership.own, &found.subject()) else {
             return Ok(false);
@@ -81,7 +79,7 @@ impl QueryView {
         }))
     }
 
-    /// Returns a message if an adopted entry has a new version, other files or other facts.
+    /// Returns a message if an adopted entry has changed in more than its wording.
     pub(super) fn release_message(
         &self,
         live: &ResolvedEntry<'_>,
@@ -133,7 +131,7 @@ impl QueryView {
     }
 }
 
-/// Returns the envelope and the body without [`WORDING`].
+/// Returns the fields of `entry` that are not in [`WORDING`].
 fn facts(entry: &Entry) -> TreeMap {
     let fields = entry
         .root()

@@ -23,7 +23,7 @@ pub trait RunningNode: fmt::Debug + Sync {
     fn status(&self) -> Result<RuntimeStatus, Failure>;
     /// Returns the known peers.
     fn peers(&self) -> Result<Vec<PeerItem>, Failure>;
-    /// Returns the publisher's heads received since startup, with their arrival times.
+    /// Returns the arrival times of a publisher's catalog updates since startup.
     fn head_arrivals(&self, publisher: PublisherId) -> Result<Vec<(Position, Duration)>, Failure>;
     /// Returns an asset's files and how much of each is stored locally.
     fn files(&self, asset: NamedAsset) -> Result<Vec<File>, Failure>;
@@ -34,8 +34,7 @@ pub trait RunningNode: fmt::Debug + Sync {
 pub struct RuntimeStatus {
     pub uptime_seconds: u64,
     pub network: NetworkStatus,
-    /// Number of connected member nodes that have our latest head. `None` if the peers were not
-    /// asked.
+    /// Number of connected member nodes that have our latest catalog, if known.
     pub held_by: Option<u64>,
     /// Components that are currently failing, excluding the index.
     pub failed: Vec<Component>,
@@ -43,7 +42,7 @@ pub struct RuntimeStatus {
     pub lost_files: Vec<String>,
     /// Whether the store file still contains data that should have been erased.
     pub is_erasure_overdue: bool,
-    /// `None` if mail works or is disabled.
+    /// The current problem with sending mail. `None` if mail works or is disabled.
     pub mail: Option<MailProblem>,
     /// A local error that keeps the node from storing or deleting pictures.
     pub picture_error: Option<String>,
@@ -65,14 +64,14 @@ pub struct ChangedSettings {
 /// Error queueing or delivering mail.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct MailError {
-    /// Selects a variant of the message `check-mail`.
+    /// Short code for the cause, used to select the localised message.
     pub cause: &'static str,
-    /// The underlying error, which may quote the relay.
+    /// The underlying error message. It may contain text from the mail server.
     pub detail: String,
 }
 
 impl MailError {
-    /// Truncates `detail` to 300 characters.
+    /// Creates an error, truncating `detail` to 300 characters.
     #[must_use]
     pub fn new(cause: &'static str, detail: impl fmt::Display) -> Self {
         let detail = kreisnetz_entries::text::shorten(&detail.to_string(), 300);
@@ -80,7 +79,7 @@ impl MailError {
     }
 }
 
-/// The subject of a failing `mail` check.
+/// The state of mail delivery while it is failing.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct MailProblem {
     /// Number of messages in the outbox.
@@ -89,7 +88,7 @@ pub struct MailProblem {
 }
 
 impl MailProblem {
-    /// Returns the arguments of the check's message and hint.
+    /// Returns the arguments for the localised texts of the `mail` health check.
     #[must_use]
     pub fn args(&self) -> Args {
         let MailError { cause, detail } = &self.error;

@@ -15,13 +15,13 @@ use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::mirrors::originals;
 use kreisnetz_replica::derived::{AdoptionClass, Subject};
 
-/// Maximum number of solutions proposed for one product.
+/// Maximum number of existing solutions that are suggested for one product name.
 const KNOWN_MAX: usize = 3;
-/// Maximum number of offers to move one adoption.
+/// Maximum number of replacement entries suggested for one adoption.
 const OFFERS_MAX: usize = 3;
 
-/// Removes from the use of a product what concerns only its publisher, so that it can stand for all
-/// users. In particular, no single user may write the description. Leaves other entries unchanged.
+/// Clears the fields of a product adoption that are specific to one county. The summary is cleared
+/// too, so that no single county can describe the product for everybody.
 pub(super) fn generalise(entry: &mut Entry) {
     if let Some(product) = &mut entry.product {
         product.keywords.clear();
@@ -31,7 +31,7 @@ pub(super) fn generalise(entry: &mut Entry) {
 }
 
 impl QueryView {
-    /// Returns the solution of `subject`, or `None` if it has no other entry.
+    /// Returns the group of entries about the same product as `subject`, if there are several.
     pub(super) fn solution(
         &self,
         subject: &Subject,
@@ -75,7 +75,7 @@ impl QueryView {
         Ok(Some(Solution { reference, entries }))
     }
 
-    /// Proposes solutions for a product: first those that it would join, then the most used.
+    /// Suggests existing solutions that may match a product, best match first.
     ///
     /// # Errors
     ///
@@ -115,8 +115,7 @@ impl QueryView {
         Ok(known)
     }
 
-    /// Returns a message for each member that publishes, in its own name, software that we use as a
-    /// mirror or as a product.
+    /// Returns messages that suggest adopting a member's original entry instead of a copy.
     pub(super) fn move_offers(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
         let (own, solutions) = (self.membership.own, &self.derived.solutions);
         let ours: Vec<_> = self.derived.adoptions.by_adopter(own).collect();
@@ -153,7 +152,7 @@ impl QueryView {
         Ok(items)
     }
 
-    /// Returns a live entry unless it is invalid or recalled.
+    /// Looks up an entry that is valid and not recalled.
     pub(super) fn valid_entry(
         &self,
         subject: &Subject,

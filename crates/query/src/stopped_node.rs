@@ -11,7 +11,7 @@ use kreisnetz_home::store::query_store;
 use kreisnetz_home::{Home, HomeLock, charter_file};
 use kreisnetz_replica::bundle::Export;
 
-/// The home of a stopped node. Queries block the calling thread.
+/// Answers queries from the home directory of a stopped node. Queries block the calling thread.
 #[derive(Debug)]
 pub struct StoppedNode {
     home: Home,
@@ -20,7 +20,7 @@ pub struct StoppedNode {
 }
 
 impl StoppedNode {
-    /// Opens a home.
+    /// Opens the home directory of a stopped node.
     ///
     /// # Errors
     ///
@@ -59,8 +59,7 @@ impl StoppedNode {
         self.read(|catalogs| catalogs.export(request, ()))
     }
 
-    /// Inspects, proposes or installs a charter. A new charter is applied to the store at the next
-    /// start.
+    /// Inspects, proposes or installs a charter. A new charter takes effect at the next start.
     ///
     /// # Errors
     ///
@@ -75,7 +74,7 @@ impl StoppedNode {
         Ok(response)
     }
 
-    /// Returns the members to ask for a vouch, or `None` if the publisher is a member.
+    /// Returns the members that could vouch for us, or `None` if we are already a member.
     ///
     /// # Errors
     ///

@@ -10,9 +10,7 @@ use super::QueryView;
 use super::resolve::ResolvedEntry;
 
 impl QueryView {
-    /// Returns a message for each match of an own request or offer, for each county that has joined
-    /// the request, and for each request that has accepted the offer. Later edits on either side do
-    /// not produce new messages.
+    /// Returns the inbox messages about one of our support requests or offers.
     pub(super) fn support_messages(
         &self,
         own: &ResolvedEntry<'_>,
@@ -59,7 +57,8 @@ impl QueryView {
         Ok(items)
     }
 
-    /// Builds a message whose id depends only on `kind`, `own` and `identity`.
+    /// Builds an inbox message about a support request or offer. Its id depends only on `kind`,
+    /// `own` and `identity`.
     fn support_message(
         &self,
         kind: InboxKind,

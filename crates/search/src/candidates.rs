@@ -13,30 +13,31 @@ use crate::scores::Scope;
 use crate::snapshot::Snapshot;
 use crate::term_expr::{Expansion, TermExpr};
 
-/// Maximum number of documents per publisher and pool.
+/// Maximum number of candidates that one publisher can have in one pool.
 const PER_PUBLISHER_MAX: usize = 5;
 
 /// A set of documents from which candidates are drawn.
 #[derive(Clone, Debug)]
 pub struct Pool {
-    /// A value of [`crate::Document::links`].
+    /// The index key that selects the pool's documents. See [`crate::Document::links`].
     pub link: String,
     pub filter: PoolFilter,
-    /// Maximum number of candidates. No publisher gets a second one before all have their first.
+    /// Maximum number of candidates to return.
     pub limit: usize,
 }
 
-/// Where a candidate must have the first key term, or most of them.
+/// The texts in which a candidate must contain the search terms. The first term alone or most of
+/// the terms are enough.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum PoolFilter {
-    /// The terms are ignored, and the newest documents come first.
+    /// No filter. The newest documents come first.
     None,
-    /// Title, keywords or summary.
+    /// The terms must occur in the title, keywords or summary.
     Headline,
     AnyText,
 }
 
-/// The terms that a document has, as a bit set, and their total score.
+/// The bit set of the terms found in a document, and their total score.
 type Found = (u16, f32);
 
 const _: () = assert!(TERMS_MAX <= u16::BITS as usize);
@@ -132,8 +133,7 @@ impl Snapshot {
         Ok(TermExpr::Any(exprs))
     }
 
-    /// Adds the publishers, and drops deleted documents and those of publishers that are not
-    /// admitted.
+    /// Pairs each document with its publisher. Drops deleted and unadmitted documents.
     fn with_publishers(
         &self,
         documents: &[(usize, f32)],

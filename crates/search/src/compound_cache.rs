@@ -15,14 +15,14 @@ const KEY_OVERHEAD_BYTES: usize = 64;
 /// The indexed compounds that contain a given word.
 #[derive(Debug, Default, Eq, PartialEq)]
 pub(crate) struct Compounds {
-    /// Folded compounds, shortest first. Excludes inflections of the word itself.
+    /// The normalized compounds, shortest first. Inflections of the word itself are excluded.
     pub(crate) words: Vec<String>,
     /// Number of live documents containing any of the compounds.
     pub(crate) live_documents: u64,
-    /// Snapshot-wide numbers of the documents that contain any of the compounds. Includes deleted
+    /// Snapshot-wide numbers of the documents that contain any of the compounds, including deleted
     /// documents.
     pub(crate) documents: Vec<DocId>,
-    /// For each element of `documents`, the text classes that contain a compound.
+    /// For each document, the text fields that contain a compound.
     pub(crate) classes: Vec<ClassMask>,
 }
 
@@ -31,7 +31,7 @@ impl Compounds {
         self.words.is_empty()
     }
 
-    /// Whether a folded word is one of the compounds.
+    /// Whether a normalized word is one of the compounds.
     pub(crate) fn contains(&self, surface: &str) -> bool {
         self.words
             .binary_search_by(|word| (word.len(), word.as_str()).cmp(&(surface.len(), surface)))
@@ -39,7 +39,8 @@ impl Compounds {
     }
 }
 
-/// A size-limited FIFO cache for one snapshot, keyed by surface form.
+/// A bounded FIFO cache that maps words to the compounds containing them. It is valid for one
+/// snapshot.
 #[derive(Debug, Default)]
 pub(crate) struct CompoundCache {
     by_word: BTreeMap<String, Arc<Compounds>>,

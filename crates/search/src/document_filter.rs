@@ -17,8 +17,7 @@ pub(crate) enum Visibility {
     Hidden,
 }
 
-/// Returns one flag per document: whether it may be searched. The document must be live, have an
-/// allowed publisher, and not be in `query.excluded`.
+/// Returns, for each document, whether `query` may search it.
 pub(crate) fn admitted(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<bool>> {
     let mut admitted = Vec::with_capacity(snapshot.len());
     for (_, segment) in snapshot.segments() {
@@ -40,8 +39,7 @@ pub(crate) fn admitted(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Ve
     Ok(admitted)
 }
 
-/// Returns each document's visibility, or `None` if it does not match or is older than
-/// `updated_since`.
+/// Returns each document's visibility, or `None` if it does not match the query.
 pub(crate) fn visibilities(
     snapshot: &Snapshot,
     query: &Query,
@@ -63,8 +61,8 @@ pub(crate) fn visibilities(
     Ok(states.collect())
 }
 
-/// Flags the documents of the publishers in `silent_publishers`, except those listed in
-/// `still_used`.
+/// Returns, for each document, whether it is unused and its publisher is inactive. Both facts come
+/// from `query`.
 pub(crate) fn abandoned(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<bool>> {
     let mut abandoned = Vec::with_capacity(snapshot.len());
     for (_, segment) in snapshot.segments() {
@@ -77,7 +75,7 @@ pub(crate) fn abandoned(snapshot: &Snapshot, query: &Query) -> tantivy::Result<V
     Ok(abandoned)
 }
 
-/// Flags the segment's documents whose publisher is in `set`.
+/// Returns, for each document in the segment, whether its publisher is in `set`.
 fn published_by(
     segment: &SegmentReader,
     set: &BTreeSet<PublisherKey>,

@@ -13,12 +13,10 @@ use crate::schema::{FACET_SEPARATOR, column};
 pub(crate) type FacetCounts = BTreeMap<String, Vec<(String, u64)>>;
 
 /// The facet values of all documents in a snapshot.
-///
-/// Decoded once, at four bytes per value, because every query counts them for every hit.
 pub(crate) struct FacetTable {
     /// Maps `name U+001F value` to a value ID.
     ids: BTreeMap<String, u32>,
-    /// Start offset into `values` for each document, followed by the end offset.
+    /// Start offset of each document's values, followed by the end offset.
     starts: Vec<u32>,
     values: Vec<u32>,
     /// Number of documents per value ID.
@@ -62,15 +60,11 @@ impl FacetTable {
         })
     }
 
-    /// For each facet value, counts the hits that the query would return if it were filtered by
-    /// that value.
+    /// Counts the hits for each facet value.
     ///
-    /// A `folded` document is normally represented by its solution. The document itself is counted
-    /// only for the values that the solution lacks. Filtering by such a value would hide the
-    /// solution and show the document instead.
-    ///
-    /// The `represented` documents of one solution must be adjacent. They add at most one hit per
-    /// value.
+    /// `folded` and `represented` are documents that were merged into the `visible` hits. A merged
+    /// document counts only for the values that its hit lacks. `represented` must be grouped by
+    /// hit.
     pub(crate) fn count(
         &self,
         visible: &[usize],
@@ -115,9 +109,6 @@ impl FacetTable {
     }
 
     /// Counts the facet values of `documents`, which must be sorted.
-    ///
-    /// If `documents` covers more than half of the snapshot, it is faster to count the other
-    /// documents and subtract from the totals.
     fn count_values(&self, documents: &[usize]) -> Vec<u64> {
         let all = self.starts.len() - 1;
         if documents.len() <= all / 2 {

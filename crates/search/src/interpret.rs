@@ -17,12 +17,12 @@ use crate::synonyms::Synonyms;
 use crate::term_expr::{Expansion, TermExpr};
 use crate::thesaurus;
 
-/// Expands query words against one snapshot and set of admitted publishers.
+/// Expands query words into their inflections, compounds, synonyms and corrections.
 ///
-/// Expansion ignores the query's filters. Otherwise adding a filter could add hits.
+/// The expansion ignores the query's filters, so that adding a filter can never add hits.
 pub(crate) struct Interpreter<'a> {
     pub(crate) snapshot: &'a Snapshot,
-    /// Per document: whether it is live and its publisher is admitted.
+    /// For each document, whether it may be searched.
     pub(crate) admitted: &'a [bool],
     pub(crate) synonyms: &'a Synonyms,
 }
@@ -103,7 +103,7 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Adds readings for related words and for the parts of a compound.
+    /// Extends `word` to also match related words and the parts of a compound.
     pub(crate) fn widen(&self, word: &mut QueryWord) -> tantivy::Result<()> {
         if std::mem::replace(&mut word.is_widened, true) {
             return Ok(());
@@ -175,7 +175,8 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Adds a reading and its scores, if it matches any admitted document.
+    /// Adds an interpretation to `word` and updates its scores. Does nothing if the interpretation
+    /// matches no searchable document.
     fn add(&self, word: &mut QueryWord, reading: Reading) -> tantivy::Result<()> {
         let Ok(number) = u8::try_from(word.readings.len()) else {
             return Ok(());
@@ -204,9 +205,7 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Builds the literal reading. For example, *Bürger-Bus* matches documents that contain
-    /// *Bürgerbus*, and documents that contain both *Bürger* and *Bus*. *E-Akte* matches only as one
-    /// word, because *e* is a word in Italian.
+    /// Builds the expression that matches `token` literally.
     fn literal_expr(&self, token: &Token) -> tantivy::Result<TermExpr> {
         let parts = token.parts.iter().filter(|_| !token.has_e_prefix());
         let parts = parts.map(|part| self.expand_bilingual(part));
@@ -297,8 +296,7 @@ impl Interpreter<'_> {
         Ok(readings)
     }
 
-    /// Finds words by prefix, so *Strom* matches *Stromsparcheck* even though *Sparcheck* is
-    /// unknown.
+    /// Finds longer words that start with `word`, such as *Stromsparcheck* for *Strom*.
     fn longer_words(&self, word: &Word) -> tantivy::Result<Vec<Word>> {
         if word.stem.len() < PREFIX_LETTERS {
             return Ok(Vec::new());
@@ -326,8 +324,8 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Adds readings for the thesaurus words in `similar`. Compounds of these words are expensive
-    /// to find, so they are searched only if nothing else matches.
+    /// Extends `word` to also match the thesaurus words in `similar`. Their compounds are expensive
+    /// to find and are searched only if nothing else matches.
     fn add_similar(&self, word: &mut QueryWord, similar: &[&str]) -> tantivy::Result<()> {
         let similar = similar
             .iter()
@@ -360,8 +358,8 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Adds spelling corrections. A valid dictionary word is corrected only if it is long and the
-    /// correction sounds the same. This keeps *Flug* from becoming *Flur*.
+    /// Extends `word` with spelling corrections. A dictionary word is corrected only if it is long
+    /// and the correction sounds the same. This keeps *Flug* from becoming *Flur*.
     fn correct(&self, word: &mut QueryWord, form: &QueryForm) -> tantivy::Result<()> {
         let is_listed = !thesaurus::official_words(&form.german).is_empty()
             || !thesaurus::similar_words(&form.german).is_empty();
@@ -400,7 +398,7 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Corrects a word to a listed everyday word, which need not occur in the index itself.
+    /// Tries to correct `typed` to a known everyday word, and extends `word` with the result.
     fn correct_to_everyday_word(&self, word: &mut QueryWord, typed: &Word) -> tantivy::Result<()> {
         let Some(prefix) = typed
             .stem
@@ -434,7 +432,7 @@ impl Interpreter<'_> {
             .try_for_each(|reading| self.add(word, reading))
     }
 
-    /// Splits a compound into indexed words, or into dictionary words if that gives fewer parts.
+    /// Splits a compound into known words.
     fn split(&self, word: &Word) -> Vec<Word> {
         let indexed = compound::parts(&word.surface, self.snapshot);
         if let Some(parts) = indexed.as_ref().filter(|parts| parts.len() == 2) {
@@ -480,16 +478,12 @@ impl Interpreter<'_> {
         Ok(Vec::new())
     }
 
-    /// Adds readings for the parts of a compound. *Seniorenbus* matches entries that contain both
-    /// *Senioren* and *Bus*.
+    /// Extends the compound `word` to also match its `parts`.
     ///
-    /// A single part also matches, with lower certainty. This can mislead (*Winterreifen* is not
-    /// about *Winter*), so it is restricted:
+    /// A single part matches with lower certainty, and never in a description. It can mislead:
+    /// *Winterreifen* is not about *Winter*.
     ///
-    /// - If every part occurs in some title, keyword or summary, a single part matches those
-    ///   fields.
-    /// - Otherwise it matches only titles and keywords, or nothing if the compound is in the
-    ///   thesaurus (`is_listed`).
+    /// `is_listed` says whether the thesaurus knows the compound.
     fn add_parts(
         &self,
         word: &mut QueryWord,
@@ -553,8 +547,8 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Returns indexed words that share a prefix with `word` and occur in some title, keyword or
-    /// summary.
+    /// Returns indexed words that share a prefix with `word`. Only words from titles, keywords and
+    /// summaries count.
     pub(crate) fn similar_prefix_words(&self, word: &Word) -> tantivy::Result<Vec<String>> {
         let mut found = Vec::new();
         for other in self.snapshot.words_sharing_prefix(word)? {

@@ -13,11 +13,11 @@ use crate::analysis::{self, Language, Token, Word, stem, words};
 use crate::synonyms::Synonyms;
 use crate::thesaurus;
 
-/// Maximum number of terms per text.
+/// Maximum number of key terms that are extracted from one text.
 pub(crate) const TERMS_MAX: usize = 16;
-/// A single term with fewer letters, such as *Kita*, names a field rather than a need.
+/// Minimum number of letters for a term to count as specific.
 const SPECIFIC_LETTERS_MIN: usize = 8;
-/// Last parts of a compound that do not change its subject: a *Wohngeldantrag* is about *Wohngeld*.
+/// Generic compound endings that do not change the subject, such as *antrag* (application).
 const CARRIERS: [&str; 12] = [
     "app",
     "software",
@@ -32,7 +32,7 @@ const CARRIERS: [&str; 12] = [
     "antrag",
     "online",
 ];
-/// Minimum number of letters that remain after a carrier is removed.
+/// Minimum length of a compound without its generic ending.
 const CORE_LETTERS_MIN: usize = 4;
 
 static SYNONYMS: LazyLock<Synonyms> = LazyLock::new(Synonyms::built_in);
@@ -51,7 +51,7 @@ pub struct KeyTerms(pub(crate) Vec<KeyTerm>);
 pub(crate) struct KeyTerm {
     /// The word, followed by its synonyms.
     pub(crate) whole: Vec<Word>,
-    /// The same for each part of a compound. Empty for other words.
+    /// The parts of a compound, each followed by its synonyms. Empty if the word is not a compound.
     pub(crate) parts: Vec<Vec<Word>>,
 }
 
@@ -63,12 +63,12 @@ pub struct Headline<'a> {
     pub summary: &'a str,
 }
 
-/// How well an entry fits a need, best first.
+/// How well an entry matches a title, best first.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Fit {
-    /// All terms of one title occur in the other entry.
+    /// All key terms of one title occur in the other entry.
     Complete,
-    /// Only the main terms do. Too weak without further evidence.
+    /// Only the main terms of the title occur in the entry. A match needs further evidence.
     Partial,
 }
 
@@ -88,7 +88,7 @@ impl KeyTerms {
         Self(terms.take(TERMS_MAX).collect())
     }
 
-    /// Compares the need that these terms name with another entry.
+    /// Returns how well the entry `other` fits these terms, or `None` if it does not fit.
     #[must_use]
     pub fn fit(&self, other: &Headline<'_>) -> Option<Fit> {
         let first = self.0.first()?;
@@ -113,7 +113,7 @@ impl KeyTerms {
             .then_some(Fit::Partial)
     }
 
-    /// Whether `title` has our first term, and no term that we lack.
+    /// Whether these terms describe a special case of `title`.
     fn is_special_case_of(&self, title: &str) -> bool {
         let Self(others) = Self::new(title);
         let is_in = |term: &KeyTerm, list: &[KeyTerm]| list.iter().any(|one| one.is_same(term));
@@ -123,7 +123,7 @@ impl KeyTerms {
 }
 
 impl KeyTerm {
-    /// Returns `None` for a word that fits any subject.
+    /// Creates the key term for `token`, or `None` if the word is too generic.
     fn from_token(token: &Token) -> Option<Self> {
         let all: Vec<&Word> = token.parts.iter().map(|part| &part.german).collect();
         let mut parts = all.clone();
@@ -173,7 +173,7 @@ impl KeyTerm {
                 && pairs.all(|(ours, theirs)| overlap(ours, theirs))
     }
 
-    /// Whether `text` has the word or all of its parts, alone or in compounds.
+    /// Whether `text` contains this term or all of its parts.
     fn occurs_in(&self, text: &[Word]) -> bool {
         let has_any = |words: &Vec<Word>| words.iter().any(|word| contains(text, word));
         has_any(&self.whole) || !self.parts.is_empty() && self.parts.iter().all(has_any)
@@ -190,7 +190,7 @@ fn contains(text: &[Word], word: &Word) -> bool {
     })
 }
 
-/// Returns the known words into which `compound` can be split.
+/// Returns a predicate that accepts the known words that may be parts of `compound`.
 fn lexicon(compound: &str) -> impl Fn(&str) -> bool + use<> {
     let (listed, letters) = (thesaurus::words_in(compound), compound.len());
     // The first condition excludes inflections of the compound itself.
@@ -234,7 +234,7 @@ mod tests {
     use super::Fit::{Complete, Partial};
     use super::*;
 
-    /// A need, and the title and summary of another entry.
+    /// Test cases: a request, an entry's title and summary, and the expected fit.
     #[rustfmt::skip]
     const CASES: &[(&str, &str, &str, Option<Fit>)] = &[
         ("Abfallkalender als App", "Abfallkalender als App", "", Some(Complete)),

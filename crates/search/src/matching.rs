@@ -23,29 +23,29 @@ const GENERIC_FACTOR: f32 = 0.4;
 /// Score multiplier for lowercase words in a query that has nouns.
 const NON_NOUN_FACTOR: f32 = 0.6;
 
-/// A document with few of the query words needs this share of the best score.
+/// Minimum score of a weak match, as a fraction of the best score.
 const WEAK_MATCH_SHARE: f32 = 0.4;
-/// The same if another document has all words.
+/// Minimum relative score of a weak match when a complete match exists.
 const WEAK_MATCH_SHARE_BESIDE_COMPLETE: f32 = 0.6;
 
-/// A word is prominent in a document if it has this share of its best score in any document.
+/// Fraction of a word's best score at which the word counts as prominent.
 const PROMINENT_SHARE: f32 = 0.4;
 
-/// Score multiplier for a document whose title consists of exactly the query words. It outweighs
-/// repeating the words in every field.
+/// Score multiplier for a document whose title consists of exactly the query words.
 const EXACT_TITLE_FACTOR: f32 = 2.0;
 
-/// Score multiplier for a match that a root document inherits from a document grouped under it.
+/// Score multiplier for a match that a parent document inherits.
 const INHERITED_FACTOR: f32 = 0.9;
 
-/// Quality of a match. Ordered by tier first.
+/// How well a document matches a query.
 #[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
 pub(crate) struct Match {
     pub(crate) tier: Tier,
     /// Whether a significant query word is missing or matches only vaguely.
     pub(crate) is_partial: bool,
     pub(crate) score: f32,
-    /// The document that contains the words. This is the hit itself or a document grouped under it.
+    /// Number of the document that contains the query words. It is the hit itself or a document
+    /// grouped under the hit.
     pub(crate) source: u32,
 }
 
@@ -56,7 +56,7 @@ pub(crate) enum Tier {
     Approximate,
     /// All words match literally or through a synonym.
     Literal,
-    /// The query is exactly the document's publisher plus its slug or title.
+    /// The query is exactly the document's name: its publisher plus its slug or title.
     Named,
 }
 
@@ -97,8 +97,7 @@ impl Matches {
         Ok(matches)
     }
 
-    /// Passes each member's match on to its root document, with a slightly reduced score. Skips
-    /// roots that are not `admitted`.
+    /// Lets root documents inherit the matches of the documents grouped under them.
     pub(crate) fn inherit(&mut self, members: &[Member], admitted: &[bool]) {
         for member in members.iter().filter(|member| admitted[member.solution]) {
             let Some(found) = self.by_document[member.document] else {
@@ -148,11 +147,10 @@ impl Matches {
         Ok(())
     }
 
-    /// Matches the documents that contain all words. Returns how many of them match prominently
-    /// and with high certainty, up to [`WIDEN_BELOW_HITS`].
+    /// Finds the documents that contain all query words. If `is_sentence` is set, generic words are
+    /// optional.
     ///
-    /// Generic words are optional in a sentence. In a keyword query they are required, because the
-    /// user chose each word deliberately.
+    /// Returns the number of strong matches, capped at [`WIDEN_BELOW_HITS`].
     fn find_complete(&mut self, is_sentence: bool) -> usize {
         let mut confident = 0;
         let is_required = |word: &QueryWord| !(is_sentence && word.is_generic);
@@ -193,18 +191,15 @@ impl Matches {
         confident
     }
 
-    /// Whether a document does more than mention each significant word in passing.
+    /// Whether every significant query word is prominent in `document`.
     fn is_prominent(&self, document: usize) -> bool {
         let mut words = self.words.iter().filter(|word| !word.is_generic);
         words.all(|word| word.scores[document] >= PROMINENT_SHARE * word.best_score)
     }
 
-    /// Matches documents that contain only some of the significant words, or related words.
+    /// Finds the documents that contain only some of the query words.
     ///
-    /// Half of the words are enough. In a sentence, the nouns carry the topic, so one noun is also
-    /// enough. If none of the nouns occurs in the index, a document needs more than half of the
-    /// words. A document with fewer words is a hit if its score is close to the best one, so unknown
-    /// words never empty a result. Unless `is_lenient`, this applies to all incomplete matches.
+    /// `is_lenient` lowers the bar for a match.
     fn find_partial(&mut self, is_sentence: bool, is_lenient: bool) {
         let is_noun =
             |word: &QueryWord| !word.is_generic && word.token.text.starts_with(char::is_uppercase);
@@ -295,7 +290,7 @@ impl Matches {
         }
     }
 
-    /// Applies [`EXACT_TITLE_FACTOR`].
+    /// Boosts the documents whose title consists of exactly the words in `text`.
     fn boost_exact_titles(
         &mut self,
         text: &str,
@@ -309,8 +304,7 @@ impl Matches {
         Ok(())
     }
 
-    /// Returns the documents that match at least `min_words` words, with any certainty. Only the
-    /// words selected by `is_counted` count.
+    /// Returns the documents that match at least `min_words` of the counted words.
     fn candidates(&self, is_counted: impl Fn(&QueryWord) -> bool, min_words: usize) -> Vec<usize> {
         let mut present = filled(0_u8, self.by_document.len());
         for word in self.words.iter().filter(|word| is_counted(word)) {

@@ -2,9 +2,7 @@
 
 use std::hint::black_box;
 
-/// Returns the indices of the cells that satisfy `predicate`, in ascending order.
-///
-/// Avoids `filter`, which would cause a branch misprediction for most of the scattered hits.
+/// Returns the indices of the `items` that satisfy `predicate`, using a branchless loop.
 pub(crate) fn positions<T>(items: &[T], predicate: impl Fn(&T) -> bool) -> Vec<usize> {
     const CHUNK: usize = u32::BITS as usize;
     let mut positions = Vec::new();

@@ -9,16 +9,15 @@ use crate::term_expr::TermExpr;
 #[derive(Clone)]
 pub(crate) struct Reading {
     pub(crate) expr: TermExpr,
-    /// `None` for the literal reading.
+    /// How this interpretation relates to the query word. `None` for the word itself.
     pub(crate) relation: Option<Relation>,
-    /// The words that were searched for. They have their original spelling if it is known, and are
-    /// folded otherwise.
+    /// The words that were searched for.
     pub(crate) words: Vec<String>,
     pub(crate) certainty: Certainty,
     pub(crate) scope: Scope,
 }
 
-/// Confidence that a reading reflects the user's intent.
+/// Confidence that an interpretation of a query word is correct.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) enum Certainty {
     /// A thesaurus word or a single part of a compound. Counts as half a matched word.
@@ -42,7 +41,7 @@ impl Certainty {
     }
 }
 
-/// A query token and its matches.
+/// A word of the query, with its interpretations and its score in each document.
 pub(crate) struct QueryWord {
     pub(crate) token: Token,
     /// Whether the word is generic, like *digital*.
@@ -51,18 +50,18 @@ pub(crate) struct QueryWord {
     pub(crate) is_widened: bool,
     /// Whether the word itself or a synonym occurs in some title, keyword or summary.
     pub(crate) is_subject: bool,
-    /// Readings that match at least one document. Indexed by `u8`.
+    /// The interpretations of the word that match at least one document. There are at most 256.
     pub(crate) readings: Vec<Reading>,
     /// Score per document, or 0 if it does not match.
     pub(crate) scores: Vec<f32>,
     /// The highest of the scores.
     pub(crate) best_score: f32,
-    /// Per matching document, the index of the most certain reading that matches it.
+    /// Index of the best interpretation for each matching document.
     pub(crate) best_reading: Vec<u8>,
 }
 
 impl QueryWord {
-    /// Whether an existing reading already covers `word`.
+    /// Whether this query word already matches `word`.
     pub(crate) fn covers(&self, word: &Word) -> bool {
         let mut searched = self
             .readings
@@ -77,7 +76,7 @@ impl QueryWord {
         })
     }
 
-    /// Returns the most certain reading that matches `document`.
+    /// Returns the most certain interpretation that matches `document`.
     pub(crate) fn reading(&self, document: usize) -> Option<&Reading> {
         (self.scores[document] > 0.0)
             .then(|| &self.readings[usize::from(self.best_reading[document])])

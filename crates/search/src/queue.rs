@@ -12,8 +12,8 @@ use crate::document::LocalText;
 /// Maximum number of queued documents.
 const QUEUED_MAX: usize = 1_024;
 const POLL_INTERVAL: Duration = Duration::from_millis(5);
-/// Maximum wait for space. If the indexing thread has failed, the queue never drains, and only the
-/// next write reports the error.
+/// Maximum time to wait for space in the queue. Without a limit, a failed indexing thread would
+/// block the writer forever.
 const WAIT_MAX: Duration = Duration::from_secs(2);
 
 /// Counts the documents that tantivy has not yet processed.

@@ -11,10 +11,8 @@ use crate::schema::column;
 use crate::share;
 use crate::snapshot::Snapshot;
 
-/// The boost for each doubling of the number of confirmed adopters, up to `ADOPTER_BOOST_MAX`.
-///
-/// A keyword match with two adopters outranks a title match without adopters. A match in the
-/// description never outranks a title match.
+/// Score boost for each doubling of the number of confirmed adopters. With this value, a keyword
+/// match with two adopters outranks a title match without adopters.
 const BOOST_PER_DOUBLING: f64 = 0.8;
 const ADOPTER_BOOST_MAX: f64 = 2.0;
 
@@ -28,12 +26,10 @@ const EVALUATION_BOOST: f64 = 0.1;
 const RECENCY_BOOST: f64 = 0.1;
 const RECENCY_WINDOW_SECONDS: f64 = 365.0 * 86_400.0;
 
-/// Score multiplier for an abandoned entry: its publisher is inactive and nobody has confirmed
-/// using it. The entry still outranks entries that merely mention the query words.
+/// Score multiplier for an unused entry whose publisher is inactive.
 const ABANDONED_FACTOR: f64 = 0.8;
 
-/// Scores are rounded to multiples of `1 / SCORE_STEPS`, so floating-point noise cannot affect the
-/// order.
+/// Number of rounding steps per score point. Rounding hides floating-point noise.
 const SCORE_STEPS: f64 = 1_000.0;
 
 /// Sort key of a hit. Greater is better.
@@ -46,13 +42,13 @@ struct SortKey {
     score: i64,
 }
 
-/// A hit with its reference, which is an ordinal within a segment or a string. Less is better.
+/// A hit as `(sort key, reference, document)`. The best hit sorts first.
 type Ranked<R> = (Reverse<SortKey>, R, usize);
 
-/// Applies the limit on a publisher's share to the hits of one query.
+/// Reorders the hits of a query so that no publisher takes too large a share of a page.
 struct Dealer<'a> {
     rows: &'a [Row],
-    /// By publisher number: the number under which its hits are counted.
+    /// Maps each publisher to its group of allied publishers.
     counted_as: Vec<u32>,
     /// Number of hits up to the end of the page.
     keep: usize,
@@ -81,8 +77,8 @@ impl<'a> Dealer<'a> {
         self.counted_as[self.rows[document].publisher as usize]
     }
 
-    /// Sorts and deals hits. Hits that the requested sort field orders are exempt, so that a list
-    /// by date stays in order.
+    /// Sorts `hits` and limits each publisher's share of them. Hits ordered by weight, date or
+    /// adopter count are exempt from the limit.
     fn deal<R: Ord>(&self, mut hits: Vec<Ranked<R>>) -> share::Dealt<Ranked<R>> {
         hits.sort_unstable();
         share::deal(hits, self.keep, |(Reverse(key), _, document)| {
@@ -91,16 +87,13 @@ impl<'a> Dealer<'a> {
     }
 }
 
-/// Collects the hits of one segment that may reach the page.
-///
-/// Further hits can only move a hit back. So a hit that misses the page here also misses it in the
-/// whole index.
+/// Collects the hits of one segment that may reach the requested page.
 struct Collector<'a> {
     dealer: &'a Dealer<'a>,
     hits: Vec<Ranked<u32>>,
-    /// Hits below this one miss the page.
+    /// The rank below which hits cannot reach the page.
     cutoff: Option<Ranked<u32>>,
-    /// The same for each publisher, indexed by its number.
+    /// For each publisher, the rank below which its hits cannot reach the page.
     publisher_cutoffs: Vec<Option<Ranked<u32>>>,
 }
 
@@ -131,8 +124,7 @@ impl Collector<'_> {
     }
 }
 
-/// Returns the requested page as `(document, score)` pairs. Ties are broken by reference. `hits`
-/// must be sorted in ascending order.
+/// Returns the requested page as `(document, score)` pairs. `hits` must be in ascending order.
 pub(crate) fn page(
     snapshot: &Snapshot,
     query: &Query,
@@ -208,7 +200,7 @@ pub(crate) fn page(
         .collect())
 }
 
-/// Returns [`Query::weights`] indexed by document, omitting trailing zeros.
+/// Returns each document's weight from [`Query::weights`]. Missing weights are 0.
 fn weights(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<u32>> {
     let mut weights = Vec::new();
     for (publisher, slug, weight) in &query.weights {

@@ -17,8 +17,8 @@ pub(crate) const FACET_SEPARATOR: char = '\u{1f}';
 pub(crate) struct TextClass {
     /// Score multiplier.
     pub(crate) weight: f32,
-    /// Typical length in words. BM25 uses this instead of the actual average, so scores are
-    /// unaffected by rebuilds and deleted documents.
+    /// Typical length of this kind of text, in words. BM25 uses it instead of the actual average,
+    /// so that scores do not depend on deleted documents.
     pub(crate) typical_words: f32,
 }
 
@@ -75,10 +75,10 @@ pub(crate) struct Fields {
     pub(crate) publisher: Field,
     pub(crate) slug: Field,
     pub(crate) reference: Field,
-    /// `name U+001F value`, one term each.
+    /// The facet values. Each is one term of the form `name U+001F value`.
     pub(crate) facet: Field,
-    /// The document's links. A facet would be too slow for them: nearly every link is unique, and
-    /// each search iterates over all facet values.
+    /// The document's link keys, for exact lookups. As a facet, their many unique values would slow
+    /// down every search.
     pub(crate) link: Field,
     pub(crate) updated: Field,
     pub(crate) expires: Field,

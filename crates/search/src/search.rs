@@ -23,9 +23,9 @@ struct Search<'a> {
     snapshot: &'a Snapshot,
     query: &'a Query,
     matches: Matches,
-    /// Visibility per document. `None` if it does not match or fails `updated_since`.
+    /// The visibility of each document, or `None` if it does not match.
     visibility: Vec<Option<Visibility>>,
-    /// Empty unless `query.collapse` is set.
+    /// The documents that are grouped under another document.
     members: &'a [Member],
     solutions: &'a [Vec<usize>],
 }
@@ -34,7 +34,7 @@ struct Search<'a> {
 struct Selection {
     visible: Vec<usize>,
     collapsed: Vec<Member>,
-    /// Documents that another document of their solution represents.
+    /// Documents that were merged into another hit about the same product.
     represented: Vec<Member>,
     hidden_expired: u64,
 }
@@ -148,8 +148,7 @@ impl Search<'_> {
             .filter(|(_, values)| !values.is_empty())
     }
 
-    /// Counts facet values. Each facet ignores its own filter, so that alternative values remain
-    /// visible with their hit counts.
+    /// Counts the hits per facet value. Each facet ignores its own filter.
     fn facets(&self, selection: &Selection) -> tantivy::Result<FacetCounts> {
         let table = self.snapshot.facet_table()?;
         let mut facets = table.count(
@@ -178,7 +177,7 @@ impl Search<'_> {
         Ok(facets)
     }
 
-    /// Returns results that describe the searched words. All other fields are empty.
+    /// Returns empty results that list the searched, substituted and unknown words.
     fn describe_words(&self) -> SearchResults {
         let mut results = SearchResults::default();
         for word in &self.matches.words {

@@ -8,17 +8,18 @@ use std::collections::BTreeMap;
 
 use crate::limits::{BLOCK_HITS, PUBLISHER_HITS_PER_BLOCK};
 
-/// Hits in display order, split at the end of a block.
+/// Hits in display order, with a limited share per publisher.
 pub(crate) struct Dealt<T> {
-    /// The blocks that contain the requested number of hits.
+    /// The hits up to the end of the requested page, rounded up to a whole block.
     pub(crate) kept: Vec<T>,
     pub(crate) rest: Vec<T>,
-    /// Whether the kept blocks have no free slot, so that no lower hit can enter them.
+    /// Whether lower-ranked hits can no longer change the result.
     pub(crate) is_full: bool,
 }
 
-/// Deals `ranked` into blocks and keeps at least `keep` hits. `publisher` returns `None` for hits
-/// that are exempt from the limit. These must come first.
+/// Reorders `ranked` to limit each publisher's hits per block. Keeps enough blocks for `keep` hits.
+///
+/// Hits for which `publisher` returns `None` are exempt and must come first.
 pub(crate) fn deal<T>(
     ranked: Vec<T>,
     keep: usize,

@@ -12,8 +12,7 @@ use crate::snapshot::Snapshot;
 use crate::text_index::TextField;
 
 impl Snapshot {
-    /// Returns the indexed German words that share the longest prefix with `word`. The prefix must
-    /// have at least [`PREFIX_LETTERS`] letters.
+    /// Returns the indexed German words that share the longest prefix with `word`.
     pub(crate) fn words_sharing_prefix(&self, word: &Word) -> tantivy::Result<Vec<Word>> {
         let typed = word.surface.as_str();
         let mut candidates = BTreeSet::new();
@@ -39,7 +38,7 @@ impl Snapshot {
         Ok(distinct_stems(best.collect(), Language::German))
     }
 
-    /// Returns the shortest indexed German words that extend `stem` by three or more bytes.
+    /// Returns the shortest indexed German words that extend `stem` by at least three bytes.
     pub(crate) fn words_with_prefix(&self, stem: &str) -> tantivy::Result<Vec<Word>> {
         let mut found = BTreeSet::new();
         for words in self.words()?.values() {
@@ -55,8 +54,7 @@ impl Snapshot {
         Ok(distinct_stems(shortest.collect(), Language::German))
     }
 
-    /// Returns spelling corrections from the index and, for German, from the list of compound
-    /// parts.
+    /// Returns spelling corrections for a word.
     pub(crate) fn corrections_of(
         &self,
         word: &Word,
@@ -94,8 +92,7 @@ impl Snapshot {
         ))
     }
 
-    /// Corrects a long word that occurs only as the start of a compound, so *Bildbearbeitng* finds
-    /// *Bildbearbeitungsprogramm*.
+    /// Corrects a typo by comparing the word with the beginnings of indexed compounds.
     fn corrected_first_part(&self, typed: &str) -> tantivy::Result<Option<String>> {
         let is_long = typed.len() >= 2 * PREFIX_LETTERS;
         let Some(prefix) = typed.get(..PREFIX_LETTERS).filter(|_| is_long) else {
@@ -111,15 +108,15 @@ impl Snapshot {
         Ok(close.min().map(str::to_owned))
     }
 
-    /// Whether any segment has `hash` in the set selected by `select`. Read errors are ignored here,
-    /// since the search itself reports them.
+    /// Whether the selected word set of any segment contains `hash`. Read errors are ignored,
+    /// because the search itself reports them.
     fn any_segment_has(&self, hash: u64, select: impl Fn(&SegmentWords) -> &WordHashes) -> bool {
         self.words()
             .is_ok_and(|words| words.values().any(|words| select(words).contains(&hash)))
     }
 
-    /// Whether a live document contains `word`. Read errors are ignored here, since the search
-    /// itself reports them.
+    /// Whether a live document contains `word`. Read errors are ignored, because the search itself
+    /// reports them.
     fn is_live_word(&self, word: &str, language: Language) -> bool {
         (self.doc_freq(TextField::Vocabulary(language), word, 1)).is_ok_and(|count| count > 0)
     }
@@ -154,8 +151,7 @@ fn distinct_stems(surfaces: Vec<String>, language: Language) -> Vec<Word> {
     words
 }
 
-/// Whether two words sound alike or are one edit apart. Long words are also compared without their
-/// inflection.
+/// Whether two words sound alike or are one edit apart.
 fn is_likely_typo(word: &str, typed: &str) -> bool {
     if word.as_bytes().first() != typed.as_bytes().first() || word.len().abs_diff(typed.len()) > 4 {
         return false;

@@ -17,45 +17,44 @@ use crate::rows::{blocked_slugs, decode_leaf, mask_blocked, read_leaves, stored_
 use crate::tables::{BLOCKED, Id, LEAVES, LOST, META, META_ALARM, OWN_HEADS, TRUSTED};
 use crate::{ReadError, Reader, StorageError, entries, record};
 
-/// Maximum number of foreign heads to list. Additional ones are only counted.
+/// Maximum number of catalog heads that the alarm lists.
 const LISTED_MAX: usize = 32;
-/// Maximum length of each of the two slug lists of a foreign head.
+/// Maximum number of slugs in each of the alarm's lists.
 const SLUGS_MAX: usize = 100;
-/// Maximum number of entries per alarm that are saved as drafts after losing a merge. The limit
-/// prevents an attacker with a stolen key from filling the disk.
+/// Maximum number of discarded entries kept during one alarm. The limit stops an attacker with a
+/// stolen key from filling the disk.
 const LOST_MAX: usize = 1_000;
 const ALARM_BYTES_MAX: usize = LISTED_MAX * (2 * SLUGS_MAX * 66 + 256) + 64;
 
-/// The unacknowledged foreign heads.
+/// Unacknowledged catalog heads that another machine signed with this node's key.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 pub struct ForeignHeads {
-    /// Number of foreign heads, or 0 if there is no alarm. Once `listed` is full, further heads are
-    /// counted only if they have been merged.
+    /// Number of heads that another machine signed, or 0 if there is no alarm. Once `listed` is
+    /// full, a further head counts only when its catalog is merged.
     pub count: u64,
-    /// The first 16 and the last 16 foreign heads, oldest first.
+    /// The first 16 and the last 16 heads, oldest first.
     pub listed: Vec<ForeignHead>,
 }
 
-/// A head that uses this node's delegation but was not signed by this machine.
+/// A catalog head that another machine signed with this node's key.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct ForeignHead {
-    /// Slugs for which the merge discarded one side's change, up to 100. Discarded entries are
-    /// saved as drafts.
+    /// Slugs of up to 100 changes that the merge discarded.
     pub lost: Vec<Slug>,
     pub rank: Rank,
     /// When this node first saw the head.
     pub seen: Timestamp,
-    /// Issue time claimed by the head.
+    /// Time at which the head was signed, according to the head itself.
     pub issued: Timestamp,
-    /// The first 100 slugs that the merge changed in the local catalog.
+    /// The first 100 slugs that the merge changed.
     pub changed: Vec<Slug>,
-    /// Number of heads between the stored head and this one. This node never saw their changes.
+    /// Number of preceding heads that this node never received.
     pub skipped: u64,
-    /// Whether the head's catalog has been received and merged. Until then its changes are unknown.
+    /// Whether this head's changes have been merged into the local catalog.
     pub is_merged: bool,
-    /// Total number of changes that lost the merge.
+    /// Number of changes that the merge discarded. An alarm counts at most 1,000 of them.
     pub lost_count: u64,
-    /// Total number of changed slugs.
+    /// Number of slugs that the merge changed.
     pub changed_count: u64,
 }
 
@@ -64,21 +63,22 @@ struct Alarm {
     /// Number of changes that merges have discarded during this alarm.
     lost: usize,
     heads: ForeignHeads,
-    /// Whether [`TRUSTED`] is valid. False if no catalog was stored when the alarm was raised.
+    /// Whether the [`TRUSTED`] table holds a copy of the local catalog.
     has_trusted: bool,
 }
 
-/// The effect of merging a foreign head.
+/// The result of merging the local catalog with a version that another machine signed.
 pub(crate) struct MergeOutcome<'a> {
     pub(crate) changed: Vec<Slug>,
-    /// Entries and withdrawals from either side that lost the merge.
+    /// Entries and withdrawals that the merge discarded.
     pub(crate) lost: Vec<Leaf>,
-    /// Entries received with the foreign catalog.
+    /// The encoded entries received from the other machine, by digest.
     pub(crate) entries: &'a BTreeMap<Digest, Vec<u8>>,
 }
 
-/// Records a foreign head and returns whether anything was written. Must be called before the
-/// head's changes are applied to the stored catalog.
+/// Records a catalog head that another machine signed. Returns whether anything was written.
+///
+/// Call this before applying the head's changes.
 pub(crate) fn record(
     transaction: &WriteTransaction,
     head: &Verified<Head>,
@@ -146,7 +146,7 @@ pub(crate) fn record(
     Ok(true)
 }
 
-/// Applies locally published changes to the trusted catalog, if there is one.
+/// Applies published changes to the recovery copy of the catalog, if there is one.
 pub(crate) fn apply_published(
     transaction: &WriteTransaction,
     own: &PublisherId,
@@ -158,8 +158,9 @@ pub(crate) fn apply_published(
     Ok(())
 }
 
-/// Clears the alarm and returns `true`. If `count` is given, it must equal the number of foreign
-/// heads. Otherwise nothing changes and the result is `false`.
+/// Clears the alarm and returns whether it did.
+///
+/// If `count` is given and differs from the number of recorded heads, nothing changes.
 pub(crate) fn clear(
     transaction: &WriteTransaction,
     count: Option<u64>,
@@ -209,8 +210,8 @@ fn retain_lost(
     entries::retain(transaction, &added, merged.entries)
 }
 
-/// Adds leaves to the trusted catalog, the copy that excludes foreign changes. Their entries must
-/// be either stored or blocked.
+/// Adds `leaves` to the recovery copy of the catalog. The entry of each leaf must be either stored
+/// or blocked.
 fn add_trusted(
     transaction: &WriteTransaction,
     own: &PublisherId,
@@ -235,8 +236,9 @@ fn add_trusted(
     entries::release(transaction, &replaced)
 }
 
-/// Marks the entries with these slugs as omitted from the trusted catalog. Returns the affected
-/// leaves. The caller must release their references.
+/// Omits the given entries from the recovery copy, and returns their leaves.
+///
+/// The caller must decrement their reference counts.
 pub(crate) fn omit_trusted(
     transaction: &WriteTransaction,
     slugs: &BTreeSet<Slug>,
@@ -250,7 +252,7 @@ pub(crate) fn omit_trusted(
     Ok(leaves)
 }
 
-/// Deletes the entries with these slugs that lost a merge, so that they are never saved as drafts.
+/// Removes the given slugs from the list of discarded entries.
 pub(crate) fn drop_lost(
     transaction: &WriteTransaction,
     slugs: &BTreeSet<Slug>,
@@ -260,7 +262,7 @@ pub(crate) fn drop_lost(
     release_lost(transaction, &lost)
 }
 
-/// Returns each trusted leaf and whether it holds a reference to its entry.
+/// Returns the leaves of the recovery copy, each with whether its entry is retained.
 fn trusted_rows(
     table: &impl ReadableTable<&'static str, (&'static [u8], bool)>,
 ) -> Result<Vec<(Leaf, bool)>, StorageError> {
@@ -293,15 +295,14 @@ fn lost_leaves(table: &impl ReadableTable<Id, &'static [u8]>) -> Result<Vec<Leaf
         .collect()
 }
 
-/// Returns the leaves whose entries the alarm keeps stored: those of the trusted catalog and those
-/// that lost a merge.
+/// Returns the leaves whose entries the alarm keeps stored.
 pub(crate) fn retained(transaction: &ReadTransaction) -> Result<Vec<Leaf>, StorageError> {
     let trusted = retained_leaves(trusted_rows(&transaction.open_table(TRUSTED)?)?);
     Ok([trusted, lost_leaves(&transaction.open_table(LOST)?)?].concat())
 }
 
 impl Reader {
-    /// Returns the unacknowledged foreign heads.
+    /// Returns the unacknowledged catalog heads that another machine signed with this node's key.
     ///
     /// # Errors
     ///
@@ -310,11 +311,10 @@ impl Reader {
         Ok(read(&self.begin()?.open_table(META)?)?.heads)
     }
 
-    /// Returns the trusted catalog, sorted by slug, if an alarm is active.
+    /// Returns the local catalog without the changes that another machine signed.
     ///
-    /// This is the local catalog from before the first foreign head, plus everything this machine
-    /// has published since. Its entries remain stored. Erased entries are only available until
-    /// their [quarantine](Self::quarantined) ends.
+    /// Returns `None` if no alarm is active. The leaves are sorted by slug. Their entries remain
+    /// stored, but erased ones only until their [quarantine](Self::quarantined) ends.
     ///
     /// # Errors
     ///
@@ -328,8 +328,9 @@ impl Reader {
         Ok(Some(rows.into_iter().map(|(leaf, _)| leaf).collect()))
     }
 
-    /// Returns the live leaves that lost a merge. Their entries are stored until
-    /// [`Store::release_lost`](crate::Store::release_lost).
+    /// Returns the entries that a merge discarded.
+    ///
+    /// They stay stored until [`Store::release_lost`](crate::Store::release_lost) is called.
     ///
     /// # Errors
     ///
@@ -338,7 +339,7 @@ impl Reader {
         Ok(lost_leaves(&self.begin()?.open_table(LOST)?)?)
     }
 
-    /// Whether this machine has signed or merged the head with this digest.
+    /// Whether this machine has already signed or merged `head`.
     pub(crate) fn is_merged(&self, head: &Digest) -> Result<bool, ReadError> {
         let own_heads = self.begin()?.open_table(OWN_HEADS)?;
         Ok(own_heads

@@ -24,13 +24,13 @@ use crate::{
 /// Outcome of an accepted update.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum ApplyOutcome {
-    /// The update is now the publisher's newest head.
+    /// The update was stored and is now the publisher's current catalog.
     Stored {
         /// Sequence number of the last change in the store.
         sequence: u64,
         /// Number of changed or removed leaves.
         changed: usize,
-        /// Whether the previous catalog was kept because it lost a fork.
+        /// Whether the previous catalog lost a fork and was kept as a copy.
         has_loser: bool,
     },
     /// This head was already stored. Nothing was written.
@@ -40,13 +40,13 @@ pub enum ApplyOutcome {
 /// Reason for rejecting an update. Nothing was written.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum Rejection {
-    /// A higher head of the publisher is already stored.
+    /// The store already has a newer version of this catalog.
     #[error("superseded by the stored head (epoch {}, seq {})", .current.epoch, .current.seq)]
     Superseded {
-        /// Position of the stored head.
+        /// Epoch and sequence number of the stored catalog.
         current: Position,
     },
-    /// An entry was deleted after the update was verified. The caller should pull again.
+    /// An entry that the update needs has been deleted. The catalog should be requested again.
     #[error("entry {0} is no longer stored")]
     EntryMissing(Slug),
     /// The publisher's identity is not stored.
@@ -54,7 +54,7 @@ pub enum Rejection {
     IdentityMissing,
 }
 
-/// How to handle the stored catalog if the update does not descend from it.
+/// What to do with the stored catalog if an update forks from it.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum OnFork {
     KeepLoser,
@@ -62,9 +62,6 @@ pub(crate) enum OnFork {
 }
 
 /// Writes an update, or returns the reason for rejecting it.
-///
-/// The update's list of changes is only used if `base` matches the stored catalog. Otherwise the
-/// two catalogs are compared in full.
 pub(crate) fn apply(
     transaction: &WriteTransaction,
     update: &VerifiedUpdate,
@@ -165,8 +162,7 @@ fn keep_if_forked(
     Ok(is_loser)
 }
 
-/// Finds a new live leaf whose entry is missing from both the update and the store. Entries of
-/// unchanged leaves are always stored.
+/// Returns the slug of an entry that is missing from both the update and the store.
 fn find_missing_entry(
     transaction: &WriteTransaction,
     update: &VerifiedUpdate,
@@ -185,8 +181,7 @@ fn find_missing_entry(
     Ok(None)
 }
 
-/// Writes a publisher's first leaves. Uses a cursor, which is several times faster than individual
-/// inserts.
+/// Writes the leaves of a publisher's first catalog.
 fn append_leaves(
     transaction: &WriteTransaction,
     update: &VerifiedUpdate,

@@ -3,11 +3,9 @@
 use kreisnetz_catalog::{Leaf, LeafTree};
 use kreisnetz_identity::Digest;
 
-/// Identifies the stored version of a catalog that an update was verified against. Take it from the
-/// [`StoredCatalog`] that was used for the verification.
+/// The stored catalog version that an update was verified against.
 ///
-/// If this version is still current, the store writes only the update's list of changes. Otherwise
-/// it falls back to a slower, full comparison.
+/// Obtain it from [`StoredCatalog`]. A current base lets the store skip a full comparison.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Base(State);
 
@@ -21,10 +19,10 @@ enum State {
 impl Base {
     /// An unknown base, which forces a full comparison.
     pub const UNKNOWN: Self = Self(State::Unknown);
-    /// No catalog was stored.
+    /// The base of an update for a publisher that had no stored catalog.
     pub(crate) const EMPTY: Self = Self(State::Empty);
 
-    /// Creates a base from the encoded head.
+    /// Creates the base for an encoded catalog `head`.
     pub(crate) fn from_head(head: &[u8]) -> Self {
         Self(State::Head(Digest::of(head)))
     }

@@ -43,9 +43,7 @@ impl<'store> WriteBatch<'store> {
 
     /// Stores a verified catalog, or returns the reason for rejecting it.
     ///
-    /// `base` is the stored version that the update was verified against. If it is still current,
-    /// the cost is proportional to the size of the change. An outdated base is slower but still
-    /// correct.
+    /// An outdated `base` only makes the call slower.
     ///
     /// # Errors
     ///
@@ -58,8 +56,7 @@ impl<'store> WriteBatch<'store> {
         self.apply(update, base, OnFork::KeepLoser)
     }
 
-    /// Stores a merged version of this node's catalog. Keeps no copy of the previous version, even
-    /// after a fork.
+    /// Stores a merged version of this node's own catalog.
     pub(crate) fn put_merged(
         &mut self,
         update: &VerifiedUpdate,
@@ -82,13 +79,13 @@ impl<'store> WriteBatch<'store> {
         Ok(applied)
     }
 
-    /// Returns the transaction for writing; [`commit`](Self::commit) will flush it.
+    /// Returns the write transaction and marks the batch as changed.
     pub(crate) const fn transaction(&mut self) -> &WriteTransaction {
         self.is_changed = true;
         &self.transaction
     }
 
-    /// Commits all changes durably. Skips the flush if nothing changed.
+    /// Commits all changes durably. Does not write to disk if nothing changed.
     ///
     /// # Errors
     ///

@@ -8,7 +8,7 @@ use crate::rows::verified_head;
 use crate::tables::{CONFLICTS, HEAD_HISTORY, HEADS, IDENTITIES, Id};
 use crate::{ReadError, Reader, StorageError, identities};
 
-/// Stores a conflict if it supersedes the stored one. Returns whether it was stored.
+/// Stores a conflict, unless it is outdated. Returns whether it was stored.
 pub(crate) fn insert(
     transaction: &WriteTransaction,
     conflict: &Conflict,
@@ -41,7 +41,7 @@ fn read(
 }
 
 impl Reader {
-    /// Reads and verifies a publisher's conflict.
+    /// Reads and verifies the evidence that a publisher signed conflicting catalog versions.
     ///
     /// # Errors
     ///
@@ -50,7 +50,7 @@ impl Reader {
         Ok(read(&self.begin()?.open_table(CONFLICTS)?, identity)?)
     }
 
-    /// Reads and verifies the conflicts of all publishers.
+    /// Reads and verifies all stored conflicts.
     ///
     /// # Errors
     ///
@@ -65,7 +65,7 @@ impl Reader {
         Ok(conflicts)
     }
 
-    /// Returns a conflict if the history contains a different head at the same position.
+    /// Returns the conflict between `head` and a stored head, if any.
     ///
     /// # Errors
     ///

@@ -53,16 +53,12 @@ impl Store {
         Ok(added)
     }
 
-    /// Deletes all versions of some entries of a former member. The entries count as blocked until
-    /// the member's catalog is deleted.
+    /// Blocks and deletes entries in the catalog of a county's former identity.
     ///
-    /// Use this when a county has a new identity, and the same slugs were erased or blocked under
-    /// that identity.
+    /// The blocks last until that catalog is deleted.
     ///
-    /// `erased` decides when the bytes leave the file:
-    ///
-    /// - For an erasure, pass its time. The bytes are removed when the quarantine ends.
-    /// - For a block, pass `None`. The store [needs a rewrite](Reader::needs_rewrite) immediately.
+    /// If `erased` gives an erasure time, the data stays in the file until its quarantine ends.
+    /// Otherwise the store [needs a rewrite](Reader::needs_rewrite) immediately.
     ///
     /// # Errors
     ///
@@ -98,10 +94,9 @@ impl Store {
         Ok(transaction.commit()?)
     }
 
-    /// Deletes all data of a publisher except its identity, and returns the catalog's slugs.
+    /// Deletes a publisher's catalog and returns its slugs. The identity is kept.
     ///
-    /// Returns `None` if no catalog is stored or if it is this node's catalog, which is never
-    /// deleted.
+    /// Returns `None` for a missing catalog and for this node's own catalog.
     ///
     /// # Errors
     ///
@@ -170,8 +165,7 @@ impl Reader {
         Ok(table.get((publisher.as_bytes(), slug.as_str()))?.is_some())
     }
 
-    /// Returns the publishers with entries that were deleted by `Store::inherit_blocks`. Each is
-    /// paired with its head at the time of the deletion.
+    /// Returns the publishers with inherited blocks, each with its head digest at the time.
     ///
     /// # Errors
     ///
@@ -190,7 +184,7 @@ impl Reader {
         Ok(heads)
     }
 
-    /// Returns the non-members that still have a stored catalog, and when their membership ended.
+    /// Returns the former members with a stored catalog, and when each membership ended.
     ///
     /// # Errors
     ///

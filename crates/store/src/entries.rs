@@ -10,11 +10,9 @@ use redb::{ReadableTable, WriteTransaction};
 use crate::tables::{ENTRIES, ENTRY_PLACES, Id, META, META_REFERENCES};
 use crate::{StorageError, record};
 
-/// Applies reference count changes, inserting new entries from `received` and deleting unreferenced
-/// ones.
+/// Updates the reference counts of entries, inserting and deleting entries as needed.
 ///
-/// New entries are written in the order of `leaf_order`, so that serving a catalog is a sequential
-/// read.
+/// New entries come from `received` and are written in `leaf_order`.
 pub(crate) fn update_refcounts<'a>(
     transaction: &WriteTransaction,
     leaf_order: impl IntoIterator<Item = &'a Leaf>,
@@ -86,7 +84,7 @@ pub(crate) fn update_refcounts<'a>(
     Ok(())
 }
 
-/// Returns the sum of all reference counts. Scans `index` only if the sum is not stored yet.
+/// Returns the sum of the reference counts of all entries.
 pub(crate) fn total_references(
     meta: &impl ReadableTable<&'static str, &'static [u8]>,
     index: &impl ReadableTable<Id, (u64, u64)>,
@@ -97,8 +95,7 @@ pub(crate) fn total_references(
     }
 }
 
-/// Adds a reference to the entry of each live leaf. `received` must contain any entries that are not
-/// stored yet.
+/// Increments the reference counts of the entries in `leaves`. New entries come from `received`.
 pub(crate) fn retain(
     transaction: &WriteTransaction,
     leaves: &[Leaf],
@@ -112,7 +109,7 @@ pub(crate) fn release(transaction: &WriteTransaction, leaves: &[Leaf]) -> Result
     update_refcounts(transaction, [], &BTreeMap::new(), &references(leaves, -1))
 }
 
-/// Sums references per entry, counting `delta` for every live leaf.
+/// Returns the change in each entry's reference count, at `delta` per leaf.
 fn references(leaves: &[Leaf], delta: i64) -> BTreeMap<Digest, i64> {
     let mut references = BTreeMap::new();
     for (digest, _) in leaves.iter().filter_map(Leaf::entry) {

@@ -23,19 +23,19 @@ use crate::{
 };
 
 const DAY: u64 = 24 * 60 * 60;
-/// Delay between receiving an erasure and destroying the data (30 days).
+/// How long an erased entry stays in quarantine before it is destroyed.
 pub const QUARANTINE_SECONDS: u64 = 30 * DAY;
-/// A quarantine may end this much earlier, so that several can end together. This limits erasures
-/// to four rewrites of the store per day.
+/// How much earlier a quarantine may end, so that file rewrites can be batched.
 pub const QUARANTINE_SLACK_SECONDS: u64 = DAY / 4;
-/// Maximum number of snapshots per publisher. At most one is taken per day. The oldest are kept, so
-/// that an attacker with a stolen key cannot evict them.
+/// Maximum number of pre-erasure catalog snapshots per publisher.
+///
+/// New snapshots never displace old ones, because an attacker could trigger them.
 pub const SNAPSHOTS_MAX: usize = 8;
-/// 2020-01-01. An earlier timestamp indicates an unset clock.
+/// Earliest plausible Unix time (2020-01-01). An earlier time means that the system clock was not
+/// set.
 const TIME_MIN: u64 = 1_577_836_800;
 
-/// Processes the erasures in an update. Call this before the update replaces the stored catalog,
-/// whose head is `previous`.
+/// Moves the entries that an update erases into quarantine. Call this before storing the update.
 pub(crate) fn erase(
     transaction: &WriteTransaction,
     previous: &Signed<Head>,
@@ -61,10 +61,9 @@ pub(crate) fn erase(
     entries::release(transaction, &recoverable)
 }
 
-/// Removes the entries with these slugs from everything but the current catalog.
+/// Removes the given slugs from all old copies of a publisher's catalog.
 ///
-/// Returns the leaves that were removed from the snapshots and the trusted catalog. The caller must
-/// release their references.
+/// Returns the leaves whose reference counts the caller must decrement.
 pub(crate) fn detach(
     transaction: &WriteTransaction,
     publisher: &PublisherId,
@@ -88,7 +87,8 @@ pub(crate) fn is_own(
     Ok(record::read(&transaction.open_table(META)?, META_OWN)? == Some(*publisher.as_bytes()))
 }
 
-/// Flags the store for a rewrite because freed pages contain data that must be destroyed.
+/// Marks the database file as needing a rewrite. Call this after deleting data that must not remain
+/// in the file's free pages.
 pub(crate) fn require_rewrite(transaction: &WriteTransaction) -> Result<(), StorageError> {
     record::write(&mut transaction.open_table(META)?, META_REWRITE, &[])
 }
@@ -136,8 +136,9 @@ fn quarantine(
     Ok(())
 }
 
-/// Deletes data whose quarantine has expired. Returns whether anything was written, and when the
-/// next quarantine ends.
+/// Deletes the entries whose quarantine is over.
+///
+/// Returns whether anything changed, and when the next quarantine ends.
 pub(crate) fn expire(
     transaction: &WriteTransaction,
     now: Timestamp,
@@ -204,7 +205,7 @@ fn read_quarantined(
 }
 
 impl Reader {
-    /// Returns the earliest end of a quarantine, if any.
+    /// Returns the next time at which the quarantine of an erased entry ends, if any.
     ///
     /// # Errors
     ///
@@ -217,7 +218,7 @@ impl Reader {
         Ok(ends.into_iter().min())
     }
 
-    /// Returns the bytes of an erased entry. Must only be used for recovery.
+    /// Returns an erased entry that is still in quarantine. Use this only for recovery.
     ///
     /// # Errors
     ///
@@ -230,7 +231,7 @@ impl Reader {
         read_quarantined(&self.begin()?.open_table(QUARANTINE)?, publisher, leaf)
     }
 
-    /// Returns the time and head digest of each snapshot of a publisher, oldest first.
+    /// Returns the time and head digest of a publisher's pre-erasure snapshots, oldest first.
     ///
     /// # Errors
     ///
@@ -248,8 +249,8 @@ impl Reader {
         Ok(dated.collect())
     }
 
-    /// Returns a catalog as it was before an erasure, **with** the erased entries. It must never be
-    /// sent to a peer.
+    /// Returns a catalog as it was before an erasure. The result **includes** the erased entries,
+    /// so it must never be sent to a peer.
     ///
     /// # Errors
     ///

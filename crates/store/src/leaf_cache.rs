@@ -9,13 +9,13 @@ use kreisnetz_identity::PublisherId;
 
 use crate::base::{Base, StoredCatalog};
 
-/// Smaller catalogs are not cached, because reading them takes less time than a commit.
+/// Minimum number of leaves for a catalog to be cached.
 const LEAVES_MIN: usize = 256;
 
-/// Cache of up to [`LEAVES_MAX`] leaves (about 5 MiB), shared between clones.
+/// A shared cache for the leaves of recently stored catalogs.
 ///
-/// Leaves are keyed by the head they were verified against, so they cannot become stale even if
-/// their transaction is never committed.
+/// It holds up to [`LEAVES_MAX`] leaves (about 5 MiB). Catalogs are keyed by head digest, so an
+/// aborted transaction cannot cause a wrong result.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct LeafCache(Arc<Mutex<Catalogs>>);
 

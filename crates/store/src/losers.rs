@@ -8,13 +8,14 @@ use crate::rows::verified_head;
 use crate::tables::LOSERS;
 use crate::{DeltaStream, ReadError, Reader, StorageError, superseded};
 
-/// Retention period of a losing catalog (30 days).
+/// How long a catalog version is kept after losing a fork.
 pub const LOSER_RETENTION_SECONDS: u64 = 30 * 24 * 60 * 60;
-/// Maximum number of losing catalogs of one publisher. The oldest is dropped first.
+/// Maximum number of losing fork versions kept per publisher.
 pub const LOSERS_MAX: usize = 4;
 
-/// Removes expired losing catalogs and starts the retention period of new ones. Returns the number
-/// of new catalogs and the number of removed ones.
+/// Deletes the expired catalog versions that lost a fork.
+///
+/// Returns the number of retention periods started and of versions deleted.
 pub(crate) fn expire(
     transaction: &WriteTransaction,
     now: Timestamp,
@@ -39,7 +40,7 @@ pub(crate) fn expire(
 }
 
 impl Reader {
-    /// Returns the heads of all losing catalogs.
+    /// Returns the heads of the catalog versions that lost a fork.
     ///
     /// # Errors
     ///
@@ -54,8 +55,7 @@ impl Reader {
         Ok(heads)
     }
 
-    /// Returns the losing catalog whose head has this digest. The bytes of blocked and erased
-    /// entries are omitted.
+    /// Returns a catalog version that lost a fork, without its blocked and erased entries.
     ///
     /// # Errors
     ///

@@ -15,16 +15,15 @@ use crate::tables::{
 };
 use crate::{ReadError, Reader, StorageError, rows};
 
-/// Maximum encoded size of an item: up to three 34-byte digests and two 9-byte integers.
+/// Maximum encoded size of a `FrontierItem`.
 const ITEM_BYTES_MAX: usize = 128;
 /// Lowest and highest possible publisher IDs.
 const BOUNDS: [[u8; 32]; 2] = [[0; 32], [0xff; 32]];
 
-/// The heads of one other publisher that we have seen over time. Each is paired with the `(epoch,
-/// seq)` of our own head at that time.
+/// One publisher's catalog heads, each with our own `(epoch, seq)` when we saw it.
 type ItemHistory = Vec<((u64, u64), FrontierItem)>;
 
-/// Encoded items by publisher.
+/// A version vector: the newest known catalog head of each publisher.
 type Frontier = BTreeMap<[u8; 32], Vec<u8>>;
 
 /// Creates the tables so that readers can open them.
@@ -35,8 +34,7 @@ pub(crate) fn create_tables(transaction: &WriteTransaction) -> Result<(), Storag
     Ok(())
 }
 
-/// Stores the frontier of a newly signed head, evicting the oldest frontier if the limit is
-/// exceeded.
+/// Stores the version vector of a newly signed catalog head.
 pub(crate) fn insert(
     transaction: &WriteTransaction,
     head: &Verified<Head>,
@@ -97,8 +95,7 @@ fn write_changes(
     Ok(())
 }
 
-/// Applies a head's frontier diff to the base frontier. Call this when the head becomes the oldest
-/// retained one.
+/// Merges one head's changes into the base version vector.
 fn merge_into_base(
     transaction: &WriteTransaction,
     (epoch, seq): (u64, u64),
@@ -123,7 +120,7 @@ fn merge_into_base(
     Ok(())
 }
 
-/// Reconstructs the frontier of a retained head.
+/// Reconstructs the version vector of one of this node's catalog heads.
 fn frontier_at(
     base: &impl ReadableTable<Id, &'static [u8]>,
     changes: &impl ReadableTable<(u64, u64, Id), &'static [u8]>,
@@ -147,12 +144,11 @@ fn frontier_at(
 }
 
 impl Reader {
-    /// Returns the frontier of this node's head at the given position, sorted by publisher, or
-    /// `None` if it is not stored.
+    /// Returns the version vector of this node's catalog version `head`, if it is stored.
     ///
     /// # Errors
     ///
-    /// [`ReadError::Corrupt`] if the frontier does not match the head's `seen_root`.
+    /// [`ReadError::Corrupt`] if the version vector does not match the head's `seen_root`.
     pub fn own_frontier(&self, head: Position) -> Result<Option<Vec<FrontierItem>>, ReadError> {
         let (transaction, key) = (self.begin()?, (head.epoch, head.seq));
         if transaction.open_table(OWN_FRONTIERS)?.get(key)?.is_none() {
@@ -161,8 +157,7 @@ impl Reader {
         Ok(Some(self.read_frontier(&transaction, key)?.1))
     }
 
-    /// Returns this node's witness for the highest head it has seen from `publisher`. If that head
-    /// appears in several of our frontiers, the latest frontier is used.
+    /// Returns this node's newest signed statement that it has seen the catalog of `publisher`.
     ///
     /// # Errors
     ///
@@ -178,8 +173,8 @@ impl Reader {
         self.witness_at(&transaction, newest, publisher)
     }
 
-    /// Returns this node's earliest retained witness for `head`. A witness for a later head of the
-    /// same epoch also qualifies.
+    /// Returns this node's earliest statement that it has seen `head` or a later version. A later
+    /// version counts only if it has the same signing key.
     ///
     /// # Errors
     ///
@@ -212,7 +207,7 @@ impl Reader {
         Ok(VerifiedWitness::from_frontier(head, &frontier, publisher))
     }
 
-    /// Reads and verifies one of this node's heads and its frontier.
+    /// Reads and verifies one of this node's heads and its version vector.
     fn read_frontier(
         &self,
         transaction: &ReadTransaction,
@@ -240,8 +235,7 @@ impl Reader {
     }
 }
 
-/// Returns one publisher's item from each retained frontier, oldest first, without reconstructing
-/// the frontiers.
+/// Returns the catalog heads of `publisher` that this node has seen, oldest first.
 fn item_history(
     transaction: &ReadTransaction,
     publisher: &PublisherId,

@@ -16,31 +16,31 @@ use crate::{
     own_frontiers, record,
 };
 
-/// The content of a new head.
+/// The data for a new version of this node's catalog.
 #[derive(Debug)]
 pub struct Publication {
-    /// May be empty for a heartbeat.
+    /// The changes to the entries. Empty if the catalog is signed again only to show that the
+    /// publisher is active.
     pub changes: Vec<Change>,
     /// The current time.
     pub issued: Timestamp,
-    /// The newest known heads of all other publishers. The store keeps this frontier, and the new
-    /// head commits to its root.
+    /// The newest catalog head seen from each other publisher.
     pub seen: Vec<FrontierItem>,
 }
 
 /// Error changing this node's catalog.
 ///
-/// Nothing was stored, except after [`Storage`](Self::Storage), where the outcome is unknown until
-/// the store is reopened.
+/// After a [`Storage`](Self::Storage) error, the change may or may not be stored. Other errors
+/// store nothing.
 #[derive(Debug, thiserror::Error)]
 pub enum PublishError {
-    /// The stored catalog was signed under another delegation.
+    /// The stored catalog was signed with a different signing key.
     #[error("the catalog is signed with another key, in epoch {epoch}")]
     DelegationChanged {
         /// Epoch of the stored catalog.
         epoch: u64,
     },
-    /// The charter blocks this slug, so it can only be withdrawn.
+    /// The network's charter blocks this slug. The entry can be withdrawn, but not published.
     #[error("the entry {0} is blocked")]
     Blocked(Slug),
     /// The changes are invalid or exceed a limit.
@@ -105,13 +105,14 @@ pub fn publish(
     Ok(own.update)
 }
 
-/// Starts the signer's epoch with a catalog of exactly these leaves, and clears the alarm about
-/// foreign heads. `entries` are the encoded entries that are not stored yet.
+/// Replaces this node's catalog with `leaves`, signed with a new key. Clears any alarm.
+///
+/// `entries` must contain the encoded entries that are not stored yet.
 ///
 /// # Errors
 ///
-/// [`PublishError`]. The error is [`Rejection::Superseded`] if the epoch is not higher than the
-/// stored one.
+/// [`PublishError`]. The error is [`Rejection::Superseded`] if the signer's epoch is not higher
+/// than that of the stored catalog.
 pub fn recover(
     store: &mut Store,
     signer: &Signer,
@@ -142,7 +143,7 @@ pub fn recover(
     Ok(own.update)
 }
 
-/// A head that this machine has signed and not stored yet.
+/// A new version of this node's catalog that has been signed but not stored yet.
 pub(crate) struct OwnUpdate {
     pub(crate) update: VerifiedUpdate,
     base: Base,
@@ -194,9 +195,9 @@ fn mark_own(batch: &mut WriteBatch<'_>, signer: &Signer) -> Result<(), StorageEr
     record::write(&mut meta, META_OWN, signer.publisher().as_bytes())
 }
 
-/// Returns the new purge floor: the `rev` of the newest tombstone that is old enough to be purged.
+/// Returns the revision up to which old tombstones are purged.
 ///
-/// The floor is kept as low as possible, because a merge may drop live entries at or below it.
+/// The value is kept as low as possible. A later merge may drop live entries up to this revision.
 fn purge_floor(
     reader: &Reader,
     prev: &Head,

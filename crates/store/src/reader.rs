@@ -25,14 +25,13 @@ use crate::{
     database, entries, identities, pins, record,
 };
 
-/// Read handle to the store. Each method call sees a consistent snapshot, but separate calls may
-/// see different ones.
+/// Read handle to the store. Each method call sees its own consistent snapshot.
 #[derive(Clone)]
 pub struct Reader {
-    /// Replaced when the store is rewritten.
+    /// The shared database handle. It is replaced when the database file is rewritten.
     database: Arc<RwLock<DatabaseHandle>>,
     network: NetworkId,
-    /// Blocks that the store has not applied yet; see [`Self::with_hidden`].
+    /// Blocked data to hide from reads. See [`Self::with_hidden`].
     hidden: Arc<Hidden>,
     pub(crate) leaf_cache: LeafCache,
 }
@@ -40,7 +39,7 @@ pub struct Reader {
 #[derive(Default)]
 struct Hidden {
     entries: BTreeSet<(PublisherId, Slug)>,
-    /// Digests of the hidden pinned versions, for filtering lookups by digest.
+    /// Digests of the blocked entry versions.
     versions: BTreeSet<Digest>,
 }
 
@@ -68,8 +67,8 @@ impl Reader {
         })
     }
 
-    /// Hides the blocked `entries`, and the pinned versions of blocked publishers. Use this to read
-    /// the store of a stopped node, which may still contain such data.
+    /// Returns a reader that hides blocked data that has not been deleted yet. Use this to read the
+    /// store of a stopped node.
     ///
     /// # Errors
     ///
@@ -95,8 +94,7 @@ impl Reader {
         self.network
     }
 
-    /// Returns this node's publisher ID, if set. The head history of this publisher is never
-    /// trimmed.
+    /// Returns the ID of this node's own publisher, or `None` if it has not been set.
     ///
     /// # Errors
     ///
@@ -215,10 +213,10 @@ impl Reader {
             .collect()
     }
 
-    /// Returns the sequence number of the last head that is at least `age` seconds old.
+    /// Returns the sequence number of the last catalog head that is at least `age` seconds old.
     ///
-    /// Scans the epoch of `newest` from sequence number `from`, and stops at the first younger
-    /// head.
+    /// Only the heads between `from` and `newest` are searched. The search stays within the epoch
+    /// of `newest` and stops at the first head that is too young.
     pub(crate) fn last_issued_before(
         &self,
         newest: &Head,
@@ -251,8 +249,7 @@ impl Reader {
         self.leaves_matching(publisher, |_| true)
     }
 
-    /// Returns a publisher's leaves whose slug matches `is_wanted`, sorted by slug. Other leaves
-    /// are not decoded.
+    /// Returns a publisher's leaves whose slug matches `is_wanted`, sorted by slug.
     ///
     /// # Errors
     ///
@@ -277,7 +274,7 @@ impl Reader {
         Ok(leaves)
     }
 
-    /// Returns a publisher's catalog exactly as stored. Updates are verified against this form.
+    /// Returns a publisher's catalog exactly as signed, including the leaves of blocked entries.
     ///
     /// # Errors
     ///
@@ -312,7 +309,7 @@ impl Reader {
         Ok(Some(mask_blocked(decode_leaf(bytes.value())?, &blocked)))
     }
 
-    /// Returns the blocked slugs of a publisher, whose bytes are never stored.
+    /// Returns the slugs of a publisher's blocked entries.
     ///
     /// # Errors
     ///
@@ -349,8 +346,7 @@ impl Reader {
         )
     }
 
-    /// Returns the digests of the stored entries that satisfy `predicate`. Reads all entries
-    /// sequentially, which is much faster than calling [`Self::entry`] for each.
+    /// Returns the digests of the stored entries that satisfy `predicate`.
     ///
     /// `predicate` sees unverified bytes, including those of erased entries.
     ///
@@ -383,10 +379,7 @@ impl Reader {
         )?)
     }
 
-    /// Returns the delta from an earlier head to the stored catalog.
-    ///
-    /// The head and leaves are loaded eagerly and the entries are streamed. All of them come from
-    /// one consistent snapshot.
+    /// Returns the changes to a publisher's catalog since the version `since`.
     ///
     /// # Errors
     ///
@@ -402,8 +395,8 @@ impl Reader {
         }
     }
 
-    /// Like [`delta`](Self::delta), but takes an already verified identity. Verifying an identity
-    /// costs more than looking up a small catalog.
+    /// Returns the changes to a catalog like [`delta`](Self::delta), for an already verified
+    /// identity.
     ///
     /// # Errors
     ///
@@ -433,8 +426,8 @@ impl Reader {
         DeltaStream::new(&transaction, database, head, leaves, blocked).map(Some)
     }
 
-    /// Returns up to `limit` changes after `watermark`, the last sequence number the caller has
-    /// seen. Pass 0 to start at the beginning.
+    /// Returns up to `limit` changes after the sequence number `watermark`. Pass 0 to start at the
+    /// beginning.
     ///
     /// # Errors
     ///
@@ -472,8 +465,7 @@ impl Reader {
         Ok(self.begin_with_handle()?.0)
     }
 
-    /// Begins a transaction that stays valid across a rewrite, as long as the returned database
-    /// handle is kept alive.
+    /// Begins a read transaction, and returns it with a handle that keeps the file open.
     pub(crate) fn begin_with_handle(
         &self,
     ) -> Result<(ReadTransaction, DatabaseHandle), StorageError> {

@@ -14,32 +14,31 @@ use crate::alarm::{self, MergeOutcome};
 use crate::publish::OwnUpdate;
 use crate::{ApplyOutcome, Base, PublishError, Rejection, Store};
 
-/// Result of [`repair`]. Updates are relative to the previously stored catalog.
+/// Result of [`repair`].
 #[derive(Debug)]
 pub enum RepairOutcome {
     /// The stored catalog is unchanged.
     Unchanged,
-    /// The received head became the current head without a merge. Either a merge would add nothing,
-    /// or the head has a newer delegation.
+    /// The received catalog replaced the stored one.
     Adopted(VerifiedUpdate),
-    /// The merged catalog was signed and should be announced.
+    /// The catalogs were merged and signed. The caller should announce the result.
     Signed(VerifiedUpdate),
-    /// The delta does not match its head.
+    /// The received data does not match its signed catalog head.
     Invalid(CatalogError),
 }
 
 /// Result of [`inspect_head`].
 #[derive(Debug)]
 pub struct HeadInspection {
-    /// A conflict with a head in the history, if any. It has not been stored.
+    /// The conflict with a stored head, if any. The caller must store it.
     pub conflict: Option<Conflict>,
-    /// Whether the head is an unmerged foreign head. A head is foreign if another machine signed it
-    /// with this node's key.
+    /// Whether the head is an unmerged version of our own catalog from another machine.
     pub is_unmerged: bool,
 }
 
-/// Compares a head with its publisher's stored history. Raises the alarm if another machine signed
-/// the head with this node's key.
+/// Checks a received catalog head for conflicts with the stored heads.
+///
+/// Raises an alarm if another machine signed the head with this node's key.
 ///
 /// # Errors
 ///
@@ -70,13 +69,10 @@ pub fn inspect_head(
     })
 }
 
-/// Verifies a version of this node's own catalog that came from a peer. Merges it with the stored
-/// catalog if it has the same delegation as the signer.
+/// Verifies a peer's copy of this node's catalog and merges it with the stored one.
 ///
-/// Ignores heads from lower epochs, and heads that this machine has already signed or merged.
-///
-/// The merge is skipped if the result would be too large or no sequence number is left. In that
-/// case the higher head wins.
+/// Known versions and those signed with an older key are ignored. If a merge would exceed a limit,
+/// the newer version wins.
 ///
 /// # Errors
 ///
@@ -84,7 +80,7 @@ pub fn inspect_head(
 ///
 /// # Panics
 ///
-/// If the delta belongs to another publisher.
+/// If `delta` belongs to another publisher.
 pub fn repair(
     store: &mut Store,
     signer: &Signer,
@@ -174,8 +170,9 @@ fn delegation_changed(stored: Option<&Verified<Head>>, signer: &Signer) -> bool 
     })
 }
 
-/// Stores a catalog that has a new delegation, without merging. Also clears the alarm, because only
-/// the root keys can sign a new delegation.
+/// Stores a version of this node's catalog that has a new key, and clears the alarm.
+///
+/// Clearing it is safe, because only the owner of the root keys can authorise a new key.
 fn adopt_new_delegation(
     store: &mut Store,
     update: VerifiedUpdate,
@@ -199,7 +196,7 @@ fn find<'a>(leaves: &'a [Leaf], slug: &Slug) -> Option<&'a Leaf> {
     leaves.get(leaves.binary_search_by_key(&slug, Leaf::slug).ok()?)
 }
 
-/// Returns the slugs whose content differs, sorted. Purging a tombstone does not count as a change.
+/// Returns the sorted slugs whose content differs between `before` and `after`.
 fn changed_slugs(before: &[Leaf], after: &[Leaf]) -> Vec<Slug> {
     let put = after
         .iter()
@@ -212,8 +209,7 @@ fn changed_slugs(before: &[Leaf], after: &[Leaf]) -> Vec<Slug> {
     slugs
 }
 
-/// Returns the entries and withdrawals that lost the merge, local ones first. Blocked and erased
-/// entries are excluded because they must not become drafts.
+/// Returns the leaves that a merge discarded, except blocked and erased ones.
 fn lost_leaves(sides: [&[Leaf]; 2], result: &[Leaf], omitted: &BTreeSet<Slug>) -> Vec<Leaf> {
     let is_lost = |leaf: &&Leaf| {
         let winner = find(result, leaf.slug());

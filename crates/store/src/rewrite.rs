@@ -15,8 +15,7 @@ use redb::{
 use crate::tables::{self, META, META_REWRITE};
 use crate::{OpenError, ReadError, Reader, StorageError, Store, database};
 
-/// A durable copy of the store that contains no deleted data. The store cannot be modified while
-/// this value exists.
+/// A copy of the database file without deleted data, ready to replace the original.
 #[derive(Debug)]
 pub struct PendingRewrite<'store> {
     store: &'store mut Store,
@@ -24,16 +23,14 @@ pub struct PendingRewrite<'store> {
     path: PathBuf,
 }
 
-/// Handle to the old, unlinked file. Keep it alive until ongoing reads have finished. A
-/// [`DeltaStream`](crate::DeltaStream) has its own handle.
+/// Handle to the replaced database file. Keep it alive until ongoing reads have finished.
 #[derive(Debug)]
 pub struct ReplacedFile {
     _database: Arc<Database>,
 }
 
 impl Reader {
-    /// Returns whether the file may contain blocked or expired data and must be
-    /// [rewritten](Store::rewrite).
+    /// Returns whether the file must be [rewritten](Store::rewrite) to destroy deleted data.
     ///
     /// # Errors
     ///
@@ -44,8 +41,7 @@ impl Reader {
 }
 
 impl Store {
-    /// Returns the total size of all allocated pages, as an estimate of the file size after a
-    /// rewrite. Reads every page.
+    /// Estimates the file size after a rewrite. Reads every page.
     ///
     /// # Errors
     ///
@@ -55,7 +51,7 @@ impl Store {
         Ok(stats.allocated_pages() * stats.page_size() as u64)
     }
 
-    /// Copies the store to a new file next to `path`, which must be the store's path.
+    /// Copies the store's rows to a new file next to `path`, the current file.
     ///
     /// # Errors
     ///
@@ -80,12 +76,12 @@ impl Store {
 }
 
 impl PendingRewrite<'_> {
-    /// Replaces the old file with the copy, and switches the store and all its readers to it.
+    /// Replaces the old database file with the copy.
     ///
     /// # Errors
     ///
-    /// If storage fails. Drop the store, as after any [`StorageError`]. Both files contain the same
-    /// rows.
+    /// If storage fails. The store must then be dropped, as after any [`StorageError`]. No data is
+    /// lost, because both files contain the same rows.
     pub fn install(self) -> Result<ReplacedFile, StorageError> {
         std::fs::rename(database::temp_path(&self.path), &self.path)?;
         let replaced = self.store.replace_database(self.database);

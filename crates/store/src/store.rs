@@ -22,9 +22,8 @@ use crate::{
 
 /// Write handle to the store. Only one can exist per file.
 ///
-/// Writes are durable when the method returns. After a [`StorageError`], drop the store and all its
-/// readers, then reopen it. The failed write will have been applied either completely or not at
-/// all.
+/// Writes are atomic and durable. After a [`StorageError`], drop the store and all its readers,
+/// then reopen it.
 #[derive(Debug)]
 pub struct Store {
     database: Arc<Database>,
@@ -66,8 +65,7 @@ impl Store {
         Self::from_database(database)
     }
 
-    /// Opens a store, repairing it after a crash, checking every page and migrating an older
-    /// layout.
+    /// Opens and checks a store, repairing and migrating it if needed.
     ///
     /// # Errors
     ///
@@ -113,14 +111,17 @@ impl Store {
         })
     }
 
-    /// Sets the current time, at which the quarantine of newly erased entries starts. If no time is
-    /// set, a quarantine starts at the next call to [`expire_erasures`](Self::expire_erasures).
+    /// Sets the current time, from which the quarantine of newly erased entries is counted.
+    ///
+    /// If no time is set, the quarantine starts at the next call to
+    /// [`expire_erasures`](Self::expire_erasures).
     pub const fn set_time(&mut self, now: Timestamp) {
         self.now = now;
     }
 
-    /// Deletes erased entries whose quarantine is over; the store then
-    /// [needs a rewrite](Reader::needs_rewrite). Returns when the next quarantine ends.
+    /// Deletes the entries whose quarantine is over. Returns when the next quarantine ends.
+    ///
+    /// After a deletion, the store [needs a rewrite](Reader::needs_rewrite).
     ///
     /// # Errors
     ///
@@ -146,7 +147,7 @@ impl Store {
         self.put_with_base(update, Base::UNKNOWN)
     }
 
-    /// Like [`put`](Self::put), but takes the stored version that the update was verified against.
+    /// Stores a catalog like [`put`](Self::put), but faster if `base` is current.
     ///
     /// # Errors
     ///
@@ -162,11 +163,11 @@ impl Store {
         Ok(applied)
     }
 
-    /// Stores another county's witness for a publisher.
+    /// Stores another county's signed statement that it has seen a catalog.
     ///
-    /// For each county and publisher, the store keeps only the earliest witness for the highest
-    /// head. The witnessing county's identity must already be stored, see
-    /// [`put_identity`](Self::put_identity).
+    /// That county's identity must already be stored, see [`put_identity`](Self::put_identity).
+    ///
+    /// The store keeps one statement per county and publisher.
     ///
     /// # Errors
     ///
@@ -183,11 +184,10 @@ impl Store {
         Ok(outcome)
     }
 
-    /// Replaces the set of entry versions pinned for this node's adoptions. Returns whether
-    /// anything changed.
+    /// Sets the entry versions to keep even after they are replaced or withdrawn.
     ///
-    /// Up to [`PINNED_MAX`](crate::PINNED_MAX) versions are pinned. Versions that are erased, blocked
-    /// or not currently stored are skipped.
+    /// Returns whether anything changed. At most [`PINNED_MAX`](crate::PINNED_MAX) versions are
+    /// pinned, and unavailable ones are skipped.
     ///
     /// # Errors
     ///
@@ -260,8 +260,9 @@ impl Store {
         Ok(is_removed)
     }
 
-    /// Stores a conflict if it belongs to the stored catalog's epoch and
-    /// [replaces](Conflict::supersedes) the previous conflict. Returns whether it was stored.
+    /// Stores evidence that a publisher signed conflicting catalog versions.
+    ///
+    /// Returns `false` if the evidence is outdated, see [`Conflict::supersedes`].
     ///
     /// # Errors
     ///
@@ -275,10 +276,10 @@ impl Store {
         Ok(is_stored)
     }
 
-    /// Deletes the expired catalogs that lost a fork. Returns whether any were deleted.
+    /// Deletes the expired catalog versions that lost a fork. Returns whether any were deleted.
     ///
-    /// The first call that sees such a catalog starts its retention period of
-    /// [`LOSER_RETENTION_SECONDS`](crate::LOSER_RETENTION_SECONDS).
+    /// A version expires [`LOSER_RETENTION_SECONDS`](crate::LOSER_RETENTION_SECONDS) after this
+    /// method first finds it.
     ///
     /// # Errors
     ///
@@ -292,11 +293,11 @@ impl Store {
         Ok(removed > 0)
     }
 
-    /// Clears the alarm about foreign heads, and deletes the copy of the catalog that was kept for
-    /// recovery.
+    /// Clears the alarm about another machine using this node's key. Also deletes the recovery copy
+    /// of the catalog.
     ///
-    /// `count` is the number of foreign heads that the operator has seen. If the actual number
-    /// differs, returns `false` and changes nothing.
+    /// `count` is the number of heads that the operator has reviewed. If it differs from the number
+    /// of recorded heads, the alarm stays and the result is `false`.
     ///
     /// # Errors
     ///
@@ -310,7 +311,7 @@ impl Store {
         Ok(is_cleared)
     }
 
-    /// Releases [lost entries](Reader::lost_entries) that have been saved as drafts.
+    /// Releases [discarded entries](Reader::lost_entries) after they have been saved as drafts.
     ///
     /// # Errors
     ///
@@ -321,8 +322,7 @@ impl Store {
         Ok(transaction.commit()?)
     }
 
-    /// Sets this node's publisher ID. Call this once, when the node's identity is created. The
-    /// store never trims this publisher's head history.
+    /// Sets the ID of this node's own publisher. Call this once.
     ///
     /// # Errors
     ///
@@ -359,8 +359,7 @@ impl Store {
         &self.database
     }
 
-    /// Returns a reader, which can be cloned. The file stays open and locked until the last clone
-    /// is dropped.
+    /// Returns a cloneable reader. The file stays locked until the last clone is dropped.
     #[must_use]
     pub const fn reader(&self) -> &Reader {
         &self.reader

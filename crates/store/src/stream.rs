@@ -12,9 +12,9 @@ use crate::rows::verify_entry;
 use crate::tables::{ENTRIES, ENTRY_PLACES, Id};
 use crate::{ReadError, StorageError};
 
-/// A delta read from the store: a head, its leaves, and an iterator over the live entries.
+/// A stream of a catalog's head, leaves and entries, read from the store.
 ///
-/// The snapshot's pages cannot be freed while this value exists, so slow consumers need a deadline.
+/// It keeps a database snapshot open, so callers should time out slow consumers.
 pub struct DeltaStream {
     head: Verified<Head>,
     leaves: Vec<Leaf>,
@@ -23,27 +23,23 @@ pub struct DeltaStream {
     scan: Scan,
     next: usize,
     omitted: BTreeSet<Slug>,
-    /// Quarantined entries, yielded last.
+    /// Erased entries from the quarantine, yielded last.
     pub(crate) quarantined: Vec<Vec<u8>>,
     /// Keeps the file open if the store is rewritten meanwhile.
     _database: DatabaseHandle,
 }
 
 /// A sequential scan over the entries table, which avoids one lookup per entry.
-///
-/// This works because entries that arrived together are stored in leaf order. Entries that the scan
-/// misses are looked up by digest.
 #[derive(Default)]
 struct Scan {
     rest: Option<Range<'static, u64, &'static [u8]>>,
     /// The next entry, if already read ahead.
     lookahead: Option<(Digest, Vec<u8>)>,
-    /// Number of consecutive leaves that did not match the next entry.
+    /// Number of consecutive entries that the scan did not find.
     misses: u32,
 }
 
-/// After this many consecutive misses, the scan restarts. It resumes just after the entry that was
-/// last looked up.
+/// Number of consecutive misses after which the scan moves to a new position.
 const MISSES_MAX: u32 = 2;
 
 impl Scan {
@@ -93,7 +89,7 @@ impl DeltaStream {
         })
     }
 
-    /// Returns whether every live leaf has its entry, i.e. none is blocked or erased.
+    /// Returns whether the stream contains all requested entries.
     #[must_use]
     pub fn is_complete(&self) -> bool {
         let mut live = self.leaves.iter().filter(|leaf| leaf.entry().is_some());
@@ -138,8 +134,7 @@ impl DeltaStream {
     }
 }
 
-/// Yields the entries in leaf order, each verified against its digest. Skips tombstones and blocked
-/// or erased entries.
+/// Yields the verified entries in leaf order, skipping withdrawn, blocked and erased ones.
 impl Iterator for DeltaStream {
     type Item = Result<Vec<u8>, ReadError>;
 

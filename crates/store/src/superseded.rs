@@ -11,10 +11,10 @@ use crate::rows::{blocked_slugs, decode_leaf, decode_slug, id_range};
 use crate::tables::{BLOCKED, Id, SupersededRow};
 use crate::{StorageError, entries};
 
-/// `LOSERS` or `SNAPSHOTS`.
+/// A table of replaced catalog versions that are kept for a limited time.
 pub(crate) type SupersededTable = TableDefinition<'static, (Id, Id), SupersededRow<'static>>;
 
-/// Publisher and digest of the head.
+/// Key of a replaced catalog version: its publisher and the digest of its head.
 pub(crate) type Key = (PublisherId, Digest);
 
 pub(crate) struct SupersededCatalog {
@@ -22,7 +22,7 @@ pub(crate) struct SupersededCatalog {
     pub(crate) since: Option<u64>,
     pub(crate) head: Vec<u8>,
     pub(crate) leaves: Vec<Leaf>,
-    /// Slugs whose bytes are blocked or erased.
+    /// Slugs of the blocked or erased entries.
     pub(crate) omitted: BTreeSet<Slug>,
 }
 
@@ -37,7 +37,7 @@ impl SupersededCatalog {
         })
     }
 
-    /// Returns the leaves that hold a reference to their entry.
+    /// Returns the leaves that are neither blocked nor erased.
     fn retained(&self) -> Vec<Leaf> {
         let leaves = self.leaves.iter();
         let retained = leaves.filter(|leaf| !self.omitted.contains(leaf.slug()));
@@ -72,7 +72,8 @@ pub(crate) fn read(
         .transpose()
 }
 
-/// Retains a catalog. Its entries must still be stored.
+/// Saves a replaced catalog version in `table` and retains its entries. The entries must still be
+/// stored.
 pub(crate) fn insert(
     transaction: &WriteTransaction,
     table: SupersededTable,
@@ -90,7 +91,7 @@ pub(crate) fn insert(
     catalog.write(transaction, table, key)
 }
 
-/// Lists the catalogs of one or all publishers, each with the start of its retention period.
+/// Returns the key and retention start of each saved catalog version.
 pub(crate) fn list(
     table: &impl ReadableTable<(Id, Id), SupersededRow<'static>>,
     publisher: Option<&PublisherId>,
@@ -125,8 +126,9 @@ pub(crate) fn set_since(
     catalog.write(transaction, table, key)
 }
 
-/// Marks slugs as omitted in all retained catalogs of a publisher. Returns the affected leaves. The
-/// caller must release their references.
+/// Omits the given entries from a publisher's saved catalogs, and returns their leaves.
+///
+/// The caller must decrement their reference counts.
 pub(crate) fn omit(
     transaction: &WriteTransaction,
     table: SupersededTable,
@@ -183,7 +185,7 @@ pub(crate) fn trim(
         .try_for_each(|(key, _)| remove(transaction, table, *key))
 }
 
-/// Returns all leaves in the table that hold a reference to their entry.
+/// Returns the leaves whose entries this table keeps stored.
 pub(crate) fn retained(
     transaction: &ReadTransaction,
     table: SupersededTable,

@@ -6,160 +6,149 @@
 
 use redb::TableDefinition;
 
-/// Key of a publisher or of an entry.
+/// A 32-byte table key: a publisher ID or a digest.
 pub(crate) type Id = &'static [u8; 32];
 
-/// publisher → newest signed head. The frontier is loaded from this table at startup.
+/// Maps each publisher to its newest signed catalog head.
 pub(crate) const HEADS: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("heads_1");
 
-/// (publisher, epoch, seq) → signed head. Contains all of this node's heads and the last 64 of
-/// every other publisher. Used to date entries and detect conflicts.
+/// Maps (publisher, epoch, sequence number) to a signed catalog head.
+///
+/// It keeps all of this node's heads and the last 64 of every other publisher.
 pub(crate) const HEAD_HISTORY: TableDefinition<'_, (Id, u64, u64), &[u8]> =
     TableDefinition::new("head_history_1");
 
-/// (publisher, slug) → encoded leaf. A publisher's leaves hash to the root in its newest head.
+/// Maps (publisher, slug) to an encoded Merkle leaf.
 pub(crate) const LEAVES: TableDefinition<'_, (Id, &str), &[u8]> = TableDefinition::new("leaves_1");
 
-/// digest → (key in `ENTRIES`, reference count). These count as references:
+/// Maps an entry's digest to its key in `ENTRIES` and its reference count.
 ///
-/// - Each row in [`KEPT`].
-/// - Each live leaf in [`LEAVES`], [`LOSERS`], [`SNAPSHOTS`], [`TRUSTED`] and [`LOST`]. Leaves of
-///   blocked or erased entries do not count.
+/// References come from [`KEPT`], [`LEAVES`], [`LOSERS`], [`SNAPSHOTS`], [`TRUSTED`] and [`LOST`].
+/// Leaves of blocked or erased entries do not count.
 pub(crate) const ENTRY_PLACES: TableDefinition<'_, Id, (u64, u64)> =
     TableDefinition::new("entry_places_1");
 
-/// position → entry bytes. Each entry is stored once and deleted with its last reference.
+/// Maps a serial number to an encoded entry.
 ///
-/// The key is a counter, so new entries are appended. Keying by digest would insert at random
-/// positions and rewrite one page per entry.
+/// Serial keys make inserts faster than digest keys would.
 pub(crate) const ENTRIES: TableDefinition<'_, u64, &[u8]> = TableDefinition::new("entries_1");
 
 /// Key of one version of an entry: publisher, slug, digest.
 pub(crate) type Version = (Id, &'static str, Id);
 
-/// Set of pinned versions, which this node's adoptions and evaluations refer to. Each holds a
-/// reference in [`ENTRY_PLACES`], so the entry survives being replaced or withdrawn.
+/// The entry versions that are kept for this node's adoptions and evaluations.
 pub(crate) const KEPT: TableDefinition<'_, Version, ()> = TableDefinition::new("kept_entries_1");
 
-/// Set of blocked (publisher, slug) pairs, whose entries are not stored. A row is permanent unless
-/// it is also in [`INHERITED`].
+/// The blocked entries, as (publisher, slug) pairs. A block is permanent unless it is also listed
+/// in [`INHERITED`].
 pub(crate) const BLOCKED: TableDefinition<'_, (Id, &str), ()> =
     TableDefinition::new("blocked_entries_1");
 
-/// (publisher, slug) → digest of the publisher's head at the time of the block.
+/// The blocks inherited from another identity of the same county.
 ///
-/// Lists the rows of [`BLOCKED`] that were copied from another identity of the same county. These
-/// rows are deleted with the publisher's catalog.
+/// Maps (publisher, slug) to the digest of the catalog head at the time of the block.
 pub(crate) const INHERITED: TableDefinition<'_, (Id, &str), Id> =
     TableDefinition::new("inherited_blocks_1");
 
-/// entry version → Unix time at which its erasure was received.
+/// Maps an erased entry version to the Unix time of its erasure.
 ///
-/// Each erasing update also adds a row with an empty slug and the digest of the replaced head. That
-/// row schedules the cleanup of older versions that may remain in freed pages.
+/// Rows with an empty slug only schedule a file rewrite.
 pub(crate) const ERASURES: TableDefinition<'_, Version, u64> = TableDefinition::new("erasures_1");
 
-/// version → bytes of an erased entry. Only contains entries that are listed in [`SNAPSHOTS`] or
-/// [`TRUSTED`].
+/// Maps an erased entry version to its bytes, kept temporarily for recovery. An entry is kept only
+/// if [`SNAPSHOTS`] or [`TRUSTED`] lists it.
 pub(crate) const QUARANTINE: TableDefinition<'_, Version, &[u8]> =
     TableDefinition::new("quarantine_1");
 
-/// (publisher, digest of a head) → a catalog as it was before an erasure.
+/// Maps (publisher, head digest) to the catalog as it was before an erasure.
 pub(crate) const SNAPSHOTS: TableDefinition<'_, (Id, Id), SupersededRow<'_>> =
     TableDefinition::new("snapshots_1");
 
-/// publisher → Unix time at which its membership ended. Only covers publishers with a stored
-/// catalog.
+/// Maps each former member to the Unix time at which its membership ended.
 pub(crate) const FORMER: TableDefinition<'_, Id, u64> = TableDefinition::new("former_members_1");
 
-/// publisher → bytes of its inception, as signed.
+/// Maps each publisher to its signed identity document.
 pub(crate) const IDENTITIES: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("identities_1");
 
-/// name → opaque peer state, such as back-off, anchors and reputation. Losing it affects
-/// performance but not correctness.
+/// Maps a name to opaque state about peers, such as reputation.
 pub(crate) const PEER_MEMORY: TableDefinition<'_, &str, &[u8]> =
     TableDefinition::new("peer_memory_1");
 
-/// publisher → encoded conflict. The conflict belongs to the epoch of the publisher's head in
-/// [`HEADS`].
+/// Maps a publisher to evidence that it signed conflicting catalog versions. The evidence always
+/// concerns the publisher's current signing key.
 pub(crate) const CONFLICTS: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("conflicts_1");
 
-/// (publisher, digest of a head) → a catalog that lost a fork.
+/// Maps (publisher, head digest) to a catalog version that lost a fork.
 pub(crate) const LOSERS: TableDefinition<'_, (Id, Id), SupersededRow<'_>> =
     TableDefinition::new("losers_1");
 
-/// A row with four fields:
+/// A row for a replaced catalog: (retention start, signed head, leaves, omitted slugs).
 ///
-/// - The Unix time at which retention started, or `None` until the next expiry run.
-/// - The signed head.
-/// - The encoded leaves.
-/// - The blocked or erased slugs.
+/// The retention start is a Unix time, or `None` if the period has not started.
 pub(crate) type SupersededRow<'a> = (Option<u64>, &'a [u8], Vec<&'a [u8]>, Vec<&'a str>);
 
-/// head digest → whether this machine has signed or merged the head. Only covers heads that use
-/// this node's delegation.
+/// Maps the digest of one of our own catalog heads to whether it is merged locally.
 pub(crate) const OWN_HEADS: TableDefinition<'_, Id, bool> = TableDefinition::new("own_heads_1");
 
-/// slug → (encoded leaf, whether it holds a reference in [`ENTRY_PLACES`]). During an alarm,
-/// contains this node's catalog without the changes from foreign heads.
+/// The recovery copy of this node's catalog, without another machine's changes.
+///
+/// Maps a slug to its encoded leaf and whether its entry is retained. The table is filled only
+/// while the alarm is active.
 pub(crate) const TRUSTED: TableDefinition<'_, &str, (&[u8], bool)> =
     TableDefinition::new("trusted_1");
 
-/// entry digest → encoded leaf. This node's entries that lost a merge and have not been saved as
-/// drafts yet.
+/// The leaves of the entries that a merge discarded, by entry digest.
 pub(crate) const LOST: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("lost_1");
 
-/// name → bytes: see the constants `META_…`.
+/// Metadata of the store. The `META_…` constants define the keys and the formats of their values.
 pub(crate) const META: TableDefinition<'_, &str, &[u8]> = TableDefinition::new("meta_1");
 
-/// Change log: sequence number of the row's last change → (publisher, issue time of the head,
-/// changes). Holds at least the last [`CHANGES_MAX`](crate::CHANGES_MAX) changes.
+/// The change log. Each row contains (publisher, signing time, changes).
+///
+/// The key is the sequence number of the row's last change.
 pub(crate) const CHANGES: TableDefinition<'_, u64, (Id, u64, Vec<LoggedChange<'_>>)> =
     TableDefinition::new("changes_1");
 
-/// A change with four fields:
+/// One item of the change log, as stored in a table. The four fields are:
 ///
 /// - The slug.
-/// - The `rev` of the new leaf, or 0 if there is no new leaf.
+/// - The revision number of the new leaf, or 0 if there is no new leaf.
 /// - Whether the change replaces a live entry.
 /// - The reason, if the change is a withdrawal.
 pub(crate) type LoggedChange<'a> = (&'a str, u64, bool, Option<&'a str>);
 
-/// (epoch, seq) → bytes of a head that this machine signed. Only the last [`OWN_FRONTIERS_MAX`]
-/// heads are kept.
+/// Maps (epoch, sequence number) to this machine's last [`OWN_FRONTIERS_MAX`] catalog heads.
 pub(crate) const OWN_FRONTIERS: TableDefinition<'_, (u64, u64), &[u8]> =
     TableDefinition::new("own_frontiers_1");
 
-/// publisher → encoded frontier item. Contains the frontier of the oldest head in
-/// [`OWN_FRONTIERS`].
+/// The version vector of the oldest head in [`OWN_FRONTIERS`], by publisher.
 pub(crate) const OWN_FRONTIER_BASE: TableDefinition<'_, Id, &[u8]> =
     TableDefinition::new("own_frontier_base_1");
 
-/// (epoch, seq, publisher) → encoded frontier item. Stores how each of this node's heads changed
-/// the frontier. An empty value marks a removed item. The changes apply on top of
-/// [`OWN_FRONTIER_BASE`].
+/// The version vector changes on top of [`OWN_FRONTIER_BASE`].
+///
+/// Maps (epoch, sequence number, publisher) to the new item. An empty value marks a removal.
 pub(crate) const OWN_FRONTIER_CHANGES: TableDefinition<'_, (u64, u64, Id), &[u8]> =
     TableDefinition::new("own_frontier_changes_1");
 
-/// (publisher, witnessing county) → verified witness, as received. Limited to [`WITNESSES_MAX`] per
-/// publisher.
+/// Maps (publisher, witnessing county) to the county's signed statement.
 pub(crate) const WITNESSES: TableDefinition<'_, (Id, Id), &[u8]> =
     TableDefinition::new("witnesses_1");
 
-/// `u64`: version of the layout, [`FORMAT`].
+/// Metadata key for the layout version of the store, a `u64`. The current version is [`FORMAT`].
 pub(crate) const META_FORMAT: &str = "format";
-/// CBOR: the unacknowledged foreign heads; absent if there are none.
+/// Metadata key for the CBOR-encoded alarm, if one is active.
 pub(crate) const META_ALARM: &str = "alarm";
-/// Empty marker, present while the file may contain data that must be destroyed.
+/// Metadata key that is present while the file needs a rewrite.
 pub(crate) const META_REWRITE: &str = "rewrite";
-/// 32 bytes: the network ID.
+/// Metadata key for the 32-byte network ID.
 pub(crate) const META_NETWORK: &str = "network";
-/// 32 bytes: this node's publisher ID. Absent until set.
+/// Metadata key for the 32-byte ID of this node's publisher.
 pub(crate) const META_OWN: &str = "own";
-/// `u64`: sum of the reference counts in [`ENTRY_PLACES`]. May be absent, in which case it is
-/// written when a count next changes.
+/// Metadata key for the sum of the reference counts in [`ENTRY_PLACES`], a `u64`. The key may be
+/// absent until the sum next changes.
 pub(crate) const META_REFERENCES: &str = "references";
-/// `u64`: sequence number of the last change, initially 0. The index stores it as its watermark.
+/// Metadata key for the sequence number of the last change, a `u64` that starts at 0.
 pub(crate) const META_SEQUENCE: &str = "sequence";
 
 /// Current layout version.
@@ -168,8 +157,9 @@ pub const FORMAT: u64 = 1;
 /// Maximum number of heads retained per remote publisher.
 pub const HISTORY_HEADS_MAX: usize = 64;
 
-/// Number of this node's heads whose frontiers are retained.
+/// Number of this node's recent version vectors that are kept.
 pub const OWN_FRONTIERS_MAX: u64 = 64;
 
-/// Maximum number of witnesses per publisher. Exceeds the number of counties in Germany.
+/// Maximum number of witness statements stored per publisher. It exceeds the number of counties in
+/// Germany.
 pub const WITNESSES_MAX: usize = 512;

@@ -9,19 +9,17 @@ use redb::{ReadableTable, Table, WriteTransaction};
 use crate::tables::{Id, WITNESSES, WITNESSES_MAX};
 use crate::{ReadError, Reader, StorageError, identities};
 
-/// Lowest and highest possible witness IDs.
+/// Lowest and highest possible IDs of a witnessing county.
 const BOUNDS: [[u8; 32]; 2] = [[0; 32], [0xff; 32]];
 
-/// Outcome of storing a witness.
+/// Outcome of storing a witness statement.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum WitnessOutcome {
     /// The witness was stored, replacing any previous one from the same county.
     Stored,
-    /// The store already has a preferred witness from this county. That witness is for a newer
-    /// head, or it is for the same head and was signed earlier.
+    /// The store already has a better statement from the same county.
     NotPreferred,
-    /// The publisher has the maximum number of witnesses. None can be evicted, because none is for
-    /// an older head than the new witness.
+    /// The publisher already has the maximum number of statements.
     Full,
     /// The witnessing county's identity is not stored.
     IdentityMissing,
@@ -62,11 +60,10 @@ pub(crate) fn insert(
     Ok(WitnessOutcome::Stored)
 }
 
-/// Whether `new` should replace `existing`. The criteria are, in order:
+/// Whether the statement `new` should replace `existing`.
 ///
-/// 1. The newer signing epoch, since older keys may have been stolen.
-/// 2. The higher witnessed head.
-/// 3. The earlier signing time.
+/// A newer key wins, then a newer catalog head, then an earlier signature. The key comes first,
+/// because an older key may have been stolen.
 fn is_better(new: &VerifiedWitness, existing: &Witness) -> bool {
     (new.head().epoch, new.item().rank, Reverse(new.issued()))
         > (
@@ -76,8 +73,7 @@ fn is_better(new: &VerifiedWitness, existing: &Witness) -> bool {
         )
 }
 
-/// Makes room for `witness` and returns whether there is room. A witness is evicted only if it is
-/// for an older head than `witness`.
+/// Evicts an older statement if the table is full. Returns whether `witness` fits.
 fn evict_if_full(
     table: &mut Table<'_, (Id, Id), &'static [u8]>,
     witness: &VerifiedWitness,
@@ -101,8 +97,9 @@ fn evict_if_full(
 }
 
 impl Reader {
-    /// Returns the encoded witnesses for a publisher, sorted by witnessing county. The caller must
-    /// verify them.
+    /// Returns other counties' statements that they have seen the catalog of `publisher`.
+    ///
+    /// The caller must verify them.
     ///
     /// # Errors
     ///

@@ -7,44 +7,48 @@ use kreisnetz_api::{Moment, Operation, Problem, Publisher, TableImportData, Warn
 use kreisnetz_entries::entry::Entry;
 use serde::{Deserialize, Serialize};
 
-/// Raw form values by input name. Untrusted.
+/// The untrusted values of a form, keyed by input name, such as `costs[0].eur`.
 ///
-/// A name is a draft key as in [`Problem::key`], such as `title.de` or `costs[0].eur`. Stored
-/// values are trimmed, use `\n` for line breaks and are never empty.
+/// Stored values are trimmed and never empty.
 pub type Values = BTreeMap<String, String>;
 
-/// Returns the top-level field of an input name: `costs` for `costs[0].eur`. Changes are merged by
-/// field.
+/// Returns the top-level field that an input belongs to, such as `costs` for `costs[0].eur`.
 #[must_use]
 pub fn field_of(name: &str) -> &str {
     name.split(['.', '[']).next().unwrap_or(name)
 }
 
-/// Stores, plans and signs proposals on behalf of one user. Every method checks the user's role
-/// and fails with `permission_denied`. Methods may block.
+/// Stores, validates and signs proposed changes on behalf of one user.
+///
+/// Every method fails with `permission_denied` if the user's role does not allow it. Methods may
+/// block.
 pub trait Desk {
     fn user(&self) -> &User;
-    /// Returns an unsaved proposal with a fresh id and the values of the published entry, if any.
+    /// Creates an unsaved proposal, prefilled from the published entry if there is one.
     fn start(&self, action: &Action) -> Result<Proposal, Failure>;
     /// Returns a proposal, merged with the current version of its entry.
     fn load(&self, id: &str) -> Result<Proposal, Failure>;
-    /// Stores a form durably without validating it, together with the request's uploads. Creates
-    /// the proposal if `edit.id` is unknown. A change sets the state to [`State::InProgress`].
+    /// Durably stores a posted form and its uploads as a proposal, without validating them. An
+    /// unknown `edit.id` creates a new proposal. Any change sets the state to
+    /// [`State::InProgress`].
     fn save(&self, edit: &Edit) -> Result<Proposal, Failure>;
-    /// Validates a proposal and computes its effect. Invalid input is not a failure.
+    /// Validates a proposal and returns its problems and changes. Invalid input is reported in the
+    /// preview, not as an error.
     fn preview(&self, id: &str) -> Result<Preview, Failure>;
     /// Hands a valid proposal to the approvers.
     fn submit(&self, id: &str) -> Result<(), Failure>;
-    /// Signs the proposal and deletes it. Fails with `expectation_failed` unless `digest` is still
-    /// its [`Preview::digest`]. Returns the references (`county/slug`) of the changed entries.
+    /// Signs and publishes a proposal, and then deletes it. Returns the changed entries as
+    /// `county/slug`.
+    ///
+    /// Fails with `expectation_failed` if `digest` differs from the current [`Preview::digest`].
     fn approve(&self, id: &str, digest: &str) -> Result<Vec<String>, Failure>;
-    /// Returns a proposal to its author.
+    /// Sends a proposal back to its author with a comment.
     fn send_back(&self, id: &str, comment: &str) -> Result<(), Failure>;
     /// Deletes a proposal. Allowed for its author and for approvers.
     fn discard(&self, id: &str) -> Result<(), Failure>;
     /// Lists all proposals, last changed first.
     fn list(&self) -> Result<Vec<Summary>, Failure>;
-    /// Returns the latest 200 records of the log, newest first. Allowed for approvers.
+    /// Returns the latest 200 log records, newest first. Only approvers may call this.
     fn log(&self) -> Result<Vec<LogRecord>, Failure>;
     /// Returns the words of the county's saved searches.
     fn searches(&self) -> Result<Vec<String>, Failure>;
@@ -61,33 +65,38 @@ pub struct User {
     /// The login name.
     pub name: String,
     pub is_approver: bool,
-    /// Whether the user is barred from approving proposals that they changed.
+    /// Whether the user needs a second person to approve their own changes.
     pub four_eyes: bool,
 }
 
-/// The purpose of a proposal. Each variant lists the values that it reads.
+/// What a proposal does.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case", tag = "type")]
 pub enum Action {
-    /// Creates an entry from its draft fields. The slug is derived from the title.
+    /// Creates an entry from the form's fields. The slug is derived from the title.
     New { kind: String },
-    /// Changes or releases one of our entries. Reads its draft fields.
+    /// Changes one of our entries, or releases a new version of it.
     Change { slug: String },
-    /// Creates or changes our adoption of `county/slug`. Reads the draft fields of an adoption,
-    /// and the checkboxes `update` (the offered version is in use) and `despite_recall`. The node
-    /// sets `about`, `confirmed_on` and a missing date of the current stage.
+    /// Creates or changes our adoption of the entry `reference`.
+    ///
+    /// The form has the adoption's fields, plus the checkboxes `update` (we use the current
+    /// version) and `despite_recall`. The node fills in `about`, `confirmed_on` and a missing date
+    /// of the current stage.
     Use { reference: String },
     /// Confirms that one of our entries is still correct.
     Confirm { slug: String },
-    /// Reads `reason` and `versions` (separated by commas; empty for all).
+    /// Recalls versions of one of our entries. The form fields are `reason` and `versions`
+    /// (comma-separated, or empty for all).
     Recall { slug: String },
-    /// Reads `all_clear` and `versions`.
+    /// Lifts a recall. The form fields are `all_clear` and `versions`.
     AllClear { slug: String },
-    /// Reads `reason`, a term of `WITHDRAW_REASON`.
+    /// Withdraws one of our entries. The only form field is `reason`. It must be a term of
+    /// `WITHDRAW_REASON`.
     Withdraw { slug: String },
-    /// Reads `county`, `check_digits` and `method[N]`, terms of `VOUCH_METHOD`.
+    /// Vouches for another publisher. The form fields are `county`, `check_digits` and `method[N]`.
+    /// Each method must be a term of `VOUCH_METHOD`.
     Vouch,
-    /// Imports the uploaded inventory whose name is the value `table`.
+    /// Imports an uploaded software inventory. The form field `table` names the file.
     Table,
 }
 
@@ -100,21 +109,21 @@ pub enum State {
     Returned,
 }
 
-/// A proposal as listed.
+/// The summary of a proposal that is shown in lists.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Summary {
-    /// 16 hexadecimal digits.
+    /// The proposal's id, as 16 hexadecimal digits.
     pub id: String,
     pub action: Action,
-    /// Kind of the affected entry. Empty for a table.
+    /// Kind of the affected entry. Empty if the proposal imports an inventory.
     pub kind: String,
-    /// Title of the affected entry, or the name of the product, county or table. Untrusted.
+    /// The proposal's title. Untrusted.
     pub title: String,
     /// Login names of everybody who changed the proposal. The first one is its author.
     pub editors: Vec<String>,
     pub state: State,
     pub changed: Moment,
-    /// The comment with which the proposal was last returned.
+    /// The approver's latest comment, if the proposal was sent back.
     pub comment: Option<Comment>,
 }
 
@@ -132,12 +141,13 @@ pub struct Proposal {
     /// Slug of the entry, if it is already published.
     pub slug: Option<String>,
     pub values: Values,
-    /// Fingerprint of `values` and `conflicts`. The form posts it back as [`Edit::seen`].
+    /// A fingerprint of the proposal's content, used to detect concurrent edits. The form posts it
+    /// back as [`Edit::seen`].
     pub seen: String,
-    /// Files that the values can name: uploads, and the files of the published entry.
+    /// The uploaded and the already published files.
     pub files: Vec<ProposalFile>,
-    /// Fields that two people changed differently. `values` has one version, and the conflict has
-    /// the other. Saving a form that showed the conflict resolves it.
+    /// The fields that two people changed in different ways. Saving a form that showed a conflict
+    /// resolves that conflict.
     pub conflicts: Vec<Conflict>,
 }
 
@@ -145,14 +155,14 @@ pub struct Proposal {
 pub struct ProposalFile {
     pub path: String,
     pub size_bytes: u64,
-    /// Uploads can be downloaded from `/edit/proposals/ID/files/PATH`, which the node serves.
+    /// Whether the file was uploaded with this proposal.
     pub is_upload: bool,
 }
 
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Conflict {
     pub field: String,
-    /// The other version of the field. Empty if the field was cleared.
+    /// The values that the other editor entered for the field. Empty if they cleared the field.
     pub theirs: Values,
 }
 
@@ -160,13 +170,13 @@ pub struct Conflict {
 #[derive(Clone, Debug)]
 pub struct Edit {
     pub id: String,
-    /// Ignored if the proposal exists.
+    /// The action to use if the proposal is new.
     pub action: Action,
     /// [`Proposal::seen`] at the time the form was rendered.
     pub seen: String,
-    /// The top-level fields that the form has inputs for. Other fields keep their values.
+    /// The top-level fields that the form contains. Other fields keep their values.
     pub fields: BTreeSet<String>,
-    /// An upload is kept only while a value `files[N].path` or `table` equals its name.
+    /// The posted values. Uploads that no value refers to are deleted.
     pub values: Values,
 }
 
@@ -192,25 +202,25 @@ pub struct Upload {
     pub refusal: Option<Failure>,
 }
 
-/// The effect of a proposal.
+/// The result of validating a proposal, and the changes that it would publish.
 #[derive(Clone, Debug, Default)]
 pub struct Preview {
-    /// Errors and warnings. [`Problem::key`] is an input name or a prefix of one.
+    /// Validation errors and warnings. [`Problem::key`] is an input name or a prefix of one.
     pub problems: Vec<Problem>,
-    /// An error that is not a [`Problem`], with the input that caused it, if known.
+    /// An error unrelated to validation, with the name of the responsible input if known.
     pub failure: Option<(Option<String>, Failure)>,
     pub warnings: Vec<Warning>,
-    /// Empty if the proposal changes nothing.
+    /// The changes to entries. Empty if the proposal changes nothing.
     pub changes: Vec<EntryChange>,
-    /// The version that is recorded as in use. It is not published.
+    /// The adopted version to record privately.
     pub version_in_use: Option<String>,
     /// Members that would lose their membership.
     pub lapsing: Vec<Publisher>,
-    /// The outcome for each row of a table.
+    /// The outcome for each row, if the proposal imports an inventory.
     pub table: Option<TableImportData>,
-    /// Identifies the changes. `None` if there are errors, conflicts or no changes.
+    /// A hash of the changes. `None` if there is nothing valid to publish.
     pub digest: Option<String>,
-    /// Whether this user may approve the proposal, once it has a digest.
+    /// Whether this user has the right to approve the proposal.
     pub may_approve: bool,
 }
 
@@ -218,13 +228,13 @@ pub struct Preview {
 #[derive(Clone, Debug)]
 pub struct EntryChange {
     pub op: Operation,
-    /// `county/slug`.
+    /// The entry's reference, as `county/slug`.
     pub reference: String,
     pub kind: String,
     pub before: Option<Entry>,
     /// The entry to be signed. `None` for a withdrawal.
     pub after: Option<Entry>,
-    /// `before` and `after` as form values, with references spelled `county/slug`.
+    /// The entry before the change, as form values.
     pub values_before: Values,
     pub values_after: Values,
     /// Added, changed and removed files.
@@ -243,7 +253,7 @@ pub struct FileChange {
 pub enum LogEvent {
     Submitted,
     Returned,
-    /// Written before signing.
+    /// The proposal was approved. This event is logged before the proposal is signed.
     Approved,
     /// Signing failed after [`Approved`](Self::Approved).
     Failed,
@@ -259,7 +269,7 @@ pub struct LogRecord {
     pub user: String,
     pub event: LogEvent,
     pub proposal: Summary,
-    /// References of the changed entries, for an approval.
+    /// References of the changed entries. Only set if the event is an approval.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub entries: Vec<String>,
     /// The approved [`Preview::digest`].
@@ -274,7 +284,7 @@ pub enum Rejection {
     Login,
     /// The user is neither an editor nor an approver.
     Role,
-    /// The owner's link was already used or has expired, or the session has ended.
+    /// The sign-in link or the session is no longer valid.
     Link,
     /// The host name is not configured.
     Host,

@@ -14,7 +14,7 @@ use crate::links::external_host;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Span {
     pub(crate) text: String,
-    /// Empty unless it is a link.
+    /// The link target, or an empty string if the span is not a link.
     pub(crate) href: String,
     pub(crate) is_strong: bool,
 }
@@ -99,8 +99,7 @@ fn paragraphs(markdown: &str) -> Vec<(Kind, String)> {
     paragraphs
 }
 
-/// Splits a line into spans. The Markdown parser only locates bold text and links; all text is
-/// copied from the source.
+/// Splits a line into plain, bold and link spans.
 fn spans(text: &str) -> Vec<Span> {
     let (mut spans, mut consumed) = (Vec::new(), 0);
     for (event, range) in Parser::new(text).into_offset_iter() {
@@ -119,7 +118,7 @@ fn spans(text: &str) -> Vec<Span> {
     spans
 }
 
-/// Whether `chars` reaches whitespace or its end before any letter or digit.
+/// Whether `chars` has no letter or digit before its first whitespace.
 fn is_outside_word(mut chars: impl Iterator<Item = char>) -> bool {
     chars
         .find(|c| c.is_whitespace() || c.is_alphanumeric())

@@ -26,7 +26,7 @@ pub fn respond(
     route(&ui).or_else(|failure| error_response(&ui, &failure))
 }
 
-/// Like [`respond`], but for the public page. `settings.public` must be set.
+/// Renders a response for the public site. `settings.public` must be set.
 ///
 /// # Errors
 ///
@@ -85,8 +85,8 @@ fn split_path(path: &str) -> (Vec<&str>, &str) {
     (path.split('/').skip(1).collect(), format)
 }
 
-/// Renders the page at or below `/entries/{county}/{slug}/files`. The caller fetches `list`
-/// beforehand, because that may involve peers.
+/// Renders the page at or below `/entries/{county}/{slug}/files`. The caller must fetch the file
+/// list first, because that may require contacting peers.
 ///
 /// # Errors
 ///

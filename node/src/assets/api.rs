@@ -15,8 +15,7 @@ use super::fetch::{FileSelection, distinct_bytes};
 use kreisnetz_replica::files::{NamedAsset, checksum_mismatch, write_failure};
 
 impl Assets {
-    /// Fetches an asset, or only plans the fetch if `dry_run` is set. Returns immediately if the
-    /// entry has no files.
+    /// Downloads the selected files of an asset, or only plans the download in a dry run.
     pub(crate) async fn handle_fetch(
         &self,
         asset: NamedAsset,
@@ -96,7 +95,7 @@ impl Assets {
         })
     }
 
-    /// Lists an asset's files and how much of each is stored. Empty if the manifest is not stored.
+    /// Lists an asset's files with their download progress. Empty if the manifest is not stored.
     pub(crate) async fn known_files(
         &self,
         asset: NamedAsset,
@@ -124,7 +123,7 @@ impl Assets {
         Ok(opened)
     }
 
-    /// Like [`Self::open_file`], but does not record the access.
+    /// Opens a stored file without recording the access.
     pub(crate) async fn open_stored(
         &self,
         asset: &NamedAsset,
@@ -146,7 +145,7 @@ impl Assets {
             .map_err(Failure::internal)?
     }
 
-    /// Verifies and opens a file. Marks the manifest invalid if its SHA-256 does not match.
+    /// Opens a file after verifying its checksums. A SHA-256 mismatch marks `manifest` as invalid.
     /// Blocking.
     pub(super) fn read_verified(
         &self,

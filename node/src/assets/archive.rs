@@ -15,7 +15,7 @@ use zip::{CompressionMethod, DateTime, ZipWriter};
 
 use super::Assets;
 
-/// An asset whose files are all stored.
+/// A fully stored asset that can be written as a zip archive.
 pub(crate) struct Archive {
     assets: Assets,
     manifest: Manifest,
@@ -24,7 +24,8 @@ pub(crate) struct Archive {
 }
 
 impl Assets {
-    /// Fails with `files_incomplete` unless all files are stored.
+    /// Prepares a zip archive of an asset's files. Fails with `files_incomplete` unless all files
+    /// are stored.
     pub(crate) async fn archive(&self, asset: &NamedAsset) -> Result<Archive, Failure> {
         let archive = Archive {
             assets: self.clone(),
@@ -40,7 +41,7 @@ impl Assets {
         archive.ok_or_else(|| Failure::new(ErrorCode::FilesIncomplete).detail("not_held"))
     }
 
-    /// Like [`Self::archive`], but records that a user has fetched the files.
+    /// Prepares a zip archive of an asset's files, and records the access.
     pub(crate) async fn open_archive(&self, asset: NamedAsset) -> Result<Archive, Failure> {
         let archive = self.archive(&asset).await?;
         self.sightings.record_fetch(&asset).await?;
@@ -49,7 +50,7 @@ impl Assets {
 }
 
 impl Archive {
-    /// Verifies and writes the files. After an error the output is not a valid archive. Blocking.
+    /// Verifies the files and writes them to `output` as a zip archive. Blocking.
     pub(crate) fn write(&self, output: impl Write) -> Result<(), Failure> {
         let has_failed = Cell::new(false);
         let mut zip = ZipWriter::new_stream(Fused(output, &has_failed));
@@ -82,7 +83,7 @@ impl Archive {
     }
 }
 
-/// A writer that discards everything once its flag is set. An error sets the flag.
+/// A writer that discards all data once its error flag is set.
 struct Fused<'a, W>(W, &'a Cell<bool>);
 
 impl<W: Write> Write for Fused<'_, W> {
@@ -140,7 +141,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_are_portable_and_unique() {
+    fn zip_entry_names_are_portable_and_unique() {
         let mut taken = BTreeSet::new();
         let names = [".. /a.", "d/a?.txt", "d/A|.txt", "groß.bin"];
         assert_eq!(

@@ -21,19 +21,19 @@ use tokio::time::timeout;
 use super::copies::{Sample, challenge};
 use super::{Assets, session};
 
-/// Maximum number of assets probed per round. Each takes two `Have` requests, and the total must
-/// stay within a peer's rate limit.
+/// Maximum number of uploads checked per round. This keeps the requests within the rate limit of
+/// peers.
 const ROUND_ASSETS_MAX: usize = 16;
-/// Timeout for all probes of one node in a round.
+/// Timeout for one node's progress report.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
-/// A confirmation older than this is renewed.
+/// How long a confirmation of another member's copy stays valid, in seconds.
 const CONFIRMED_SECONDS_MAX: u64 = 7 * 24 * 60 * 60;
 
-/// Our assets that are being handed over to their stewards.
+/// Our own assets that still have to be replicated.
 #[derive(Debug)]
 pub(crate) struct Uploads {
     assets: Vec<Upload>,
-    /// Index at which the next round starts, so that every asset gets its turn.
+    /// Index of the asset at which the next round starts.
     next: usize,
 }
 
@@ -45,7 +45,7 @@ struct Upload {
     holders: BTreeSet<PublisherId>,
 }
 
-/// A member's response about one asset.
+/// A member's report on how much of one asset it has stored.
 struct Probe {
     /// Index into [`Uploads::assets`].
     index: usize,
@@ -55,7 +55,7 @@ struct Probe {
 }
 
 impl Assets {
-    /// Lists our locally stored assets for which no other member has recently confirmed a copy.
+    /// Returns our own assets that have no recently confirmed replica.
     pub(crate) async fn uploads(&self) -> Result<Uploads, Failure> {
         let this = self.clone();
         let list = move || {
@@ -86,7 +86,7 @@ impl Assets {
         Ok(Uploads { assets, next: 0 })
     }
 
-    /// Dials the stewards that lack files, and probes those that are connected.
+    /// Prompts the replica holders to download our files. Returns the progress of each asset.
     pub(crate) async fn hand_over(
         &self,
         uploads: &mut Uploads,
@@ -144,8 +144,7 @@ impl Assets {
         Ok(uploads.assets.iter().map(report).collect())
     }
 
-    /// Asks a node how much of each asset it stores. If it claims a complete copy, verifies that
-    /// with a challenge.
+    /// Asks a node how much of each asset it has stored, and spot-checks complete copies.
     async fn probe(
         &self,
         member: PublisherId,
@@ -195,7 +194,8 @@ impl Assets {
     }
 }
 
-/// Returns the number of bytes that `have` claims, which is at most the size of the asset.
+/// Returns the number of bytes of an asset that a peer claims to have stored. The result never
+/// exceeds the size of the asset.
 fn stored_bytes(manifest: &Manifest, have: &Have) -> u64 {
     let files = (0_u64..).zip(manifest.files());
     files

@@ -15,11 +15,11 @@ use kreisnetz_replica::address_book::MemberNode;
 use kreisnetz_replica::derived::copies;
 use kreisnetz_replica::files::AssetFiles;
 
-/// Default storage pledge in GiB, for members whose `node` entry has none.
+/// Default storage space that a member offers for replicas, in GiB.
 const DEFAULT_PLEDGE_GIB: u64 = 1;
 
-/// For this long after startup, members whose catalog has not arrived yet are assumed to be
-/// reachable steward candidates.
+/// Time after startup during which a member counts as able to keep replicas, even if its catalog
+/// has not arrived yet.
 const WARM_UP: Duration = Duration::from_secs(600);
 
 /// A node that may hold files.
@@ -30,8 +30,7 @@ pub(super) struct Holder {
 }
 
 impl Assets {
-    /// Returns the nodes that should hold an asset: those of adopters, confirmed holders, stewards
-    /// and the publisher.
+    /// Returns the nodes that probably have an asset's files.
     pub(super) async fn likely_holders(&self, asset: &AssetFiles) -> Vec<Holder> {
         let (publisher, digest) = asset.key();
         let (derived, now) = (self.store_view.derived(), self.clock.now());
@@ -45,11 +44,7 @@ impl Assets {
         self.reachable_nodes(likely, false).await
     }
 
-    /// Returns the nodes to try if the likely holders fail. They belong to:
-    ///
-    /// - connected members,
-    /// - substitute stewards,
-    /// - counties that would be on the asset's shortlist if inactive members still counted.
+    /// Returns further nodes to ask for an asset's files if the likely sources fail.
     pub(super) async fn fallbacks(&self, asset: &AssetFiles) -> Vec<Holder> {
         let ((publisher, digest), candidates) = (asset.key(), self.candidates());
         let as_live = candidates.iter().map(|candidate| Candidate {
@@ -117,7 +112,7 @@ impl Assets {
         self.stewardship().set_candidates(candidates);
     }
 
-    /// Returns all members as candidates for stewards, sorted by publisher.
+    /// Returns the candidates for keeping replicas, sorted by publisher ID.
     fn candidates(&self) -> Vec<Candidate> {
         let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
         let (nodes, now) = (self.nodes(), self.clock.now());
@@ -154,8 +149,7 @@ impl Assets {
         members.into_iter().filter_map(candidate).collect()
     }
 
-    /// Returns the nodes of all members, from their `node` entries. For a trustee without a
-    /// published address, falls back to the charter.
+    /// Returns the nodes of all members.
     pub(super) fn nodes(&self) -> BTreeMap<PublisherId, Vec<MemberNode>> {
         let mut nodes = self.book.member_nodes();
         for (publisher, contact) in &self.book.trustee_nodes(&self.store_view.membership()) {

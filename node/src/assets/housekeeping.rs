@@ -41,23 +41,20 @@ use kreisnetz_replica::storage::throttle;
 const ROUND_INTERVAL_MIN: Duration = Duration::from_secs(3);
 /// Maximum interval between rounds, so that failed fetches are retried.
 const ROUND_INTERVAL_MAX: Duration = Duration::from_secs(120);
-/// Maximum number of missing assets to retry in a round that was started by the timer rather than
-/// by an event.
+/// Maximum number of failed downloads retried in an idle round.
 const IDLE_RETRIES_MAX: usize = 12;
 /// Maximum number of idle rounds between two retries.
 const IDLE_BACKOFF_MAX: u64 = 8;
-/// Garbage collection runs at least once in this many rounds. It expires the files that were only
-/// fetched on demand.
+/// Maximum number of rounds between two garbage collections.
 const GC_EVERY_ROUNDS: u64 = 30;
-/// Maximum time spent on one publisher in a round, so that a slow publisher cannot hold up the
-/// others.
+/// Maximum time spent on one publisher per round.
 const PUBLISHER_TIMEOUT: Duration = Duration::from_secs(120);
 
-/// Each member's valid assets that have files, along with the rank of the head they were read from.
+/// Cache of each member's assets, with the catalog version that they were read from.
 pub(super) type AssetCache = BTreeMap<PublisherId, (Rank, Vec<AssetFiles>)>;
 
-/// Members with an inbound connection to this node, and the rank of each member's head. Their files
-/// are fetched first, because we may be unable to dial them once they leave.
+/// The members that have dialled this node, each with its catalog version. Their files are fetched
+/// first, because they may not accept inbound connections.
 type Callers = BTreeMap<PublisherId, Option<Rank>>;
 
 /// State kept across housekeeping rounds.
@@ -71,7 +68,7 @@ pub(super) struct State {
 /// Limits the retries of failed fetches while nothing changes.
 #[derive(Debug, Default)]
 struct Retries {
-    /// Whether the last round ended without an event.
+    /// Whether nothing has changed since the previous round.
     is_idle: bool,
     idle_rounds: u64,
     /// Number of missing assets in the last round.
@@ -80,8 +77,7 @@ struct Retries {
 }
 
 impl Retries {
-    /// Returns the assets to fetch in this round. After an event or a successful fetch, all missing
-    /// assets are due. Otherwise one batch is due at a time, at doubling intervals.
+    /// Returns the part of `missing` to download in this round.
     fn due<'a, T>(&mut self, missing: &'a [T]) -> &'a [T] {
         let before = std::mem::replace(&mut self.missing, missing.len());
         if !std::mem::take(&mut self.is_idle) || missing.len() != before {
@@ -173,8 +169,7 @@ fn has_new_epoch(before: &Derived, now: &Derived) -> bool {
     })
 }
 
-/// Waits for an inbound connection. This may be the only chance to fetch from a holder that cannot
-/// be dialled.
+/// Waits until a peer connects to us.
 async fn inbound_connection(events: &mut broadcast::Receiver<NetworkEvent>) {
     loop {
         match events.recv().await {
@@ -189,7 +184,7 @@ async fn inbound_connection(events: &mut broadcast::Receiver<NetworkEvent>) {
 }
 
 impl Assets {
-    /// Runs one round without fetching. This deletes the files of blocked and erased entries.
+    /// Deletes the files that are no longer needed.
     pub(crate) async fn tidy(&self, is_steward: bool) {
         let assets = self.clone();
         let round = tokio::task::spawn_blocking(move || {
@@ -202,8 +197,7 @@ impl Assets {
         }
     }
 
-    /// Updates the reasons for keeping each manifest, and deletes files that are no longer needed.
-    /// Returns the assets to fetch, each with its reason.
+    /// Deletes unneeded files and returns the assets to fetch.
     fn plan_round(
         &self,
         state: &mut State,
@@ -346,8 +340,8 @@ impl Assets {
         missing
     }
 
-    /// Returns the manifests in the last trusted version of our catalog. Returns `None` unless an
-    /// alarm about a foreign head is active.
+    /// Returns the manifests of our last trusted catalog if another machine has signed with our
+    /// key. Returns `None` if that has not happened or the operator has acknowledged it.
     fn trusted_manifests(&self) -> Result<Option<BTreeSet<Digest>>, Failure> {
         let reader = &self.store_view.reader;
         let Some(leaves) = reader.trusted_leaves().map_err(read_failure)? else {
@@ -361,9 +355,9 @@ impl Assets {
         Ok(Some(manifests.collect()))
     }
 
-    /// Records the epoch of each manifest in local use. Blocking.
+    /// Records the publisher's key epoch for each manifest that we use. Blocking.
     ///
-    /// Stewarded copies need no record, since they are served only while their entry is live.
+    /// If a key turns out to be stolen, this record identifies the suspect files.
     fn record_sightings(
         &self,
         known: &AssetCache,
@@ -405,7 +399,7 @@ impl Assets {
         }))
     }
 
-    /// Reloads the assets of publishers whose head changed.
+    /// Updates `known` with the assets of the publishers whose catalog has changed.
     pub(super) fn refresh_cache(&self, known: &mut AssetCache) {
         let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
         known
@@ -453,8 +447,7 @@ impl Assets {
         Some(assets.collect())
     }
 
-    /// Returns the assets that this county has adopted and still uses, at the adopted version, and
-    /// whether the county has published that version.
+    /// Returns our adopted assets. The flag says whether the adopted version is public.
     fn adopted_assets(&self) -> Vec<(AssetFiles, bool)> {
         let (derived, own) = (self.store_view.derived(), self.store_view.membership().own);
         let live = derived
@@ -470,8 +463,8 @@ impl Assets {
         files.collect()
     }
 
-    /// Updates the retention reasons that derive from catalogs. Pins and on-demand fetches are not
-    /// affected. Returns whether any reason was removed.
+    /// Updates each manifest's retention reasons to match `wanted`. Returns whether any was
+    /// removed. Reasons that come from a user's request are not affected.
     fn update_reasons(&self, wanted: &BTreeMap<Digest, BTreeSet<RetentionReason>>) -> bool {
         let mut is_released = false;
         for (digest, kept) in self.store.retained() {
@@ -533,10 +526,7 @@ impl Assets {
         members.into_iter().map(with_rank).collect()
     }
 
-    /// Fetches the missing assets, one publisher at a time.
-    ///
-    /// Returns `false` if work remains: either a publisher timed out, or the round was cut short
-    /// because `callers` became outdated.
+    /// Downloads the missing assets, one publisher at a time. Returns `false` if work remains.
     async fn fetch_all(
         &self,
         missing: &[(AssetFiles, RetentionReason)],
@@ -600,7 +590,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn idle_retries_are_limited_and_cover_all_assets() {
+    fn idle_node_retries_all_downloads_in_batches() {
         let (mut retries, missing) = (Retries::default(), Vec::from_iter(0..60));
         assert_eq!(retries.due(&missing), missing);
         let mut retried = Vec::<i32>::new();

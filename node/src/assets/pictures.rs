@@ -31,31 +31,34 @@ use crate::pictures::{Role, convert};
 
 /// Maximum number of screenshots per entry.
 const SCREENSHOTS_MAX: usize = 6;
-/// Maximum number of files per entry that are reported as not shown.
+/// Maximum number of unusable picture files that are listed for one entry.
 const SKIPPED_MAX: usize = 3;
-/// Storage limits for other publishers' pictures. Each can be exceeded by one entry per worker.
+/// Approximate disk quota for the pictures of each other publisher.
 const PUBLISHER_BYTES_MAX: u64 = 32 << 20;
 const TOTAL_BYTES_MAX: u64 = 1 << 30;
-/// Minimum size that an entry or an attempt counts as. Limits their number.
+/// Minimum size that an entry's pictures count for in the quotas. This bounds the number of entries
+/// and download attempts.
 const CHARGE_BYTES_MIN: u64 = 64 << 10;
-/// Long-term download rate per publisher, after a burst of [`PUBLISHER_BYTES_MAX`]. Otherwise a
-/// member could keep every node busy by changing its pictures.
+/// Maximum average download rate for one publisher's pictures.
+///
+/// It applies after an initial burst of [`PUBLISHER_BYTES_MAX`]. Without it, a member could keep
+/// every node busy by changing its pictures.
 const BYTES_PER_SECOND: u64 = 1024;
 /// Approximate size of one file's record in a manifest.
 const MANIFEST_RECORD_BYTES: u64 = 200;
 
-/// Maximum number of holders that are asked for a file.
+/// Maximum number of nodes that are asked for one file.
 const HOLDERS_MAX: usize = 8;
 const FILE_TIMEOUT: Duration = Duration::from_secs(20);
 const ENTRY_TIMEOUT: Duration = Duration::from_secs(120);
-/// The delay after a failure doubles from one second up to this.
+/// Maximum delay before a failed download is retried.
 const RETRY_MAX: Duration = Duration::from_secs(600);
 /// Minimum interval between two scans of the changed catalogs.
 const SCAN_INTERVAL_MIN: Duration = Duration::from_millis(200);
 /// Delay before a failed scan is repeated.
 const SCAN_RETRY: Duration = Duration::from_secs(60);
 
-/// Deletes the pictures that may no longer be shown. Also fetches missing ones after
+/// Keeps the stored pictures in sync with the catalogs. Downloads start after
 /// [`Assets::fetch_pictures`].
 pub(crate) async fn run(assets: Assets) {
     let keeper = Keeper {
@@ -77,16 +80,16 @@ struct Keeper {
 
 #[derive(Default)]
 struct State {
-    /// Charged size of each complete folder. `None` until the disk has been read.
+    /// The size of each stored picture folder. `None` until the disk has been read.
     stored: Option<BTreeMap<Digest, u64>>,
     queues: BTreeMap<PublisherId, Queue>,
     /// An error of the last scan.
     scan_error: Option<Failure>,
 }
 
-/// The pictures of one member.
+/// The download state for the pictures of one member.
 struct Queue {
-    /// The head and the charter that `sources` was read with.
+    /// The catalog and charter versions at the last scan.
     read_at: Option<(Rank, Digest)>,
     sources: Vec<PictureSource>,
     /// Time of the next attempt. `None` while a worker is busy with this member.
@@ -97,7 +100,7 @@ struct Queue {
     write_error: Option<Failure>,
     /// Rotates through the missing entries, so that a failing one does not block the others.
     turn: usize,
-    /// Time at which the downloads so far are within [`BYTES_PER_SECOND`].
+    /// The time up to which past downloads have used up the rate limit.
     paid_until: Instant,
 }
 
@@ -204,7 +207,7 @@ impl Queue {
         }
     }
 
-    /// Returns the wait that keeps the downloads within [`BYTES_PER_SECOND`].
+    /// Returns how long the rate limit delays the next download.
     fn rate_delay(&self, now: Instant) -> Duration {
         let burst = Duration::from_secs(PUBLISHER_BYTES_MAX / BYTES_PER_SECOND);
         self.paid_until.duration_since(now).saturating_sub(burst)
@@ -278,8 +281,7 @@ impl State {
         });
     }
 
-    /// Returns the next entry to convert, or the time at which to ask again. The member that has
-    /// waited longest goes first.
+    /// Returns the next entry whose pictures are due for download, or else the time to try again.
     fn take_next(&mut self, own: PublisherId, is_own: bool) -> Result<PictureSource, Instant> {
         let now = Instant::now();
         let idle = now + RETRY_MAX;
@@ -334,7 +336,7 @@ impl State {
     }
 }
 
-/// Returns the charged size of each complete folder, and deletes the others.
+/// Returns the size of each picture folder in `parent`. Deletes incomplete folders.
 fn read_folders(parent: &Path) -> BTreeMap<Digest, u64> {
     let list = |folder: &Path| fs::read_dir(folder).into_iter().flatten().flatten();
     let read = |folder: PathBuf| {
@@ -365,7 +367,7 @@ fn remove(folder: &Path) -> Result<(), Failure> {
 }
 
 impl Assets {
-    /// Starts to fetch pictures. A node without pages needs none.
+    /// Enables the download of pictures. Call this if the node serves web pages.
     pub(crate) fn fetch_pictures(&self) {
         self.serves_pages.send_replace(true);
     }
@@ -424,7 +426,8 @@ impl Assets {
         Ok(Converted(gallery, files))
     }
 
-    /// Reads a file from the store or from a holder. The holder that sent it is moved to the front.
+    /// Reads a file from the local store, or downloads it from one of `holders`. Moves the node
+    /// that sent the file to the front of `holders`.
     async fn small_file(
         &self,
         file: &ManifestFile,
@@ -469,7 +472,7 @@ impl Assets {
     }
 }
 
-/// Whether a file is worth fetching. Other nodes do not enforce the size limit of drafts.
+/// Whether the file's extension and size are acceptable for a picture.
 fn may_be_picture(file: &ManifestFile) -> bool {
     let path = file.path().folded();
     (1..=IMAGE_BYTES_MAX).contains(&file.size())
@@ -518,7 +521,7 @@ mod tests {
     }
 
     #[test]
-    fn one_member_occupies_one_worker() {
+    fn only_one_download_runs_per_member() {
         let mut state = state(&[1, 2]);
         let mut next = || state.take_next(id(0), false).ok();
         let members = [next(), next(), next()].map(|source| Some(source?.files.subject.0));
@@ -526,7 +529,7 @@ mod tests {
     }
 
     #[test]
-    fn quotas_apply_to_other_members_only() {
+    fn own_pictures_are_exempt_from_quota() {
         let mut state = state(&[0, 1, 2]);
         let full = [0, 1].map(|member| (Digest::of(&[member, 0]), PUBLISHER_BYTES_MAX));
         state.stored = Some(full.into());

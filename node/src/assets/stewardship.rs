@@ -7,15 +7,14 @@ use kreisnetz_identity::{Digest, PublisherId};
 
 use kreisnetz_replica::files::AssetFiles;
 
-/// Maximum number of cached shortlists. Shortlists of replaced asset versions accumulate until the
-/// cache is cleared.
+/// Maximum number of assets in the cache of replica holders.
 const CACHED_MAX: usize = 1 << 18;
 
 #[derive(Debug, Default)]
 pub(super) struct Stewardship {
-    /// Sorted by publisher.
+    /// The members that may be chosen to keep replicas, sorted by publisher ID.
     candidates: Vec<Candidate>,
-    /// Indices into `candidates`. Cached because a shortlist costs one hash per member.
+    /// Each asset's preferred replica holders, as indices into `candidates`.
     shortlists: BTreeMap<(PublisherId, Digest), Vec<usize>>,
     excluded: BTreeMap<(PublisherId, Digest), BTreeSet<PublisherId>>,
 }
@@ -45,7 +44,8 @@ impl Stewardship {
         members.cloned().unwrap_or_default()
     }
 
-    /// Sets the members that fail the audits of an asset. Returns whether they changed.
+    /// Excludes members from keeping a replica of `asset`. Returns whether the excluded set
+    /// changed.
     pub(super) fn set_excluded(
         &mut self,
         asset: &AssetFiles,
@@ -80,7 +80,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn substitutes_replace_failing_stewards() {
+    fn failing_replica_holders_are_replaced() {
         let candidate = |number: u8| Candidate {
             publisher: PublisherId::from_bytes([number; 32]),
             county: Some(format!("03{number:03}").parse().unwrap()),

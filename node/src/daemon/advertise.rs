@@ -20,20 +20,20 @@ use kreisnetz_home::config::Config;
 
 /// Interval for polling the listen addresses.
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
-/// Minimum interval between two heads that only update the addresses. Prevents a flapping address
-/// from flooding the network.
+/// Minimum interval between two publications of this node's addresses. This keeps a flapping
+/// address from flooding the network.
 const SIGN_INTERVAL_MIN: Duration = Duration::from_secs(10 * 60);
-/// Interval for checking the `node` entry during an alarm.
+/// Interval for checking the published addresses while another machine uses our key.
 const RECHECK_INTERVAL: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 
 /// The configured addresses at which others can reach this node.
 #[derive(Clone, Debug)]
 pub(super) struct AddressConfig {
     peer_id: String,
-    /// Proves that the peer id belongs to this publisher.
+    /// Proof that the peer id belongs to this publisher.
     proof: Signature,
-    /// Addresses from `network.external`. If any of them is an IP address, the listen addresses are
-    /// not published.
+    /// Addresses from the `network.external` setting. If any of them is an IP address, the listen
+    /// addresses are not published.
     external: Vec<Multiaddr>,
     /// Rules that decide which of the `external` addresses peers can dial.
     rules: DialRules,
@@ -68,10 +68,10 @@ impl AddressConfig {
         })
     }
 
-    /// Returns the data for the `node` entry, given the current listen addresses.
+    /// Returns this node's peer id and the addresses to publish.
     ///
-    /// A private address is included only if it is listed in `network.external` and allowed by
-    /// `network.private_ranges`.
+    /// A private address is included only if `network.external` lists it and
+    /// `network.private_ranges` allows it.
     pub(super) fn this_node(&self, listening: &[Multiaddr]) -> LocalNode {
         let public = DialRules::default();
         let configured = self.external.iter().filter(|address| {
@@ -121,7 +121,7 @@ fn without_peer(address: &Multiaddr) -> Multiaddr {
         .collect()
 }
 
-/// Schedules checks of the published entry against the actual addresses.
+/// Decides when to compare this node's published addresses with its actual ones.
 #[derive(Debug, Default)]
 struct Schedule {
     /// Time of the last check. `None` after startup or an address change.
@@ -130,10 +130,10 @@ struct Schedule {
 }
 
 impl Schedule {
-    /// Whether the entry should be checked now.
+    /// Whether the published addresses should be checked now.
     ///
-    /// Checks are rare during an alarm, because a clone of this node may be running. The two nodes
-    /// would otherwise keep overwriting each other's entry.
+    /// `has_alarm` means that another machine uses our key, which makes checks rare. The two
+    /// machines would otherwise keep overwriting each other's addresses.
     fn is_due(&self, now: Instant, has_alarm: bool) -> bool {
         let has_passed = |at: Option<Instant>, span| at.is_none_or(|at| now - at >= span);
         has_passed(self.signed, SIGN_INTERVAL_MIN)
@@ -141,8 +141,8 @@ impl Schedule {
     }
 }
 
-/// Keeps the peer id and addresses in the published entry up to date, starting after the first
-/// reconciliation with a peer. Retries on failure.
+/// Keeps this node's published peer id and addresses up to date. Publishes nothing until the node
+/// has synced with a peer.
 pub(super) async fn run(
     node: Node,
     net: NetworkHandle,
@@ -265,7 +265,7 @@ mod tests {
     }
 
     #[test]
-    fn entry_is_checked_less_often_during_an_alarm() {
+    fn addresses_are_rarely_republished_if_clone_is_suspected() {
         let start = Instant::now();
         assert!(Schedule::default().is_due(start, true));
         let schedule = Schedule {
@@ -279,7 +279,7 @@ mod tests {
     }
 
     #[test]
-    fn web_address_is_published_along_with_listen_addresses() {
+    fn https_address_is_published_beside_listen_addresses() {
         let listening = addresses(&["/ip4/84.200.69.80/tcp/4480"]);
         let web = "/dns/kreisnetz.landkreis-uelzen.de/tcp/443/https";
         let logged = reach(&[web, "/dns/nas.intern/tcp/443/https"], &[]).this_node(&listening);

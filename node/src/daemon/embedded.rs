@@ -20,19 +20,20 @@ use super::notify::Notifier;
 use super::readers::retry_while_in_use;
 use super::{Role, block_on, serve};
 
-/// A running embedded node. Dropping it stops the node.
+/// A temporary node that runs on a thread of the current process. Dropping this value stops the
+/// node.
 #[derive(Debug)]
 pub struct Embedded {
     stop: CancellationToken,
     thread: Option<JoinHandle<Result<(), Failure>>>,
 }
 
-/// The node's side of an [`Embedded`].
+/// The parameters and channels for the thread of an [`Embedded`] node.
 pub(super) struct Link {
     pub(super) stop: CancellationToken,
     pub(super) contacts: Vec<Contact>,
     pub(super) has_web: bool,
-    /// Reports the end of startup, with the address of the staff pages.
+    /// Channel that reports the node's start, with its web address if it has one.
     pub(super) ready: mpsc::Sender<Option<SocketAddr>>,
 }
 
@@ -46,7 +47,7 @@ impl Embedded {
         Self::spawn(loaded, extra_contacts, false).map(|(node, _)| node)
     }
 
-    /// Like [`Self::start`], and serves the staff pages on `web.listen`. Returns their address.
+    /// Starts a node that also serves the staff pages. Returns the node and the pages' address.
     ///
     /// # Errors
     ///
@@ -57,11 +58,11 @@ impl Embedded {
         Ok((node, address))
     }
 
-    /// Stops the node, and waits until it has committed the index and released the home.
+    /// Stops the node and waits until it has shut down.
     ///
     /// # Errors
     ///
-    /// The failure that ended the node earlier, such as `disk_full`.
+    /// If the node had already failed, returns that error, such as `disk_full`.
     pub fn stop(mut self) -> Result<(), Failure> {
         self.join()
     }
@@ -131,7 +132,7 @@ fn run(loaded: LoadedConfig, link: Link) -> Result<(), Failure> {
     block_on(serve(loaded, home, proxy, role, notifier, starting))
 }
 
-/// Turns off all listeners. If `has_web` is set, the listener for the staff pages stays on.
+/// Turns off all listeners, except the web listener if `has_web` is set.
 pub(super) fn close_listeners(config: &mut Config, has_web: bool) {
     config.network.inbound = false;
     config.metrics.enabled = false;

@@ -15,7 +15,7 @@ use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
 const RETRY_AFTER: Duration = Duration::from_secs(60);
 
-/// Keeps the engine's list of losing heads in sync with the store. Never returns.
+/// Tells the network task about catalog versions that lost a conflict. Never returns.
 pub(super) async fn offer_losers(store_view: StoreView, net: NetworkHandle) {
     let mut changes = store_view.fork_changes();
     loop {
@@ -34,7 +34,7 @@ pub(super) async fn offer_losers(store_view: StoreView, net: NetworkHandle) {
     }
 }
 
-/// Saves lost entries at startup and after each repair. Never returns.
+/// Saves our entries that were overwritten in a merge as drafts. Never returns.
 pub(super) async fn save_lost_entries(home: Home, store_view: StoreView, storage: StorageHandle) {
     let mut changes = store_view.fork_changes();
     loop {
@@ -57,7 +57,7 @@ async fn save(home: Home, store_view: &StoreView, storage: &StorageHandle) -> Re
     storage.forget_lost(saved).await
 }
 
-/// Waits for the next change. After a failure, waits no longer than the retry interval.
+/// Waits for the next change, or for the retry interval after a failure.
 async fn wait(changes: &mut watch::Receiver<()>, has_failed: bool) {
     let changed = async {
         if changes.changed().await.is_err() {

@@ -36,7 +36,7 @@ pub(super) struct IsolationMonitor {
 }
 
 impl IsolationMonitor {
-    /// Never returns.
+    /// Checks for misuse of our signing key while no member is connected. Never returns.
     pub(super) async fn run(self) {
         let mut interval = INITIAL_DELAY;
         loop {
@@ -85,7 +85,7 @@ impl IsolationMonitor {
         peers
     }
 
-    /// Requests our catalog from `peer`, but reads only the first frame, which contains the head.
+    /// Requests and verifies the head of our own catalog from `peer`.
     async fn request_head(&self, peer: &PeerReport) -> Option<Verified<Head>> {
         let mut client = Client::connect(&self.rules, &peer.addresses).await.ok()?;
         let request = Request::Delta {

@@ -27,7 +27,7 @@ pub(super) fn retry_while_in_use<T>(open: impl Fn() -> Result<T, Failure>) -> Re
     }
 }
 
-/// Takes the home lock. Waits, with no timeout, for commands that run an embedded node.
+/// Locks the home folder, waiting for any temporary node to stop. The wait has no timeout.
 pub(super) fn lock_after_commands(home: &Home) -> Result<HomeLock, Failure> {
     let mut is_logged = false;
     loop {
@@ -47,10 +47,9 @@ pub(super) fn lock_after_commands(home: &Home) -> Result<HomeLock, Failure> {
     }
 }
 
-/// Opens the store once all readers have closed it, with no timeout. Returns `None` if shutdown is
-/// requested first.
+/// Opens the store once all readers have closed it. Returns `None` on shutdown.
 ///
-/// The caller must hold the home lock, which keeps new readers out.
+/// The caller must hold the home lock. The lock keeps new readers out. The wait has no timeout.
 pub(super) fn open_after_readers<T>(
     home: &Home,
     stop: &CancellationToken,

@@ -26,9 +26,9 @@ const INDENT: &str = "  | ";
 
 pub(super) struct Composer {
     pub(super) language: Language,
-    /// Unix time, in seconds.
+    /// The current Unix time, in seconds.
     pub(super) now: u64,
-    /// Names the node in subjects, since one mailbox may serve several counties.
+    /// The node's name, for the subject line.
     node: String,
     /// URL of the staff page, without a trailing slash.
     page: Option<String>,
@@ -144,7 +144,8 @@ impl Composer {
         }
     }
 
-    /// Titles and authors of proposals stay behind the login.
+    /// Returns the section that says how many proposals await approval. It omits titles and
+    /// authors, which only signed-in users may see.
     pub(super) fn proposals(&self, count: u64) -> Section {
         Section {
             heading: (self.language).text("mail-proposals", &args!["count" => count]),
@@ -232,8 +233,8 @@ fn wrap(text: &str) -> Vec<String> {
     lines
 }
 
-/// Brackets the characters by which mail clients recognise URLs, host names and network shares, as
-/// in `https[:]//example[.]org`. Plain email addresses are kept.
+/// Makes URLs and host names unclickable, as in `https[:]//example[.]org`. E-mail addresses are not
+/// changed.
 fn defang(text: &str) -> String {
     let defang_word = |word: &str| {
         // Wrapping would split a longer address, and could leave a host name on its own line.

@@ -8,8 +8,8 @@ use serde::{Deserialize, Serialize};
 /// Maximum number of queued messages per audience.
 pub(super) const MESSAGES_MAX: usize = 100;
 
-/// The recipients of a message. They are resolved at delivery, so that a corrected address gets
-/// the waiting messages and a removed one gets none.
+/// The group of recipients of a message. Its addresses are looked up at delivery, so changed
+/// settings also apply to queued messages.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub(super) enum Audience {
     Staff,
@@ -41,18 +41,18 @@ pub(super) struct Message {
     pub(super) delivered_to: BTreeSet<String>,
 }
 
-/// One event in a message.
+/// The part of a message that describes one event.
 #[derive(Clone, Debug, Default, Deserialize, Serialize)]
 pub(super) struct Section {
     pub(super) heading: String,
-    /// Paragraphs that may contain foreign text.
+    /// The section's paragraphs. They may contain untrusted text.
     pub(super) details: Vec<String>,
-    /// A link to our staff page, or a command.
+    /// The suggested next step: either a link to our staff pages or a command to run.
     pub(super) next: Option<String>,
     pub(super) origin: Option<Origin>,
 }
 
-/// The source of a section's foreign text.
+/// The source of the text that a section quotes.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 pub(super) enum Origin {
     /// The id of an inbox item.
@@ -76,8 +76,8 @@ impl Outbox {
 
     /// Queues a message. Returns `false` if the outbox is full.
     ///
-    /// A full outbox first evicts a message that has reached some mailbox, so that one refused
-    /// mailbox cannot block the others.
+    /// A partly delivered message may be dropped to make room. This keeps one broken mailbox from
+    /// blocking all mail.
     pub(super) fn push(&mut self, message: Message) -> bool {
         let is_rival = |other: &Message| other.audience == message.audience;
         if self.0.iter().filter(|it| is_rival(it)).count() >= MESSAGES_MAX {

@@ -35,10 +35,10 @@ const IMPLICIT_TLS_PORT: u16 = 465;
 const QUIT_TIMEOUT: Duration = Duration::from_secs(2);
 const EXIT_POLL_INTERVAL: Duration = Duration::from_millis(20);
 
-/// Limits the delivery threads, including abandoned ones.
+/// Limits the number of threads that send mail. Threads whose delivery has timed out count too.
 static THREADS: Semaphore = Semaphore::const_new(8);
 
-/// Whether the error may be specific to one message or mailbox.
+/// Whether the relay refused only this message or recipient.
 pub(super) fn is_refusal(error: &MailError) -> bool {
     error.cause == "refused"
 }
@@ -60,7 +60,7 @@ struct Smtp {
     host: String,
     port: u16,
     has_tls: bool,
-    /// Only set if `has_tls` is.
+    /// The credentials for the relay. Always `None` without TLS.
     login: Option<Credentials>,
 }
 
@@ -83,7 +83,7 @@ impl Relay {
         Ok(Self { from, transport })
     }
 
-    /// Returns once the relay has accepted the message, or after `limit`.
+    /// Sends `message` to `mailbox`, with the timeout `limit`.
     pub(super) async fn send(
         &self,
         message: &Message,
@@ -214,7 +214,7 @@ impl Smtp {
         })
     }
 
-    /// Reports the result to `done` before it ends the session. `timeout` applies to each read and
+    /// Sends `email` over SMTP and reports the result to `done`. `timeout` applies to each read and
     /// write.
     fn send(
         &self,
@@ -271,7 +271,7 @@ fn read_login(path: &Path) -> Result<Credentials, MailError> {
     Ok(Credentials::new(name.to_owned(), password.to_owned()))
 }
 
-/// Runs sendmail, and kills it at the deadline. lettre's own transport would wait forever.
+/// Passes `email` to the sendmail `program`. Kills the program at `deadline`.
 fn sendmail(
     program: &Path,
     from: &Address,

@@ -14,11 +14,11 @@ use super::outbox::{Outbox, Section};
 
 const HOUR: u64 = 60 * 60;
 const DAY: u64 = 24 * HOUR;
-/// Time of day at which a digest falls due, in UTC. That is 6:00 or 7:00 in Germany.
+/// Time of day for the summary mail, in seconds after midnight UTC.
 const DIGEST_TIME: u64 = 5 * HOUR;
-/// Number of alerts per day that one county can cause without delay.
+/// Number of urgent messages per county and day that are sent without delay.
 pub(super) const ALERT_BURST: usize = 5;
-/// Minimum interval between a county's further alerts.
+/// Minimum interval between throttled urgent messages about one county, in seconds.
 const ALERT_INTERVAL: u64 = 6 * HOUR;
 /// Maximum number of inbox items in one message.
 const ITEMS_MAX: usize = 60;
@@ -27,9 +27,9 @@ const ITEMS_PER_VOICE: usize = 10;
 /// Maximum number of hits per saved search in a digest.
 const HITS_MAX: usize = 10;
 const HITS_PER_VOICE: usize = 3;
-/// Time after which a check counts as recovered, or a transient check as failing.
+/// Time after which a health check's result counts as stable, in seconds.
 const SETTLE_TIME: u64 = 15 * 60;
-/// Checks that fail briefly in normal operation.
+/// Health checks that may fail briefly in normal operation.
 const TRANSIENT: [CheckId; 7] = [
     CheckId::IndexRebuilding,
     CheckId::ReloadNeeded,
@@ -39,7 +39,7 @@ const TRANSIENT: [CheckId; 7] = [
     CheckId::Lag,
     CheckId::Mail,
 ];
-/// Checks whose cause is mailed as an alert or in the digest.
+/// Health checks whose failures other messages already report.
 const COVERED: [CheckId; 4] = [
     CheckId::ForeignHead,
     CheckId::Recalled,
@@ -50,11 +50,11 @@ const COVERED: [CheckId; 4] = [
 /// The result of a saved search.
 pub(super) struct Hits {
     pub(super) entries: Vec<Entry>,
-    /// If the result was truncated, the time of its oldest hit.
+    /// Update time of the oldest listed hit, if the list was truncated.
     pub(super) horizon: Option<Moment>,
 }
 
-/// The result of a saved search at the last digest.
+/// The hits of a saved search at the time of the last summary mail.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 struct KnownHits {
     references: BTreeSet<String>,
@@ -75,32 +75,35 @@ struct CheckState {
     mailed_at: Option<u64>,
     /// Whether the current failure has been reported.
     is_reported: bool,
-    /// Whether the check fails, and since when. Not stored, because downtime does not count.
+    /// Whether the check is failing, and since when. Not persisted.
     #[serde(skip)]
     observed: Option<(bool, u64)>,
 }
 
-/// The record of reported events, and the outbox. Times are Unix seconds.
+/// The persistent mail state: reported events and unsent messages. Times are Unix seconds.
 #[derive(Clone, Debug, Default, Deserialize, Serialize)]
 pub(super) struct Schedule {
     pub(super) outbox: Outbox,
-    /// `None` before the first pass.
+    /// When the last summary mail was due. `None` before the first run.
     last_digest: Option<u64>,
     /// Ids of the urgent inbox items that were reported.
     alerted: BTreeSet<String>,
-    /// Ids of the inbox items at the last digest.
+    /// Ids of the inbox items at the time of the last summary mail.
     digested: BTreeSet<String>,
-    /// Times of the alerts of the last day, by county.
+    /// Times of the urgent messages in the last 24 hours, by county.
     alert_times: BTreeMap<String, Vec<u64>>,
     checks: BTreeMap<String, CheckState>,
-    /// Digest of the foreign head that raised the last reported alarm.
+    /// Identifies the last reported misuse of our signing key.
     alarm: Option<String>,
     searches: BTreeMap<String, KnownHits>,
 }
 
 impl Schedule {
-    /// Reports a new alarm, and each check that has begun to fail. A check is reported at most once
-    /// a day. `alarm` identifies the first unacknowledged foreign head.
+    /// Queues a message about newly failing health checks. Each check is reported at most once a
+    /// day.
+    ///
+    /// `alarm` identifies a suspected misuse of our signing key. Each new alarm is reported
+    /// immediately.
     pub(super) fn report_health(
         &mut self,
         composer: &Composer,
@@ -145,8 +148,8 @@ impl Schedule {
         }
     }
 
-    /// Reports the new urgent items, in one message per county. The first pass treats everything as
-    /// history except recalls that still affect us.
+    /// Queues one message per county about new urgent inbox items. On the very first call, only
+    /// recalls count as new.
     pub(super) fn alert(&mut self, composer: &Composer, items: &[InboxItem]) {
         let now = composer.now;
         if self.last_digest.is_none() {
@@ -187,7 +190,7 @@ impl Schedule {
             .is_some_and(|last| period(last) != period(now))
     }
 
-    /// Queues a digest unless it would be empty. `items` must be sorted by urgency.
+    /// Queues a summary mail unless it would be empty. `items` must be sorted by urgency.
     pub(super) fn digest(
         &mut self,
         composer: &Composer,
@@ -233,7 +236,7 @@ impl Schedule {
         self.searches.contains_key(words)
     }
 
-    /// Records the present hits of newly saved searches, so that only later ones are reported.
+    /// Marks the current hits of newly saved searches as already known.
     pub(super) fn start_searches(&mut self, searches: &BTreeMap<String, Hits>) {
         for (words, hits) in searches {
             (self.searches.entry(words.clone())).or_insert_with(|| hits.into());
@@ -245,8 +248,7 @@ impl Schedule {
     }
 }
 
-/// Whether items of this kind are mailed at once. An unverified recall is not, because any member
-/// can cause one.
+/// Whether inbox items of this kind are mailed immediately.
 const fn is_urgent(kind: InboxKind) -> bool {
     matches!(
         kind,
@@ -267,7 +269,7 @@ fn ids<'a>(items: impl Iterator<Item = &'a InboxItem>) -> BTreeSet<String> {
     items.map(|item| item.id.clone()).collect()
 }
 
-/// Selects the first items within both limits. Also returns the number of omitted items.
+/// Selects up to `total` items, at most `per_voice` per county. Also returns the number omitted.
 fn fair_share<'a, T: 'a>(
     items: impl Iterator<Item = &'a T>,
     voice: impl Fn(&'a T) -> &'a str,

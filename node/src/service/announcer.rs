@@ -18,18 +18,17 @@ use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::derived::copies;
 use kreisnetz_replica::storage::{PublishedHead, StoreView};
 
-/// Capacity of the announcement queue. It fills slowly, since each head requires a disk write.
+/// Capacity of the announcement queue.
 const HEADS_MAX: usize = 64;
-/// Delay before checking which peers have a new head. The result is used in the status report. Most
-/// peers have the head after this delay.
+/// Delay before the first check of which peers have received an update.
 const CHECK_DELAY_MIN: Duration = Duration::from_secs(5);
-/// Maximum delay between checks of which peers have our head. The delay doubles after each check.
-/// Beyond this limit, regular reconciliation takes over.
+/// Maximum delay between two checks of which peers have received an update. The delay doubles after
+/// each check. The checks stop when it exceeds this value.
 const CHECK_DELAY_MAX: Duration = Duration::from_secs(80);
-/// Interval for reconciling with all peers while a caller waits for confirmations.
+/// Interval for polling peers while a caller waits for an update to spread.
 const RECONCILE_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Forwards our heads to the network task.
+/// Announces our catalog updates and tracks which peers have received them.
 #[derive(Clone, Debug)]
 pub(crate) struct Announcer {
     heads: mpsc::Sender<Command>,
@@ -46,7 +45,7 @@ enum Command {
     Reconcile,
 }
 
-/// Connected peers that have confirmed our latest head.
+/// The connected peers that have our latest catalog version.
 #[derive(Debug, Default)]
 struct Holders {
     peers: BTreeSet<PeerId>,

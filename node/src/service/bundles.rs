@@ -75,7 +75,7 @@ impl Node {
     }
 }
 
-/// Stores parts of a bundle durably, then notifies the network of the new heads and identities.
+/// Stores a batch of catalogs from a bundle and notifies the network task.
 async fn store_batch(
     storage: &StorageHandle,
     net: &NetworkHandle,

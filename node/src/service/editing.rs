@@ -15,7 +15,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::Node;
 
-/// Requests are handled one at a time, so that a page shows a single state of its proposal.
+/// Maximum number of concurrent editing requests. Must be 1 to keep proposals consistent.
 const RENDERING_MAX: usize = 1;
 
 pub(super) struct Editing {
@@ -49,8 +49,7 @@ impl Node {
         &self.editing.proposals
     }
 
-    /// Renders a page or handles a form. A form is handled to the end even if the client
-    /// disconnects.
+    /// Renders a page or handles a form. A client disconnect does not cancel the form.
     pub(crate) async fn edit(
         &self,
         request: Request,
@@ -138,8 +137,10 @@ impl Node {
         .await
     }
 
-    /// Ends the owner's session and starts a new one below `base_path`. Returns the node that
-    /// renders its pages, and a token that is cancelled when the next session starts.
+    /// Starts a new editing session and ends the previous one.
+    ///
+    /// Returns a handle that renders pages below `base_path`, and a token. The token is cancelled
+    /// when the next session starts.
     pub(crate) fn start_session(
         &self,
         base_path: &str,

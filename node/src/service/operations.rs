@@ -17,7 +17,7 @@ use crate::network_memory;
 
 /// Maximum duration of a long poll in seconds, as documented on `EventsRequest::wait`.
 const EVENTS_WAIT_MAX: u64 = 60;
-/// Timeout for collecting witnesses. The network layer's own timeout is shorter.
+/// Timeout for collecting the peers' confirmations of a catalog.
 const WITNESSES_TIMEOUT: Duration = Duration::from_secs(5);
 
 impl Handler for VersionRequest {
@@ -65,10 +65,8 @@ impl Handler for EventsRequest {
 }
 
 impl Handler for ProofRequest {
-    /// Asks peers for witnesses, then builds the proof. A witness is a head in which a peer attests
-    /// that it has seen a head of the publisher.
-    ///
-    /// If the peers time out, the proof uses only the stored witnesses.
+    /// Builds the proof for an entry, after asking the peers to confirm its catalog. If they do not
+    /// respond in time, the proof uses only the stored confirmations.
     async fn handle(self, node: &Node) -> Result<Cbor, Failure> {
         let reference = self.reference.clone();
         let publisher = node

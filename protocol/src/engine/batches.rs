@@ -21,13 +21,13 @@ use crate::{
 };
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Records that a member's first catalog was stored. Returns whether to relay its head.
+    /// Records that a publisher's first catalog was stored. Returns whether to announce it now.
     pub(super) fn first_catalog_stored(&mut self, publisher: PublisherId) -> bool {
         let is_behind = self.catch_up.is_active() || self.missing_catalogs() > CATCH_UP_AFTER;
         !is_behind || self.catch_up.stored(publisher, self.now.millis)
     }
 
-    /// During catch-up, reconciles with a random peer when due.
+    /// Schedules the next reconciliation while the node is catching up.
     pub(super) fn plan_catch_up(&mut self) {
         if self.missing_catalogs() == 0 {
             self.catch_up.end();
@@ -54,7 +54,8 @@ impl<P: Clone + Ord> Engine<P> {
             .saturating_sub(self.knowledge.frontier.len())
     }
 
-    /// Tries to batch a pull with others queued for the same peer.
+    /// Requests several catalogs from one peer in a batch. Returns `None` if batching would not
+    /// help.
     pub(super) fn start_batch(&mut self, start: &Start<P>) -> Option<Sent<P>> {
         let batch = self.fetches.gather(start, self.now.millis)?;
         let with_held = |publisher: &PublisherId| (*publisher, self.held(publisher));
@@ -97,7 +98,7 @@ impl<P: Clone + Ord> Engine<P> {
         Ok(Flow::Close)
     }
 
-    /// Handles one publisher's part of a batch response. An error means the peer misbehaved.
+    /// Processes one publisher's part of a batch response.
     fn handle_batch_part(
         &mut self,
         peer: &P,

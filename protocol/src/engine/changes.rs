@@ -16,7 +16,7 @@ use crate::relays::Relay;
 use crate::{Announcement, Output, Reason, SmallDelta, StoreOutcome, Verdict};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Validates a gossiped change of size `bytes`. Returns `None` if the verdict is deferred.
+    /// Validates a gossiped catalog change. Returns `None` if the store must verify it first.
     pub(super) fn change_gossip(
         &mut self,
         peer: &P,
@@ -73,9 +73,9 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Announces this node's new head. Includes the change if peers can apply it.
+    /// Announces this node's new catalog head, together with `change` if that is small.
     ///
-    /// Call this before adding the head to the frontier.
+    /// Call this before recording the new head.
     pub(super) fn announce_own(&mut self, head: &Verified<Head>, change: Option<SmallDelta>) {
         let message = change
             .filter(|change| self.is_member(&head.publisher) && self.follows_held(head, change))
@@ -96,8 +96,7 @@ impl<P: Clone + Ord> Engine<P> {
         })
     }
 
-    /// Handles the store's result for a gossiped change. A stored change is scheduled for relaying.
-    /// Any other change is dropped.
+    /// Schedules the relaying of a gossiped change that the store has processed.
     pub(super) fn schedule_relay(&mut self, publisher: &PublisherId, outcome: &StoreOutcome) {
         let Some(relay) = self.relays.storing(publisher) else {
             return;
@@ -109,7 +108,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Relays the changes that are due. If a change was not stored, only its head is relayed.
+    /// Relays the gossiped changes that are due. If a change could not be stored, only its signed
+    /// head is relayed.
     pub(super) fn relay_due(&mut self) {
         for relay in self.relays.take_due(self.now.millis) {
             self.report_verdict(relay);

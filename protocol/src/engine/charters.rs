@@ -15,7 +15,7 @@ use crate::limits::{
 use crate::requests::{Pool, Purpose};
 use crate::{Hello, Output, Reason, Request, Response};
 
-/// Queue index for members' nodes. Guests have a separate queue so that they cannot delay members.
+/// Index of the request queue for members. Non-members have a separate queue.
 const MEMBERS: usize = 0;
 const GUESTS: usize = 1;
 
@@ -23,12 +23,12 @@ const GUESTS: usize = 1;
 #[derive(Debug)]
 pub(super) struct Charters<P> {
     chain: Option<Arc<Chain>>,
-    /// Connected peers that have not been greeted since the charter changed.
+    /// Peers that have not been told our charter version yet.
     pub(super) to_greet: BTreeSet<P>,
     queues: [Queue<P>; 2],
 }
 
-/// Peers that we will query. They are queried one at a time, since verifying a response is
+/// A queue of peers to ask for newer charter versions, one at a time. Verifying a response is
 /// expensive.
 #[derive(Debug)]
 struct Queue<P> {
@@ -53,7 +53,7 @@ impl<P: Ord> Charters<P> {
         self.chain.as_deref()
     }
 
-    /// Returns the first 8 bytes of the current charter's digest, as sent in a greeting.
+    /// Returns the first 8 bytes of the current charter's digest.
     pub(super) fn prefix(&self) -> Option<u64> {
         prefix_of(self.chain.as_ref()?.digest())
     }
@@ -64,8 +64,7 @@ impl<P: Ord> Charters<P> {
         digests.any(|digest| prefix_of(digest) == Some(prefix))
     }
 
-    /// Builds a response with the versions that the peer lacks. Includes as many versions as fit in
-    /// one frame.
+    /// Builds a response with the charter versions that are missing from `held`.
     pub(super) fn response(&self, held: &[Digest]) -> Response {
         // The list and each version take up to five bytes of framing.
         let mut size = 5;
@@ -85,7 +84,7 @@ impl<P: Ord> Charters<P> {
         }
     }
 
-    /// Pauses a request queue after a peer has sent charter versions that we could not use.
+    /// Pauses a queue of charter requests.
     pub(super) fn pause(&mut self, queue: usize, now: u64) {
         let pause = [CHARTER_MEMBER_PAUSE_MS, CHARTER_GUEST_PAUSE_MS][queue];
         self.queues[queue].paused_until = now + pause;
@@ -110,8 +109,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Queues a charter request if the peer's charter differs from ours. The peer's charter may be
-    /// older or newer.
+    /// Schedules a charter request if the peer's charter differs from ours.
     pub(super) fn compare_charter(&mut self, peer: &P, hello: &Hello) {
         self.record_greeting(peer, hello.charter);
         let charters = hello.charter.zip(self.charters.prefix());
@@ -132,8 +130,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Returns when a queue may send its next request. Returns `None` if the queue is empty or
-    /// already has a request in flight.
+    /// Returns when a queue may send its next charter request, or `None` if it is empty or busy.
     fn next_charter_request(&self, index: usize) -> Option<u64> {
         let queue = &self.charters.queues[index];
         let can_send = !queue.waiting.is_empty() && self.requests.is_idle(Pool::Charter(index));
@@ -178,11 +175,10 @@ impl<P: Clone + Ord> Engine<P> {
         Ok(Flow::Close)
     }
 
-    /// Extends the charter with versions from a peer. The result takes effect once it is stored.
-    /// Returns `false` if the peer sent unknown versions and none of them was usable.
+    /// Adds a peer's charter versions to our chain. Returns `false` if they were unusable.
     ///
-    /// Missing signatures are not penalised, because the peer's administrator may have installed
-    /// the version manually.
+    /// A version that lacks signatures does not count against the peer. Its operator may have
+    /// installed it manually.
     fn extend_charter(&mut self, peer: &P, mut versions: Vec<Vec<u8>>) -> bool {
         let Some(mut chain) = self.charters.chain().cloned() else {
             return false;

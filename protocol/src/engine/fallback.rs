@@ -13,7 +13,7 @@ use crate::limits::{
 };
 use crate::reconcile::ReconcileStep;
 
-/// Timer for requesting an outstanding catalog from members.
+/// A timer after which an overdue catalog is requested from members.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Fallback {
     due: u64,
@@ -22,18 +22,14 @@ pub(super) struct Fallback {
 }
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Whether to prefer other peers over `peer`. This is the case if all of these hold:
-    ///
-    /// - `peer` is not a member's node.
-    /// - Some member's node is connected.
-    /// - This node is not in catch-up mode.
+    /// Whether `peer` is a non-member that should be asked only after the connected members.
     pub(super) fn is_deprioritised(&self, peer: &P) -> bool {
         !self.catch_up.is_active()
             && !self.is_members_node(peer)
             && self.sessions.peers().any(|peer| self.is_members_node(peer))
     }
 
-    /// Switches an active pull from a guest to `peer`, if `peer` is a member's node.
+    /// Moves a catalog download from a non-member to `peer`, if `peer` is a member.
     pub(super) fn prefer_member(&mut self, publisher: PublisherId, peer: &P) {
         let active_source = self.fetches.active_source(&publisher);
         if active_source.is_some_and(|other| self.is_deprioritised(other))
@@ -43,12 +39,10 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Starts a timer after which a gossiped catalog is requested from members. The timer is
-    /// started in two cases:
+    /// Starts a timer after which a catalog is requested from members.
     ///
-    /// - One of the catalog's sources is a guest.
-    /// - The catalog starts a new epoch. An attacker with the old key could pose as a member and
-    ///   withhold the catalog.
+    /// The timer guards against untrusted sources that stall. After a publisher's key change, no
+    /// source is trusted. A thief with the old key could pose as a member.
     pub(super) fn plan_fallback(&mut self, publisher: PublisherId, peer: &P, not_before: u64) {
         let has_guest = self
             .fetches
@@ -73,7 +67,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Falls back to members for catalogs that a guest has not delivered in time.
+    /// Requests the overdue catalogs from members.
     pub(super) fn run_fallbacks(&mut self) {
         let now = self.now.millis;
         let due = self
@@ -108,8 +102,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Reconciles with all guests. A member's node has a new peer ID after a key recovery, so it
-    /// may look like a guest.
+    /// Reconciles with all non-member peers. A member that has changed its keys may be among them.
     fn compare_with_guests(&mut self) {
         let guests = self
             .sessions
@@ -120,9 +113,9 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Reconciles with a member to confirm a head that we cannot verify yet.
+    /// Reconciles with a member to check whether an announced catalog really exists.
     ///
-    /// Runs at most once per [`LATE_MS`], because anyone can trigger it with a forged head.
+    /// This is rate-limited, because anyone can forge an announcement.
     fn compare_with_member(&mut self, publisher: PublisherId) {
         if self.now.millis >= self.next_fallback_comparison {
             self.next_fallback_comparison = self.now.millis + LATE_MS;
@@ -137,9 +130,9 @@ impl<P: Clone + Ord> Engine<P> {
         due.min().unwrap_or(u64::MAX)
     }
 
-    /// Requests a catalog from its publisher's node and from random members.
+    /// Requests a catalog from its publisher and from random members.
     ///
-    /// Requires a verified head, so that forged heads cannot make us exhaust our request quotas.
+    /// Unverified announcements are ignored, because they may be forged.
     pub(super) fn fetch_from_members(&mut self, publisher: PublisherId, except: Option<&P>) {
         if !self.announced.contains_key(&publisher) || self.catch_up.is_active() {
             return;

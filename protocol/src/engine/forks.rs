@@ -12,7 +12,8 @@ use crate::requests::{Pool, Purpose, Sent};
 use crate::{Notice, Output, Progress, Pull, Reason, Request, Response, StoreOutcome};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Checks whether a verified head indicates a fork. The head must differ from the stored head.
+    /// Checks a newly seen head for signs that its catalog has forked. The caller must not pass the
+    /// currently stored head.
     pub(super) fn observe(&mut self, peer: &P, head: &Verified<Head>) {
         let held = self.knowledge.head(&head.publisher).map(AsRef::as_ref);
         let mut known = held.into_iter().chain(self.announced.get(&head.publisher));
@@ -55,7 +56,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Verifies a conflict received from a peer.
+    /// Verifies and records a proof that `publisher` has signed two conflicting catalogs.
     pub(super) fn conflict_received(
         &mut self,
         peer: &P,
@@ -94,8 +95,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Sends the offers that are due. Each offers a catalog that lost a fork to its publisher's
-    /// nodes, dialling them if necessary.
+    /// Offers the losing side of each fork to its publisher for merging.
     pub(super) fn offer_losers(&mut self) {
         for (publisher, head) in self.offers.take_due(self.now.millis) {
             if self.own() == Some(publisher) {
@@ -111,7 +111,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Handles a peer's offer of a catalog that lost a fork.
+    /// Handles a peer's offer to send us a fork of our own catalog.
     pub(super) fn offered(&mut self, peer: &P, bytes: &[u8]) {
         let head = match self.validator().validate(bytes) {
             Ok(head) => head,
@@ -147,7 +147,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Handles a response frame of a catalog that lost a fork. `loser` is the catalog's head.
+    /// Handles one frame of a response with a fork of our own catalog.
     pub(super) fn loser_response(
         &mut self,
         sent: &Sent<P>,

@@ -10,7 +10,7 @@ use crate::requests::Purpose;
 use crate::{Notice, Output, Reason, Request, Response};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Queues an inquiry, unless it is already queued or in flight.
+    /// Queues a small request to `peer` about `publisher`, ignoring duplicates.
     pub(super) fn inquire(&mut self, peer: &P, publisher: PublisherId, kind: InquiryKind) {
         let inquiry = Inquiry { publisher, kind };
         let is_in_flight = (self.requests.inquiries()).any(|other| other == (peer, inquiry));
@@ -23,8 +23,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Asks connected peers for witnesses, i.e. signed evidence that they have seen this
-    /// publisher's head.
+    /// Asks the connected peers for evidence that they have seen the catalog of `publisher`.
     pub(super) fn seek_witnesses(&mut self, publisher: PublisherId) {
         let peers = Vec::from_iter(self.sessions.peers().take(WITNESS_PEERS_MAX).cloned());
         if peers.is_empty() {
@@ -77,7 +76,7 @@ impl<P: Clone + Ord> Engine<P> {
         Ok(Flow::Close)
     }
 
-    /// Reports when the last witness inquiry for a publisher has completed or failed.
+    /// Notifies the caller if `inquiry` was the last open request for witnesses.
     pub(super) fn inquiry_ended(&mut self, inquiry: Inquiry) {
         if inquiry.kind == InquiryKind::Witness
             && !self.inquiries.contains(inquiry)

@@ -110,8 +110,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Responds to a greeting. If the frontiers differ, the response includes our frontier or its
-    /// bucket fingerprints. We then also request the peer's frontier.
+    /// Responds to a handshake, and starts a reconciliation if the peer's catalogs differ from
+    /// ours.
     fn handle_hello(&mut self, peer: &P, stream: StreamToken, hello: &Hello) {
         let ours = self.hello();
         if hello.network != ours.network {
@@ -143,10 +143,10 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Serves a delta. If we are still fetching the catalog, the request waits until we have it.
+    /// Serves a request for catalog changes. The response may wait for a catalog that we are still
+    /// fetching.
     ///
-    /// To avoid a deadlock, a request never waits if it comes from the peer that we are fetching
-    /// from.
+    /// The peer that we are fetching from is answered at once, to avoid a deadlock.
     fn handle_delta_request(
         &mut self,
         peer: &P,
@@ -170,7 +170,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Serves the parked requests for a catalog from the currently stored version.
+    /// Answers the requests that were waiting for the catalog of `publisher`.
     pub(super) fn serve_parked(&mut self, publisher: &PublisherId) {
         for parked in self.parked_requests.take(publisher) {
             self.serve_delta(parked.stream, *publisher, parked.since);
@@ -187,8 +187,7 @@ impl<P: Clone + Ord> Engine<P> {
         });
     }
 
-    /// Returns the base of the delta to send to a peer whose head has the rank `theirs`. Returns
-    /// `None` if we have nothing newer.
+    /// Returns the base version of the delta to send to a peer, or `None` if we have nothing newer.
     pub(super) fn served_since(
         &self,
         publisher: &PublisherId,
@@ -204,7 +203,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Whether the frontier is large enough to compare bucket fingerprints first.
+    /// Whether our version vector is too large to send in full.
     pub(super) fn is_long(&self) -> bool {
         self.knowledge.frontier.len() > PLAIN_LIST_MAX
     }

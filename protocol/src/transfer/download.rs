@@ -19,11 +19,11 @@ use crate::output::{Offence, Reason};
 /// An event reported to a download.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum DownloadInput<P> {
-    /// A potential holder was found.
+    /// A peer that may have the files was found.
     Holder { peer: P },
     /// A peer reported which files it has.
     Has { peer: P, have: Have },
-    /// Groups were received, verified and written.
+    /// Some groups (16 KiB pieces) of a file were received, verified and written.
     Verified {
         peer: P,
         request: TransferId,
@@ -33,7 +33,7 @@ pub enum DownloadInput<P> {
     Completed { peer: P, request: TransferId },
     /// A peer does not have the requested groups.
     Absent { peer: P, request: TransferId },
-    /// A peer sent a group that failed verification.
+    /// A peer sent file data that failed verification.
     WrongGroup { peer: P },
     /// A peer responded with BUSY and will not serve its outstanding requests.
     Busy {
@@ -43,7 +43,7 @@ pub enum DownloadInput<P> {
     },
     /// A peer is unreachable, or its stream broke.
     Lost { peer: P },
-    /// Asks idle holders again which files they have, since they may have received more data.
+    /// Asks the idle peers again which files they have.
     Refresh,
     /// [`Download::deadline`] has passed.
     DeadlineReached,
@@ -54,7 +54,7 @@ pub enum DownloadInput<P> {
 pub enum DownloadOutput<P> {
     /// Ask a peer which files it has.
     RequestHave { peer: P },
-    /// Request groups from a peer.
+    /// Request some groups (16 KiB pieces) of a file from a peer.
     Request {
         peer: P,
         /// Identifies the request in later inputs.
@@ -77,9 +77,9 @@ pub enum DownloadOutput<P> {
 #[derive(Clone, Debug)]
 struct WantedFile {
     size: u64,
-    /// Groups not received yet.
+    /// The groups (16 KiB pieces) of the file that have not been received yet.
     missing: Groups,
-    /// Missing groups that have not been requested.
+    /// The missing groups of the file that have not been requested yet.
     unrequested: Groups,
 }
 
@@ -88,7 +88,7 @@ struct WantedFile {
 pub struct Download<P> {
     files: Vec<WantedFile>,
     holders: BTreeMap<P, Holder>,
-    /// Files with unrequested groups, as `(number of holders, file index)`.
+    /// The files left to request, as `(number of sources, file index)`.
     rarest: BTreeSet<(usize, usize)>,
     rarity: Vec<usize>,
     missing: u64,
@@ -99,7 +99,7 @@ pub struct Download<P> {
 }
 
 impl<P: Copy + Ord> Download<P> {
-    /// Creates a download from the size and missing groups of each file in the manifest.
+    /// Creates a download from the size and the missing pieces of each file.
     #[must_use]
     pub fn new(files: impl IntoIterator<Item = (u64, Groups)>) -> Self {
         let files: Vec<WantedFile> = files
@@ -184,8 +184,7 @@ impl<P: Copy + Ord> Download<P> {
         self.missing
     }
 
-    /// Whether the download is incomplete and stuck: no holder is sending, being queried or waiting
-    /// for a retry.
+    /// Whether the download is stuck because no peer can supply the missing data.
     #[must_use]
     pub fn is_starved(&self) -> bool {
         let is_pending = |holder: &Holder| {
@@ -197,7 +196,7 @@ impl<P: Copy + Ord> Download<P> {
         !self.is_complete() && self.outbox.is_empty() && !self.holders.values().any(is_pending)
     }
 
-    /// Returns the ready holders that have some of the data.
+    /// Returns the peers that have some of the files and are available for requests.
     pub fn sources(&self) -> impl Iterator<Item = P> + '_ {
         self.holders
             .iter()
@@ -255,7 +254,7 @@ impl<P: Copy + Ord> Download<P> {
         self.update_rarest(file);
     }
 
-    /// Requeues any groups that the response did not deliver.
+    /// Ends a request and requeues any data that it did not deliver.
     fn completed(&mut self, peer: P, request: TransferId) {
         let Some(pending) = self
             .holders
@@ -357,7 +356,7 @@ impl<P: Copy + Ord> Download<P> {
         }
     }
 
-    /// Applies a small penalty to a slow holder and retries it later.
+    /// Gives a slow peer a small penalty, and retries it later.
     fn slow(&mut self, peer: P) {
         self.release(peer);
         let until = self.now + 4 * TRANSFER_BACKOFF_MS;
@@ -368,11 +367,7 @@ impl<P: Copy + Ord> Download<P> {
         });
     }
 
-    /// Whether to move a peer's requests to another holder. All of these must hold:
-    ///
-    /// - No groups are left to assign.
-    /// - The peer's oldest request has been pending for too long.
-    /// - An idle holder has the data.
+    /// Whether an idle peer should take over the overdue requests of `peer`.
     fn should_steal(&self, peer: P) -> bool {
         let oldest = self.holders.get(&peer).and_then(Holder::oldest);
         self.rarest.is_empty()
@@ -380,8 +375,7 @@ impl<P: Copy + Ord> Download<P> {
             && self.is_available_elsewhere(peer, true)
     }
 
-    /// Whether another holder has any of the groups that we are waiting for from `peer`. Stalled
-    /// holders do not count.
+    /// Whether another peer can supply data that we have requested from `peer`.
     fn is_available_elsewhere(&self, peer: P, only_idle: bool) -> bool {
         let Some(holder) = self.holders.get(&peer) else {
             return false;
@@ -411,7 +405,7 @@ impl<P: Copy + Ord> Download<P> {
         }
     }
 
-    /// Requeues all outstanding requests of a peer. Returns `false` if it is unknown or already
+    /// Requeues all outstanding requests of `peer`. Returns `false` if the peer is unknown or
     /// dropped.
     fn release(&mut self, peer: P) -> bool {
         let Some(holder) = self
@@ -443,7 +437,7 @@ impl<P: Copy + Ord> Download<P> {
         self.update_rarest(pending.file);
     }
 
-    /// Updates a file's entry in `rarest`.
+    /// Updates a file's entry in the rarest-first queue.
     fn update_rarest(&mut self, file: usize) {
         let key = (self.rarity[file], file);
         if self.files[file].unrequested.is_empty() {
@@ -453,8 +447,7 @@ impl<P: Copy + Ord> Download<P> {
         };
     }
 
-    /// Recomputes the rarity of all files. Needed when a holder changes, but not when groups
-    /// arrive.
+    /// Recounts how many peers have each file, and rebuilds the rarest-first queue.
     fn rank(&mut self) {
         self.rarest.clear();
         for file in 0..self.files.len() {
@@ -470,7 +463,7 @@ impl<P: Copy + Ord> Download<P> {
         }
     }
 
-    /// Assigns requests to holders round-robin until none can accept more.
+    /// Sends requests to the available peers in turn, until none of them can take more.
     fn fill(&mut self) {
         loop {
             let can = |holder: &Holder| {

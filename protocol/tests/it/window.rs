@@ -11,8 +11,7 @@ use crate::behaviour::{admission, moment};
 /// Number of publishing counties, each announced by a separate peer.
 const COUNTIES: usize = 60;
 
-/// Returns an engine that has received every county's first head, and the delta requests that it
-/// sent.
+/// Returns an engine that lacks every county's catalog, and the requests that it has sent.
 fn behind() -> (Engine<usize>, Vec<RequestId>) {
     let identities: Vec<_> = (0..=COUNTIES)
         .map(|number| County::new(number).identity().clone())

@@ -20,7 +20,7 @@ use crate::memory::Watch;
 use crate::node::{Node, free_port};
 use crate::{beside, entries, home};
 
-/// AGS of the county whose node serves the catalogs.
+/// Municipality code of the county whose node serves the catalogs.
 const COUNTY: &str = "03360";
 const GIT_START_TIMEOUT: Duration = Duration::from_secs(30);
 
@@ -44,7 +44,7 @@ pub(crate) struct Connect {
 struct Row {
     connect_seconds: f64,
     search_seconds: f64,
-    /// Peak memory of `connect`, excluding file-backed pages.
+    /// Peak memory usage of the `connect` command in MiB, excluding file-backed pages.
     connect_mib: f64,
     empty_sync_seconds: f64,
     clone_seconds: f64,

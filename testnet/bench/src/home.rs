@@ -61,7 +61,7 @@ pub(crate) fn charter(founders: impl IntoIterator<Item = PublisherId>) -> anyhow
     Ok(Chain::found(network_id(), terms)?)
 }
 
-/// Creates a publisher for every catalog except the first.
+/// Creates a synthetic publisher for each catalog except the first.
 pub(crate) fn publishers(sizes: &Sizes) -> Vec<Publisher> {
     let network = network_id();
     (1..sizes.count())
@@ -69,8 +69,7 @@ pub(crate) fn publishers(sizes: &Sizes) -> Vec<Publisher> {
         .collect()
 }
 
-/// Stores the other publishers' catalogs in each home, as if pulled from a peer. All homes get the
-/// same heads.
+/// Signs a catalog for each publisher and stores it in all `homes`.
 pub(crate) fn fill(
     homes: &[Home],
     publishers: &mut [Publisher],

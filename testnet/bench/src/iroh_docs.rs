@@ -32,8 +32,7 @@ use crate::catalogs::Sizes;
 use crate::metering::{Cost, Mark};
 use crate::{entries, quiet};
 
-/// Number of runtime threads, the same as in a kreisnetz node. The blob store spawns additional
-/// threads.
+/// Number of runtime threads, the same as in a kreisnetz node.
 const WORKERS: usize = 2;
 /// Number of concurrent writes when filling the first node.
 const WRITERS: usize = 64;
@@ -191,8 +190,7 @@ impl Filled {
         })
     }
 
-    /// Starts an empty node, measures its initial sync and several single-entry changes, then
-    /// removes the node.
+    /// Measures the initial sync of a new node, followed by several single-entry changes.
     pub(crate) fn measure(&mut self, folder: &Path) -> anyhow::Result<Outcome> {
         quiet::wait();
         let second = Node::start(folder)?;
@@ -333,7 +331,7 @@ struct Word {
 }
 
 impl Heard {
-    /// Must be called inside the node's runtime.
+    /// Starts listening to `events`. Must be called inside the node's runtime.
     fn of(
         mut events: impl Stream<Item = anyhow::Result<LiveEvent>> + Send + Unpin + 'static,
     ) -> Self {

@@ -17,7 +17,7 @@ use crate::failure::Failure;
 use crate::measurement::Measurement;
 
 const CONNECTIONS: u16 = 8;
-/// How long a guest stays connected before it reconnects with a new key and a new conflict.
+/// Time after which an attacker reconnects with a new key.
 const VISIT: Duration = Duration::from_secs(1);
 const TIMEOUT: Duration = Duration::from_secs(30);
 

@@ -21,8 +21,7 @@ use crate::node::{CallError, Node};
 use crate::ports::ReservedPort;
 
 pub(super) const TIMEOUT: Duration = Duration::from_secs(60);
-/// Time allowed for a node to stop serving a file to peers. Nodes rescan their files every three
-/// seconds.
+/// Time allowed for a node to stop serving a file. Nodes rescan their files every three seconds.
 const GRACE: Duration = Duration::from_secs(15);
 const POLL: Duration = Duration::from_millis(500);
 
@@ -32,13 +31,15 @@ pub(super) struct Downloads<'a> {
     /// Id of the hostile member, in hex.
     pub(super) member: String,
     page: SocketAddr,
-    /// Counter for creating a new guest per request, which avoids the per-address connection limit.
+    /// Number of the next attacking peer. Each request uses a new peer and address to avoid the
+    /// per-address connection limit.
     guest: Cell<u16>,
     _attacker: JoinSet<()>,
 }
 
 impl<'a> Downloads<'a> {
-    /// Starts the nodes and waits until the first one, as a steward, has fetched the last asset.
+    /// Starts the nodes and the attacker. Waits until the first node has a copy of the last of the
+    /// `assets`.
     pub(super) fn start(stage: &'a Stage, assets: &[Asset]) -> Result<Self, Failure> {
         let member = Publisher::new(network_id(), "files");
         let mut victims = Victims::found(stage, std::slice::from_ref(&member))?;
@@ -77,9 +78,7 @@ impl<'a> Downloads<'a> {
         format!("{}/{}", self.member, asset.slug)
     }
 
-    /// Requests the asset in five ways and returns how many succeed:
-    /// - the file, through the web page, the control API and the peer protocol
-    /// - the manifest, through the control API and the peer protocol
+    /// Tries to download the asset in five ways, and returns the number of successes.
     pub(super) fn count(&self, asset: &Asset) -> Result<u64, Failure> {
         let entry = format!("/entries/{}", self.reference(asset));
         let socket = self.victims.network.testnet.nodes[0]
@@ -100,7 +99,8 @@ impl<'a> Downloads<'a> {
         })
     }
 
-    /// Polls until the count equals `expected` or `GRACE` elapses, and returns the last count.
+    /// Waits until exactly `expected` download methods work. Returns the last count, even on
+    /// timeout.
     pub(super) fn settle(&self, asset: &Asset, expected: u64) -> Result<u64, Failure> {
         let deadline = Instant::now() + GRACE;
         loop {

@@ -108,8 +108,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     ])
 }
 
-/// Builds entries that stay readable despite an unknown kind, unknown terms or invalid optional
-/// fields.
+/// Builds three entries from a future version that current nodes must still read.
 fn readable_entries([plan, table, template]: &[Asset; 3]) -> [Entry; 3] {
     let kind = "time-table";
     let link = cbor::map([("rel", "portal".into()), ("url", "javascript:x".into())]);
@@ -135,7 +134,7 @@ fn readable_entries([plan, table, template]: &[Asset; 3]) -> [Entry; 3] {
     ]
 }
 
-/// Adds unknown fields to an entry and its body, and overrides `fields`.
+/// Returns `entry` with unknown fields added and with the given `fields` replaced.
 fn edited<const N: usize>(entry: Entry, fields: [(&str, Value); N]) -> Entry {
     let mut root = cbor::decode(&entry.bytes);
     for (key, value) in root.as_map_mut().into_iter().flatten() {
@@ -161,7 +160,7 @@ struct Peer {
     unreadable: Vec<(Publisher, Vec<u8>)>,
     /// Number of requests for the unreadable heads.
     pulls: Count,
-    /// A readable head and the request handler that serves its catalog.
+    /// The signed head of the peer's own catalog, and the handler that serves it.
     own: Option<(Vec<u8>, Handler)>,
 }
 
@@ -175,7 +174,8 @@ impl Peer {
         }
     }
 
-    /// Signs the first or second head of `member`, and returns its digest.
+    /// Signs and serves a catalog of `member`. Returns the digest of the new head. `prev` is the
+    /// digest of the first head, or `None` to sign the first head.
     fn publish(
         &mut self,
         target: &Target,
@@ -232,7 +232,7 @@ impl Peer {
         })
     }
 
-    /// Connects, announces all heads, sends messages of an unknown type, then sends a greeting.
+    /// Connects to `target` and sends it announcements, unknown messages and a handshake.
     async fn visit(&self, target: &Target) -> io::Result<(Connection, Gossip)> {
         let connection = Connection::open(target, &self.visitor, self.handler(target)).await?;
         let mut gossip = Gossip::join(&connection, &target.network).await?;
@@ -251,7 +251,7 @@ impl Peer {
     }
 }
 
-/// Extends each frame and inserts a frame of unknown type before it.
+/// Adds unknown elements and unknown frames to a response.
 fn extended(frames: sync::Frames) -> sync::Frames {
     let unknown = sync::message(UNKNOWN_TYPE, "later".into());
     Box::new(frames.flat_map(move |frame| [unknown.clone(), extend_frame(&frame)]))

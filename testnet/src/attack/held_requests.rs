@@ -51,7 +51,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     Ok(figures)
 }
 
-/// Like nginx, opens a new connection to the node for each request.
+/// Forwards each request from `tunnel` to `listener` over a new connection, like nginx.
 async fn forward(mut tunnel: Tunnel, listener: SocketAddr) -> std::io::Result<()> {
     let head = read_head(&mut tunnel).await?;
     let head = head.replacen("\r\n", "\r\nConnection: close\r\n", 1);

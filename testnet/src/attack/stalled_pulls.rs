@@ -14,9 +14,9 @@ use super::victims::Victims;
 use crate::failure::Failure;
 use crate::measurement::Measurement;
 
-/// Number of guests. Exceeds the number of sources that a node tracks per catalog.
+/// Number of attacking peers, enough to fill a node's list of sources.
 const GUESTS: u16 = 10;
-/// How long a guest stays connected before reconnecting with a new key.
+/// Time after which an attacker reconnects with a new key.
 const VISIT: Duration = Duration::from_secs(20);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {

@@ -38,7 +38,7 @@ impl Victims {
         Ok(victims)
     }
 
-    /// Creates the nodes' homes. The `hostile` publishers become members of the network too.
+    /// Sets up a network of the nodes and the `hostile` members, without starting it.
     ///
     /// # Errors
     ///

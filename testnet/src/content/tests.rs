@@ -98,8 +98,7 @@ fn required_keys(kind: &str) -> &'static [&'static str] {
     }
 }
 
-/// Asserts that `key` has a German text, and that the length of every translation is within
-/// `bounds`.
+/// Asserts that `key` has a German text and that all text lengths are within `bounds`.
 fn check_texts(draft: &Draft, key: &str, bounds: RangeInclusive<usize>) {
     let Some(value) = draft.table.get(key) else {
         return;
@@ -238,7 +237,7 @@ fn texts_are_bilingual() {
 }
 
 #[test]
-fn states_have_required_fields() {
+fn drafts_have_the_fields_their_state_requires() {
     for draft in all_drafts() {
         let path = draft.path.display();
         let has = |key: &str| draft.table.contains_key(key);
@@ -359,7 +358,7 @@ fn county_profiles_match_official_list() {
 }
 
 #[test]
-fn mail_addresses_are_example_role_mailboxes() {
+fn mail_addresses_are_fictional_and_not_personal() {
     for draft in all_drafts() {
         let mut all_texts = Vec::new();
         collect_strings(&Value::Table(draft.table.clone()), &mut all_texts);
@@ -378,7 +377,7 @@ fn mail_addresses_are_example_role_mailboxes() {
 }
 
 #[test]
-fn only_drafts_that_refer_to_other_counties_are_delayed() {
+fn detects_drafts_that_refer_to_other_counties() {
     let waiting: Vec<String> = all_drafts()
         .iter()
         .filter(|draft| draft.has_foreign_references())

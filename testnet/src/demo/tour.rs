@@ -120,7 +120,7 @@ fn publish_update(story: &mut Story) -> Result<String, StepError> {
     ))
 }
 
-/// Ends with the all-clear, so that kuubu can still be adopted after the demo.
+/// Recalls the demo's entry, shows the resulting warning, and lifts the recall.
 fn recall(story: &mut Story) -> Result<String, StepError> {
     let [reason, all_clear] = story.text(
         [
@@ -145,7 +145,7 @@ fn recall(story: &mut Story) -> Result<String, StepError> {
     ))
 }
 
-/// Waits for a message about kuubu, and shows the inbox.
+/// Waits for a message of type `what` and shows the inbox.
 fn wait_for_message(story: &Story, what: &str) -> Result<(), StepError> {
     story
         .node(READER)?

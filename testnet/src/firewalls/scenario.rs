@@ -17,7 +17,7 @@ use crate::state::{Folder, Member, Testnet};
 use crate::terminal::Terminal;
 use crate::{binary, parallel, up};
 
-/// Working directory. Only root can create it, which prevents symlink attacks.
+/// The working directory. Only root can write there, which prevents symlink attacks.
 const FOLDER: &str = "/var/lib/kreisnetz-firewalls";
 const SEED: u64 = 24;
 /// The namespace of the proxy.
@@ -34,11 +34,10 @@ pub(super) struct Scenario {
     cleanup: CleanupGuard,
 }
 
-/// Cleans up on drop, even after a partial setup.
+/// A guard that removes the scenario on drop, even after a partial setup.
 #[derive(Debug)]
 struct CleanupGuard {
-    /// The locked working directory. The lock prevents concurrent runs from using the same
-    /// namespace names.
+    /// A lock on the working directory that prevents concurrent runs.
     _lock: File,
     keep_logs: bool,
 }
@@ -73,8 +72,8 @@ fn lock() -> Result<File, Failure> {
     Ok(folder)
 }
 
-/// Removes the namespaces and empties the working directory. The directory itself stays, because
-/// it carries the lock.
+/// Removes the namespaces and empties the working directory. The directory itself must stay,
+/// because it serves as the lock.
 fn clean() -> Result<(), Failure> {
     namespaces::remove_all()?;
     for entry in fs::read_dir(FOLDER).map_err(Failure::at_file(FOLDER))? {
@@ -174,7 +173,7 @@ fn create_namespaces(sites: &[Site], obstacles: Obstacles) -> Result<(), Failure
     namespaces::create(&hosts, &hosts_file)
 }
 
-/// Creates all homes, with a charter that lists the addresses of the open counties.
+/// Creates the home directories of all counties and their charter.
 fn found_network(
     network: &mut Network,
     sites: &[Site],

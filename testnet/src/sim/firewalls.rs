@@ -29,7 +29,7 @@ pub(crate) struct Connector {
 }
 
 impl Connector {
-    /// Creates the state of a starting node. `before` is its state from before a restart.
+    /// Creates the connection state of a starting node. `before` is its state before a restart.
     pub(crate) fn open(
         node: NodeId,
         firewalls: Firewalls,
@@ -70,8 +70,7 @@ impl Connector {
             .connected(at(now), peer_id(peer), Some(&address(peer)));
     }
 
-    /// Decides whether to accept an inbound connection. Returns the peer that must be evicted to
-    /// free a slot, if any.
+    /// Accepts an inbound connection. Returns the peer to evict for it, if any.
     ///
     /// # Errors
     ///
@@ -108,7 +107,7 @@ impl Connector {
 #[derive(Debug, Default)]
 pub(crate) struct Connectivity {
     short: BTreeMap<NodeId, Micros>,
-    /// The longest period during which a county had too few connections, and that county.
+    /// The longest period in which a county had too few connections, and that county.
     pub(crate) longest: Option<(Micros, NodeId)>,
     /// Number of evicted connections.
     pub(crate) gave_way: u64,
@@ -130,7 +129,7 @@ impl Connectivity {
         (self.gave_way, self.last_eviction) = (self.gave_way + 1, now);
     }
 
-    /// Ends all ongoing periods of too few connections. Called at the end of the run.
+    /// Ends all open measurements at the end of the run.
     pub(crate) fn end(&mut self, now: Micros) {
         for node in self.short.keys().copied().collect::<Vec<_>>() {
             self.counted(now, node, None);

@@ -19,11 +19,11 @@ pub(crate) struct Messages {
 #[derive(Clone, Debug)]
 pub(crate) struct Message {
     pub(crate) bytes: Arc<[u8]>,
-    /// The inline change, or `None` for a bare head.
+    /// The catalog change that the message contains, or `None` if it contains only a signed head.
     pub(crate) change: Option<Arc<SmallDelta>>,
 }
 
-/// Bit set of seen messages. Models gossipsub's duplicate cache, which is cleared on restart.
+/// The set of gossip messages that a node has seen since it started.
 #[derive(Debug, Default)]
 pub(crate) struct Seen(Vec<u64>);
 

@@ -19,29 +19,28 @@ use super::trust::Trust;
 
 #[derive(Debug)]
 pub(crate) struct Node {
-    /// `None` while the node is down.
+    /// The node's protocol engine, or `None` while the node is down.
     pub(crate) engine: Option<Engine<NodeId>>,
     pub(crate) store: Store,
-    /// Represents the transport key. A cloned node has the same peer ID as its original.
+    /// The node's peer ID. A cloned node has the same peer ID as its original.
     pub(crate) peer_id: NodeId,
-    /// `None` for guests and thieves, whose engines have no catalog of their own.
+    /// The node's signing key. `None` for nodes that do not publish a catalog of their own.
     pub(crate) signer: Option<Arc<Signer>>,
-    /// Keyed by peer ID.
+    /// The scores of the node's peers, by peer ID.
     pub(crate) reputation: Reputation,
     pub(crate) traffic: Traffic,
     /// Wall-clock offset in seconds.
     pub(crate) skew: i64,
-    /// Incarnation number. Events addressed to an earlier incarnation are dropped.
+    /// Number of restarts, used to drop stale events.
     pub(crate) run: u32,
-    /// Chosen outbound peers, each with its number of consecutive dial failures.
+    /// The node's outbound peers, each with its number of consecutive failed dials.
     pub(crate) anchors: BTreeMap<NodeId, u32>,
     pub(crate) connections: BTreeSet<NodeId>,
-    /// The real dialler, in scenarios with firewalls.
+    /// The production dialling logic. It is used only in scenarios with firewalls.
     pub(crate) connector: Option<Connector>,
     pub(crate) mesh: BTreeSet<NodeId>,
     pub(crate) seen: Seen,
-    /// Recent messages for which this node sent gossipsub's IDONTWANT, each with the time of
-    /// sending.
+    /// Messages for which this node has sent IDONTWANT, with the time of sending.
     pub(crate) declined: VecDeque<(MessageId, Micros)>,
     /// Outbound requests in flight.
     pub(crate) open: BTreeMap<RequestId, Open>,
@@ -54,19 +53,19 @@ pub(crate) struct Node {
     pub(crate) snapshots: Vec<Store>,
     /// Whether the next start restores a snapshot.
     pub(crate) restores_snapshot: bool,
-    /// Whether the node is expected to have caught up. False for a new node until its grace period
-    /// ends.
+    /// Whether the node should have caught up by now.
     pub(crate) is_informed: bool,
     /// Number of steps until the node crashes.
     pub(crate) crash_in: Option<u32>,
     pub(crate) adversary: Option<Box<dyn Adversary>>,
-    /// The node's view of membership, if the nodes run admission.
+    /// The node's view of who is a member, if the scenario simulates vouching.
     pub(crate) trust: Option<Trust>,
     /// The changes of a publication that is about to be signed.
     pub(crate) drafts: Option<Vec<Change>>,
-    /// Whether the node is down for so long that its peers replace it as an outbound peer.
+    /// Whether the node is down long enough for its peers to replace it.
     pub(crate) is_absent: bool,
-    /// Whether the scenario lists the node as hostile. Also set in the honest control run.
+    /// Whether the scenario lists the node as hostile. This stays `true` in the control run, where
+    /// the node behaves honestly.
     pub(crate) is_suspect: bool,
 }
 
@@ -74,7 +73,7 @@ pub(crate) struct Node {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Open {
     pub(crate) peer: NodeId,
-    /// Whether it requests a catalog.
+    /// Whether the request is for a catalog.
     pub(crate) is_pull: bool,
 }
 
@@ -122,7 +121,8 @@ impl Node {
         self.engine.is_some()
     }
 
-    /// Returns the number of requests in flight to a peer, and how many of them are pulls.
+    /// Returns the number of requests in flight to a peer, and how many of them are catalog
+    /// requests.
     pub(crate) fn in_flight_to(&self, peer: NodeId) -> (usize, usize) {
         let open = self.open.values().filter(|open| open.peer == peer);
         open.fold((0, 0), |(all, pulls), open| {

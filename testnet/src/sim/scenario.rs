@@ -50,16 +50,16 @@ const BUILT_IN: [(&str, &str); 22] = [
     ("continent", include_str!("../../scenarios/continent.toml")),
 ];
 
-/// Maximum number of publishers, equal to the capacity of a frontier (`protocol/src/limits.rs`).
+/// Maximum number of publishers in a scenario. This is the protocol's own limit.
 pub(crate) const PUBLISHERS_MAX: usize = kreisnetz_protocol::limits::PUBLISHERS_MAX;
 
-/// Number of nodes that can be restored from snapshots. The others never lose data.
+/// Number of nodes that a scenario may restore from snapshots.
 pub(crate) const RESTORED: usize = 2;
 
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Scenario {
-    /// Taken from the file name.
+    /// The scenario's name, which is taken from its file name.
     #[serde(skip)]
     pub(crate) name: String,
     /// One-sentence description.
@@ -68,27 +68,26 @@ pub(crate) struct Scenario {
     pub(crate) publishers: usize,
     /// Initial number of entries per catalog.
     pub(crate) entries: usize,
-    /// Nominal entry size for traffic and bandwidth accounting.
+    /// Simulated size of each entry in bytes.
     #[serde(default = "entry_bytes")]
     pub(crate) entry_bytes: u64,
     /// Whether all nodes start with all catalogs.
     #[serde(default)]
     pub(crate) synced: bool,
-    /// Number of nodes that start without other publishers' catalogs, even if `synced` is set. The
-    /// lowest-numbered nodes are chosen.
+    /// Number of nodes that start without other publishers' catalogs, even if `synced` is set.
+    /// These nodes have the lowest indices.
     #[serde(default)]
     pub(crate) newcomers: usize,
-    /// Number of earlier epochs per publisher.
+    /// Number of former signing keys per publisher.
     #[serde(default)]
     pub(crate) former_keys: u64,
-    /// Number of non-member peers. They have all former and stolen signing keys, and rotate their
-    /// peer IDs.
+    /// Number of hostile non-member peers. They know all former and stolen signing keys.
     #[serde(default)]
     pub(crate) guests: usize,
-    /// How many out of a thousand changes to live entries are recalls.
+    /// Number of recalls per thousand changes to existing entries.
     #[serde(default)]
     pub(crate) recalls: u32,
-    /// Overrides the daily intake limit per publisher, so that small entries can exhaust it.
+    /// Overrides the daily download quota per publisher, in bytes.
     pub(crate) intake_bytes_per_day: Option<u64>,
     /// Period over which the nodes start, in seconds.
     #[serde(default)]
@@ -131,7 +130,7 @@ pub(crate) struct Scenario {
 pub(crate) enum Mode {
     /// Sends old heads as if they were new, and serves old catalogs.
     Replay,
-    /// Sends heads and greetings of another network.
+    /// Sends catalog heads and handshakes that belong to another network.
     Foreign,
     /// Signs two heads with the same sequence number and sends each to half of its peers.
     Equivocate,
@@ -181,17 +180,18 @@ pub(crate) struct RecallPlan {
     /// The entry's publisher.
     pub(crate) node: String,
     pub(crate) at_s: u64,
-    /// Adopters, which query the publisher in every round.
+    /// The counties that have adopted the entry. They contact its publisher in every reconciliation
+    /// round.
     pub(crate) adopters: Vec<String>,
-    /// Adopters that are offline during the recall. They return only after the publisher has gone
-    /// offline.
+    /// Adopters that are offline when the recall is published. They return only after the publisher
+    /// has gone offline.
     #[serde(default)]
     pub(crate) late: Vec<String>,
     /// Seconds after which the publisher's node goes offline permanently.
     pub(crate) away_after_s: Option<u64>,
 }
 
-/// A running node is cloned, so that two processes sign with the same key.
+/// The cloning of a running node, after which two processes sign with the same key.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Copied {
@@ -199,23 +199,23 @@ pub(crate) struct Copied {
     pub(crate) at_s: u64,
     /// When the copy is shut down. If `None`, both run until the end.
     pub(crate) until_s: Option<u64>,
-    /// Total number of publications, each made on one of the two machines at random.
+    /// Total number of publications on both machines.
     pub(crate) publications: u64,
     /// Period over which the publications are spread, in seconds.
     pub(crate) over_s: u64,
 }
 
-/// A thief copies a county's signing key and transport key. Later the county runs `recover`.
+/// The theft of a county's signing key and transport key. The county later replaces both.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Theft {
     pub(crate) node: String,
     pub(crate) at_s: u64,
-    /// Earliest and latest time of the recovery.
+    /// Earliest and latest time at which the county replaces its keys, in seconds.
     pub(crate) recover_s: (u64, u64),
 }
 
-/// All nodes except those in `honest` withhold all updates.
+/// An attack in which all but the `honest` nodes withhold updates.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Suppress {
@@ -245,7 +245,7 @@ pub(crate) struct Links {
     pub(crate) slow_kbit: u64,
     /// Range of commit latency.
     pub(crate) store_ms: (u64, u64),
-    /// Number of outbound connections per node.
+    /// Number of outbound connections that each node maintains.
     pub(crate) anchors: usize,
 }
 
@@ -267,7 +267,7 @@ pub(crate) struct Publications {
     /// Period over which the publications are spread, in seconds.
     pub(crate) over_s: u64,
     pub(crate) count: usize,
-    /// Whether they count towards the latency percentiles.
+    /// Whether these publications are included in the latency statistics.
     #[serde(default)]
     pub(crate) measured: bool,
 }
@@ -308,18 +308,16 @@ pub(crate) struct Outages {
     pub(crate) count: usize,
     /// Range of downtime in seconds.
     pub(crate) away_s: (u64, u64),
-    /// Whether only dialable nodes are affected, in a network with firewalls.
+    /// Whether the outages affect only nodes that accept inbound connections.
     #[serde(default)]
     pub(crate) open: bool,
-    /// Whether the node crashes while it handles an event. If `false`, it stops cleanly between two
-    /// events.
+    /// Whether the node crashes instead of stopping cleanly.
     #[serde(default)]
     pub(crate) crash: bool,
     /// Whether the node restarts from a snapshot. Only applies to the first [`RESTORED`] nodes.
     #[serde(default)]
     pub(crate) restored: bool,
-    /// Whether the node's last heads before the restore reach only one peer, which then goes
-    /// offline.
+    /// Whether the node's last changes reach only one peer, which then goes offline.
     #[serde(default)]
     pub(crate) stranded: bool,
 }
@@ -336,24 +334,24 @@ pub(crate) struct Hostile {
     pub(crate) cut_off: bool,
 }
 
-/// Hostile nodes of every mode, taken from the end of the cast.
+/// A group of hostile nodes that covers every kind of attack. They are the nodes with the highest
+/// indices.
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Crowd {
-    /// Number of nodes per hostile node of each mode. For example, 100 means one in every 100 nodes
-    /// per mode.
+    /// One in this many nodes runs each kind of attack.
     pub(crate) one_each_among: usize,
     pub(crate) from_s: u64,
 }
 
-/// Firewalls that block inbound connections, except to the first `open` counties. Setting this
-/// enables the real dialler.
+/// Settings for a network with firewalls. Only the first `open` counties accept inbound
+/// connections. The nodes use the production dialling logic.
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Firewalls {
-    /// Number of dialable counties.
+    /// Number of counties that accept inbound connections.
     pub(crate) open: usize,
-    /// Inbound connection slots per dialable county.
+    /// Maximum number of inbound connections that each reachable county accepts.
     pub(crate) places: usize,
 }
 
@@ -369,28 +367,28 @@ pub(crate) struct Requirements {
     pub(crate) entries_p99_ms: Option<u64>,
     /// Maximum average gossip rate per node in kbit/s, sent plus received.
     pub(crate) gossip_kbit: Option<f64>,
-    /// Maximum size of a node's frontier.
+    /// Maximum memory for a node's version vector, in MiB.
     pub(crate) frontier_mib: Option<u64>,
-    /// Maximum time for the recall to reach each adopter, measured from signing.
+    /// Maximum time for the recall to reach each adopter, in seconds.
     ///
-    /// If the publisher is offline, the time runs from the adopter's first query to an honest node
-    /// that has the recall.
+    /// The time starts when the recall is signed. If the publisher is offline, it starts when the
+    /// adopter first contacts an honest node that has the recall.
     pub(crate) recalled_s: Option<u64>,
     /// Minimum number of adopters that must receive the recall.
     pub(crate) recalled: usize,
-    /// Whether the honest nodes must end in the same state as in a control run without hostile
-    /// behaviour.
+    /// Whether the result must equal that of a run without attackers.
     pub(crate) as_without_hostile: bool,
-    /// Maximum period during which a firewalled county may have fewer than three connections.
+    /// Maximum time, in seconds, that a county behind a firewall may have fewer than three
+    /// connections.
     pub(crate) lonely_s: Option<u64>,
-    /// Maximum time from the last disturbance to the last connection eviction.
+    /// Seconds after the last disturbance by which connections must be stable.
     pub(crate) calm_s: Option<u64>,
-    /// Whether all honest nodes must show the same conflict for each equivocating publisher.
+    /// Whether all honest nodes must store the same proof of each conflict.
     pub(crate) conflict_shown: bool,
-    /// Length of the final quiet period, during which no honest node may sign or pull a catalog.
+    /// Length of the final period in which no honest node may sign or fetch a catalog, in seconds.
     pub(crate) at_rest_s: Option<u64>,
-    /// Seconds that a new node gets to catch up after it first meets an honest peer. Afterwards, it
-    /// must not show anything signed with a replaced key.
+    /// Grace period, in seconds, for a new node to catch up. It starts when the node first meets an
+    /// honest peer. Afterwards, the node must not show any catalog signed with a replaced key.
     pub(crate) informed_s: u64,
 }
 
@@ -526,8 +524,7 @@ impl Scenario {
         }
     }
 
-    /// Returns whether a script drives the run. A script reacts to the state of the nodes, whereas
-    /// other runs follow a fixed schedule.
+    /// Returns whether a script drives the run instead of a fixed schedule.
     pub(crate) const fn is_scripted(&self) -> bool {
         self.sybil.is_some() || self.decade.is_some()
     }

@@ -9,7 +9,7 @@ use std::thread;
 use super::report::Report;
 use super::run::{Failed, Setup};
 
-/// Scenarios with more publishers than this run one seed at a time, to limit memory use.
+/// Largest number of publishers for which seeds still run in parallel. The limit bounds memory use.
 const PARALLEL_PUBLISHERS_MAX: usize = 2_000;
 
 /// Combined result of all seeds.
@@ -20,7 +20,7 @@ pub(crate) struct Outcome {
     /// Report for the lowest seed.
     pub(crate) first: Option<Report>,
     pub(crate) worst: Worst,
-    /// The maximum of each of [`Report::figures`].
+    /// The highest value that each counter in [`Report::figures`] reached in any run.
     pub(crate) highest: BTreeMap<&'static str, u64>,
     /// The lowest seed that failed. After a failure, no further seeds are started.
     pub(crate) failed: Option<Box<Failed>>,
@@ -43,8 +43,7 @@ enum WorkerMessage {
     Ended(Box<Result<Report, Box<Failed>>>),
 }
 
-/// Runs all seeds, calling `on_progress` with the seed on each progress step. If `on_progress` returns `false`,
-/// no further seeds are started.
+/// Runs the scenario with all seeds. Stops early if `on_progress` returns `false`.
 pub(crate) fn run_all(
     setup: &Setup,
     seeds: Range<u64>,

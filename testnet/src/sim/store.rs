@@ -25,7 +25,7 @@ pub(crate) use self::repair::Repair;
 #[derive(Debug)]
 pub(crate) struct InitialState {
     catalogs: Vec<Arc<SignedCatalog>>,
-    /// The corresponding engine state, or `None` if nodes start empty.
+    /// The engine state that corresponds to the initial catalogs, or `None` if nodes start empty.
     knowledge: Option<Knowledge>,
     digest: Digest,
 }
@@ -38,17 +38,17 @@ pub(crate) struct Store {
     catalogs: BTreeMap<NodeId, VecDeque<Arc<SignedCatalog>>>,
     identities: BTreeSet<NodeId>,
     conflicts: BTreeMap<NodeId, Conflict>,
-    /// Catalogs that lost a fork, oldest first. Expiry is not modelled, because no run lasts long
-    /// enough.
+    /// The catalogs that lost a fork, per publisher, oldest first. They never expire, because no
+    /// run lasts long enough.
     losers: BTreeMap<NodeId, VecDeque<Arc<SignedCatalog>>>,
-    /// Digests of the publisher's own heads that this machine has signed or merged.
+    /// Digests of the catalog versions that this machine has signed or merged.
     merged: BTreeSet<Digest>,
     /// Publishers whose initial catalog was deleted.
     deleted: BTreeSet<NodeId>,
-    /// `None` if the nodes do not run admission.
+    /// The stored charter, if the scenario uses one.
     pub(crate) charter: Option<Arc<Chain>>,
-    /// Former members whose catalogs are still stored, each with the time when the node noticed the
-    /// lapse.
+    /// Former members with a stored catalog, each with the time at which this node noticed the end
+    /// of its membership.
     pub(crate) former: BTreeMap<NodeId, Timestamp>,
     pub(crate) files: BTreeMap<Digest, Holding>,
 }
@@ -58,12 +58,13 @@ pub(crate) struct Store {
 pub(crate) enum Holding {
     Own,
     Stewarded,
-    /// A copy of a file that this node is no longer a steward of. Deleted if space is short.
+    /// A spare copy, which is deleted if space runs short.
     Spare,
 }
 
 impl InitialState {
-    /// `catalogs` must either be empty or contain one catalog per publisher, in cast order.
+    /// Creates the initial state. `catalogs` must be empty, or contain one catalog per publisher in
+    /// index order.
     pub(crate) fn new(cast: &Cast, catalogs: Vec<Arc<SignedCatalog>>) -> Arc<Self> {
         let digests: Vec<u8> = catalogs
             .iter()
@@ -105,7 +106,7 @@ impl Store {
         }
     }
 
-    /// Replaces the catalog of a publisher by a higher one.
+    /// Stores a newer version of a publisher's catalog.
     pub(crate) fn put(&mut self, publisher: NodeId, catalog: Arc<SignedCatalog>) {
         if self
             .rank(publisher)
@@ -149,7 +150,7 @@ impl Store {
         }
     }
 
-    /// Saves the current catalog as the losing side of a fork if `winner` does not descend from it.
+    /// Keeps a copy of the publisher's current catalog if it has forked from `winner`.
     pub(crate) fn keep_if_forked(&mut self, publisher: NodeId, winner: &SignedCatalog) {
         if let Some(held) = self.catalog(publisher).cloned()
             && is_fork((&held.head, &held.leaves), (&winner.head, &winner.leaves))
@@ -194,7 +195,7 @@ impl Store {
         self.conflicts.get(&publisher)
     }
 
-    /// Returns a conflict if the history contains a different head at the same position.
+    /// Returns the conflict between `head` and a stored head, if there is one.
     pub(crate) fn find_conflict(
         &self,
         publisher: NodeId,
@@ -210,8 +211,7 @@ impl Store {
         Conflict::between(head, &other.head)
     }
 
-    /// Returns the initial state for an engine. Shares memory with other nodes if the store is
-    /// unmodified.
+    /// Returns the state with which the node's engine starts.
     pub(crate) fn knowledge(&self, cast: &Cast) -> Knowledge {
         let is_untouched = self.catalogs.is_empty()
             && self.conflicts.is_empty()

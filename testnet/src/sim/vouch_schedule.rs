@@ -5,9 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::cast::{Cast, NodeId};
 use super::rng::SimRng;
 
-/// Number of vouchers that a county needs (see "Members" in `docs/protocol.md`).
-///
-/// The simulator has its own copy of this value, so that it notices if the real rule is weakened.
+/// Number of vouchers that a county needs. Deliberately independent of the real constant.
 pub(crate) const VOUCHERS: usize = 3;
 pub(crate) const LAENDER: usize = 2;
 /// Maximum number of vouchers of a county in a [`grown`] network.
@@ -26,7 +24,7 @@ pub(crate) struct VouchSchedule {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Author {
     pub(crate) node: NodeId,
-    /// Number of vouches it can still give.
+    /// Number of vouches that the member can still give.
     pub(crate) left: usize,
 }
 
@@ -44,8 +42,7 @@ impl VouchSchedule {
         }
     }
 
-    /// Returns the `(author, newcomer)` vouches for a day. Authors are used in order until they
-    /// reach their limit.
+    /// Returns the vouches that are given on `day`, as `(author, newcomer)` pairs.
     pub(crate) fn of_day(
         &mut self,
         cast: &Cast,
@@ -79,8 +76,7 @@ fn is_useful(cast: &Cast, given: &BTreeSet<NodeId>, author: NodeId) -> bool {
     given.len() < VOUCHERS && !given.contains(&author) && !is_of_one_land_too_many
 }
 
-/// Generates a vouch graph. Counties join in random order, and each gets three to five vouches from
-/// earlier members. For each author, returns the counties that it vouches for.
+/// Generates the vouches of a mature network. Returns the counties that each county vouches for.
 pub(crate) fn grown(cast: &Cast, founders: usize, rng: &mut SimRng) -> Vec<Vec<NodeId>> {
     let all: Vec<NodeId> = cast.initial().collect();
     let (founders, others) = all.split_at(founders.min(all.len()));

@@ -26,8 +26,7 @@ pub(super) struct Members {
     pub(super) outside: Vec<String>,
 }
 
-/// Lists the settings, synonyms, versions in use, charter, policy, drafts, proposals and conflicts, named by
-/// their paths relative to the home. Symlinks are not followed and are reported in `outside`.
+/// Lists the files to back up, such as settings and drafts. Symlinks are skipped.
 ///
 /// # Errors
 ///
@@ -58,7 +57,7 @@ pub(super) fn list_members(loaded: &LoadedConfig) -> Result<Members, Failure> {
     Ok(members)
 }
 
-/// Returns `path` as an archive name, or `None` if it could leave the home.
+/// Returns the name of `path` in the archive, or `None` if the path could escape the home.
 pub(super) fn archive_name(path: &Path) -> Option<String> {
     let is_inside = path
         .components()

@@ -9,15 +9,16 @@ use crate::init::InitRequest;
 
 use kreisnetz_authoring::owner::IdentityOwner;
 
-/// Allowed length of a name in grapheme clusters. The name becomes the title of the first entry.
+/// Allowed length of a name, in grapheme clusters.
 const NAME_CLUSTERS: std::ops::RangeInclusive<usize> = 3..=100;
 
-/// Determines the holder from the request.
+/// Returns the county, municipality or partner that will own the new identity.
 ///
 /// # Errors
 ///
-/// `missing_input` if neither county nor partner is given, or a municipality has no name;
-/// `not_found` or `ambiguous` for the county; `usage` for an invalid name.
+/// - `missing_input` if neither county nor partner is given, or a municipality has no name
+/// - `not_found` or `ambiguous` if the county cannot be determined
+/// - `usage` for an invalid name
 pub(super) fn from_request(request: &InitRequest) -> Result<IdentityOwner, Failure> {
     if let Some(name) = &request.partner {
         let name = validate_name(name, "--partner")?;
@@ -67,7 +68,7 @@ pub(super) fn from_request(request: &InitRequest) -> Result<IdentityOwner, Failu
     find_county(&request.county).map(IdentityOwner::County)
 }
 
-/// Normalises a name and checks that it is a valid title: a single line in Latin script.
+/// Normalises a name and checks that it is one line of Latin script.
 fn validate_name(name: &str, flag: &str) -> Result<String, Failure> {
     let name = text::normalise(name);
     let is_valid = NAME_CLUSTERS.contains(&text::grapheme_count(&name))

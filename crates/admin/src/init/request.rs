@@ -12,13 +12,13 @@ use crate::founding::Founder;
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct InitRequest {
     pub home: PathBuf,
-    /// AGS, slug or name of the county, or AGS of the municipality.
+    /// Official code, slug or name of the county. A municipality must give its official code.
     pub county: String,
-    /// Name of the municipality, since the official list covers only counties.
+    /// Name of the municipality. Not needed for a county.
     pub name: Option<String>,
     /// Name of a partner organisation. Used instead of `county`.
     pub partner: Option<String>,
-    /// Number of recovery keys, and how many of them a recovery needs.
+    /// Total and required number of recovery keys.
     pub root_keys: RootKeys,
     /// Mailbox of the responsible office.
     pub contact: String,
@@ -28,15 +28,17 @@ pub struct InitRequest {
     pub language: Language,
     /// Charter file. Not needed if the home already has a charter.
     pub network: Option<PathBuf>,
-    /// If set, the identity is created for a founder of the production network.
+    /// The node's addresses, if the node is founding a new network.
     pub found: Option<Founder>,
     /// The proxy: `env`, `none` or an address.
     pub proxy: String,
-    /// Only report what would be created.
+    /// Whether to only report what would be created.
     pub dry_run: bool,
 }
 
-/// Threshold and number of root keys, such as `2/3`. The threshold must be a majority.
+/// Total and required number of recovery keys. For example, `2/3` requires two of three keys.
+///
+/// The required keys must be a majority.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct RootKeys {
     pub(super) threshold: usize,

@@ -22,21 +22,20 @@ use kreisnetz_home::store::{open_failure, query_store, read_failure, read_own_id
 use kreisnetz_home::{Home, charter_file, identity_file, io_failure, open_file};
 use kreisnetz_replica::derived::{Derived, derive};
 
-/// The usable contents of a home, which may be empty or damaged.
+/// The data that could be read from the home.
 #[derive(Debug, Default)]
 pub(super) struct LocalState {
     pub(super) identity: Option<Identity>,
     pub(super) catalog: Option<Catalog>,
-    /// The catalog without the changes that another machine signed. Only set while the alarm about
-    /// such changes is active.
+    /// Our catalog without the changes signed by another machine. `None` if none were detected.
     pub(super) trusted: Option<Catalog>,
-    /// Epoch of the signing key, if there is one.
+    /// Generation number of the home's signing key, if there is a key.
     pub(super) epoch: Option<u64>,
-    /// Whether the home has the key that signed `catalog`.
+    /// Whether the home has the key that signed the stored catalog.
     pub(super) has_key: bool,
-    /// Peers known from the store.
+    /// The peers listed in the store.
     pub(super) contacts: Vec<Contact>,
-    /// Derived state, if the store is intact.
+    /// State computed from all stored catalogs. `None` if the store cannot be read.
     pub(super) derived: Option<Derived>,
     /// Whether the store must be replaced.
     pub(super) is_damaged: bool,
@@ -75,7 +74,7 @@ impl LocalState {
         Ok(state)
     }
 
-    /// Fills in the fields from the store. On error, the fields that were already read are kept.
+    /// Fills in the fields from the store. An error leaves them partly filled.
     fn read_store(&mut self, home: &Home) -> Result<(), Failure> {
         let path = home.store();
         let failed = |error| open_failure(&path, &error);
@@ -112,8 +111,7 @@ fn load_catalog(
     })
 }
 
-/// Builds a catalog from the trusted `leaves`. If an attacker erased an entry, it is restored from
-/// quarantine where possible.
+/// Loads the entries of the trusted `leaves`, including recently erased entries.
 fn load_trusted(
     reader: &Reader,
     head: Verified<Head>,
@@ -137,7 +135,7 @@ fn load_trusted(
     })
 }
 
-/// Returns the peers that the operator dialled, followed by those listed in other catalogs.
+/// Returns the known peers. Manually dialled peers come first.
 fn load_contacts(reader: &Reader, own: &Identity) -> Result<Vec<Contact>, Failure> {
     let memory = reader.peer_state("network").map_err(read_failure)?;
     let memory: Option<NetworkMemory> =
@@ -242,7 +240,7 @@ fn unreadable(path: &Path, error: &dyn std::fmt::Display) -> Failure {
         .with("why", error)
 }
 
-/// Returns the settings for the recovered node. If the home is empty, they come from the backup.
+/// Returns the settings for the recovered node. An empty home gets the backup's settings.
 pub(super) fn settings(
     loaded: &LoadedConfig,
     file: Option<&SourceFile>,
@@ -257,13 +255,12 @@ pub(super) fn settings(
     Ok(loaded.clone())
 }
 
-/// Determines the charter to use.
+/// Returns the charter to use for the recovery.
 ///
-/// The starting point is the `--network` file, if given. Otherwise it is the first charter with
-/// trustees found in the home, the backup, the system-wide settings or the sheets.
-///
-/// Newer versions from these sources or from a bundle are then applied. Each must be signed by a
-/// majority of trustees.
+/// The `--network` file takes precedence over stored charters. Newer versions are applied if a
+/// majority of the trustees signed them. Without that file, the first charter that has trustees is
+/// used. The search order is the home, the backup, the system-wide settings and the recovery
+/// sheets.
 pub(super) fn charter(
     loaded: &LoadedConfig,
     request: &RecoverRequest,

@@ -11,11 +11,9 @@ use kreisnetz_identity::PublisherId;
 use super::selection::Selection;
 use kreisnetz_replica::derived::{Derived, MembershipView};
 
-/// Returns two lists: the publishers that lose a vouch (as AGS or ID), and the members that lose
-/// their membership as a result.
+/// Returns the publishers that lose our vouch, and those that lose their membership as a result.
 ///
-/// The second list is `None` if `derived` lacks the catalog of one of those publishers, for example
-/// on a new machine.
+/// The second list is `None` if we lack the catalogs to compute it.
 pub(super) fn ended(
     selection: &Selection<'_>,
     own: PublisherId,

@@ -9,7 +9,7 @@ use crate::{UntrustedText, terminal};
 pub enum Value {
     /// Text with control and invisible characters removed.
     Text(String),
-    /// A count, which gets locale-specific digit grouping and selects the plural form.
+    /// A count, which also selects the plural form.
     Count(u64),
 }
 

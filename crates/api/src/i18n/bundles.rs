@@ -22,7 +22,7 @@ macro_rules! locale {
     };
 }
 
-/// Name, English and German text of each file.
+/// The embedded Fluent files, each as `(name, English text, German text)`.
 pub(super) const FILES: &[(&str, &str, &str)] = locale!("admission" "approval" "backup" "browse" "bundle" "examples" "charter" "cli" "connect" "doctor" "edit" "entry" "errors" "failures" "fields" "handover" "health" "help" "hints" "mail" "man" "migrate" "mirror" "office" "paper" "pictures" "problems" "recall" "recovery" "render" "service" "serving" "succession" "table" "web" "typing");
 
 static ENGLISH: LazyLock<Bundle> = LazyLock::new(|| bundle(Language::English));
@@ -77,11 +77,9 @@ fn bundle(language: Language) -> Bundle {
     bundle
 }
 
-/// Implements the Fluent function `TERM`, which turns comma-separated vocabulary values or entry
-/// kinds into their labels.
+/// Implements the Fluent function `TERM`, which translates vocabulary values into labels.
 ///
-/// The vocabulary is named by a literal, as in `TERM($stage, of: "stage")`, or by a variable, as in
-/// `TERM($values, $vocabulary)`.
+/// Usage: `TERM($stage, of: "stage")` or `TERM($values, $vocabulary)`.
 fn terms<'a>(
     language: Language,
     positional: &[FluentValue<'a>],

@@ -25,7 +25,7 @@ pub fn utc_day(language: Language, moment: Moment) -> String {
     format_date(language, moment.timestamp().to_zoned(TimeZone::UTC).date())
 }
 
-/// Formats `moment` in the system time zone, using the words for today and yesterday if they apply.
+/// Formats `moment` in the system time zone, using "today" or "yesterday" where possible.
 #[must_use]
 pub fn instant(language: Language, moment: Moment, now: Moment) -> String {
     let zone = TimeZone::system();
@@ -44,7 +44,7 @@ pub fn instant(language: Language, moment: Moment, now: Moment) -> String {
     language.text(key, &args)
 }
 
-/// Formats the time since `moment` in the largest fitting unit. Future times count as zero.
+/// Formats how long ago `moment` was.
 #[must_use]
 pub fn ago(language: Language, moment: Moment, now: Moment) -> String {
     let seconds = u64::try_from(now.unix() - moment.unix()).unwrap_or(0);

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use super::Document;
 use crate::{Day, Operation, Publisher};
 
-/// This county's vouches, including the one just issued.
+/// Response to the `vouch` command.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct VouchData {
     pub dry_run: bool,
@@ -14,9 +14,9 @@ pub struct VouchData {
     pub own: Publisher,
     /// Check digits of the local publisher.
     pub own_check_digits: String,
-    /// The new vouch; `null` when only listing.
+    /// The vouch that was just issued, if any.
     pub given: Option<IssuedVouch>,
-    /// All live vouches after the operation, sorted by slug.
+    /// This county's current vouches, sorted by slug.
     pub items: Vec<VouchItem>,
 }
 
@@ -25,30 +25,31 @@ pub struct VouchData {
 pub struct IssuedVouch {
     /// The publisher being vouched for.
     pub publisher: Publisher,
-    /// The check digits to compare.
+    /// The publisher's check digits, which the operator must verify.
     pub check_digits: String,
-    /// `add`, or `change` if it replaces an earlier vouch.
+    /// `add` for a new vouch, or `change` if the vouch replaces an earlier one.
     pub op: Operation,
     /// The entry that contains the vouch, `county/slug`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// How the digits were compared: `meeting`, `phone`, `letter`.
+    /// How the operator verified the check digits: any of `meeting`, `phone` and `letter`.
     pub methods: Vec<String>,
-    /// Id of another identity with the same AGS, if the new vouch revokes the vouch for it.
+    /// Id of the publisher whose vouch this one revokes, if any. That publisher is another identity
+    /// with the same municipality code.
     pub replaces: Option<String>,
-    /// Members that lose their membership as a result.
+    /// Members that lose their membership because of this change.
     pub lapsing: Vec<Publisher>,
-    /// Epoch of the head that contains the vouch.
+    /// Epoch of the catalog that contains the vouch.
     pub epoch: u64,
-    /// Sequence number of the local head before the change.
+    /// Sequence number of the local catalog before the change.
     pub seq_before: u64,
-    /// Sequence number of the local head after the change.
+    /// Sequence number of the local catalog after the change.
     pub seq_after: u64,
     /// Command that undoes the change.
     pub undo: Option<String>,
 }
 
-/// A live vouch of this county.
+/// One of this county's current vouches for another publisher.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct VouchItem {
     /// The entry that contains the vouch, `county/slug`.
@@ -56,36 +57,37 @@ pub struct VouchItem {
     pub reference: String,
     /// Id of the publisher being vouched for, 64 hex digits.
     pub id: String,
-    /// That publisher, if its identity is known.
+    /// The publisher being vouched for, if this node knows its identity.
     pub publisher: Option<Publisher>,
     pub check_digits: String,
     pub counts: VouchValidity,
 }
 
-/// Whether a vouch counts towards admission, and if not, why.
+/// Whether a vouch counts towards a publisher's admission.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum VouchValidity {
     /// The vouch counts as long as its author is a member.
     Yes,
-    /// The author has several vouches for this AGS or partner. Only the first in slug order counts.
+    /// The author has another vouch for the same county, municipality or partner. Only the first
+    /// vouch in slug order counts.
     Duplicate,
-    /// The author has too many vouches. They count in slug order, and this one is beyond the limit.
+    /// The author has issued too many vouches. The last ones in slug order do not count.
     OverLimit,
-    /// The identity is unknown to this node.
+    /// This node does not know the identity of the publisher being vouched for.
     Unknown,
-    /// The identity does not match the vouch.
+    /// The publisher's identity does not match the details stated in the vouch.
     Mismatch,
-    /// The author may not issue this vouch. Only counties can vouch, and a county cannot vouch for
-    /// itself or for another county's municipality.
+    /// The author is not allowed to vouch for this publisher. Only counties can vouch. A county
+    /// cannot vouch for itself or for another county's municipality.
     NotEligible,
 }
 
-/// Non-members and their unmet admission conditions.
+/// The publishers that are not members.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PendingData {
     pub items: Vec<PendingItem>,
-    /// Number of postponed or ignored requests, which are not listed.
+    /// Number of postponed or ignored membership requests that are not listed.
     #[serde(default)]
     pub hidden: u64,
 }
@@ -95,16 +97,16 @@ pub struct PendingData {
 pub struct PendingItem {
     /// Id of the publisher, 64 hex digits.
     pub id: String,
-    /// The claimed identity; `null` until it has been received.
+    /// The publisher's self-declared details, if this node has received them.
     pub publisher: Option<Publisher>,
     /// Check digits to compare by telephone.
     pub check_digits: String,
     pub standing: PendingStatus,
-    /// If a member already has the claimed AGS, the id of that member.
+    /// Id of the member that already has the claimed municipality code, if any.
     pub held_by: Option<String>,
-    /// Members that vouch for it.
+    /// Members that vouch for this publisher.
     pub vouchers: Vec<Publisher>,
-    /// The conditions of membership that are not met.
+    /// The membership conditions that the publisher does not meet.
     pub lacks: Vec<UnmetCondition>,
     /// Suggested next command; `null` if other counties have to act.
     pub next: Option<String>,
@@ -116,21 +118,21 @@ pub struct PendingItem {
 )]
 #[serde(rename_all = "snake_case")]
 pub enum PendingStatus {
-    /// Known, but without enough vouches.
+    /// The publisher is known, but too few members vouch for it.
     Pending,
-    /// A former member, whose catalog is still stored.
+    /// The publisher is a former member whose catalog is still stored.
     Lapsed,
-    /// A former member whose AGS now belongs to another member.
+    /// Another member has taken over the publisher's municipality code.
     Replaced,
-    /// The charter blocks it.
+    /// The network's charter blocks the publisher.
     BlockedByCharter,
-    /// The local policy blocks it.
+    /// The local policy blocks the publisher.
     Blocked,
-    /// Has a vouch, but its identity is unknown to this node.
+    /// A vouch names the publisher, but this node does not know its identity.
     Unknown,
 }
 
-/// A membership requirement that is not met, with the current and the required count.
+/// A membership condition that is not met.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct UnmetCondition {
     pub what: AdmissionCondition,
@@ -143,11 +145,11 @@ pub struct UnmetCondition {
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum AdmissionCondition {
-    /// Too few counties vouch for it.
+    /// Too few counties vouch for the publisher.
     Counties,
-    /// The vouching counties are in too few Länder.
+    /// The counties that vouch for the publisher come from too few federal states.
     Laender,
-    /// A municipality lacks the vouch of its own county.
+    /// The publisher is a municipality, and its own county does not vouch for it.
     OwnCounty,
     /// The network has its maximum number of members.
     Capacity,
@@ -163,19 +165,19 @@ pub struct TrustData {
     /// Check digits of the local publisher.
     pub own_check_digits: String,
     pub local: LocalRule,
-    /// Whether an operator confirmed comparing the check digits.
+    /// Whether an operator has verified the publisher's check digits.
     #[serde(default)]
     pub compared: bool,
-    /// Whether its membership request is hidden.
+    /// Whether the operator chose to ignore the publisher's membership request.
     #[serde(default)]
     pub ignored: bool,
-    /// Day until which its membership request is postponed.
+    /// Day until which the publisher's membership request is postponed.
     #[serde(default)]
     pub put_off_until: Option<Day>,
     /// The decision: `allow`, `block`, `confirm`, `ignore`, `later` or `forget`.
     #[serde(default)]
     pub decided: Option<String>,
-    /// Other publishers that lose their membership on this node as a result.
+    /// Other publishers that lose their membership on this node because of the decision.
     #[serde(default)]
     pub lapsing: Vec<Publisher>,
     /// Path of the local policy file.

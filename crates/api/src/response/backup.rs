@@ -17,16 +17,16 @@ pub struct BackupData {
     pub check_digits: String,
     /// Slug of the backup's publisher.
     pub slug: String,
-    /// Whether the entire backup is signed with the publisher's delegated key. If not, settings,
-    /// policy and drafts may be forged.
+    /// Whether the entire backup is signed. An unsigned backup may contain forged settings, policy
+    /// or drafts.
     pub signed: bool,
-    /// Whether the backup was restored into a temporary directory and opened there as a trial.
+    /// Whether the backup passed a test restore.
     #[serde(default)]
     pub rehearsed: bool,
     pub created: Option<Moment>,
-    /// Epoch of the backed-up head.
+    /// Epoch of the catalog in the backup.
     pub epoch: u64,
-    /// Sequence number of the backed-up head.
+    /// Sequence number of the catalog in the backup.
     pub seq: u64,
     /// Number of live entries.
     pub entries: u64,
@@ -34,7 +34,7 @@ pub struct BackupData {
     pub members: u64,
     /// Configured paths outside the home directory, which are not backed up.
     pub outside: Vec<String>,
-    /// Older backups deleted according to `backup.keep`.
+    /// Older backups that were deleted because of the `backup.keep` setting.
     pub removed: Vec<String>,
     /// Home directory into which the backup was restored.
     pub home: Option<String>,
@@ -51,7 +51,7 @@ impl Document for BackupData {
 /// The backups in a directory.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct BackupListData {
-    /// Newest first.
+    /// The backups, newest first.
     pub items: Vec<BackupItem>,
 }
 
@@ -59,7 +59,7 @@ impl Document for BackupListData {
     const SCHEMA: &'static str = "kreisnetz.backup_list/1";
 }
 
-/// A file whose name marks it as a backup.
+/// A backup file.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct BackupItem {
     pub file: String,

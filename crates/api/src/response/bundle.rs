@@ -60,19 +60,20 @@ pub struct ImportData {
     /// Bytes read from the bundle.
     pub bytes: u64,
     pub refused: Vec<RejectedCatalog>,
-    /// Catalogs that are new or newer.
+    /// The new or updated catalogs that were stored.
     pub stored: Vec<StoredCatalog>,
-    /// Catalogs skipped because a newer version is stored. Counted as `held`.
+    /// Catalogs that were skipped because this node has a newer version. They are included in the
+    /// `held` count.
     pub old: Vec<OutdatedCatalog>,
     pub end: BundleIntegrity,
 }
 
-/// Number of catalogs per outcome.
+/// Number of imported catalogs for each outcome.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct ImportCounts {
-    /// New or newer, and now stored.
+    /// Number of new or updated catalogs.
     pub stored: u64,
-    /// Already stored in the same or a newer version.
+    /// Number of catalogs that this node already had.
     pub held: u64,
     pub refused: u64,
 }
@@ -84,17 +85,18 @@ pub struct RejectedCatalog {
     pub publisher: Option<Publisher>,
     /// The claimed publisher id, if it can be parsed.
     pub id: Option<String>,
-    /// Identifies the Fluent message `refused-<reason>`.
+    /// Identifier of the reason for refusing the catalog. The localised message has the Fluent key
+    /// `refused-<reason>`.
     pub reason: String,
     /// The English message.
     pub message: String,
 }
 
-/// A catalog that is new or newer.
+/// A new or updated catalog that the import stored.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct StoredCatalog {
     pub publisher: Publisher,
-    /// Sequence number of its head.
+    /// Sequence number of the imported catalog.
     pub seq: u64,
 }
 
@@ -102,13 +104,13 @@ pub struct StoredCatalog {
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct OutdatedCatalog {
     pub publisher: Publisher,
-    /// Epoch of the head in the bundle.
+    /// Epoch of the catalog in the bundle.
     pub epoch: u64,
-    /// Sequence number of the head in the bundle.
+    /// Sequence number of the catalog in the bundle.
     pub seq: u64,
-    /// Epoch of the stored head.
+    /// Epoch of the catalog that this node already has.
     pub held_epoch: u64,
-    /// Sequence number of the stored head.
+    /// Sequence number of the catalog that this node already has.
     pub held_seq: u64,
 }
 
@@ -126,7 +128,7 @@ pub enum BundleIntegrity {
 }
 
 impl ImportData {
-    /// Whether the import failed entirely: there was an error, and no catalog was usable.
+    /// Whether the import failed without yielding any usable catalog.
     #[must_use]
     pub const fn is_failed(&self) -> bool {
         let usable = self.catalogs.stored + self.catalogs.held;

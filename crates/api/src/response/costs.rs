@@ -18,7 +18,7 @@ pub enum CostConfidence {
     Offer,
     /// The source does not say whether the amount is invoiced, quoted or estimated.
     Unspecified,
-    /// Calculated from invoices or quotes, for five years or for another population.
+    /// Extrapolated from invoices or quotes.
     Projected,
     PartlyEstimated,
     Estimated,
@@ -36,14 +36,14 @@ impl CostConfidence {
     }
 }
 
-/// Components missing from a sum.
+/// The parts of the costs that a sum does not include.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct MissingCosts {
-    /// No one-off costs are stated.
+    /// Whether the one-off costs are missing.
     pub once: bool,
-    /// No yearly costs are stated.
+    /// Whether the yearly costs are missing.
     pub year: bool,
-    /// A unit price is excluded because the number of units is unknown.
+    /// Whether a price per unit is missing from the sum.
     pub units: bool,
 }
 
@@ -62,11 +62,11 @@ impl MissingCosts {
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct Amount {
     pub cents: u64,
-    /// Reliability of the least reliable component.
+    /// Reliability of the amount.
     pub sureness: CostConfidence,
     /// Whether the amount is a lower bound because a component is missing.
     pub at_least: bool,
-    /// The parts that are missing if `at_least` is set.
+    /// The costs that are missing from the amount.
     #[serde(default)]
     pub missing: MissingCosts,
 }
@@ -74,32 +74,34 @@ pub struct Amount {
 /// Yearly price per inhabitant, user or site.
 #[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct UnitPrice {
-    /// `per-inhabitant-year`, `per-user-year` or `per-site-year`.
+    /// What the price refers to: `per-inhabitant-year`, `per-user-year` or `per-site-year`.
     pub basis: String,
     /// The price of one unit.
     pub price: Amount,
 }
 
-/// Costs according to one publisher or adopter. Unspecified values are `null`.
+/// The costs that one publisher or adopter reports. Unspecified values are `null`.
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct Costs {
     /// One-off cost.
     pub once: Option<Amount>,
-    /// Yearly cost, including any price per inhabitant multiplied by this county's population.
+    /// Yearly cost, including any price per inhabitant. That price is multiplied by this county's
+    /// population.
     pub year: Option<Amount>,
-    /// One-off cost plus five times the yearly cost. From 100 euros upwards, the total is rounded
-    /// to a multiple of 100 euros.
+    /// Total cost over five years: the one-off cost plus five times the yearly cost. From 100 euros
+    /// upwards, it is rounded to a multiple of 100 euros.
     pub five_years: Option<Amount>,
-    /// Unit prices as stated. Prices per user or site are excluded from all sums.
+    /// The stated prices per inhabitant, user or site. Prices per user or site are excluded from
+    /// all sums.
     pub unit_prices: Vec<UnitPrice>,
     /// Rollout effort in person-days.
     pub effort_days: Option<u64>,
 }
 
-/// The amounts that several sources state for one component. Each county is one source.
+/// The range of amounts that different counties report for one type of cost.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct CostRange {
-    /// The median. For an even number of sources, the higher of the two middle amounts.
+    /// The upper median of the amounts, in cents.
     pub median_cents: u64,
     /// The lowest amount that is not an outlier.
     pub min_cents: u64,
@@ -107,25 +109,28 @@ pub struct CostRange {
     pub max_cents: u64,
     /// Reliability of the least reliable amount.
     pub sureness: CostConfidence,
-    /// Whether any amount is missing a component.
+    /// Whether the amounts are only lower bounds.
     pub at_least: bool,
-    /// The parts that are missing if `at_least` is set.
+    /// The costs that are missing from the amounts.
     #[serde(default)]
     pub missing: MissingCosts,
     /// Number of amounts, including outliers. At least 1.
     pub sources: u64,
     /// Number of amounts outside the range.
     pub outliers: u64,
-    /// The role of the source, if there is only one.
+    /// The only source of the amount; `null` if there are several sources.
     pub only: Option<CostSource>,
-    /// Whether this is calculated from the one-off and the yearly range. `sources` is then that of
-    /// the component with fewer sources, and 1 if a component is missing.
+    /// Whether the range is a total of one-off and yearly costs.
+    ///
+    /// For a total, `sources` is the smaller of the two source counts. It is 1 if one type of cost
+    /// is missing.
     #[serde(default)]
     pub is_total: bool,
 }
 
 impl CostRange {
-    /// Minimum number of sources for a median that no single source controls.
+    /// Minimum number of sources for a median. With fewer, a single source could dictate the
+    /// result.
     pub const MEDIAN_SOURCES: u64 = 3;
 
     /// Returns the median, if enough sources state an amount.
@@ -152,7 +157,7 @@ impl From<Amount> for CostRange {
     }
 }
 
-/// The role of a source of costs.
+/// Whether a reported cost comes from the publisher or from an adopter.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum CostSource {
@@ -160,59 +165,62 @@ pub enum CostSource {
     Adopter,
 }
 
-/// The reason why a figure is listed separately.
+/// The reason why a reported cost is doubtful.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum CostDoubt {
-    /// It is more than three times the median, or less than a third of it. Ranges exclude it.
+    /// The figure differs from the median by more than a factor of three. It is excluded from cost
+    /// ranges.
     Outlier,
-    /// There are only two figures, and one is more than three times the other.
+    /// The only two figures differ by more than a factor of three.
     Disputed,
-    /// Other sources state costs, but not this component. Ranges exclude it.
+    /// Only one adopter reports this type of cost. The figure is excluded from cost ranges.
     Unconfirmed,
 }
 
-/// A figure that other sources do not support.
+/// A reported figure that the other sources do not confirm.
 #[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct CostRemark {
-    /// Name of the source.
+    /// Name of the publisher that reported the figure.
     pub name: UntrustedText,
-    /// A cost basis such as `per-year`, or `person-days`.
+    /// What the figure measures: a cost basis such as `per-year`, or `person-days` for effort.
     pub basis: String,
-    /// Cents or person-days.
+    /// The reported figure, in cents or person-days depending on `basis`.
     pub value: u64,
     pub doubt: CostDoubt,
 }
 
-/// The amounts that a council paper proposes. An amount is `null` if the reports do not support
-/// one. It is not an upper limit.
+/// The budget proposed for a solution. Amounts without reliable data are `null`.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct ProposedBudget {
     pub once_cents: Option<u64>,
     pub year_cents: Option<u64>,
 }
 
-/// Costs according to all adopters, including former ones. The publisher's own figures count only
-/// while fewer than three adopters report costs, or if the adopters leave a component open.
+/// Summary of the costs that a solution's current and former adopters report.
+///
+/// The publisher's own figures are included while fewer than three adopters report costs. They also
+/// fill in any type of cost that no adopter reports.
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct CostSummary {
-    /// The population by which prices per inhabitant were multiplied; `null` if none was.
+    /// The population used to convert prices per inhabitant, if any.
     pub population: Option<u64>,
-    /// The figures of the publisher alone.
+    /// The costs according to the solution's publisher.
     pub publisher: Costs,
     /// One-off cost.
     pub once: Option<CostRange>,
     /// Yearly cost.
     pub year: Option<CostRange>,
-    /// `once` plus five times `year`, using the median of each if it has three or more sources.
+    /// Total cost over five years: `once` plus five times `year`. Each of the two contributes its
+    /// median if it has at least three sources.
     pub five_years: Option<CostRange>,
     /// The median price for each kind of unit.
     pub unit_prices: Vec<UnitPrice>,
     /// Rollout effort in person-days, without outliers.
     pub effort_days: Option<ReportedRange>,
-    /// Outliers and other unsupported figures, with their sources.
+    /// Outliers and other unconfirmed figures.
     pub remarks: Vec<CostRemark>,
-    /// Whether the entry is a document or data under a free licence, and has no known costs.
+    /// Whether the entry is a freely licensed document or data set with no known costs.
     pub is_free: bool,
     pub budget: ProposedBudget,
 }

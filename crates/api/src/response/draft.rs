@@ -15,7 +15,7 @@ pub struct DraftData {
     pub kind: String,
     /// Path relative to the home directory.
     pub path: String,
-    /// The file it was imported from; `null` for a template.
+    /// The file that the draft was imported from, if any.
     pub origin: Option<String>,
     /// Files stored alongside the draft, relative to the home directory.
     pub files: Vec<String>,
@@ -23,7 +23,7 @@ pub struct DraftData {
     pub open: Vec<String>,
     /// Changes since the previous import of the same file; `null` for a new draft.
     pub changes: Option<Vec<Difference>>,
-    /// Manual edits that conflict with the imported file and were preserved.
+    /// Manual edits that the import did not overwrite.
     pub kept: Vec<Difference>,
     pub problems: Vec<Problem>,
 }
@@ -32,7 +32,7 @@ pub struct DraftData {
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct DraftListData {
     pub items: Vec<DraftItem>,
-    /// Proposals that wait for approval, oldest first.
+    /// Proposed changes that wait for approval, oldest first.
     #[serde(default)]
     pub proposals: Vec<ProposalItem>,
 }
@@ -41,18 +41,19 @@ pub struct DraftListData {
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum DraftState {
-    /// There is no published entry for it yet.
+    /// The draft has no published entry yet.
     New,
     /// Differs from the published entry.
     Changed,
     /// Matches the published entry.
     Published,
-    /// It has errors and cannot be published.
+    /// The draft has errors and cannot be published.
     Invalid,
-    /// The entry was withdrawn. The draft is published again only if named explicitly.
-    Withdrawn,
-    /// A command such as `adopt` has since changed the entry. The draft is published only if named
+    /// The draft's entry was withdrawn. The draft is published again only if the user names it
     /// explicitly.
+    Withdrawn,
+    /// The draft is outdated, because a command such as `adopt` changed its entry. The draft is
+    /// published again only if the user names it explicitly.
     Overtaken,
 }
 

@@ -9,13 +9,12 @@ use crate::{InboxItem, Moment, Publisher, UntrustedText};
 /// Changes of entries, in the order in which this node stored them.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct EventsData {
-    /// Oldest first.
+    /// The changes, oldest first.
     pub items: Vec<EventItem>,
-    /// Unread notices about adopted entries. Notices are not part of the change log, so every
-    /// response repeats them.
+    /// All unread notices about adopted entries, regardless of the cursor.
     #[serde(default)]
     pub notices: Vec<EventItem>,
-    /// Number of the last change scanned. Use it as the cursor for the next request.
+    /// Cursor for the next request.
     pub next: u64,
 }
 
@@ -32,8 +31,7 @@ pub struct EventItem {
     pub reference: String,
     pub kind: String,
     pub publisher: Publisher,
-    /// Title of the entry; `null` if the entry has since been replaced or withdrawn. In that case
-    /// `version` and `state` are `null` too.
+    /// Title of the entry; `null` if the entry has since been replaced or withdrawn.
     pub title: Option<UntrustedText>,
     /// The publisher's version string.
     pub version: Option<UntrustedText>,
@@ -43,7 +41,7 @@ pub struct EventItem {
     pub state: Option<String>,
     /// Reason for a withdrawal.
     pub reason: Option<String>,
-    /// The message of a `notice`.
+    /// The inbox message, if this event is a `notice`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub notice: Option<InboxItem>,
 }

@@ -8,10 +8,10 @@ use super::costs::{Amount, CostRange, CostRemark, UnitPrice};
 use super::reported::ReportedRange;
 use crate::{AdoptionCounts, Day, Moment, UntrustedText};
 
-/// The value of a property, independent of language and output format.
+/// The typed value of one property of an entry. All strings are untrusted.
 ///
-/// The JSON form has no type tag. [`CompareData`](crate::CompareData) restores the types from the
-/// row keys. All strings are untrusted.
+/// The JSON form has no type tag. [`CompareData`](crate::CompareData) infers the type from the
+/// property's name.
 #[derive(Clone, Debug, PartialEq)]
 pub enum FactValue {
     Text(UntrustedText),
@@ -34,23 +34,22 @@ pub enum FactValue {
     Evidence(String),
     Amount(Amount),
     CostRange(CostRange),
-    /// Figures with the names of their sources.
+    /// Doubtful cost figures.
     CostRemarks(Vec<CostRemark>),
     UnitPrice(UnitPrice),
     /// A range of person-days.
     Effort(ReportedRange),
     Adoptions(AdoptionCounts),
-    /// A name and a count, written as `running:2` in JSON. The name is either `goals` or the state
-    /// of a strategy's measures.
+    /// A labelled count of a strategy's goals or measures, such as `goals:3` in JSON.
     Tally(String, u64),
-    /// An equivalent entry and the [reason](crate::Equivalence::why). In JSON, `why:county/slug`.
+    /// A reference to an equivalent entry, with the [reason](crate::Equivalence::why). In JSON, it
+    /// is written as `why:county/slug`.
     Equivalent {
         why: String,
         reference: String,
     },
     List(Vec<Self>),
-    /// Raw JSON. Used for fields whose type comes from the entry's schema, and for values that are
-    /// never displayed.
+    /// An untyped JSON value.
     Json(Value),
 }
 

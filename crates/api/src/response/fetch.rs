@@ -19,7 +19,7 @@ pub struct FetchData {
     /// SHA-256 of the list of files; `null` for an entry without files.
     pub manifest: Option<String>,
     pub dry_run: bool,
-    /// Sorted by path.
+    /// The asset's files, sorted by path.
     pub files: Vec<File>,
     /// Total size, counting identical files once.
     pub total_bytes: u64,

@@ -20,7 +20,8 @@ pub struct InboxData {
 /// A message, with the entry that it is about.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct InboxItem {
-    /// Id of the message, as accepted by `inbox read`. It changes when a new event occurs.
+    /// Id of the message, as accepted by `inbox read`. The id changes when there is a new event on
+    /// the same subject.
     pub id: String,
     pub what: InboxKind,
     /// `county/slug` of the entry that triggered the message.
@@ -30,14 +31,13 @@ pub struct InboxItem {
     pub about: Option<String>,
     /// Publisher of the entry.
     pub publisher: Option<Publisher>,
-    /// Time of the event. Blocks and requests for a vouch have no timestamp, so the start of the
-    /// current day is used for them.
+    /// Time of the event, or the start of today if the time is unknown.
     pub at: Moment,
     /// Title of the entry.
     pub title: Option<UntrustedText>,
-    /// The version that this county adopted. Not public unless the county published it.
+    /// The version that this county adopted.
     pub version_before: Option<UntrustedText>,
-    /// The version that its publisher offers now.
+    /// The version that the entry's publisher offers now.
     pub version_after: Option<UntrustedText>,
     /// What is new in `version_after`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -46,24 +46,24 @@ pub struct InboxItem {
     pub recall: Option<crate::RecallInfo>,
     /// Stage of an adoption.
     pub stage: Option<String>,
-    /// A detail whose meaning depends on `what`. It is one of:
+    /// Additional detail, such as the reason for a withdrawal. Its meaning depends on `what`:
     ///
     /// - the reason for a withdrawal
-    /// - the rule that a local entry violates
+    /// - the violated rule
     /// - the last day of maintenance
-    /// - the day on which a silent publisher last signed
-    /// - the reference of the continued entry
+    /// - the day of an inactive publisher's last signature
+    /// - the entry that a successor county took over
     /// - the source of a block, `charter` or `policy`
-    /// - the check digits of a publisher that asks for a vouch
+    /// - the check digits of an applicant
     pub reason: Option<String>,
-    /// Email addresses of the other adopters of an entry that is losing support.
+    /// Email addresses of the entry's other adopters, if the entry is losing support.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub other_users: Vec<UntrustedText>,
     /// Validation errors of a local entry.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub problems: Vec<Problem>,
-    /// Number of further messages from the same county that are held back. They appear when the
-    /// listed ones have been read.
+    /// Number of further messages from the same county that are not listed. They appear once the
+    /// listed messages have been read.
     #[serde(default)]
     pub more: u64,
     pub read: bool,
@@ -77,12 +77,11 @@ pub struct InboxItem {
 )]
 #[serde(rename_all = "snake_case")]
 pub enum InboxKind {
-    /// An entry in use was recalled, and the version in use is affected or unknown.
+    /// A recall may affect the version that this county uses.
     Recall,
     /// The charter or the local policy blocks an adopted entry or its publisher.
     Blocked,
-    /// Files that this county fetched or adopted may be forged: their publisher replaced its key
-    /// and has not reconfirmed them since.
+    /// This county has files that were published under a replaced key and may be forged.
     FilesUnconfirmed,
     /// The files of an adopted entry changed, but its version did not.
     FilesChanged,
@@ -100,30 +99,29 @@ pub enum InboxKind {
     MaintenanceEnding,
     /// The publisher of an adopted entry has signed nothing for 30 days.
     PublisherSilent,
-    /// A successor county continues an adopted entry.
+    /// An adopted entry has moved to the successor of its county.
     Continued,
     /// The county that publishes an adopted entry has a new identity.
     NewIdentity,
-    /// A recall names other versions than the one recorded as in use.
+    /// An adopted entry was recalled, but the version that this county uses is not affected.
     RecallOther,
-    /// A recall of an entry in use was lifted.
+    /// The recall of an entry that this county uses was lifted.
     AllClear,
-    /// An adoption in operation is due for confirmation.
+    /// This county must confirm that it still uses an adopted solution.
     ConfirmDue,
     /// An adopted entry has a new version.
     NewVersion,
-    /// A member recalled its entry for a product that this county uses without having adopted that
-    /// entry. Nothing proves that the member is the maker.
+    /// An unverified recall names a product that this county uses.
     RecallClaimed,
-    /// An adopted entry changed in more than its wording, without a new version number.
+    /// The content of an adopted entry changed without a new version number.
     Revised,
-    /// A member publishes, in its own name, software that this county uses as a mirror or product.
+    /// A member now publishes an entry for software that this county uses.
     MoveOffer,
-    /// A non-member asks for this county's vouch. Its name is only a claim.
+    /// A non-member asks this county to vouch for it. The applicant's name is unverified.
     VouchRequest,
     /// Another county has joined this county's support request.
     SameNeed,
-    /// An entry matches this county's request or offer, or a request has accepted the offer.
+    /// This county's support request or offer has a match or a response.
     Support,
     /// Another publisher adopted a local entry or updated its adoption.
     Adoption,

@@ -5,10 +5,11 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Day, UntrustedText};
 
-/// A publisher's warning against versions of its entry.
+/// A recall: a publisher's warning not to use certain versions of its entry.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct RecallInfo {
-    /// `county/slug` of the recalled entry. For a service, this may be the software that it runs.
+    /// Reference (`county/slug`) to the recalled entry. For a service, this may be the software
+    /// that it runs on.
     #[serde(rename = "ref")]
     pub reference: String,
     /// Title of the recalled entry, unless it has been withdrawn.
@@ -16,14 +17,14 @@ pub struct RecallInfo {
     /// Name of the publisher that signed the recall.
     pub by: UntrustedText,
     pub day: Day,
-    /// The affected versions; empty for all. A name may be a series or a range.
+    /// The recalled versions or version ranges. An empty list means all versions.
     pub versions: Vec<UntrustedText>,
-    /// `null` if the entry was withdrawn as recalled without an explanation.
+    /// The reason for the recall; `null` if the publisher gave no explanation.
     pub reason: Option<UntrustedText>,
-    /// `null` while the recall is in force.
+    /// The statement that lifted the recall; `null` while the recall is in force.
     pub all_clear: Option<AllClear>,
-    /// Whether it concerns another entry that claims to be the same product. Nothing proves that
-    /// its publisher speaks for the maker.
+    /// Whether the recall belongs to a different entry that only claims to describe the same
+    /// product. That entry's publisher may not be the product's maker.
     #[serde(default)]
     pub unverified: bool,
 }

@@ -26,59 +26,64 @@ pub struct ShowData {
     /// The files of an asset.
     #[serde(rename = "files_list")]
     pub files: Vec<File>,
-    /// The confirmed copies of the files; `null` without an audit in the last 30 days.
+    /// Number of members that store the files; `null` if not checked in the last 30 days.
     pub copies: Option<crate::Copies>,
     /// The counties that use the entry.
     pub adopters_list: Vec<Adopter>,
-    /// The counties that stopped using it.
+    /// The counties that stopped using the entry.
     #[serde(default)]
     pub ended_list: Vec<Adopter>,
     /// Reported costs.
     #[serde(default)]
     pub costs: CostSummary,
-    /// Offers to operate the solution, and papers about it.
+    /// Offers to operate the solution, and documents that help to procure it.
     #[serde(flatten)]
     pub sourcing: Sourcing,
     /// `county/slug` of another entry that is worth comparing with this one.
     pub alternative: Option<String>,
     pub evaluations_list: Vec<EvaluationInfo>,
-    /// Evaluations, pilots and feedback about the entry, newest first. Lists up to five for each
-    /// county.
+    /// Evaluations, pilots and feedback, newest first. At most five per county.
     pub judgements_list: Vec<JudgementInfo>,
-    /// For an asset, judgements of the services that use it. Only covers services run by the
-    /// asset's publisher or by an adopter.
+    /// Evaluations, pilots and feedback about services that use this asset. Only services operated
+    /// by the asset's publisher or an adopter count.
     #[serde(default)]
     pub service_judgements_list: Vec<JudgementInfo>,
-    /// Supporting evidence: `own-operation`, `piloted`, `adopted`, `evaluated`.
+    /// The kinds of evidence that the solution works: any of `own-operation`, `piloted`, `adopted`
+    /// and `evaluated`.
     pub evidence: Vec<String>,
     /// Cost and effort reported by adopters, if any.
     pub stated: Option<ReportedCosts>,
-    /// For a county, the most similar counties and their adoptions.
+    /// The most similar counties and their adoptions, if the entry is a county profile.
     pub similar_list: Vec<SimilarCounty>,
-    /// When another county is shown, its size relative to this node's county.
+    /// Size of the county relative to this node's county. Only set for county profiles.
     pub size: Option<CountySize>,
     /// For a strategy, its measures and the entries that implement them.
     pub measures_list: Vec<MeasureInfo>,
-    /// The entries that match an open support request, or the requests that match an open offer.
+    /// The matches for an open support request or offer.
     pub matches_list: Vec<crate::MatchInfo>,
-    /// For an open support request, the counties that have this need. If the request joins another
-    /// one, this describes the other.
+    /// The counties that share an open support request. If the request joins another one, this
+    /// describes the joined request.
     pub need: Option<crate::Need>,
-    /// For an asset, equivalent entries and URLs. Lists up to 20 entries for each reason of
-    /// equivalence (see `Equivalence::why`), and one entry per publisher.
+    /// Entries and URLs that describe the same asset.
+    ///
+    /// The list has at most one entry per publisher, and at most 20 entries for each value of
+    /// `Equivalence::why`.
     pub same_list: Vec<Equivalence>,
     /// All entries that describe the same product; `null` if this is the only one.
     #[serde(default)]
     pub solution: Option<crate::Solution>,
-    /// Recalls of the entry and, for a service, of the software that it runs. Those in force come
-    /// first. An all-clear is listed for 90 days. A use or mirror also lists unverified ones.
+    /// Recalls that may affect the entry, with active ones first. A lifted recall stays listed for
+    /// 90 days.
+    ///
+    /// For a service, recalls of its underlying software are included. For a third-party product or
+    /// a mirrored entry, unverified recalls are included.
     #[serde(default)]
     pub recalls: Vec<crate::RecallInfo>,
     /// Changes since the version that this county adopted; `null` unless requested.
     pub diff: Option<Vec<Difference>>,
     /// Versions seen by this node, newest first.
     pub versions: Vec<VersionInfo>,
-    /// The head that signs the entry.
+    /// The signed head of the catalog that contains the entry.
     pub signed: SigningHead,
 }
 
@@ -88,7 +93,8 @@ impl ShowData {
         self.adopters_list.iter().chain(&self.ended_list)
     }
 
-    /// Returns the most similar other county in the `rollout` or `operation` stage.
+    /// Returns the adopter that is most similar to this node's county. Only other counties that
+    /// operate or are rolling out the solution count.
     #[must_use]
     pub fn closest_adopter(&self) -> Option<&Adopter> {
         let distance = |adopter: &Adopter| adopter.distance.unwrap_or(f64::INFINITY);
@@ -99,15 +105,15 @@ impl ShowData {
             .min_by(|a, b| distance(a).total_cmp(&distance(b)))
     }
 
-    /// Returns the most significant judgement of each county, most significant first: failed
-    /// pilots, independent evaluations, other results of evaluations and pilots, then the rest.
-    /// Other judgements by the publisher's own county come last.
+    /// Returns each county's most significant evaluation, pilot or feedback.
+    ///
+    /// Failed pilots come first, followed by independent evaluations.
     #[must_use]
     pub fn findings(&self) -> Vec<&JudgementInfo> {
         self.partition_findings().0
     }
 
-    /// Returns the judgements that [`Self::findings`] leaves out.
+    /// Returns the evaluations, pilots and feedback that [`Self::findings`] omits.
     #[must_use]
     pub fn further_findings(&self) -> Vec<&JudgementInfo> {
         self.partition_findings().1
@@ -142,13 +148,13 @@ impl ShowData {
     }
 }
 
-/// Usage summary shown in entry lists.
+/// Summary of who uses an entry and what it costs, as shown in entry lists.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 #[serde(default)]
 pub struct Usage {
     /// Reported costs.
     pub costs: CostSummary,
-    /// Names of the counties that have it in operation, sorted.
+    /// Sorted names of the counties that operate the solution.
     pub used_by: Vec<UntrustedText>,
     /// The publisher's contact.
     pub contact: Option<ContactInfo>,
@@ -157,15 +163,15 @@ pub struct Usage {
     pub maintenance_ended: bool,
 }
 
-/// A measure of a strategy.
+/// A measure, which is one planned action in a county's strategy.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct MeasureInfo {
-    /// The part after `#` in a reference.
+    /// Id of the measure within its strategy.
     pub id: String,
     pub title: UntrustedText,
     /// `planned`, `running`, `done` or `dropped`.
     pub state: String,
-    /// Ids of the goals that it serves.
+    /// Ids of the strategy goals that the measure serves.
     pub goals: Vec<String>,
     pub budget_cents: Option<u64>,
     /// Entries that implement the measure, including pilots that refer to it.
@@ -184,7 +190,7 @@ pub struct RefInfo {
     pub state: Option<String>,
 }
 
-/// The office to contact. It is never a person.
+/// Contact details of an office.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ContactInfo {
     /// `county/slug` of the entry that contains the contact.
@@ -193,38 +199,38 @@ pub struct ContactInfo {
     /// Name of the office.
     pub role: UntrustedText,
     pub email: UntrustedText,
-    /// In international format.
+    /// Phone number in international format.
     pub phone: Option<UntrustedText>,
-    /// Never fetched by the node.
+    /// URL of the office's web page. The node never fetches it.
     pub url: Option<UntrustedText>,
 }
 
-/// An entry or URL that is equivalent to an asset.
+/// An entry or URL that describes the same asset.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Equivalence {
-    /// `county/slug`; `null` for a URL.
+    /// Reference (`county/slug`) to the equivalent entry; `null` if the equivalent is a URL.
     #[serde(rename = "ref")]
     pub reference: Option<String>,
-    /// Never fetched by the node.
+    /// The equivalent URL. The node never fetches it.
     pub url: Option<UntrustedText>,
-    /// `null` unless the entry is stored.
+    /// Title of the equivalent entry; `null` if this node does not store the entry.
     pub title: Option<UntrustedText>,
-    /// `null` for a URL.
+    /// Publisher of the equivalent entry; `null` if the equivalent is a URL.
     #[serde(default)]
     pub publisher: Option<Publisher>,
-    /// The side that declares the equivalence; `null` if only the repository matches.
+    /// Which entry declares the equivalence; `null` if the entries only share a repository.
     pub said_by: Option<DeclaredBy>,
-    /// Whether both have the same repository.
+    /// Whether the two entries have the same source repository.
     #[serde(default)]
     pub same_source: bool,
 }
 
 impl Equivalence {
-    /// Returns the strongest evidence for the equivalence:
+    /// Returns the reason for the equivalence.
     ///
     /// - `both`: both entries declare it.
     /// - `source`: the entries have the same repository.
-    /// - `this` or `other`: only that entry declares it.
+    /// - `this` or `other`: only one entry declares it.
     #[must_use]
     pub const fn why(&self) -> &'static str {
         match (self.said_by, self.same_source) {
@@ -236,7 +242,7 @@ impl Equivalence {
     }
 }
 
-/// The side that declares two entries equivalent. Equivalence is confirmed only if both do.
+/// Which of two entries declares that they are equivalent.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum DeclaredBy {
@@ -253,7 +259,7 @@ pub enum DeclaredBy {
 pub struct Link {
     /// Link relation type.
     pub rel: String,
-    /// Never fetched by the node.
+    /// Target of the link. The node never fetches it.
     pub url: UntrustedText,
     /// Text of the link.
     pub label: Option<UntrustedText>,
@@ -283,9 +289,9 @@ pub struct Experience {
     pub adoption_ref: String,
     /// SHA-256 of the adoption, 64 hex digits.
     pub digest: String,
-    /// Time of its last signed change.
+    /// Time of the last signed change to the adoption.
     pub updated: Option<Moment>,
-    /// The stages that it went through, the earliest first.
+    /// The stages that the adoption has gone through, earliest first.
     pub stages: Vec<StageDate>,
     /// Operating model, such as `it-provider`.
     pub operating_model: Option<String>,
@@ -293,14 +299,14 @@ pub struct Experience {
     pub contract: Contract,
     /// The adopter's public note, in Markdown.
     pub note: Option<UntrustedText>,
-    /// The adopter's costs. Only prices per inhabitant are scaled to this node's county.
+    /// The costs that the adopter reports. Prices per inhabitant use this county's population.
     pub costs: Costs,
     pub contact: Option<ContactInfo>,
     /// Lessons learned, in Markdown.
     pub lessons: Option<UntrustedText>,
     /// Why the adoption ended, such as `cost`.
     pub ended_reason: Option<String>,
-    /// `county/slug` of the replacement.
+    /// Reference (`county/slug`) to the entry that the county uses instead.
     pub replaced_by: Option<String>,
 }
 
@@ -323,23 +329,25 @@ pub struct EvaluationInfo {
     pub at: Moment,
 }
 
-/// A statement about an entry, made in an entry of another publisher.
+/// An evaluation, a pilot report or user feedback about an entry.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct JudgementInfo {
-    /// `county/slug` of the judgement.
+    /// `county/slug` of the evaluation, pilot or feedback.
     #[serde(rename = "ref")]
     pub reference: String,
     /// `evaluation`, `pilot` or `feedback`.
     pub kind: String,
     pub title: UntrustedText,
     pub publisher: Publisher,
-    /// `null` for feedback.
+    /// Lifecycle state of the evaluation or pilot; `null` for feedback.
     pub state: Option<String>,
     /// Time of the last signed change.
     pub at: Moment,
-    /// `false` if the author or its client is the publisher of the judged entry, or is in the same
-    /// county. Otherwise `true` for an evaluation, and `null` for other kinds. Other interests of
-    /// the author are unknown.
+    /// Whether the author is independent of the assessed entry's publisher.
+    ///
+    /// It is `false` if the author or commissioning party is that publisher or belongs to the same
+    /// county. Otherwise it is `true` for an evaluation, and `null` for a pilot or feedback. Other
+    /// conflicts of interest are not detected.
     pub independent: Option<bool>,
     /// For a pilot, its recommendation.
     pub recommendation: Option<String>,
@@ -349,7 +357,7 @@ pub struct JudgementInfo {
     pub responses: Option<u64>,
     /// Scores per criterion, from 1 (weak) to 5 (strong).
     pub scores: Map<String, Value>,
-    /// Shortened findings, lessons or summary.
+    /// An excerpt from the findings, lessons or summary.
     pub text: Option<UntrustedText>,
     /// For an evaluation, its limitations.
     pub limits: Option<UntrustedText>,
@@ -360,15 +368,15 @@ pub struct JudgementInfo {
     /// SHA-256 of the statement, 64 hex digits.
     #[serde(default)]
     pub digest: String,
-    /// Replies by the publisher of the judged entry.
+    /// Replies by the publisher of the assessed entry.
     pub replies: Vec<ReplyInfo>,
-    /// Number of further judgements from the same county that are not listed. Set on only one of
-    /// the county's judgements.
+    /// Number of further assessments from the same county that are not listed. Only one listed
+    /// assessment per county carries this number.
     #[serde(default)]
     pub more: u64,
 }
 
-/// A reply to a judgement.
+/// A reply to an evaluation, a pilot report or feedback.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ReplyInfo {
     /// `county/slug` of the reply.
@@ -386,9 +394,9 @@ pub struct SimilarCounty {
     pub distance: f64,
     /// Components of `distance`.
     pub parts: DistanceComponents,
-    /// `county/slug` of the entries that it currently adopts.
+    /// References (`county/slug`) to the entries that the county has adopted.
     pub adopted: Vec<String>,
-    /// Its size, compared with the county that is shown.
+    /// Size of the similar county relative to the shown county.
     pub size: Option<CountySize>,
 }
 
@@ -408,13 +416,13 @@ pub struct CountySize {
 /// The components of the distance between two counties.
 #[derive(Clone, Copy, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct DistanceComponents {
-    /// Distance in population.
+    /// Distance due to the difference in population.
     pub population: f64,
-    /// Distance in population density.
+    /// Distance due to the difference in population density.
     pub density: f64,
-    /// Distance for being in another Land.
+    /// Distance due to being in different federal states.
     pub land: f64,
-    /// Distance in rural type; `null` if the types are not comparable.
+    /// Distance due to different types of rural area; `null` if they are not comparable.
     pub rural_type: Option<f64>,
 }
 
@@ -423,9 +431,9 @@ pub struct DistanceComponents {
 pub struct Difference {
     /// The field, such as `version` or `costs[0].eur`.
     pub field: String,
-    /// `null` if the field was added.
+    /// The old value; `null` if the field was added.
     pub before: Option<UntrustedText>,
-    /// `null` if the field was removed.
+    /// The new value; `null` if the field was removed.
     pub after: Option<UntrustedText>,
 }
 
@@ -434,25 +442,25 @@ pub struct Difference {
 pub struct VersionInfo {
     /// The publisher's version string.
     pub version: Option<UntrustedText>,
-    /// Sequence number of the head that introduced it.
+    /// Sequence number of the catalog in which this version appeared.
     pub seq: u64,
-    /// When that head was issued.
+    /// Time at which this version of the entry was signed.
     pub at: Option<Moment>,
 }
 
-/// The head that signs an entry.
+/// The signed head of the catalog that contains an entry.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct SigningHead {
-    /// Epoch of the publisher's keys.
+    /// Epoch of the publisher's signing key.
     pub epoch: u64,
     pub seq: u64,
-    /// Digest of the head before; `null` for the first.
+    /// Digest of the preceding catalog head; `null` for the first head.
     pub prev: Option<String>,
     /// Merkle root of the catalog, 64 hex digits.
     pub root: String,
     /// Signing time.
     pub issued: Moment,
-    /// Number of other counties whose heads witness this one; `null` if not counted.
+    /// Number of other counties that confirm having seen this head, if counted.
     pub witnesses: Option<u64>,
 }
 

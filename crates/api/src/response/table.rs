@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::Document;
 use crate::{Difference, KnownSolution, Problem, UntrustedText};
 
-/// What the catalogs contain about a product.
+/// The results of looking up a product in the catalogs.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct KnownData {
     /// Matching solutions, best match first.
@@ -16,19 +16,19 @@ pub struct KnownData {
     pub own_adoption: Option<String>,
 }
 
-/// The report of importing an inventory.
+/// Result of importing a county's software inventory from a spreadsheet.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct TableImportData {
     pub dry_run: bool,
     pub sheets: Vec<TableSheet>,
-    /// The rows in table order, followed by the drafts whose rows have vanished.
+    /// The result for each row, followed by the drafts that no longer have a row.
     pub items: Vec<TableItem>,
 }
 
-/// How a sheet was read. A sheet without `columns` was skipped.
+/// A sheet of the imported spreadsheet. A skipped sheet has no columns.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct TableSheet {
-    /// Empty for a CSV file.
+    /// Name of the sheet. It is empty for a CSV file.
     pub name: UntrustedText,
     pub columns: Vec<TableColumn>,
 }
@@ -36,7 +36,7 @@ pub struct TableSheet {
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct TableColumn {
     pub heading: UntrustedText,
-    /// What the column was read as, such as `vendor`; `null` if it was not read.
+    /// The draft field for the column, such as `vendor`; `null` if the column was ignored.
     pub field: Option<String>,
 }
 
@@ -44,16 +44,18 @@ pub struct TableColumn {
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct TableItem {
     pub name: UntrustedText,
-    /// The cell that contains the name, such as `A17` or `Software!A17`; `null` for a vanished row.
+    /// The cell with the product's name, such as `A17` or `Software!A17`; `null` if the row was
+    /// removed.
     pub cell: Option<UntrustedText>,
     /// Slug of the draft; `null` if the row was refused or skipped.
     pub slug: Option<String>,
     pub outcome: TableOutcome,
     /// Changes to an existing draft.
     pub changes: Vec<Difference>,
-    /// Manual edits that conflict with the table and were preserved.
+    /// Manual edits that the import did not overwrite.
     pub kept: Vec<Difference>,
-    /// Why the row or some of its cells were left out. `file` is the cell and `key` its heading.
+    /// The reasons why the row or some of its cells were not imported. In each problem, `file` is
+    /// the cell and `key` is the column heading.
     pub problems: Vec<Problem>,
     pub known: Vec<KnownSolution>,
 }
@@ -66,7 +68,7 @@ pub enum TableOutcome {
     Changed,
     #[default]
     Unchanged,
-    /// Only the date of the yearly confirmation was renewed.
+    /// Only the draft's confirmation date was updated.
     Confirmed,
     /// The row needs no draft, for example because it repeats another row.
     Skipped,

@@ -22,16 +22,16 @@ use crate::{PlanSources, View, privacy};
 
 /// Prefix of the slugs of product adoptions.
 pub(crate) const PREFIX: &str = "nutzung";
-/// Maximum length of the name in a slug. Leaves room for the prefix and a number.
+/// Maximum length of the product name within a slug.
 const SLUG_NAME_BYTES_MAX: usize = 48;
 
-/// The product that a request is about.
+/// The product to adopt.
 pub(crate) struct Target {
-    /// The name is empty if it is unknown.
+    /// The product's name, URL and vendor. The name is empty if it is unknown.
     pub(crate) product: KnownRequest,
-    /// Our published adoption of it.
+    /// Our published adoption of the product, if there is one.
     pub(crate) before: Option<Entry>,
-    /// The stage of a new adoption, unless the request gives one.
+    /// The default stage for a new adoption.
     first_stage: &'static str,
     warnings: Vec<Warning>,
 }
@@ -46,7 +46,7 @@ fn complete(product: KnownRequest, other: KnownRequest) -> KnownRequest {
     }
 }
 
-/// Whether the possibly unnamed description `wanted` means the product `ours`.
+/// Whether `wanted` and `ours` describe the same product.
 fn means(wanted: &KnownRequest, ours: &KnownRequest) -> bool {
     if !wanted.name.is_empty() {
         return is_same(wanted, ours);
@@ -69,8 +69,8 @@ fn product_tree(product: &KnownRequest) -> Tree {
     Tree::Map(present.collect())
 }
 
-/// Returns the product that the request names by URL, by title, or by a reference to an adoption of
-/// it. Returns `None` if the request names an entry.
+/// Finds the product that `request` wants to adopt. Returns `None` if the request is about a
+/// catalog entry.
 ///
 /// # Errors
 ///
@@ -120,7 +120,8 @@ pub(crate) fn find(
     }))
 }
 
-/// Returns the product of a request without versions and tokens, and a warning for each cut.
+/// Returns the requested product without version numbers and access tokens. Also returns a warning
+/// for each shortened value.
 pub(crate) fn public_product(
     request: &AdoptRequest,
     url: Option<&str>,
@@ -143,7 +144,8 @@ pub(crate) fn public_product(
     (product, warnings)
 }
 
-/// Under the county's own domain, only an own development has a product page.
+/// Fails if `url` points to an internal installation rather than a public product page. The
+/// county's own domain counts as internal unless the county is the `vendor`.
 fn reject_internal(view: &View, url: &str, vendor: Option<&str>) -> Result<(), Failure> {
     let own = view.derived.publisher(&view.own());
     let own_domain = (own.and_then(|own| own.county()).map(County::slug))
@@ -156,7 +158,7 @@ fn reject_internal(view: &View, url: &str, vendor: Option<&str>) -> Result<(), F
     Ok(())
 }
 
-/// Returns the product URL in `input`, which may lack its scheme.
+/// Parses `input` as a product URL. The scheme is optional.
 pub(crate) fn parse_url(input: &str) -> Result<Option<String>, Failure> {
     if from_page_url(input).is_some() {
         return Ok(None);
@@ -177,8 +179,7 @@ pub(crate) fn parse_url(input: &str) -> Result<Option<String>, Failure> {
     Ok(Some(format!("https://{input}")).filter(|url| has_domain && scalar::is_url(url)))
 }
 
-/// Returns the readable entry that `input` refers to, and whether it is ours. The caller reports
-/// references that lead nowhere.
+/// Loads the adoption that `input` refers to. The `bool` says whether the adoption is ours.
 fn referenced_entry(
     reader: &Reader,
     view: &View,
@@ -211,7 +212,7 @@ fn referenced_entry(
     Ok(readable.map(|read| (subject.0 == view.own(), read.entry)))
 }
 
-/// Returns the entry of `leaf` if it is a live adoption.
+/// Loads the entry of `leaf` if it is an adoption.
 fn load_adoption(reader: &Reader, leaf: &Leaf) -> Result<Option<Entry>, Failure> {
     let Some((digest, _)) = leaf
         .entry()
@@ -223,7 +224,7 @@ fn load_adoption(reader: &Reader, leaf: &Leaf) -> Result<Option<Entry>, Failure>
     Ok(bytes.and_then(|bytes| Entry::parse(&bytes).ok()))
 }
 
-/// Returns our live adoptions of the products that `matches` accepts.
+/// Returns our published product adoptions for which `matches` returns `true`.
 fn own_adoptions(
     reader: &Reader,
     view: &View,
@@ -319,7 +320,7 @@ pub(super) fn plan(
     Ok((Plan::new(sources, view.clone(), next, change_set)?, planned))
 }
 
-/// Returns the name of a product that has a name, and an address or a vendor.
+/// Returns the product's name. Fails unless the product has a name and either a URL or a vendor.
 fn require_complete(product: &KnownRequest) -> Result<&str, Failure> {
     let missing = Failure::new(ErrorCode::MissingInput);
     match (product.name.is_empty(), &product.url) {
@@ -329,11 +330,11 @@ fn require_complete(product: &KnownRequest) -> Result<&str, Failure> {
     }
 }
 
-/// Returns the slugs that drafts of other products occupy.
+/// Returns the slugs that are taken by drafts about other products.
 ///
 /// # Errors
 ///
-/// `usage` if a draft of a similar product is unpublished. Publishing it would state the use twice.
+/// `usage` if an unpublished draft is about a similar product.
 fn drafted_slugs(sources: &PlanSources, product: &KnownRequest) -> Result<Vec<String>, Failure> {
     let (own, reader) = (sources.view().own(), &sources.store_view.reader);
     let mut occupied = Vec::new();
@@ -354,7 +355,7 @@ fn drafted_slugs(sources: &PlanSources, product: &KnownRequest) -> Result<Vec<St
     Ok(occupied)
 }
 
-/// Returns `nutzung-<name>`, with a number if that slug is taken.
+/// Returns an unused slug for a new product adoption.
 fn free_slug(reader: &Reader, view: &View, name: &str, taken: &[String]) -> Result<Slug, Failure> {
     let mut name = text::slugify(name);
     name.truncate(SLUG_NAME_BYTES_MAX);

@@ -37,30 +37,35 @@ use super::{DraftsFolder, update};
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::Repository;
 
-/// Number of days after which an import refreshes the date of an unchanged draft. Refreshing more
-/// often would make every node download the mirrored entries again.
+/// Number of days after which an unchanged draft gets a new import date. Each new date makes every
+/// node download the entry again.
 const REDATE_AFTER_DAYS: i32 = 90;
 
 /// Parameters of a mirror import.
 #[derive(Clone, Copy, Debug)]
 pub struct MirrorImport<'a> {
-    /// A folder, or a tar, tar.gz or zip archive.
+    /// Path of a folder, or of a tar, tar.gz or zip archive.
     pub path: &'a Path,
-    /// Name or URL of the directory, 1 to 100 characters.
+    /// Name or URL of the mirrored software directory, 1 to 100 characters.
     pub source: &'a str,
     /// Current state of our catalog.
     pub published: &'a MirrorsData,
-    /// Only report the changes, without writing them.
+    /// Whether to only report the changes, without writing them.
     pub dry_run: bool,
 }
 
-/// Creates, updates and delists the drafts of a source. Rejected files are listed in the response.
+/// Imports a directory of publiccode.yml files as drafts.
+///
+/// Software that has disappeared from the directory is marked as delisted.
 ///
 /// # Errors
 ///
-/// `usage` if the source name is invalid; `too_large`; `import_invalid` if the collection is
-/// damaged or has no usable file; `draft_invalid` if a mirrored draft is no longer valid TOML.
-/// Nothing is written in these cases.
+/// Nothing is written after any of these errors:
+///
+/// - `usage` if the source name is invalid
+/// - `too_large`
+/// - `import_invalid` if the folder or archive is damaged or has no usable file
+/// - `draft_invalid` if a mirrored draft is no longer valid TOML
 pub fn import(
     workspace: &DraftsFolder<'_>,
     request: &MirrorImport<'_>,
@@ -152,10 +157,10 @@ pub fn import(
     ))
 }
 
-/// Deletes the drafts mirrored from `source`. Call this after withdrawing their entries.
+/// Deletes the drafts that were mirrored from `source`. Call this after withdrawing their entries.
 ///
-/// `before` is the state of our catalog before that withdrawal. If an entry had been withdrawn even
-/// earlier, its draft is kept, so that a later import does not bring the entry back.
+/// `before` is our catalog before the withdrawal. Drafts of previously withdrawn entries are kept.
+/// This stops a later import from bringing those entries back.
 ///
 /// # Errors
 ///
@@ -191,10 +196,10 @@ fn candidates(
     (candidates, refused)
 }
 
-/// Keeps one file per repository: the one with the strongest [`Evidence`] of being the original. If
-/// files with different content tie, all of them are rejected.
+/// Keeps one file per repository: the one that is most likely the original.
 ///
-/// Release dates are ignored, because a fork can claim any date.
+/// Different files with equally strong [`Evidence`] are all rejected. Release dates are ignored,
+/// because a fork can claim any date.
 fn without_duplicates(
     candidates: Vec<Candidate>,
     drafts: &MirrorDrafts,
@@ -245,7 +250,7 @@ fn without_duplicates(
     chosen
 }
 
-/// Indications that a file is the original rather than a fork's copy, strongest first.
+/// Signs that a file is the original rather than a fork, strongest first.
 #[derive(Clone, Copy, Eq, Ord, PartialEq, PartialOrd)]
 struct Evidence {
     path_names_repository: bool,
@@ -267,10 +272,8 @@ impl Evidence {
     }
 }
 
-/// Returns the repositories of the rejected files, identified by each file's `url` line or path.
-///
-/// These repositories count as still present in the source. A typo upstream therefore does not
-/// remove an entry.
+/// Returns the repositories that are still listed in the source, but have an invalid file. Their
+/// entries are kept, so that a typo in the source does not remove an entry.
 fn still_listed(
     members: &[Member],
     refused: &[Problem],
@@ -292,7 +295,7 @@ fn still_listed(
     by_url.chain(by_path).collect()
 }
 
-/// Creates or updates the draft of a candidate.
+/// Creates or updates the draft for one imported file.
 fn import_candidate(
     drafts: &mut MirrorDrafts,
     candidate: Candidate,

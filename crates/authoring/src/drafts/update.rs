@@ -11,8 +11,7 @@ pub(super) struct MergeResult {
     pub(super) text: String,
     /// Changes applied to the draft.
     pub(super) changes: Vec<Difference>,
-    /// Fields in which a manual edit was kept instead of the imported value. In each difference,
-    /// the draft's value is the old one and the imported value is the new one.
+    /// The imported changes that were skipped because of manual edits.
     pub(super) kept: Vec<Difference>,
 }
 
@@ -23,10 +22,7 @@ impl MergeResult {
     }
 }
 
-/// Whether `draft` was imported from an earlier version of the same file.
-///
-/// Compares repository URLs, because the file has the same name in every project. Falls back to the
-/// source path only if either version lacks a URL.
+/// Whether `before` and `after` were imported from the same repository or file.
 pub(super) fn is_same_origin(draft: &str, before: &Imported, after: &Imported) -> bool {
     let from = |draft: &str| {
         draft
@@ -42,8 +38,7 @@ pub(super) fn is_same_origin(draft: &str, before: &Imported, after: &Imported) -
     }
 }
 
-/// Updates a draft to match the import `after`. `before` is the import from which the draft was
-/// generated.
+/// Applies the changes between the imports `before` and `after` to `draft`.
 ///
 /// # Errors
 ///
@@ -62,8 +57,7 @@ pub(super) fn update(
     )
 }
 
-/// Compares the generated drafts `before` and `after`, and applies the differences to `draft`. Keys
-/// that were edited manually are skipped.
+/// Applies the differences between `before` and `after` to `draft`. Skips manually edited keys.
 ///
 /// # Errors
 ///
@@ -121,9 +115,9 @@ pub(super) fn merge(
     })
 }
 
-/// Compares the values of two drafts. Amounts are reported in cents, as in entries.
+/// Returns the differences between two drafts. Amounts are in cents.
 ///
-/// If the sums of the costs differ, only they are reported, as fields such as `costs.per-year`.
+/// If the total costs differ, the totals are reported instead of the individual cost items.
 fn differences(mut before: Map<String, Value>, mut after: Map<String, Value>) -> Vec<Difference> {
     let sums = [&mut before, &mut after].map(|values| {
         let costs = values.get_mut("costs").and_then(Value::as_array_mut);
@@ -147,7 +141,7 @@ fn differences(mut before: Map<String, Value>, mut after: Map<String, Value>) ->
     Difference::between(&before, &after)
 }
 
-/// Removes the `# missing` placeholder lines for keys that the new import provides.
+/// Removes the `# missing` comments for the keys that `imported` fills in.
 fn remove_filled_placeholders(draft: &str, imported: &Imported) -> String {
     let is_filled = |line: &str| {
         let key = line

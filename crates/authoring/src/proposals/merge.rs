@@ -13,9 +13,9 @@ use super::store::Record;
 
 /// Number of hexadecimal digits in the fingerprint of a field.
 const HASH_DIGITS: usize = 12;
-/// Fingerprint key for the random value that identifies one rendering of a form.
+/// Key of the form's random ID in its fingerprint.
 const FORM: &str = "!form";
-/// Fingerprint key for a conflict that the form showed.
+/// Key of the displayed conflicts in a form's fingerprint.
 const CONFLICT: &str = "!conflict";
 /// Fingerprint key for an upload that the form showed.
 const UPLOAD: &str = "!upload";
@@ -27,7 +27,7 @@ pub(super) fn clean(value: &str) -> String {
     value.trim().replace("\r\n", "\n").replace('\r', "\n")
 }
 
-/// Cleans all values and drops the empty ones.
+/// Normalises all values and drops the empty ones.
 pub(super) fn clean_all(values: &Values) -> Values {
     let values = (values.iter()).map(|(name, value)| (name.clone(), clean(value)));
     values.filter(|(_, value)| !value.is_empty()).collect()
@@ -129,7 +129,7 @@ pub(super) fn apply(record: &mut Record, edit: &Edit) -> bool {
     before.0 != record.values || before.1 != record.conflicts
 }
 
-/// Returns the fingerprint for a form that shows `record`. `form` must be random.
+/// Returns a fingerprint of what the user sees in the form for `record`. `form` is a random ID.
 pub(super) fn seen(record: &Record, form: &str) -> String {
     let conflicts = record.conflicts.iter();
     let conflicts = conflicts.map(|it| format!(" {CONFLICT}:{}", conflict_hash(it)));

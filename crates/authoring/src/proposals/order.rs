@@ -38,10 +38,10 @@ use crate::{Announce, Authoring, DraftContext, PlanSources, problems, recall, vo
 
 /// Maximum length of a new slug before a number is appended.
 const STEM_MAX: usize = 48;
-/// Context key of a failure for the input that caused it.
+/// Error context key that names the invalid form input.
 const INPUT: &str = "form_input";
 
-/// The arguments of the command that carries out a proposal.
+/// The command that is run when a proposal is approved.
 #[derive(Debug)]
 enum Order {
     Publish(Vec<DraftText>),
@@ -67,11 +67,11 @@ impl Order {
     }
 }
 
-/// The effects of a proposal that are not part of its plan.
+/// Additional results of preparing a proposal.
 #[derive(Debug, Default)]
 struct Extras {
     warnings: Vec<Warning>,
-    /// Our adoption, the adopted entry and the version in use, for the private record.
+    /// The version in use, to be recorded privately: adoption slug, adopted entry and version name.
     version: Option<(Slug, EntryRef, Option<String>)>,
     table: Option<(TableImportData, PlannedImport)>,
     created: Option<Slug>,
@@ -81,7 +81,7 @@ struct Extras {
 pub(super) struct Prepared<N> {
     /// Slug of the entry that the proposal creates.
     pub(super) created: Option<String>,
-    /// Reads files from the proposal instead of the drafts folder.
+    /// A catalog writer that uses the proposal's files.
     authoring: Authoring<N>,
     order: Arc<Order>,
     plan: Plan,
@@ -143,7 +143,7 @@ impl<N: Announce> Planner<'_, N> {
         Ok((preview, prepared))
     }
 
-    /// Signs a proposal unless its plan has changed, then updates the local files.
+    /// Signs a proposal and updates the local files. Fails if the plan has changed.
     pub(super) fn sign(&self, prepared: Prepared<N>) -> Result<(), Failure> {
         let (authoring, order) = (prepared.authoring, prepared.order);
         if let Order::Withdraw(slug, reason) = &*order {
@@ -219,7 +219,7 @@ impl<N: Announce> Planner<'_, N> {
         }
     }
 
-    /// Runs the checks that need the plan, and collects the command's warnings.
+    /// Checks the planned `changes`, and adds any warnings to `extras`.
     fn check(
         &self,
         record: &Record,
@@ -340,7 +340,7 @@ pub(super) fn changed_since_preview() -> Failure {
     Failure::new(ErrorCode::ExpectationFailed).detail("preview")
 }
 
-/// Converts a planning error into a preview, with the error at its input if possible.
+/// Returns a preview that shows `failure`.
 pub(super) fn rejected(failure: Failure) -> Preview {
     if !failure.problems().is_empty() {
         return Preview {
@@ -362,7 +362,7 @@ pub(super) fn rejected(failure: Failure) -> Preview {
     }
 }
 
-/// Identifies the changes of a plan together with the entries that they replace.
+/// Returns a digest of the plan's changes and of the entries that they replace.
 fn fingerprint(sources: &PlanSources, plan: &Plan) -> Result<String, Failure> {
     let mut text = plan.digest.clone();
     for change in &plan.changes {
@@ -422,7 +422,8 @@ fn withdrawal(slug: &Slug, reason: &str) -> WithdrawRequest {
     }
 }
 
-/// The typed check digits identify the publisher, even if an impostor claims the same county.
+/// Builds the vouch command from the form `values`. Fails if the entered check digits are wrong.
+/// The digits rule out an impostor that claims the same county.
 fn vouch_order(sources: &PlanSources, values: &Values) -> Result<Order, Failure> {
     let (county, view) = (required(values, "county")?, sources.view());
     let known = vouch::resolve(&view, &county).map_err(|it| it.with(INPUT, "county"))?;
@@ -454,7 +455,7 @@ fn plan_confirmation(sources: &PlanSources, slug: &Slug, next: Position) -> Resu
     Plan::new(sources, view, next, change_set)
 }
 
-/// Applies the changed fields to the published entry, so that all others keep their exact values.
+/// Builds the command that publishes a new or edited entry.
 fn entry(
     sources: &PlanSources,
     record: &Record,
@@ -496,7 +497,7 @@ fn is_adoption_form(record: &Record, target: &Target) -> bool {
         )
 }
 
-/// Lets `adopt` set the subject, the stage and the dates, then applies the other changed fields.
+/// Builds the command that publishes an adoption.
 fn adoption(
     sources: &PlanSources,
     record: &Record,
@@ -583,7 +584,8 @@ fn adoption(
     publish(Kind::Adoption, &slug, draft)
 }
 
-/// Applies the rules of `adopt` to a product: no internal address, no version, no second adoption.
+/// Checks the product in a form with the same rules as the `adopt` command. Removes any version
+/// number from its name and URL.
 fn check_product(
     sources: &PlanSources,
     typed: &mut toml::Table,
@@ -648,7 +650,7 @@ fn publish(kind: Kind, slug: &Slug, mut draft: toml::Table) -> Result<Order, Fai
     Ok(Order::Publish(vec![drafts::named(slug.as_str(), text)]))
 }
 
-/// Returns the first of `name`, `name-2`, `name-3` and so on that no entry or draft has ever had.
+/// Returns a slug that has never been used, adding a number to `name` if necessary.
 fn free_slug(sources: &PlanSources, name: &str) -> Result<Slug, Failure> {
     let mut stem = slugify(&shorten(&slugify(name).replace('-', " "), STEM_MAX));
     if stem.is_empty() || stem.split('-').next() == Some(Kind::Vouch.name()) {

@@ -27,22 +27,23 @@ const TITLE_CHARS_MAX: usize = 120;
 
 #[derive(Debug, Default)]
 pub(super) struct Target {
-    /// Empty for a table.
+    /// Kind of the entry. Empty if the proposal imports a table.
     pub(super) kind: String,
     /// Our published entry.
     pub(super) entry: Option<Entry>,
-    /// The form values of `entry`, if the action edits them.
+    /// The form values of the published entry, if one is being edited.
     pub(super) values: Option<Values>,
     /// Initial values of a new entry.
     pub(super) defaults: Values,
-    /// Reference of the adopted entry, unless the adoption names a product.
+    /// Reference to the catalog entry being adopted, if any.
     pub(super) adopted: Option<String>,
-    /// The title to show if the values contain none.
+    /// The fallback title.
     name: String,
 }
 
 impl Target {
-    /// `created` is the slug that an interrupted approval chose for a new entry.
+    /// Looks up the entry that `action` applies to. `created` is the slug chosen by an interrupted
+    /// approval.
     pub(super) fn find(
         sources: &PlanSources,
         context: &Context<'_>,
@@ -118,7 +119,7 @@ impl Target {
         )
     }
 
-    /// Checks that the action applies to the entry.
+    /// Checks that `action` is allowed for this entry.
     fn check(&self, action: &Action) -> Result<(), Failure> {
         let schema = schema::by_name(&self.kind);
         let has_form = schema.is_some_and(|schema| schema.origin == Origin::Draft)
@@ -151,7 +152,7 @@ impl Target {
         })
     }
 
-    /// Looks up our adoption of an entry, or of the product that another adoption names.
+    /// Looks up our adoption of the entry or product that `reference` names.
     fn adoption(sources: &PlanSources, reference: &str) -> Result<Self, Failure> {
         let request = AdoptRequest {
             reference: reference.to_owned(),

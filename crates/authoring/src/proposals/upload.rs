@@ -21,15 +21,15 @@ const REQUEST_BYTES_MAX: u64 = 256 * MIB;
 const REQUEST_FILES_MAX: usize = 32;
 /// Maximum total size of the uploads of all proposals.
 const TOTAL_BYTES_MAX: u64 = 2048 * MIB;
-/// A stored file counts at least this much, which limits the number of files.
+/// Minimum quota usage of one file, in bytes. This limits the number of files.
 const FILE_COST_MIN: u64 = 256 * 1024;
 
-/// Returns the share of [`TOTAL_BYTES_MAX`] that a stored file takes.
+/// Returns the quota usage of a file, in bytes.
 pub(super) fn cost(size_bytes: u64) -> u64 {
     size_bytes.max(FILE_COST_MIN)
 }
 
-/// Derives a visible file name without folders from the name that a browser sent.
+/// Converts the name of an uploaded file into a safe file name.
 #[must_use]
 pub fn safe_file_name(sent: &str) -> String {
     let name = text::normalise(sent.rsplit(['/', '\\']).next().unwrap_or_default());
@@ -48,17 +48,18 @@ pub fn safe_file_name(sent: &str) -> String {
         .map_or_else(|| "_".to_owned(), |it| it.to_string())
 }
 
-/// The state that the limits of an upload depend on.
+/// The current disk usage of uploads.
 #[derive(Debug)]
 pub(super) struct Quota {
     pub(super) blobs: Arc<BlobStore>,
     /// Total size of all uploads in progress.
     pub(super) incoming: Arc<AtomicU64>,
-    /// Total cost of the stored uploads.
+    /// Quota usage of the stored uploads, in bytes.
     pub(super) stored: u64,
 }
 
-/// An upload in a temporary file. Dropping it deletes the file, unless a proposal has taken it.
+/// An upload in a temporary file, which is deleted on drop. The file is kept if a proposal has
+/// taken it.
 #[derive(Debug)]
 pub struct ReceivedFile {
     name: String,
@@ -112,7 +113,8 @@ impl ReceivedFile {
     ///
     /// # Errors
     ///
-    /// `too_large` if a limit is exceeded or the disk is almost full. The file must then be dropped.
+    /// `too_large` if a limit is exceeded or the disk is almost full. The file must then be
+    /// dropped.
     pub fn write(&mut self, bytes: &[u8]) -> Result<(), Failure> {
         let length = bytes.len() as u64;
         self.size += length;

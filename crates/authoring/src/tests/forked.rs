@@ -16,7 +16,7 @@ impl TestNode {
         self.authoring.publish(self.request()).await.unwrap().data
     }
 
-    /// Publishes the bus draft as an edit based on the entry with digest `base`.
+    /// Publishes a draft that is based on the entry with the digest `base`.
     async fn publish_on(&self, base: &str, slugs: &[&str]) -> PublishData {
         let mut request = self.request();
         request.drafts.retain(|draft| draft.slug == "buergerbus");
@@ -26,7 +26,7 @@ impl TestNode {
     }
 }
 
-/// Returns two copies of a home that has published one service, and that entry's digest.
+/// Returns two clones of a node, and the digest of their only entry.
 async fn clones() -> (TestNode, TestNode, String) {
     let [uelzen] = network(["uelzen"]);
     let published = uelzen.publish_bus("Bürgerbus").await;
@@ -148,7 +148,7 @@ async fn acknowledges_only_the_heads_that_were_shown() {
     );
 }
 
-/// Recovers the county on this machine, and returns the new epoch.
+/// Recovers `node` with new keys. Returns the restarted node and its new key generation.
 async fn recover(node: TestNode, sheet: &std::path::Path) -> (TestNode, u64) {
     let (home, folder) = (node.home(), node.stop().await);
     let sheet =
@@ -165,7 +165,7 @@ async fn recover(node: TestNode, sheet: &std::path::Path) -> (TestNode, u64) {
 }
 
 #[tokio::test]
-async fn node_refuses_to_plan_or_publish_after_county_has_moved() {
+async fn node_cannot_publish_after_recovery_elsewhere() {
     let (here, there, _) = clones().await;
     let (there, _) = recover(there, &here.folder.path().join("sheet.txt")).await;
     there.replicate_to(&here).await;
@@ -185,7 +185,7 @@ async fn node_refuses_to_plan_or_publish_after_county_has_moved() {
 }
 
 #[tokio::test]
-async fn request_fails_if_it_expects_an_earlier_epoch() {
+async fn expected_head_from_before_recovery_is_rejected() {
     let (here, there, _) = clones().await;
     let (there, epoch) = recover(there, &here.folder.path().join("sheet.txt")).await;
     let plan = async |expect: &str| {

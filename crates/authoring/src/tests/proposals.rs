@@ -31,7 +31,7 @@ const GUIDE: &[(&str, &str)] = &[
     ("files[0].role", "main"),
 ];
 
-/// A county whose staff edit in the browser.
+/// A test county that is edited through the web interface.
 struct Office {
     node: TestNode,
     proposals: Proposals,
@@ -51,7 +51,7 @@ fn new(kind: &str) -> Action {
     Action::New { kind: kind.into() }
 }
 
-/// Returns the form that is sent after `changes` were typed into `shown`.
+/// Returns the form data for the proposal `shown` after the user has entered `changes`.
 fn typed(shown: &Proposal, changes: &[(&str, &str)]) -> Edit {
     let mut values = shown.values.clone();
     values.extend((changes.iter()).map(|(name, value)| ((*name).into(), (*value).into())));
@@ -64,7 +64,7 @@ fn typed(shown: &Proposal, changes: &[(&str, &str)]) -> Edit {
     }
 }
 
-/// Returns the inputs that have errors.
+/// Returns the names of the invalid form inputs.
 fn errors(preview: &Preview) -> Vec<String> {
     let problems = preview.problems.iter();
     let errors = problems.filter(|it| it.level == kreisnetz_api::ProblemLevel::Error);
@@ -125,7 +125,7 @@ impl Office {
         self.runtime.block_on(self.node.replicate_to(&other.node));
     }
 
-    /// Sends a request. Names that begin with `chef` belong to approvers.
+    /// Runs `work` as a web request by `user`. Users whose names begin with `chef` are approvers.
     fn request<T>(
         &self,
         user: &str,
@@ -160,7 +160,7 @@ impl Office {
         self.request(user, &[], work)
     }
 
-    /// Saves a new proposal by `chef` and returns its id and its preview.
+    /// Saves a new proposal as an approver, and returns its id and its preview.
     fn propose(
         &self,
         action: &Action,
@@ -194,7 +194,7 @@ impl Office {
             .values
     }
 
-    /// Returns the privately recorded version of our only adoption.
+    /// Returns the software version that the county has privately recorded.
     fn version_in_use(&self) -> Option<String> {
         let view = self.node.authoring.sources.view();
         let (_, adoption) = view
@@ -346,7 +346,7 @@ fn adoption_moves_through_its_stages() {
 }
 
 #[test]
-fn product_follows_the_rules_of_adopt() {
+fn proposed_product_is_validated_like_adopt_command() {
     let [office] = offices(["uelzen"]);
     let product = |url| {
         [
@@ -491,7 +491,7 @@ fn concurrent_edits_merge_by_field() {
 }
 
 #[test]
-fn roles_and_four_eyes_are_enforced_and_logged() {
+fn approval_needs_second_person_and_is_logged() {
     let [mut office] = offices(["uelzen"]);
     office.four_eyes = true;
     let (id, preview) = office.propose(&new("asset"), GUIDE, &[("leitfaden.pdf", "%PDF")]);
@@ -536,7 +536,7 @@ fn roles_and_four_eyes_are_enforced_and_logged() {
 }
 
 #[test]
-fn change_after_the_preview_signs_nothing() {
+fn approval_fails_if_proposal_changed_after_preview() {
     let [office] = offices(["uelzen"]);
     office.publish_guide();
     let resave = |id: &str, values: &[(&str, &str)], files: &[(&str, &str)]| {

@@ -68,7 +68,7 @@ fn catalogs(node: &TestNode) -> QueryView {
     QueryView::from_node(&node.store_view, clock().now())
 }
 
-/// Stores a new identity with the given AGS, or a partner identity if `ags` is empty.
+/// Stores a new identity with the municipality code `ags`. An empty code creates a partner.
 async fn add_identity(node: &TestNode, ags: &str, name: &str) -> PublisherId {
     let network = node.store_view.membership().charter.network();
     let key = Entropy::system().unwrap().secret_key();
@@ -83,8 +83,7 @@ fn slugs(publishers: &[Publisher]) -> Vec<&str> {
     publishers.iter().map(|it| it.slug.as_str()).collect()
 }
 
-/// Returns three founders and a fourth county that they all vouch for. The first founder has
-/// received all vouches.
+/// Returns three founders and a fourth county that they all vouch for.
 async fn with_fourth_member() -> [TestNode; 4] {
     let nodes = network_founded_by(3, ["uelzen", "luechow-dannenberg", "coesfeld", "loerrach"]);
     for founder in &nodes[..3] {
@@ -99,7 +98,7 @@ async fn with_fourth_member() -> [TestNode; 4] {
 }
 
 #[tokio::test]
-async fn member_lapses_when_vouch_is_withdrawn() {
+async fn membership_ends_when_vouch_is_withdrawn() {
     let [uelzen, _luechow, _coesfeld, loerrach] = with_fourth_member().await;
     loerrach.write("buergerbus", SERVICE);
     let published = loerrach.authoring.publish(loerrach.request()).await;
@@ -140,7 +139,7 @@ async fn member_lapses_when_vouch_is_withdrawn() {
 }
 
 #[tokio::test]
-async fn reports_lapsing_members_when_a_vouch_is_displaced() {
+async fn plan_reports_membership_lost_to_displaced_vouch() {
     let nodes = with_fourth_member().await;
     let other = format!(
         "kind = \"vouch\"\ntitle = \"Bürgschaft\"\npublisher = \"{}\"\nclass = \"county\"\n\
@@ -178,7 +177,7 @@ async fn vouching_for_new_identity_replaces_the_old_vouch() {
 }
 
 #[tokio::test]
-async fn disputed_ags_is_marked_and_ambiguous() {
+async fn county_claimed_by_two_identities_is_ambiguous() {
     let nodes = network(["uelzen", "coesfeld"]);
     let (uelzen, coesfeld) = (&nodes[0], id(&nodes[1]));
     introduce(&nodes, uelzen).await;
@@ -252,7 +251,7 @@ async fn vouch_does_not_contain_the_subjects_name() {
 }
 
 #[tokio::test]
-async fn admission_is_recomputed_only_after_relevant_changes() {
+async fn membership_is_recomputed_only_after_relevant_changes() {
     let nodes = network_founded_by(2, ["uelzen", "luechow-dannenberg", "bernkastel-wittlich"]);
     let [uelzen, luechow, bernkastel] = &nodes;
     introduce(&nodes, uelzen).await;

@@ -13,24 +13,24 @@ use serde_bytes::ByteBuf;
 
 use crate::WriteError;
 
-/// Maximum size of a record, excluding its manifest.
+/// Maximum size of a retention record, excluding its manifest.
 const RECORD_BYTES_MAX: usize = 1_024;
 
 /// Reason for keeping the files of an asset.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Hash, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum RetentionReason {
-    /// Published by this node.
+    /// This node has published the asset.
     Own,
-    /// Adopted by this node.
+    /// This node's county uses the asset.
     Adopted,
-    /// This node is one of the asset's stewards.
+    /// This node was selected to keep a replica of the asset for the network.
     Stewarded,
-    /// Pinned by the operator.
+    /// The operator has asked to keep the asset.
     Pinned,
-    /// Being fetched. Expires after seven days.
+    /// A download of the asset was requested. This reason expires after seven days.
     Wanted,
-    /// The entry was removed or replaced, but `recover` may restore it.
+    /// The asset was removed or replaced. Its files are kept for a grace period.
     Retired,
 }
 
@@ -38,30 +38,27 @@ pub enum RetentionReason {
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct RetainedAsset {
     pub publisher: PublisherId,
-    /// Never empty.
+    /// The reasons for keeping the asset. There is always at least one.
     pub reasons: BTreeSet<RetentionReason>,
-    /// Bytes charged against the quotas. This is the total file size, but at least 4 KiB times the
-    /// number of files.
+    /// The asset's quota usage, in bytes.
     pub bytes: u64,
     /// Whether the SHA-256 sums in the manifest are correct. `None` until checked.
     pub valid: Option<bool>,
-    /// The entry of [`publisher`](Self::publisher) that most recently referenced the manifest.
+    /// Slug of the catalog entry that most recently referenced the asset.
     pub slug: Option<Slug>,
-    /// Unix time at which [`RetentionReason::Retired`] was added.
+    /// Unix time at which the asset was removed or replaced.
     pub retired: Option<u64>,
-    /// Whether the asset's entry was withdrawn with a request to erase it. Stays set if a different
-    /// entry reuses the slug.
+    /// Whether the publisher has asked for the asset to be erased.
     pub is_erased: bool,
 }
 
-/// Returns the bytes to charge against the quotas. Even an empty file takes a disk block and a line
-/// of the manifest.
+/// Returns the quota usage of `manifest`: its total size, but at least 4 KiB per file.
 pub(super) fn charged_bytes(manifest: &Manifest) -> u64 {
     manifest.bytes().max(manifest.files().len() as u64 * 4096)
 }
 
 impl RetainedAsset {
-    /// Whether the asset counts against the quotas. Own and pinned assets are exempt.
+    /// Whether the asset counts against the storage quotas. Our own and pinned assets are exempt.
     pub(super) fn counts_against_quota(&self) -> bool {
         !self.reasons.contains(&RetentionReason::Own)
             && !self.reasons.contains(&RetentionReason::Pinned)
@@ -85,9 +82,8 @@ pub(super) struct Record {
     pub(super) publisher: PublisherId,
 }
 
-/// Reads the manifest of a kept asset from a store's folder. The store need not be open.
-///
-/// Returns `None` if the manifest is missing, corrupt or lists a wrong checksum.
+/// Reads a manifest from the store in `folder` without opening the store. Returns `None` if the
+/// manifest is missing or invalid.
 ///
 /// # Errors
 ///
@@ -106,8 +102,8 @@ pub(super) fn record_path(folder: &Path, digest: &Digest) -> std::path::PathBuf 
     folder.join("kept").join(digest.to_string())
 }
 
-/// Reads all records. An unreadable record aborts startup, because otherwise the files of that
-/// asset would be garbage-collected.
+/// Reads the records of all retained assets. Fails if any record is unreadable. Skipping a record
+/// would let garbage collection delete the asset's files.
 pub(super) fn read_all(folder: &Path) -> Result<BTreeMap<Digest, RetainedAsset>, WriteError> {
     let mut retained = BTreeMap::new();
     for entry in fs::read_dir(folder).map_err(|error| WriteError::at(folder, error))? {

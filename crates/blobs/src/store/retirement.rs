@@ -13,7 +13,7 @@ use crate::WriteError;
 type Records = BTreeMap<Digest, RetainedAsset>;
 
 impl BlobStore {
-    /// Associates a kept manifest with a live entry and clears its erased flag.
+    /// Records which catalog entry `manifest` belongs to, and clears its erased flag.
     ///
     /// # Errors
     ///
@@ -31,7 +31,7 @@ impl BlobStore {
         })
     }
 
-    /// Records that the entry of a manifest was withdrawn for erasure.
+    /// Records that the publisher has asked for the asset to be erased.
     ///
     /// # Errors
     ///
@@ -40,12 +40,11 @@ impl BlobStore {
         self.update(manifest, |asset, _| asset.is_erased = true)
     }
 
-    /// Keeps the files of a removed entry for a grace period that starts at Unix time `now`. A
+    /// Keeps the files of a removed entry for a grace period that starts at `now` (Unix seconds). A
     /// running grace period is not restarted.
     ///
-    /// Returns `false` if this would exceed the publisher's quota for retired assets or the total
-    /// limit. Older retired assets are never evicted to make room, so that an attacker with a
-    /// stolen key cannot force their deletion.
+    /// Returns `false` if the files exceed a quota. Nothing is evicted, so an attacker cannot force
+    /// a deletion.
     ///
     /// # Errors
     ///
@@ -62,8 +61,8 @@ impl BlobStore {
         Ok(is_retired)
     }
 
-    /// Cancels the grace period of a manifest that is in use again. If that leaves no reason to
-    /// keep the manifest, adds [`RetentionReason::Wanted`].
+    /// Cancels the scheduled deletion of an asset that is in use again. An asset with no other
+    /// retention reason gets [`RetentionReason::Wanted`].
     ///
     /// # Errors
     ///
@@ -78,8 +77,8 @@ impl BlobStore {
         })
     }
 
-    /// Removes a manifest if its record satisfies `condition`, ignoring its retention reasons. The
-    /// next garbage collection deletes the unreferenced files.
+    /// Stops retaining an asset if `condition` returns `true`. Returns whether the asset was
+    /// discarded.
     ///
     /// # Errors
     ///
@@ -114,7 +113,7 @@ impl BlobStore {
                 && counted.map(|other| other.bytes).sum::<u64>() <= self.limits.total)
     }
 
-    /// Durably updates a record. Writes nothing if the record is missing or unchanged.
+    /// Updates an asset's record on disk, if the record exists.
     fn update(
         &self,
         manifest: &Digest,

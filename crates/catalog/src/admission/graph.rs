@@ -9,27 +9,27 @@ use super::members::{Admission, Membership, MembershipReason, Row};
 use super::profile::Profile;
 use super::rule::{MEMBERS_MAX, Tally, UnmetRequirement};
 
-/// The graph of effective vouches. Edges are indices into `nodes`.
+/// A graph with publishers as nodes and vouches as edges.
 pub(super) struct Graph {
-    /// Sorted by id.
+    /// The publishers, sorted by id. Edges are indices into this list.
     pub(super) nodes: Vec<Node>,
     pub(super) quorum: usize,
 }
 
 pub(super) struct Node {
     pub(super) id: PublisherId,
-    /// `None` if the inception is unknown, in which case the node has no edges.
+    /// The publisher's class and municipality code. `None` if its identity document is unknown.
     pub(super) profile: Option<Profile>,
-    /// Set for starting points and blocked publishers, whose status does not depend on vouches.
+    /// The publisher's status if it is independent of vouches, e.g. for a blocked publisher.
     pub(super) fixed_status: Option<MembershipReason>,
     pub(super) vouches_for: Vec<usize>,
 }
 
-/// The state of one node during a search.
+/// The vouches found so far for one publisher.
 #[derive(Clone, Default)]
 struct Support {
     tally: Tally,
-    /// One voucher per AGS, in order of admission.
+    /// Indices of the members that vouch for the publisher, one per county.
     vouchers: Vec<usize>,
     /// Number of vouchers at the time of admission. `None` if not admitted.
     admitted_with: Option<usize>,
@@ -84,9 +84,6 @@ impl Graph {
     }
 
     /// Returns the members without which `publisher` would lose its membership.
-    ///
-    /// Such a member appears in every chain of vouches that admits the publisher, so only one chain
-    /// is tested.
     pub(super) fn critical_vouchers(&self, publisher: &PublisherId) -> Vec<PublisherId> {
         let Ok(target) = self.nodes.binary_search_by_key(publisher, |node| node.id) else {
             return Vec::new();
@@ -107,11 +104,10 @@ impl Graph {
             .collect()
     }
 
-    /// Returns the members in order of admission, and each node's `Support`. Vouches by `ignored`
-    /// do not count.
+    /// Runs a breadth-first search for members. Returns their indices and each node's `Support`.
     ///
-    /// If `target` is set, the result is only complete enough to tell whether the target is
-    /// admitted.
+    /// The search skips the vouches of `ignored`, and stops once `target` is admitted. An early
+    /// stop leaves the result incomplete.
     fn search(&self, ignored: Option<usize>, target: Option<usize>) -> (Vec<usize>, Vec<Support>) {
         let mut supports = vec![Support::default(); self.nodes.len()];
         let mut members: Vec<usize> = (0..self.nodes.len())

@@ -11,34 +11,34 @@ use serde_bytes::ByteBuf;
 use super::terms::{Terms, Trustee};
 use super::version::{Charter, CharterError};
 
-/// Maximum size of an encoded chain. Beyond it, the oldest ancestors are dropped.
+/// Maximum size of an encoded charter history. The oldest versions are dropped to stay within it.
 pub const CHAIN_BYTES_MAX: usize = 16 * 1024 * 1024;
-/// Maximum amount by which a forked (rival) version's number may exceed the current version's
-/// number. Prevents former trustees from exhausting the version numbers.
+/// Maximum lead of a competing charter's version number over the current one.
+///
+/// The limit stops former trustees from using up all version numbers.
 const RIVAL_LEAD_MAX: u64 = 1 << 20;
 
-/// The current charter version and its known ancestors. May also hold a rival, i.e. a competing
-/// version from a fork.
+/// The history of a charter: the current version, its ancestors, and at most one competing version.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Chain {
     current: Charter,
-    /// Sorted by number and digest.
+    /// The earlier versions, sorted by number and digest.
     ancestors: Vec<Charter>,
     rival: Option<Charter>,
 }
 
-/// The approval of a charter version by the trustees of one of its predecessors.
+/// The trustees' signatures on a new charter version.
 #[derive(Clone, Debug)]
 pub struct Approval<'a> {
-    /// The version whose trustees are counted.
+    /// The charter version that the new one replaces.
     pub predecessor: &'a Charter,
-    /// The predecessor's trustees that have signed the new version.
+    /// The trustees that have signed the new version.
     pub signers: Vec<PublisherId>,
     /// Number of signers needed for a majority.
     pub needed: usize,
 }
 
-/// A charter file. Each byte string is a signed version.
+/// The serialised form of a charter file. Each byte string is one signed version of the charter.
 #[derive(Deserialize, Serialize)]
 struct ChainFile {
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -57,8 +57,8 @@ impl Deref for Chain {
 }
 
 impl Chain {
-    /// Creates the first version of a charter. It needs no signatures, because operators install it
-    /// manually.
+    /// Creates the first version of a network's charter. This version is unsigned. Operators
+    /// install it manually.
     ///
     /// # Errors
     ///
@@ -71,7 +71,7 @@ impl Chain {
         ))
     }
 
-    /// Creates a charter without trustees, for identities created before the network is founded.
+    /// Creates a placeholder charter without trustees, for use before the network is founded.
     ///
     /// # Panics
     ///
@@ -85,8 +85,10 @@ impl Chain {
         Self::found(network, terms).unwrap_or_else(|error| panic!("{name:?}: {error}"))
     }
 
-    /// Parses a charter file. Does not check that the current version is approved, because
-    /// proposals use the same format.
+    /// Parses a charter file.
+    ///
+    /// This does not check that the trustees have approved the current version. It therefore also
+    /// accepts proposals that still lack signatures.
     ///
     /// # Errors
     ///
@@ -100,11 +102,9 @@ impl Chain {
         Ok(Self::from_versions(parse(&file.current)?, ancestors, rival))
     }
 
-    /// Builds a chain from untrusted `versions`, starting from the trusted version whose digest is
-    /// `anchor`. Returns `None` if that version is missing.
+    /// Builds a chain from untrusted `versions`, starting at the trusted digest `anchor`.
     ///
-    /// Earlier versions are authenticated by their digests. Later versions are checked by
-    /// [`Self::extend`].
+    /// Returns `None` if no version has that digest.
     #[must_use]
     pub fn anchored(anchor: &Digest, versions: &[Charter]) -> Option<Self> {
         let trusted = versions.iter().find(|it| it.digest() == *anchor)?;
@@ -135,8 +135,7 @@ impl Chain {
         self.ancestors.iter().chain([&self.current])
     }
 
-    /// Returns the rival: a competing, approved version that forks from an earlier version of this
-    /// chain. The rival is cleared once the chain includes a descendant of it.
+    /// Returns the competing charter version, if the history has forked.
     #[must_use]
     pub const fn rival(&self) -> Option<&Charter> {
         self.rival.as_ref()
@@ -153,12 +152,10 @@ impl Chain {
         self.versions().rev().map(Charter::digest)
     }
 
-    /// Returns the versions to send to a peer that has `peer_versions` and their ancestors.
+    /// Returns the charter versions that a peer is missing, given the versions that it has.
     ///
-    /// Descendants of `peer_versions` come first, in ascending order. Versions from merged branches
-    /// follow. If there are no descendants, the result is empty.
-    ///
-    /// If `peer_versions` is empty, returns all versions.
+    /// An empty `peer_versions` selects all versions. Otherwise, the result is empty unless this
+    /// chain continues the peer's history.
     pub fn missing(&self, peer_versions: &[Digest]) -> impl Iterator<Item = &Charter> + use<'_> {
         let mut known: BTreeSet<Digest> = peer_versions.iter().copied().collect();
         for version in self.versions().rev() {
@@ -184,9 +181,10 @@ impl Chain {
         descendants.into_iter().chain(others)
     }
 
-    /// Returns a chain that ends in a new, unsigned version. The new version's predecessors are the
-    /// current version, the rival, and the current version of `merged`. If this chain has no
-    /// trustees, the new version founds the network instead.
+    /// Returns a copy of the chain with a new, unsigned charter version that has `terms`.
+    ///
+    /// To merge two charters, pass the second one as `merged`. The new version also succeeds any
+    /// competing version.
     ///
     /// # Errors
     ///
@@ -211,9 +209,8 @@ impl Chain {
         Ok(Self::from_versions(proposal, known.cloned(), None))
     }
 
-    /// Whether [`Self::propose`] could have produced the current version. Returns `false` if the
-    /// version has an unknown field, an unknown predecessor or a wrong number, or if it unblocks an
-    /// entry. Trustees should not sign such a version.
+    /// Whether the current version is a valid result of [`Self::propose`]. Trustees should check
+    /// this before signing.
     #[must_use]
     pub fn is_well_formed_proposal(&self) -> bool {
         let predecessors: Vec<&Charter> = self.known_predecessors(&self.current).collect();
@@ -242,7 +239,7 @@ impl Chain {
         Ok(())
     }
 
-    /// Returns the signatures of the current version, for each known predecessor.
+    /// Returns the trustees' approvals of the current version, one per preceding version.
     #[must_use]
     pub fn approvals(&self) -> Vec<Approval<'_>> {
         self.known_predecessors(&self.current)
@@ -254,12 +251,10 @@ impl Chain {
             .collect()
     }
 
-    /// Adds the acceptable `versions` to the chain. Returns whether the chain changed.
+    /// Adds the `versions` that the trustees have approved. Returns whether the chain changed.
     ///
-    /// A version is accepted if the current trustees have approved it.
-    ///
-    /// An approved version that forks from an earlier version only becomes the
-    /// [rival](Self::rival). Switching to it would let former trustees rewrite history.
+    /// A fork of an older version is only recorded as the [rival](Self::rival). This stops former
+    /// trustees from rewriting history.
     pub fn extend(&mut self, versions: impl IntoIterator<Item = Charter>) -> bool {
         let mut offered: Vec<Charter> = versions.into_iter().collect();
         offered.sort_by_key(|version| (version.number(), version.digest()));
@@ -307,8 +302,7 @@ impl Chain {
         is_changed
     }
 
-    /// Builds a chain from the ancestors of `current` in `known`. If a version occurs several
-    /// times, keeps the first copy.
+    /// Builds a chain from `current` and its ancestors in `known`.
     fn from_versions(
         current: Charter,
         known: impl IntoIterator<Item = Charter>,

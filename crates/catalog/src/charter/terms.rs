@@ -11,12 +11,12 @@ pub const TRUSTEES_MAX: usize = 32;
 /// Maximum number of addresses of one trustee.
 pub const ADDRESSES_MAX: usize = 8;
 
-/// A publisher whose root keys approve the next version of the charter.
+/// A publisher that may sign changes to the charter.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Trustee {
-    /// The charter embeds the inception, so that a chain can be verified on its own.
+    /// The trustee's identity, including its root keys.
     pub identity: Arc<Identity>,
-    /// Multiaddresses of the trustee's node, which new nodes dial first. Not validated.
+    /// Multiaddresses of the trustee's node, used for bootstrapping. Not validated.
     pub addresses: Vec<String>,
 }
 
@@ -26,7 +26,7 @@ impl Trustee {
         self.identity.publisher()
     }
 
-    /// Returns the trustee's AGS. A partner has none.
+    /// Returns the trustee's municipality code (AGS), or `None` for a partner organisation.
     #[must_use]
     pub fn ags(&self) -> Option<Ags> {
         self.identity.ags()
@@ -38,18 +38,18 @@ impl Trustee {
 pub struct Terms {
     /// Name of the network, for display: 1 to 100 bytes without control characters.
     pub name: String,
-    /// The trustees. A [`Charter`](super::Charter) keeps them sorted by id and free of duplicates.
+    /// The trustees, sorted by id once they are part of a [`Charter`](super::Charter).
     pub trustees: Vec<Trustee>,
     /// Former trustees. They remain members without needing vouches.
     pub former_trustees: BTreeSet<PublisherId>,
     /// Publishers that are never members.
     pub blocked: BTreeSet<PublisherId>,
-    /// Entries whose content no node may store. Their leaves remain in the catalog.
+    /// Entries whose content no node may store.
     pub blocked_entries: BTreeSet<(PublisherId, Slug)>,
 }
 
 impl Terms {
-    /// Returns the publishers that need no vouches: trustees and former trustees.
+    /// Returns the current and former trustees. They are members without needing vouches.
     pub fn starting_points(&self) -> impl Iterator<Item = PublisherId> + '_ {
         let trustees = self.trustees.iter().map(Trustee::publisher);
         trustees.chain(self.former_trustees.iter().copied())
@@ -61,14 +61,15 @@ impl Terms {
         self.trustees.iter().find(|it| it.publisher() == *publisher)
     }
 
-    /// Whether this specific entry is blocked. Ignores blocks of entire publishers.
+    /// Whether the entry is on the charter's list of blocked entries. Does not check whether the
+    /// whole publisher is blocked.
     #[must_use]
     pub fn blocks_entry(&self, publisher: &PublisherId, slug: &Slug) -> bool {
         !self.blocked_entries.is_empty()
             && self.blocked_entries.contains(&(*publisher, slug.clone()))
     }
 
-    /// Adds a trustee, or replaces its addresses.
+    /// Adds or replaces a trustee.
     pub fn add_trustee(&mut self, trustee: Trustee) {
         self.remove_trustee(&trustee.publisher());
         self.former_trustees.remove(&trustee.publisher());
@@ -90,8 +91,7 @@ impl Terms {
         self.blocked.insert(publisher);
     }
 
-    /// Adds the trustees, starting points and blocks of `other`. Keeps the name from `self`.
-    /// Trustees that appear in both charters keep their addresses from `self`.
+    /// Adds the trustees and blocklists of `other`. In a conflict, `self` takes precedence.
     pub fn merge(&mut self, other: &Self) {
         for trustee in &other.trustees {
             if self.trustee(&trustee.publisher()).is_none() {

@@ -16,9 +16,10 @@ use serde_bytes::ByteBuf;
 
 use super::terms::{ADDRESSES_MAX, TRUSTEES_MAX, Terms, Trustee};
 
-/// Maximum size of a signed version. Fits in one frame.
+/// Maximum size of a signed charter version. A version of this size fits in one network frame.
 pub const CHARTER_BYTES_MAX: usize = 240 * 1024;
-/// Maximum size of an unsigned version, leaving space for all signatures.
+/// Maximum size of a charter version without its signatures. The limit leaves room for all
+/// signatures.
 const UNSIGNED_BYTES_MAX: usize = 160 * 1024;
 const PREDECESSORS_MAX: usize = 3;
 const NAME_BYTES_MAX: usize = 100;
@@ -28,16 +29,16 @@ const VERSION: u64 = 1;
 /// Error creating or parsing a charter.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum CharterError {
-    /// Not a `COSE_Sign` with a charter as its payload, or not a list of them.
+    /// The input is not a valid COSE encoding of a charter.
     #[error("not a charter: {0}")]
     Cose(#[from] CoseError),
-    /// A later version of the format, which is not the sender's fault.
+    /// The charter format is too new for this software. The sender is not at fault.
     #[error("charter format {0} needs a newer kreisnetz")]
     UnknownVersion(u64),
     /// The named field is invalid.
     #[error("invalid charter field `{0}`")]
     InvalidField(&'static str),
-    /// An embedded inception is invalid.
+    /// The identity document of a trustee is invalid.
     #[error("a trustee's identity is invalid: {0}")]
     Trustee(#[from] IdentityError),
     /// Charters of different networks cannot be combined.
@@ -50,13 +51,13 @@ pub enum CharterError {
     /// the entry.
     #[error("a blocked entry cannot be unblocked")]
     UnblocksEntry,
-    /// A key does not belong to a trustee of a preceding version, or too few keys were given.
+    /// No signing key was given, or a key does not belong to a trustee.
     #[error("the keys do not belong to an eligible trustee")]
     NotATrustee,
 }
 
 impl CharterError {
-    /// Whether the charter, or an inception in it, has a later format.
+    /// Whether parsing failed because the data uses a newer format than this software supports.
     #[must_use]
     pub const fn needs_newer_version(&self) -> bool {
         matches!(
@@ -127,9 +128,9 @@ impl Payload {
     }
 }
 
-/// One version of the charter, with any number of signatures. Cheap to clone.
+/// One version of the charter, with its signatures. Cheap to clone.
 ///
-/// Signatures are only meaningful relative to a predecessor. See [`Self::is_approved_by`].
+/// Use [`Self::is_approved_by`] to verify the signatures.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Charter(Arc<Parsed>);
 
@@ -187,11 +188,12 @@ impl Charter {
         Self::parse(&bytes)
     }
 
-    /// Parses a version and verifies the embedded inceptions. Unknown fields are ignored.
+    /// Parses a charter version and verifies the identity documents of its trustees. Unknown fields
+    /// are ignored.
     ///
     /// # Errors
     ///
-    /// Fails if the version is malformed, exceeds a limit or uses a later format.
+    /// Fails if the version is malformed, exceeds a limit or uses a newer format.
     pub fn parse(bytes: &[u8]) -> Result<Self, CharterError> {
         // Signatures with unknown algorithms are skipped, so only an unknown format version is an
         // error here.
@@ -235,19 +237,19 @@ impl Charter {
         })))
     }
 
-    /// Returns the `COSE_Sign`.
+    /// Returns the version and its signatures, encoded as a `COSE_Sign` structure.
     #[must_use]
     pub fn bytes(&self) -> &[u8] {
         &self.0.bytes
     }
 
-    /// Returns the payload digest, which identifies the version regardless of its signatures.
+    /// Returns the digest that identifies this version. It does not cover the signatures.
     #[must_use]
     pub fn digest(&self) -> Digest {
         self.0.digest
     }
 
-    /// Returns the check digits that operators compare before installing a charter manually.
+    /// Returns the charter's check digits, a short fingerprint for manual comparison.
     #[must_use]
     pub fn check_digits(&self) -> CheckDigits {
         check_digits(self.0.digest.as_bytes())
@@ -258,8 +260,7 @@ impl Charter {
         self.0.network
     }
 
-    /// Returns the version number. The first version is 1. Each later version is one higher than
-    /// its highest predecessor.
+    /// Returns the version number, starting at 1.
     #[must_use]
     pub fn number(&self) -> u64 {
         self.0.number

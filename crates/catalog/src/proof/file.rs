@@ -11,9 +11,10 @@ use crate::{HeadRelation, InclusionPath, Leaf, Neighbours, VerifiedWitness, WITN
 /// The supported format version.
 const VERSION: u64 = 1;
 
-/// CBOR `{v, head, kind, leaf, path, slug, entry, inception, witnesses}`. A proof of absence has
-/// `neighbours` instead of `leaf`, `path` and `entry`. A proof of withdrawal omits `entry`. Heads,
-/// inceptions, leaves and entries are embedded as the exact bytes that were signed or hashed.
+/// The serialised form of a proof, a CBOR map.
+///
+/// A proof of absence has `neighbours` instead of `leaf`, `path` and `entry`. A proof of withdrawal
+/// omits `entry`. Signed or hashed data is embedded byte for byte.
 #[derive(Debug, Deserialize, Serialize)]
 pub(super) struct ProofFile {
     v: u64,
@@ -38,7 +39,7 @@ enum Kind {
     Proof,
 }
 
-/// A witness and the inception of its author.
+/// A county's identity and its evidence that it has seen the catalog.
 #[derive(Debug, Deserialize, Serialize)]
 pub(super) struct WitnessRecord {
     pub(super) witness: ByteBuf,
@@ -128,8 +129,7 @@ impl ProofFile {
     }
 }
 
-/// Selects up to [`PROOF_WITNESSES_MAX`] witnesses. Prefers witnesses that contradict the head, and
-/// after those the earliest. The result is sorted by publisher.
+/// Selects up to [`PROOF_WITNESSES_MAX`] witnesses, preferring contradicting and then older ones.
 fn select_witnesses(
     mut candidates: Vec<(HeadRelation, VerifiedWitness, Identity)>,
 ) -> Vec<WitnessRecord> {

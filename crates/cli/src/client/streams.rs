@@ -23,10 +23,10 @@ use tokio::sync::{mpsc, watch};
 use super::{Client, http_request, malformed_response, read_body};
 
 const UPLOAD_CHUNK_BYTES: usize = 128 * 1024;
-/// Maximum length of a line in a streamed response, enough for 10,000 files with their digests.
+/// Maximum length of a line in a streamed response. It fits 10,000 files with their digests.
 const LINE_BYTES_MAX: usize = 16 * 1024 * 1024;
 
-/// All methods fail like [`Client::call`].
+/// Streaming requests. These methods return the same errors as [`Client::call`].
 #[allow(clippy::missing_errors_doc)]
 impl Client {
     /// Starts downloading a bundle.
@@ -66,7 +66,7 @@ impl Client {
         Ok(ChunkReader::new(chunks))
     }
 
-    /// Plans or performs a fetch, reporting to `progress`.
+    /// Asks the node to fetch an asset's files, and reports to `progress`.
     pub async fn fetch(
         &self,
         request: &FetchRequest,
@@ -102,8 +102,7 @@ impl Client {
     }
 }
 
-/// Forwards a response body to a queue. If the body is cut off, the last item is the error
-/// `truncated`.
+/// Forwards a response body to a channel. Sends the error `truncated` if the body ends early.
 fn receive(mut body: Incoming, truncated: Failure) -> mpsc::Receiver<Chunk> {
     let (sender, receiver) = chunks::channel();
     tokio::spawn(async move {
@@ -129,8 +128,7 @@ fn read_frame(file: &mut File, sent: &AtomicU64) -> io::Result<Option<Frame<Byte
     Ok((length > 0).then(|| Frame::data(bytes.into())))
 }
 
-/// Returns the next line of `body`. `buffer` keeps any bytes that were read past the end of the
-/// line.
+/// Reads the next line of `body`. Leftover bytes stay in `buffer`.
 async fn read_line(body: &mut Incoming, buffer: &mut Vec<u8>) -> Result<Option<Vec<u8>>, Failure> {
     loop {
         if let Some(end) = buffer.iter().position(|byte| *byte == b'\n') {

@@ -172,10 +172,9 @@ async fn confirm(
     Ok(planned.entry)
 }
 
-/// Fetches an entry's files before the adoption is signed, and writes them to `to` if given.
+/// Fetches the files of the entry to adopt, and writes them to `to` if given.
 ///
-/// The node would also fetch them by itself, but without reporting progress. Returns the digest of
-/// the planned adoption and the fetch result, or `None` if no files are needed.
+/// Returns the plan's digest and the fetch result, or `None` if no files are needed.
 async fn fetch_files(
     session: &mut Session<'_>,
     client: &Client,
@@ -231,7 +230,7 @@ async fn fetch_files(
     Ok(Some((plan.entry, fetched)))
 }
 
-/// Fails if the entry was withdrawn, since `--to` would then silently write nothing.
+/// Fails if the entry `reference` was withdrawn.
 async fn reject_withdrawn(client: &Client, reference: &str) -> Result<(), Failure> {
     let request = ShowRequest {
         reference: reference.to_owned(),
@@ -274,7 +273,7 @@ fn render_with(data: &AdoptData, files_key: &str, screen: &Screen) -> String {
     out + &next_hint(screen, "adopt-next", &Args::default())
 }
 
-/// Renders the optional details that the adoption will make public, such as note and costs.
+/// Renders the optional details that the adoption will make public, such as costs.
 fn render_disclosures(request: &AdoptRequest, screen: &Screen) -> String {
     let days = request.effort_days.map(|days| days.to_string());
     let procurement = (request.procurement.as_deref())

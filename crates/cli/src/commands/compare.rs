@@ -22,13 +22,13 @@ use crate::render::screen::{Layout, Screen};
 use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
 
-/// Rows that are too wide for a terminal. They remain available in `show` and in spreadsheets.
+/// Keys of the rows that are too wide for a terminal.
 const WIDE_ROWS: [&str; 3] = ["publisher", "used_by", "contact"];
 
-/// Maximum number of entries in a council paper.
+/// Maximum number of entries in a briefing paper for the county council.
 const PAPER_ENTRIES_MAX: usize = 4;
 
-/// Rows to keep when comparing solutions in a short terminal, most important first.
+/// Keys of the comparison rows, most important first.
 const ROW_PRIORITY: [&str; 14] = [
     "mirrored_from",
     "title",
@@ -46,8 +46,7 @@ const ROW_PRIORITY: [&str; 14] = [
     "accessibility",
 ];
 
-/// Rows with the publisher's own costs. They are dropped first, because the cost range rows already
-/// include them.
+/// Keys of the rows that show the publisher's own costs.
 const PUBLISHER_COST_ROWS: [&str; 3] = ["five_years", "once", "year"];
 
 /// Minimum number of rows, regardless of terminal height.
@@ -124,8 +123,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: CompareArgs) -> Result<
     Ok(0)
 }
 
-/// Renders the comparison and the number of equal rows. On a terminal, drops rows until the output
-/// fits, so that the headings stay visible.
+/// Renders the comparison table. Drops rows that do not fit on the terminal.
 #[must_use]
 pub fn render(response: &ApiResponse<CompareData>, screen: &Screen) -> String {
     let data = &response.data;
@@ -155,7 +153,7 @@ pub fn render(response: &ApiResponse<CompareData>, screen: &Screen) -> String {
     out
 }
 
-/// Rows with a higher rank are dropped first.
+/// Returns a sort key for a row. Rows that sort last are dropped first.
 fn drop_order(key: &str) -> (bool, usize) {
     let position = ROW_PRIORITY.iter().position(|important| *important == key);
     (

@@ -14,7 +14,7 @@ use crate::invocation::Invocation;
 use crate::output::write_out;
 use crate::process::Process;
 
-/// First argument of a request for candidates. The last argument is the word to complete.
+/// Name of the hidden command that prints completion candidates.
 pub(crate) const REQUEST: &str = "__complete";
 
 const BASH: &str = r#"_kreisnetz() {
@@ -77,7 +77,7 @@ pub(super) fn main(invocation: Invocation<'_, '_>, args: CompletionsArgs) -> Res
     write_out(invocation.process.stdout, script).map(|()| 0)
 }
 
-/// Answers a request for candidates. Prints nothing on any error.
+/// Prints the completion candidates for a partial command line. Prints nothing if an error occurs.
 pub(crate) fn complete(process: &mut Process<'_>) -> Result<u8, Failure> {
     let (mut out, mut err) = (sink(), sink());
     let mut silent = process.with_stdout(&mut out);
@@ -90,7 +90,7 @@ pub(crate) fn complete(process: &mut Process<'_>) -> Result<u8, Failure> {
     write_out(process.stdout, &lines).map(|()| 0)
 }
 
-/// Whether a shell reads `word` as one literal argument.
+/// Whether `word` has no special meaning to a shell.
 fn is_inert(word: &str) -> bool {
     let is_plain = |c: char| c.is_ascii_alphanumeric() || "-_./,=äöüß".contains(c);
     // zsh expands a leading `=` to the path of a command.

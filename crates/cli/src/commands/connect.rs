@@ -27,7 +27,8 @@ use crate::{bundle_file, interrupt};
 #[derive(clap::Parser, Debug)]
 #[command(name = "connect", alias = "verbinden")]
 pub(super) struct ConnectArgs {
-    /// Several words if a mail program has wrapped the invitation.
+    /// The invitation, URL or bundle file. An invitation can consist of several words if a mail
+    /// program has wrapped it.
     #[arg(value_name = "INVITATION", required = true)]
     words: Vec<String>,
 }
@@ -115,7 +116,7 @@ async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
     Ok(flawed.map_or(0, |_| ErrorCode::Partial.exit()))
 }
 
-/// Fetches or imports the catalogs. Returns the totals and, after an import, its report.
+/// Fills a new home with catalogs from the network or a bundle.
 async fn fill(
     session: &mut Session<'_>,
     network: &Network,
@@ -137,7 +138,7 @@ async fn fill(
     Ok(filled)
 }
 
-/// Returns a running node that has been given the network's contact addresses.
+/// Returns a running node that knows the network's contact addresses.
 async fn start(session: &Session<'_>, network: &Network) -> Result<Node, Failure> {
     if !session.client().is_running().await {
         let settings = network.settings(session.loaded);

@@ -68,7 +68,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: InboxArgs) -> Result<u8
     Ok(0)
 }
 
-/// Renders one row per message, followed by the next step for the first one.
+/// Renders one row per message, and a suggested next command.
 #[must_use]
 pub fn render(response: &ApiResponse<InboxData>, screen: &Screen) -> String {
     let data = &response.data;
@@ -118,8 +118,7 @@ pub fn render(response: &ApiResponse<InboxData>, screen: &Screen) -> String {
     out + &command(screen, "inbox-read", &args!["id" => &first.id])
 }
 
-/// Renders notices about support and succession in full, since a table would truncate the email
-/// addresses.
+/// Renders the messages that are too long for the table.
 pub(super) fn render_notices(items: &[InboxItem], screen: &Screen) -> String {
     let texts = items.iter().filter_map(|item| match item.what {
         InboxKind::ConfirmDue => Some(

@@ -55,7 +55,7 @@ pub(crate) struct Query {
     pub(super) publisher: Vec<String>,
     #[arg(long)]
     pub(super) adopted_by: Option<String>,
-    /// Set by `list similar`.
+    /// Restricts the search to what counties similar to this one use. Only `list similar` sets it.
     #[arg(skip)]
     pub(super) like: Option<String>,
     #[arg(long, value_name = "N", value_parser = parse_number)]
@@ -166,8 +166,7 @@ pub(super) fn request(session: &Session<'_>, args: Query) -> SearchRequest {
     }
 }
 
-/// Renders the hits, a summary and the next steps. On a terminal, lists only as many hits as fit,
-/// so that the best one stays visible.
+/// Renders the hits that fit on the terminal, a summary and the next steps.
 #[must_use]
 pub fn render(response: &ApiResponse<SearchData>, screen: &Screen) -> String {
     let data = &response.data;
@@ -192,7 +191,7 @@ pub fn render(response: &ApiResponse<SearchData>, screen: &Screen) -> String {
     }
 }
 
-/// Returns the notes that are omitted from piped output. The caller prints them on stderr.
+/// Returns the notes to print on stderr when the results are piped.
 #[must_use]
 pub fn pipe_notes(data: &SearchData, screen: &Screen) -> String {
     match screen.layout() {
@@ -239,7 +238,7 @@ fn render_empty(data: &SearchData, screen: &Screen) -> String {
     text
 }
 
-/// Strips shell metacharacters, since the text becomes part of a suggested command.
+/// Removes shell metacharacters from `text`.
 pub(super) fn shell_safe(text: &str) -> String {
     let words = text.split(|c: char| !c.is_alphanumeric() && !"-,.".contains(c));
     // A word with a leading hyphen would be parsed as a flag.
@@ -284,7 +283,7 @@ fn render_hit(number: usize, hit: &SearchHit, screen: &Screen) -> String {
     text
 }
 
-/// Renders the footer below the first `listed` hits.
+/// Renders the footer of the results. `listed` is the number of hits shown.
 fn footer(data: &SearchData, listed: usize, screen: &Screen) -> String {
     let first = &data.items[0];
     let mut text = summary(data, screen);
@@ -320,7 +319,7 @@ fn footer(data: &SearchData, listed: usize, screen: &Screen) -> String {
     text + &next_hint(screen, "search-next", &args!["ref" => entry])
 }
 
-/// Returns a note if there are more hits. `listed` is the number of hits shown from this page.
+/// Returns a note if more hits follow. `listed` is the number of hits shown.
 fn more_hits_note(data: &SearchData, listed: usize, screen: &Screen) -> String {
     let skipped = data
         .items
@@ -405,7 +404,7 @@ fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
     ]
 }
 
-/// Summarises the costs that adopters reported, excluding their effort in days.
+/// Formats the costs that counties reported for an entry, excluding staff effort.
 fn costs(hit: &SearchHit, screen: &Screen) -> String {
     kreisnetz_present::wording::costs::brief(screen.language, &hit.usage.costs)
 }
@@ -441,7 +440,7 @@ fn not_found_note(data: &SearchData, screen: &Screen) -> String {
     message_line(screen, "search-not-found", &args!["words" => words])
 }
 
-/// Names the other entries of the solution, or else the declared equivalents.
+/// Formats a note about other entries for the same software.
 fn same_solution(hit: &SearchHit, screen: &Screen) -> String {
     match hit.solution {
         Some(_) => solution::other_entries(screen.language, hit),
@@ -449,7 +448,7 @@ fn same_solution(hit: &SearchHit, screen: &Screen) -> String {
     }
 }
 
-/// Names the first other publisher and counts the rest. Empty if there are none.
+/// Formats a note about the publishers of equivalent entries.
 fn other_publishers(notes: &[Equivalence], screen: &Screen) -> String {
     let names: Vec<String> = notes
         .iter()

@@ -12,15 +12,15 @@ use Meaning::{Hint, Run, Use};
 
 #[derive(Clone, Copy, Debug)]
 enum Meaning {
-    /// Runs this command instead, with the remaining arguments.
+    /// Runs the given command instead.
     Run(&'static str),
-    /// Fails with a hint to use this command.
+    /// Fails and suggests the given command.
     Use(&'static str),
-    /// Fails with the message `hint-unknown_command-NAME`.
+    /// Fails and shows the message `hint-unknown_command-NAME`, where `NAME` is the given string.
     Hint(&'static str),
 }
 
-/// The words that each uppercase placeholder in [`SYNONYMS`] stands for.
+/// Groups of interchangeable words, for use in the [`SYNONYMS`] patterns.
 #[rustfmt::skip]
 const CLASSES: &[(&str, &str)] = &[
     ("LIST", "list|ls|ll|dir|browse|liste|listen|auflisten|stoebern"),
@@ -40,7 +40,7 @@ const CLASSES: &[(&str, &str)] = &[
     ("CONFIG", "config|settings|setting|configure|configuration|conf|options|preferences|einstellungen|konfiguration|konfigurieren"),
 ];
 
-/// Patterns for the first words of a command line, each with its meaning. The first match applies.
+/// The command synonyms, as pairs of pattern and meaning. The first matching pattern applies.
 ///
 /// - `|` separates alternatives.
 /// - `$` matches if no argument follows.
@@ -182,7 +182,7 @@ const SYNONYMS: &[(&str, Meaning)] = &[
     ("usage|manual|docs|doc|tutorial|examples|h|anleitung|handbuch|beispiele", Run("help")),
 ];
 
-/// Flags known from other programs, each with the equivalent flag to suggest.
+/// Flags of other programs, each with our equivalent.
 const FLAGS: &[(&str, &str)] = &[
     ("--format", "--json"),
     ("--force", "--yes"),
@@ -207,11 +207,11 @@ const FLAGS: &[(&str, &str)] = &[
     ("--name", "--title"),
 ];
 
-/// Replaces a synonym in the arguments by its command.
+/// Replaces a command synonym with the real command, such as `ls` with `list`.
 ///
 /// # Errors
 ///
-/// `unknown_command` if the synonym only leads to a hint.
+/// `unknown_command`, with a hint, if the synonym only suggests a command.
 pub(crate) fn resolve(words: &[String]) -> Result<Vec<String>, Failure> {
     let positions = positionals(words);
     let mut words = words.to_vec();
@@ -249,14 +249,13 @@ pub(crate) fn resolve(words: &[String]) -> Result<Vec<String>, Failure> {
     }
 }
 
-/// Returns this program's equivalent of a flag known from other programs.
+/// Returns our equivalent of another program's flag.
 pub(crate) fn flag(name: &str) -> Option<&'static str> {
     let found = FLAGS.iter().find(|(foreign, _)| *foreign == name);
     found.map(|(_, own)| *own)
 }
 
-/// Folds case and umlauts. References and paths are left unchanged, so they are never mistaken for
-/// a synonym.
+/// Converts `word` to lowercase and spells out its umlauts. References and paths are unchanged.
 fn normalise(word: &str) -> String {
     if word.chars().all(|c| c.is_alphabetic() || c == '-') {
         slugify(word)
@@ -265,7 +264,7 @@ fn normalise(word: &str) -> String {
     }
 }
 
-/// Returns the number of leading words that `pattern` consumes, if it matches.
+/// Returns how many leading words of `typed` match `pattern`, or `None` on a mismatch.
 fn matched_words(pattern: &str, typed: &[String]) -> Option<usize> {
     let mut count = 0;
     for part in pattern.split(' ') {
@@ -299,7 +298,7 @@ mod tests {
     }
 
     #[test]
-    fn replaces_reading_synonyms() {
+    fn read_only_synonyms_are_replaced() {
         for (typed, meant) in [
             ("ls", "list"),
             ("--lang de Stöbern themen", "--lang de list themen"),
@@ -322,7 +321,7 @@ mod tests {
     }
 
     #[test]
-    fn other_synonyms_name_the_command() {
+    fn unsafe_synonyms_only_suggest_a_command() {
         for (typed, named) in [
             ("push --yes", "kreisnetz publish"),
             ("rm kuubu", "kreisnetz withdraw"),
@@ -373,7 +372,7 @@ mod tests {
     }
 
     #[test]
-    fn synonyms_never_hide_a_command() {
+    fn synonyms_never_shadow_a_real_command() {
         let names = |command: &clap::Command| -> Vec<String> {
             let all = command.get_all_aliases().chain([command.get_name()]);
             all.map(str::to_owned).collect()

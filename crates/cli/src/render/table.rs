@@ -11,7 +11,7 @@ use super::screen::{Layout, Screen};
 
 /// Number of spaces between cells.
 const GAP: usize = 2;
-/// Maximum width of a text cell. On wide terminals, the maximum is half the terminal width instead.
+/// Maximum width of a text cell. Wide terminals allow more.
 const TEXT_MAX: usize = 48;
 /// Minimum width to which a text column is shrunk.
 const TEXT_MIN: usize = 8;
@@ -40,7 +40,7 @@ pub(crate) struct Table<'a> {
     screen: &'a Screen,
     columns: Vec<Column>,
     rows: Vec<Vec<Cell>>,
-    /// Text shown below each row on a terminal: a truncated title and wrapped details.
+    /// The title and details to show below each row.
     below: Vec<(String, Vec<String>)>,
 }
 
@@ -55,7 +55,7 @@ impl Column {
         Self::new(screen, key, ColumnKind::Text)
     }
 
-    /// Creates a text column with `reference` as its heading.
+    /// Creates a text column whose heading is the entry reference `reference`.
     pub(crate) fn named(reference: &str) -> Self {
         Self {
             heading: terminal::line(reference),
@@ -84,8 +84,7 @@ impl Column {
         self
     }
 
-    /// Shows the column only to screen readers. Terminals show the content below the row, and
-    /// programs can get it from JSON.
+    /// Shows the column only in the layout for screen readers.
     pub(crate) const fn accessible_only(mut self) -> Self {
         self.layouts = &[Layout::Accessible];
         self
@@ -136,8 +135,7 @@ impl<'a> Table<'a> {
         self.rows.push(cells);
     }
 
-    /// Adds a row with extra text. On a terminal, the text appears below the row, starting at the
-    /// second column. `title` is truncated and `details` is wrapped.
+    /// Adds a row with a `title` and `details`, which a terminal shows below the row.
     pub(crate) fn row_with_details(&mut self, cells: Vec<Cell>, title: &str, details: &[String]) {
         self.rows.push(cells);
         self.below.push((

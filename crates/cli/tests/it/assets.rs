@@ -13,7 +13,7 @@ use serde_json::Value;
 
 use crate::town::{Node, Town, fill_disk, wait_for, wait_until};
 
-/// File count and total bytes of the test asset. Larger if `ASSETS_FULL` is set.
+/// Returns the file count and total size of the test asset. `ASSETS_FULL` increases both.
 fn asset_size() -> (usize, usize) {
     if std::env::var_os("ASSETS_FULL").is_some() {
         (300, 200_000_000)
@@ -38,7 +38,7 @@ fn random_bytes(index: usize, bytes: usize) -> Vec<u8> {
     random_bytes
 }
 
-/// Writes an asset draft with files of varied sizes. The largest takes half of `bytes`.
+/// Writes an asset draft with `files` files that total `bytes` bytes.
 pub(crate) fn write_asset(node: &Node, files: usize, bytes: usize) {
     let folder = node.home.join("drafts/kuubu/daten");
     fs::create_dir_all(folder.join("teile")).unwrap();
@@ -73,7 +73,7 @@ files = [{ path = "daten", role = "main" }]
 
 const REF: &str = "uelzen/kuubu";
 
-/// Creates a town with stewardship disabled, so nodes only fetch files that they adopt.
+/// Creates a test network without automatic file replication. `uploads` limits the upload rate.
 fn town(count: usize, uploads: &str) -> Town {
     let town = Town::founded(count);
     for node in &town.nodes {
@@ -111,7 +111,7 @@ fn has_adopted(node: &Node) -> bool {
         .is_empty()
 }
 
-/// Returns the byte count of the last `fetch` progress event, or 0 if there was none.
+/// Returns the byte count of the last progress event, or 0 if there is none.
 fn last_progress(text: &str) -> u64 {
     let events = text
         .lines()
@@ -288,7 +288,7 @@ fn adoption_completes_despite_bad_peers_and_a_crash() {
 }
 
 #[test]
-fn stewards_fetch_files_automatically() {
+fn nodes_replicate_files_without_adopting_them() {
     let town = Town::started(4);
     town.nodes.iter().for_each(|node| node.wait_peers(3));
     write_asset(&town.nodes[0], 12, 3_000_000);

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use crate::recipes::Recipe;
 use crate::town::{CommandOutput, Node, Town, wait_for};
 
-/// Runs a command with `--yes` in the town's folder.
+/// Runs a command line with `--yes`.
 fn run_line(node: &Node, line: &str) -> CommandOutput {
     let words: Vec<&str> = line.split(' ').chain(["--yes"]).collect();
     let mut command = node.command(&words);
@@ -43,7 +43,7 @@ fn start(nodes: &mut [Node]) {
     nodes.iter().for_each(Node::wait_ready);
 }
 
-/// Runs a recipe, filling in the manual steps: recovery sheets and addresses.
+/// Runs the commands from a section of the manual.
 fn run_recipe(recipe: &Recipe, nodes: &[Node]) {
     let node_of = |slug: &str| nodes.iter().find(|node| node.slug == slug).unwrap();
     recipe.run(|county, mut words| {
@@ -66,8 +66,8 @@ fn address(node: &Node) -> String {
     format!("/ip4/127.0.0.1/tcp/{}/p2p/{peer}", node.port)
 }
 
-/// Runs the manual's recipe for founding a network. Returns how many commands each founder ran, and
-/// the invitations that were printed.
+/// Founds a network as the manual describes. Returns each founder's command count, and the
+/// invitations.
 fn found(recipe: &Recipe, town: &mut Town) -> (Vec<usize>, Vec<String>) {
     let folder = town.folder().to_owned();
     let (mut commands, mut invitations) = (BTreeMap::new(), Vec::new());
@@ -317,7 +317,7 @@ fn applying_charter_needs_majority_or_consent() {
 }
 
 #[test]
-fn rival_charter_is_reported_until_it_is_merged() {
+fn charter_fork_is_reported_until_merged() {
     let mut town = Town::founded(3);
     let [uelzen, luechow, coesfeld] = &town.nodes[..] else {
         unreachable!()
@@ -348,7 +348,7 @@ fn rival_charter_is_reported_until_it_is_merged() {
 }
 
 #[test]
-fn old_peer_id_of_a_trustee_is_treated_as_a_guest() {
+fn old_peer_id_loses_membership_after_recovery() {
     let mut town = Town::founded(2);
     let stolen = address(&town.nodes[1]);
     let stolen = stolen.rsplit('/').next().unwrap();

@@ -12,7 +12,7 @@ use crate::interop::curl;
 use crate::portals::get;
 use crate::town::{Node, Town, free_port, service, wait_for, wait_until};
 
-/// An asset with a marker name in its title, description, file name and file content.
+/// A test asset that contains a unique name to search for.
 struct MarkedAsset {
     reference: &'static str,
     name: &'static str,
@@ -33,7 +33,7 @@ lessons = ["Ein Verein als Gastgeber zählt mehr als Werbung."]
 limitations = "Ein Kreis, kein Vergleichskreis."
 "#;
 
-/// Starts all nodes as each other's stewards, with the web listener enabled. Returns the web ports.
+/// Starts all nodes with the web interface enabled, and returns their web ports.
 fn start(town: &mut Town) -> Vec<u16> {
     let mut ports = Vec::new();
     for node in &mut town.nodes {
@@ -98,7 +98,7 @@ impl MarkedAsset {
         }
     }
 
-    /// Returns the commands that leak the name, either in their output or in the files they write.
+    /// Returns the commands that still reveal the erased name.
     fn leaking_commands(&self, node: &Node) -> Vec<String> {
         let (name, reference) = (self.name, self.reference);
         let county = reference.split('/').next().unwrap();
@@ -146,7 +146,7 @@ impl MarkedAsset {
         found
     }
 
-    /// Returns the web and control API paths whose response contains the name.
+    /// Returns the URL paths that still reveal the erased name.
     fn leaking_responses(&self, node: &Node, port: u16) -> Vec<String> {
         let (name, reference, digest) = (self.name, self.reference, &self.digest);
         let county = reference.split('/').next().unwrap();
@@ -306,7 +306,7 @@ fn withdrawn_name_is_hidden_then_deleted() {
 }
 
 #[test]
-fn blocked_name_is_deleted_promptly() {
+fn blocked_entry_leaves_disk_within_a_minute() {
     let mut town = Town::founded(3);
     let ports = start(&mut town);
     let by_charter = MarkedAsset::publish(&town, [0, 1], "uelzen/kuubu", "Quirlbeck");
@@ -380,7 +380,7 @@ fn blocked_name_is_deleted_promptly() {
 }
 
 #[test]
-fn erasure_reaches_the_earlier_identity() {
+fn erasure_also_hides_entry_of_previous_identity() {
     let mut town = Town::started(3);
     let join = |town: &mut Town| {
         town.join("03351", "celle");

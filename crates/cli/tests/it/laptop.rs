@@ -11,12 +11,12 @@ use crate::recipes::Recipe;
 use crate::town::{CommandOutput, Node, PROGRAM, Town, wait_for};
 
 const AGS: &str = "03360002";
-/// GitHub's limit on the size of a secret.
+/// Maximum size of a GitHub Actions secret.
 const SECRET_BYTES_MAX: usize = 48_000;
 /// Keeps a command from going on offline, or ending its handover, because a peer is slow.
 const PATIENT: &str = "--timeout=400s";
 
-/// Returns a shell that runs `script` in `folder`, with the program on its path.
+/// Returns a shell command that runs `script` in `folder`, with `kreisnetz` in its `PATH`.
 fn shell(script: &str, folder: &Path) -> Command {
     let programs = Path::new(PROGRAM).parent().unwrap().display();
     let mut command = Command::new("sh");

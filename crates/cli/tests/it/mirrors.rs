@@ -10,8 +10,7 @@ use crate::town::{CommandOutput, Node, Town, wait_for, wait_until};
 
 const MIRROR: &str = "uelzen/rufbus";
 
-/// A draft by the software's original publisher. It spells the repository URL differently than the
-/// mirrored file does.
+/// The original publisher's draft for a piece of software that is also mirrored.
 const ORIGINAL: &str = r#"
 kind = "asset"
 title = "Rufbus"
@@ -97,7 +96,7 @@ fn wait_assets(node: &Node, count: usize) {
 }
 
 #[test]
-fn mirror_is_marked_and_its_user_can_move_to_the_maker() {
+fn adoption_can_move_from_mirror_to_original() {
     let mut town = Town::started(3);
     let directory = Directory::with(&town, &["Rufbus", "Kitaplatz"]);
     let [uelzen, maker, reader] = &mut town.nodes[..] else {
@@ -267,7 +266,7 @@ fn mirroring_avoids_slug_clashes_and_bad_data() {
 }
 
 #[test]
-fn unchanged_mirror_is_redated_every_quarter() {
+fn unchanged_mirror_gets_a_new_date_quarterly() {
     let mut town = Town::founded(1);
     let directory = Directory::with(&town, &["Rufbus"]);
     let [first, second, third] = [0, 30, 100].map(|days| {
@@ -279,8 +278,7 @@ fn unchanged_mirror_is_redated_every_quarter() {
     assert_ne!(second, third);
 }
 
-/// The drafts need the larger request size limit of `publish`. Set `TEST_MIRRORED` to change their
-/// number.
+/// `TEST_MIRRORED` sets the number of drafts.
 #[test]
 fn mirrors_large_archive() {
     let count = std::env::var("TEST_MIRRORED").map_or(120, |count| count.parse().unwrap());

@@ -11,7 +11,7 @@ use crate::path::SafePath;
 use crate::reference::Reference;
 use crate::{LocalNode, Slug};
 
-/// Supplies the external state needed to resolve a draft.
+/// The external data needed to convert a draft into an entry.
 pub trait Context {
     /// Returns the publisher of the draft.
     fn author(&self) -> Writer;
@@ -19,15 +19,12 @@ pub trait Context {
     /// Returns the current date in UTC.
     fn today(&self) -> Date;
 
-    /// Returns the currently published entry for `slug`, or `None` if there is none or it was
-    /// withdrawn.
+    /// Returns the currently published entry for `slug`, if any.
     fn previous(&self, slug: &Slug) -> Option<Entry>;
 
-    /// Resolves a reference. The target is a known entry, or another draft that is being published
-    /// at the same time.
+    /// Resolves a reference to a known entry or to another draft, keeping any `#part`.
     ///
-    /// `kinds` lists the allowed kinds; an empty list allows any. If the reference has a `#part`,
-    /// the result must keep it.
+    /// `kinds` lists the allowed kinds. An empty list allows all kinds.
     ///
     /// # Errors
     ///
@@ -44,18 +41,16 @@ pub trait Context {
     /// Returns [`FilesError`] if the files cannot be listed.
     fn files(&self, slug: &Slug, path: &SafePath) -> Result<FileListing, FilesError>;
 
-    /// Returns the files and folders in the entry's folder that are outside all listed paths. The
-    /// result is sorted and omits hidden files.
+    /// Returns the visible files in the entry's folder that the draft does not list, sorted by
+    /// name.
     fn unlisted_files(&self, _slug: &Slug, _listed: &[&str]) -> Vec<String> {
         Vec::new()
     }
 
-    /// Returns the five-digit AGS of each former county that a current county names as its
-    /// predecessor.
+    /// Returns the five-digit codes of former counties.
     fn predecessors(&self) -> &BTreeSet<Ags>;
 
-    /// Returns the local node's peer id and addresses, which override those in the draft of the
-    /// `node` entry. Returns `None` if the draft's values apply.
+    /// Returns the local node's peer id and addresses, which override those in the `node` draft.
     fn local_node(&self) -> Option<&LocalNode> {
         None
     }
@@ -85,11 +80,11 @@ pub enum RefError {
     /// The entry has the wrong kind. Contains its actual kind.
     #[error("wrong kind of entry: {0}")]
     Kind(String),
-    /// The entry has no such part.
+    /// The entry has no part with the requested name.
     #[error("no such part")]
     Part,
-    /// The reference could not be looked up. This is a note when linting and an error when
-    /// publishing.
+    /// The reference could not be looked up. Linting reports a note, and publishing reports an
+    /// error.
     #[error("reference not checked")]
     Unchecked,
 }
@@ -118,7 +113,7 @@ pub enum FilesError {
     /// The file at this path names a person.
     #[error("names a person: {0}")]
     Person(String),
-    /// The files were not checked. This is a note when linting and an error when publishing.
+    /// The files could not be checked. Linting reports a note, and publishing reports an error.
     #[error("files not checked")]
     Unchecked,
 }

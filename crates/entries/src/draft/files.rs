@@ -14,9 +14,10 @@ use crate::tree::{Tree, TreeMap};
 /// File roles that are displayed as images.
 const IMAGE_ROLES: &[&str] = &["screenshot", "logo"];
 
-/// Builds the manifest and inserts its summary (digest, size, file count) into the body.
+/// Builds the manifest of the draft's files and adds its summary to the entry.
 ///
-/// On failure, inserts a placeholder so that the schema check does not report the problem again.
+/// On failure, a placeholder is added. This keeps the schema check from reporting the same problem
+/// again.
 pub(super) fn add_manifest(
     root: &mut TreeMap,
     slug: &Slug,
@@ -141,7 +142,7 @@ fn list_files(
     Vec::new()
 }
 
-/// Reports the files skipped in a folder. The author can include one by naming it explicitly.
+/// Returns a warning about the skipped files in `folder`, if any.
 fn skipped_warning(at: &Path, folder: &SafePath, skipped: &[String]) -> Option<Issue> {
     let args = [
         ("path", folder.to_string()),

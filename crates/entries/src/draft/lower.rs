@@ -18,10 +18,10 @@ use crate::{lenient, text};
 pub(super) type Resolve<'r> =
     dyn FnMut(&Path, &Reference, &[&str]) -> Result<EntryRef, RefError> + 'r;
 
-/// State of an ongoing conversion.
+/// State used while converting a draft's TOML values into an entry.
 pub(super) struct Lowering<'r> {
     resolve: &'r mut Resolve<'r>,
-    /// Whether an unchecked reference is an error.
+    /// Whether a failed reference lookup is an error.
     strict: bool,
     issues: Vec<Issue>,
     failed: Vec<Path>,
@@ -40,7 +40,7 @@ pub(super) struct Lowered {
 /// The result of converting one value.
 enum Converted {
     Tree(Tree),
-    /// An empty string, list or table. Entries never contain these.
+    /// An empty string, list or table.
     Empty,
     /// The conversion failed and the error has been recorded.
     Failed,
@@ -209,7 +209,7 @@ impl<'r> Lowering<'r> {
         }
     }
 
-    /// Converts a decimal or euro amount from its digits, avoiding floating point.
+    /// Converts a decimal number or a euro amount without rounding.
     fn amount(&mut self, path: &Path, shape: &Shape, raw: &RawValue) -> Converted {
         let digits = match raw {
             RawValue::Integer(number) => number.to_string(),
@@ -400,13 +400,12 @@ impl<'r> Lowering<'r> {
 /// Placeholder for a value that failed to convert or whose key is unknown.
 const PLACEHOLDER: Tree = Tree::Bool(false);
 
-/// Returns whether `shape` is a table with only optional fields, so that an empty table can be
-/// omitted.
+/// Returns whether `shape` is a table whose fields are all optional.
 fn is_optional_table(shape: &Shape) -> bool {
     matches!(shape, Shape::Table(fields) if fields.iter().all(|field| field.presence == Presence::Optional))
 }
 
-/// Maps a label to its vocabulary value. Unknown text is passed through for the check to report.
+/// Returns the vocabulary value with the label `text`, falling back to `text` itself.
 fn value_of<'t>(vocabulary: &Vocabulary, text: &'t str) -> &'t str {
     vocabulary.by_label(text).map_or(text, |term| term.value)
 }

@@ -11,19 +11,19 @@ use crate::schema::{Issue, Path, slug};
 struct Edge {
     path: Path,
     to: usize,
-    /// Whether the target is already published. If so, a cycle can be broken by referring to the
-    /// published version.
+    /// Whether this edge can be ignored to break a cycle. That is possible if the target draft
+    /// already has a published version.
     breakable: bool,
 }
 
-/// Returns the indices of `drafts`, ordered so that each draft comes after the drafts it refers to.
+/// Returns the indices of `drafts` in dependency order, with referenced drafts first.
 ///
-/// `is_own` receives the publisher named in a reference, and tests whether that is the author.
-/// `is_published` tests whether a slug is currently published.
+/// `is_own` tests whether a publisher name means the drafts' author. `is_published` tests whether a
+/// slug is already published.
 ///
 /// # Errors
 ///
-/// If unpublished drafts form a reference cycle, returns one problem for each draft in it.
+/// Fails if unpublished drafts refer to each other in a cycle.
 pub fn order(
     drafts: &[Draft],
     is_own: impl Fn(&str) -> bool,

@@ -157,8 +157,7 @@ impl Source {
         self.text(key).or_else(from_table)
     }
 
-    /// Returns the position of the value at `path`, or of its key if `at_key` is set. Falls
-    /// back to the parent if the path does not exist.
+    /// Returns the position of the key or value at `path`, falling back to its nearest parent.
     pub(super) fn position(&self, path: &Path, at_key: bool) -> SourcePosition {
         if let Some((key, value)) = self.positions.get(path) {
             return if at_key { *key } else { *value };
@@ -219,7 +218,7 @@ impl Source {
     }
 }
 
-/// Finds an unquoted string value at or before `column`.
+/// Returns the unquoted string near `column` in `line`, if there is one.
 fn unquoted(line: &str, column: usize) -> Option<&str> {
     let (equals, _) = line
         .char_indices()

@@ -43,13 +43,13 @@ const CONSUMER_NAMES: &[&str] = &["aol", "gmx", "hotmail", "live", "outlook", "y
 /// The likely owner of an email address.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Owner {
-    /// An office: the local part contains an office keyword.
+    /// An office, recognised by a keyword in the address.
     Role,
-    /// A person: the local part has the form `first.last`.
+    /// A person, recognised by the form `first.last`.
     Person,
-    /// A person: the domain belongs to a consumer provider.
+    /// A person, recognised by a consumer email provider.
     Consumer,
-    /// Cannot be determined, as for `muster@kreis.example`.
+    /// The owner cannot be determined, as with `muster@kreis.example`.
     Unknown,
 }
 
@@ -116,9 +116,9 @@ fn is_consumer(domain: &str) -> bool {
             .is_some_and(|name| CONSUMER_NAMES.contains(&name))
 }
 
-/// Finds the email addresses in `text`, including those written with `(at)` or `[at]`.
+/// Returns the byte range and normalised form of each email address in `text`.
 ///
-/// Returns the byte range of each address and its normalised form (lowercase, with `@`), in order.
+/// The spellings `(at)` and `[at]` are recognised too.
 #[must_use]
 pub fn find_emails(text: &str) -> Vec<(Range<usize>, String)> {
     let is_domain = |c: char| c.is_alphanumeric() || matches!(c, '.' | '-');
@@ -145,7 +145,7 @@ pub fn find_emails(text: &str) -> Vec<(Range<usize>, String)> {
     found
 }
 
-/// Returns the ranges of `@`, `(at)` and `[at]`. The last two include adjacent spaces.
+/// Returns the byte ranges of each `@`, `(at)` and `[at]` in `text`.
 fn at_signs(text: &str) -> impl Iterator<Item = Range<usize>> {
     text.match_indices(['@', '(', '['])
         .filter_map(|(start, marker)| {

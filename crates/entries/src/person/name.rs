@@ -13,10 +13,7 @@ pub(super) fn honorific(text: &str) -> Option<&str> {
         .find(|word| HONORIFICS.contains(&word.to_lowercase().as_str()))
 }
 
-/// Returns whether `name` looks like a person's name. That is the case if either:
-///
-/// - it contains an honorific, or
-/// - it has two to five capitalised words, and none is an organisation or role keyword.
+/// Returns whether `name` looks like a person's name.
 #[must_use]
 pub fn is_person_name(name: &str) -> bool {
     let words = words(name);

@@ -2,7 +2,8 @@
 
 use std::ops::Range;
 
-/// Minimum number of significant digits. Shorter numbers would match years and versions.
+/// Minimum number of significant digits in a phone number. A lower limit would match years and
+/// version numbers.
 const DIGITS_MIN: usize = 6;
 
 /// Returns whether `text` is an international phone number: `^\+[1-9]\d{6,14}$`.
@@ -15,8 +16,7 @@ pub fn is_phone(text: &str) -> bool {
     })
 }
 
-/// Returns the byte ranges of likely phone numbers in `text`. Dates, official keys and amounts do
-/// not match.
+/// Returns the byte ranges of likely phone numbers in `text`.
 #[must_use]
 pub fn find_phone_numbers(text: &str) -> Vec<Range<usize>> {
     let mut found = runs(text, |c| matches!(c, '+' | ' ' | '/' | '-' | '(' | ')'));
@@ -24,8 +24,7 @@ pub fn find_phone_numbers(text: &str) -> Vec<Range<usize>> {
     found
 }
 
-/// Returns the byte ranges of all digit sequences in `text`, allowing separators (including dots)
-/// between the digits.
+/// Returns the byte ranges of all digit sequences in `text`, including their separators.
 #[must_use]
 pub fn find_digit_runs(text: &str) -> Vec<Range<usize>> {
     runs(text, |c| {
@@ -33,8 +32,8 @@ pub fn find_digit_runs(text: &str) -> Vec<Range<usize>> {
     })
 }
 
-/// Returns the digits of `number` without the country code and leading zeros, or `None` if too few
-/// remain.
+/// Returns the digits of a phone `number` without its country code and leading zeros. Returns
+/// `None` if too few digits remain.
 #[must_use]
 pub fn significant_digits(number: &str) -> Option<String> {
     let digits: String = number
@@ -55,8 +54,7 @@ pub fn significant_digits(number: &str) -> Option<String> {
     (national.len() >= DIGITS_MIN).then(|| national.to_owned())
 }
 
-/// Returns the maximal runs of digits and separators. Each run starts with a digit, `+` or `(`, and
-/// ends with a digit.
+/// Returns the byte ranges of the runs of digits and separators in `text`.
 fn runs(text: &str, is_separator: fn(char) -> bool) -> Vec<Range<usize>> {
     let mut found: Vec<Range<usize>> = Vec::new();
     let mut run: Option<Range<usize>> = None;
@@ -117,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn normalises_spellings() {
+    fn normalises_phone_number_formats() {
         for text in [
             "+49 581 820-0123",
             "0049 581 8200123",

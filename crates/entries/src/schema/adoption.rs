@@ -192,7 +192,7 @@ fn rules(check: &mut Check<'_>) {
     }
 }
 
-/// Requires either an entry or a product. A name alone does not identify a product.
+/// Checks that the adoption names either an entry or a product.
 fn check_subject(check: &mut Check<'_>) {
     let body = check.body();
     if body.get("about").is_some() == body.get("product").is_some() {
@@ -223,8 +223,7 @@ fn check_stage_date(check: &mut Check<'_>, stage: &str) {
     }
 }
 
-/// Checks that the stage dates are in lifecycle order, and that the last confirmation is on or
-/// after the start of operation.
+/// Checks that the adoption's dates are in chronological order.
 fn check_date_order(check: &mut Check<'_>, stage: &str) {
     let Some(dates) = check.body().map("dates") else {
         return;

@@ -257,7 +257,7 @@ const SOFTWARE: Shape = Shape::Table(&[
     ),
 ]);
 
-/// Warns if the files changed without the version, or the version without its notes.
+/// Warns about a release that reuses the previous version number or release notes.
 fn check_release(body: &TreeMap, before: &TreeMap) -> Vec<Issue> {
     let Some((version, previous)) = body.text("version").zip(before.text("version")) else {
         return Vec::new();

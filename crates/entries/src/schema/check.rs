@@ -16,7 +16,8 @@ use crate::scalar;
 use crate::tree::{Tree, TreeMap};
 use crate::writer::Writer;
 
-/// Returns all rule violations in an entry. The caller must have validated `v` and `kind`.
+/// Returns all rule violations in an entry. The caller must have validated the entry's kind and
+/// format version.
 pub(crate) fn check(schema: &Schema, root: &TreeMap, context: ValidationContext<'_>) -> Vec<Issue> {
     let empty = TreeMap::default();
     let body = root.map("body").unwrap_or(&empty);
@@ -77,7 +78,7 @@ impl<'a> Check<'a> {
         self.context.author
     }
 
-    /// Whether the entry is checked for a reader, not for its author.
+    /// Whether the entry was received from a peer.
     pub(super) const fn is_reader(&self) -> bool {
         self.context.is_reader
     }
@@ -101,15 +102,15 @@ impl<'a> Check<'a> {
         self.report_at(self.path.clone(), slug, args);
     }
 
-    /// Returns the latest date allowed for a past event: one day after `modified`.
+    /// Returns the latest date allowed for a past event.
     pub(super) fn latest_past_date(&self) -> Option<Date> {
         self.modified?.checked_add(1.day()).ok()
     }
 
-    /// Returns whether `ags` belongs to a county in the official list or to a declared predecessor.
+    /// Returns whether `ags` is the code of a current or former county.
     ///
-    /// Readers accept any AGS, so that the result does not depend on which catalogs they have
-    /// received.
+    /// Without a list of former counties, every code is accepted. Received entries are checked
+    /// without that list, because their validity must not depend on other catalogs.
     pub(super) fn is_known_ags(&self, ags: Ags) -> bool {
         crate::county::by_ags(ags).is_some()
             || self
@@ -118,8 +119,7 @@ impl<'a> Check<'a> {
                 .is_none_or(|former| former.contains(&ags.county()))
     }
 
-    /// Checks that the reference under `key` includes a part, such as a file of an asset or a
-    /// measure of a strategy.
+    /// Checks that the reference in the field `key` has a `#part`.
     pub(super) fn require_part(&mut self, key: &'static str) {
         if self
             .body
@@ -130,8 +130,7 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// Checks that two dates in `table` are in order. `first` and `last` are their keys, and `path`
-    /// is the location of the table.
+    /// Checks that the date fields `first` and `last` of `table` are in order.
     pub(super) fn require_date_order(
         &mut self,
         table: &TreeMap,
@@ -173,8 +172,7 @@ impl<'a> Check<'a> {
         self.path = before;
     }
 
-    /// Checks a table for unknown keys, missing fields and invalid values. Keys in `skip` are
-    /// checked elsewhere and skipped.
+    /// Checks a table against `fields`, ignoring the keys in `skip`.
     pub(super) fn table(&mut self, table: &'a TreeMap, fields: &[Field], skip: &[&str]) {
         for (key, value) in table.iter().filter(|(key, _)| !skip.contains(key)) {
             let field = fields.iter().find(|field| field.name == key);
@@ -234,7 +232,7 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// Evaluates `need`, returning `(required, allowed, condition)`.
+    /// Evaluates a field's presence rule. Returns `(is_required, is_allowed, condition)`.
     fn evaluate_presence(
         &self,
         table: &TreeMap,
@@ -262,7 +260,7 @@ impl<'a> Check<'a> {
             .or_else(|| self.root.text(key))
     }
 
-    /// Checks the cross-field rules of the envelope.
+    /// Checks the cross-field rules shared by all entry kinds.
     fn envelope_rules(&mut self, schema: &Schema) {
         let (issued, modified) = (self.root.text("issued"), self.root.text("modified"));
         if issued

@@ -65,7 +65,7 @@ pub(super) const COSTS_8: Shape = Shape::list(&COST, 8);
 pub(super) const COSTS_4: Shape = Shape::list(&COST, 4);
 pub(super) const COSTS_6: Shape = Shape::list(&COST, 6);
 
-/// Returns the envelope fields for a kind in display order, excluding `body`.
+/// Returns the fields shared by all entry kinds, configured for `schema`.
 #[must_use]
 pub fn envelope(schema: &Schema) -> Vec<Field> {
     // An optional summary can be a single word, such as the purpose of a product.
@@ -183,7 +183,7 @@ pub fn envelope(schema: &Schema) -> Vec<Field> {
     fields
 }
 
-/// Returns the top-level fields that a draft may set: the envelope, then the body.
+/// Returns the top-level fields that a draft may set.
 pub(crate) fn draft_fields(schema: &Schema) -> Vec<Field> {
     let mut fields = envelope(schema);
     fields.extend(schema.body);

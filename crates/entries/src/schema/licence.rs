@@ -5,9 +5,9 @@ use spdx::{Expression, ParseMode, identifiers};
 /// Maximum length of an expression in bytes.
 pub const LICENCE_BYTES_MAX: usize = 300;
 
-/// The licence of a product that its vendor sells. It is not an SPDX id and stands alone.
+/// The licence value for commercial products. It is not an SPDX id.
 pub const PROPRIETARY: &str = "proprietary";
-/// Slugs of the words that authors write for [`PROPRIETARY`].
+/// Accepted synonyms of [`PROPRIETARY`].
 const PROPRIETARY_NAMES: [&str; 4] = [PROPRIETARY, "proprietaer", "commercial", "kommerziell"];
 
 /// A coarse licence category, used as a search facet.
@@ -47,14 +47,14 @@ pub struct LicenceError {
     pub nearest: Option<&'static str>,
 }
 
-/// Deprecated licence ids are accepted because published files still use them.
+/// Settings for parsing SPDX expressions. Deprecated licence ids are accepted.
 const MODE: ParseMode = ParseMode {
     allow_deprecated: true,
     allow_postfix_plus_on_gpl: true,
     ..ParseMode::STRICT
 };
 
-/// Normalises the case and spacing of an SPDX expression, or the name of [`PROPRIETARY`].
+/// Returns the canonical spelling of an SPDX expression.
 ///
 /// # Errors
 ///
@@ -95,7 +95,7 @@ fn canonical_word(word: &str) -> String {
     }
 }
 
-/// Suggests a licence id: the newest version that starts with `text`, or else the most similar id.
+/// Returns a licence id to suggest for `text`.
 fn nearest(text: &str) -> Option<&'static str> {
     let wanted = text.trim().to_ascii_lowercase();
     let names = || {
@@ -113,14 +113,13 @@ fn nearest(text: &str) -> Option<&'static str> {
         .or_else(|| crate::vocabulary::nearest(&wanted, names()))
 }
 
-/// Returns whether the expression contains a custom licence, whose text must be shipped with the
-/// asset.
+/// Returns whether the expression contains a custom licence.
 #[must_use]
 pub fn has_custom_licence(expression: &str) -> bool {
     expression.contains("LicenseRef-")
 }
 
-/// Whether the terms are the vendor's own: [`PROPRIETARY`] or a custom licence.
+/// Whether the licence is [`PROPRIETARY`] or an unknown custom licence.
 #[must_use]
 pub fn is_proprietary(expression: &str) -> bool {
     expression == PROPRIETARY
@@ -136,10 +135,10 @@ pub fn to_spdx(expression: &str) -> &str {
     }
 }
 
-/// Classifies an expression, taking the strictest operand of `AND` and the most permissive operand
-/// of `OR`.
+/// Returns the licence family of an SPDX expression.
 ///
-/// Returns [`Family::NotOpen`] if the expression is invalid.
+/// `AND` yields the stricter family, and `OR` the more permissive one. An invalid expression yields
+/// [`Family::NotOpen`].
 #[must_use]
 pub fn family(expression: &str) -> Family {
     let Ok(expression) = Expression::parse_mode(expression, MODE) else {
@@ -157,7 +156,7 @@ pub fn family(expression: &str) -> Family {
         .unwrap_or(Family::NotOpen)
 }
 
-/// Whether this version knows every licence of an expression.
+/// Whether this version of the program knows every licence in `expression`.
 #[must_use]
 pub fn is_known(expression: &str) -> bool {
     expression == PROPRIETARY || Expression::parse_mode(expression, MODE).is_ok()

@@ -12,8 +12,7 @@ macro_rules! problems {
         /// All problem identifiers. Each has a message in every language.
         pub const PROBLEM_SLUGS: &[&str] = &[$($slug),*];
 
-        /// Returns the names of a problem's message arguments, not counting its location. Returns
-        /// `None` for an unknown identifier.
+        /// Returns the names of the message arguments for the problem `slug`.
         #[must_use]
         pub fn problem_args(slug: &str) -> Option<&'static [&'static str]> {
             match slug {
@@ -193,7 +192,7 @@ problems! {
 /// The severity of a problem.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Level {
-    /// A rule violation, which prevents publishing. Readers may hide the field or the entry.
+    /// A rule violation that prevents publishing.
     Error,
     /// Allowed, but probably unintended.
     Warning,

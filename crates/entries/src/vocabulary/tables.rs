@@ -6,7 +6,7 @@ const fn term(value: &'static str, de: &'static str, en: &'static str) -> Term {
     Term { value, de, en }
 }
 
-/// Subject areas. The first four are those of the Smarte.Land.Regionen programme.
+/// The topics that an entry can have.
 pub const TOPIC: Vocabulary = Vocabulary {
     name: "topic",
     terms: &[
@@ -86,7 +86,7 @@ pub const LEVEL: Vocabulary = Vocabulary {
     ],
 };
 
-/// Types of rural area in the Thünen and BBSR schemes.
+/// Types of rural area, as classified by the Thünen Institute and the BBSR.
 pub const RURAL_TYPE: Vocabulary = Vocabulary {
     name: "rural-type",
     terms: &[
@@ -168,7 +168,7 @@ pub const FILE_ROLE: Vocabulary = Vocabulary {
     ],
 };
 
-/// The file roles of papers that another county can copy for its own procurement.
+/// The file roles of procurement documents, such as tenders.
 pub const PAPER_ROLES: &[&str] = &[
     "impact-assessment",
     "tender",
@@ -248,7 +248,7 @@ pub const CONNECTION: Vocabulary = Vocabulary {
     ],
 };
 
-/// Billing bases of cost items.
+/// The ways in which a cost can be charged, such as once or per year.
 pub const COST_BASIS: Vocabulary = Vocabulary {
     name: "cost-basis",
     terms: &[
@@ -494,7 +494,7 @@ pub const FUNDER_LEVEL: Vocabulary = Vocabulary {
     ],
 };
 
-/// Degrees of obligation in a funding programme.
+/// How strictly a funding programme imposes a duty.
 pub const DUTY: Vocabulary = Vocabulary {
     name: "duty",
     terms: &[
@@ -515,7 +515,7 @@ pub const PROGRAMME_ROLE: Vocabulary = Vocabulary {
     ],
 };
 
-/// Whether a programme entry comes from the funder or from a third party.
+/// Who wrote a programme entry: the funder or a third party.
 pub const AUTHORITY: Vocabulary = Vocabulary {
     name: "authority",
     terms: &[
@@ -559,7 +559,7 @@ pub const WITHDRAW_REASON: Vocabulary = Vocabulary {
     ],
 };
 
-/// The states of all kinds. Each kind's lifecycle selects a subset.
+/// The lifecycle states of all entry kinds. Each kind uses only some of them.
 pub const STATE: Vocabulary = Vocabulary {
     name: "state",
     terms: &[

@@ -8,7 +8,7 @@ use super::load::LoadedConfig;
 use super::settings::SECTIONS;
 
 impl LoadedConfig {
-    /// Returns all settings with their origins, or just `only` if given.
+    /// Returns the value and origin of every setting, or of the setting `only`.
     #[must_use]
     pub fn describe(&self, only: Option<&Key>) -> ConfigData {
         let entries = self.entries.iter();

@@ -16,9 +16,9 @@ use crate::{Home, Instance, SYSTEM_HOME, is_absent};
 
 /// Maximum length of a Unix socket path (`sun_path` in unix(7), excluding the trailing NUL).
 const SOCKET_PATH_BYTES_MAX: usize = 107;
-/// Runtime directory of the system-wide node, created by systemd for `RuntimeDirectory=kreisnetz`.
+/// Runtime directory of the system-wide node.
 const SYSTEM_RUNTIME_DIR: &str = "/run/kreisnetz";
-/// Name of the socket for the node's group in the runtime directory.
+/// File name of the read-only socket for the node's Unix group.
 const GROUP_SOCKET: &str = "read.sock";
 
 /// Sources from which settings are loaded.
@@ -48,8 +48,7 @@ impl Sources {
         }
     }
 
-    /// If the home belongs to a named instance, returns that instance's folder of system-wide
-    /// settings.
+    /// Returns the settings folder of this systemd instance, if the node is one.
     pub(super) fn instance_folder(&self) -> Option<PathBuf> {
         Instance::of_home(&self.location.home).map(|it| it.settings_folder(&self.system))
     }
@@ -76,18 +75,19 @@ pub struct ReloadOutcome {
     pub needs_restart: Vec<&'static str>,
 }
 
-/// Loads all layers. When running as root, the config file in another user's home is skipped.
+/// Loads the settings from the defaults, the config files and the environment.
+///
+/// Root does not read the config file in another user's home.
 ///
 /// # Errors
 ///
-/// `config_unknown_key` or `config_invalid`, listing the problems of all layers;
-/// `permission_denied` if a file cannot be read.
+/// `config_unknown_key` or `config_invalid`, with a list of all problems; `permission_denied` if a
+/// file cannot be read.
 pub fn load(sources: Sources) -> Result<LoadedConfig, Failure> {
     finish(layers(&sources)?, sources)
 }
 
-/// Loads only the defaults and the environment. Used to reach a running node when the config files
-/// are invalid.
+/// Loads the settings from the defaults and the environment only.
 ///
 /// # Errors
 ///
@@ -98,7 +98,7 @@ pub fn load_without_files(sources: Sources) -> Result<LoadedConfig, Failure> {
     finish(layers, sources)
 }
 
-/// Returns `ui.lang` even if other settings are invalid, so that their errors can be localised.
+/// Returns the language set in `ui.lang`, even if other settings are invalid.
 #[must_use]
 pub fn language(sources: &Sources) -> Option<Language> {
     let entries = layers(sources).ok()?.entries;
@@ -139,7 +139,7 @@ fn layers_with_home(sources: &Sources, home: &Path) -> Result<Layers, Failure> {
     Ok(layers)
 }
 
-/// Builds the settings, or fails with all problems found in the layers.
+/// Converts the merged values into typed settings. Fails with a list of all validation errors.
 pub(super) fn finish(layers: Layers, sources: Sources) -> Result<LoadedConfig, Failure> {
     let loaded = LoadedConfig {
         config: deserialize_config(&layers.entries)?,
@@ -165,7 +165,7 @@ impl LoadedConfig {
         &self.sources.location.home
     }
 
-    /// Reads all layers again and applies the changes to reloadable settings.
+    /// Loads the settings again. Settings that need a restart keep their old value.
     ///
     /// # Errors
     ///
@@ -193,15 +193,13 @@ impl LoadedConfig {
         })
     }
 
-    /// Returns the settings that would result from using the `config.toml` in `folder`. Fails like
-    /// [`load`].
+    /// Loads the settings with the `config.toml` in `folder`. Fails like [`load`].
     pub fn config_for_home(&self, folder: &Path) -> Result<Config, Failure> {
         let layers = layers_with_home(&self.sources, folder)?;
         Ok(finish(layers, self.sources.clone())?.config)
     }
 
-    /// Returns the settings that would result from using `text` as the home's `config.toml`. Fails
-    /// like [`load`].
+    /// Loads the settings with `text` as the home's `config.toml`. Fails like [`load`].
     pub fn with_home_config(&self, text: &str) -> Result<Self, Failure> {
         let mut layers = system_layers(&self.sources)?;
         layers.parse(&Home::new(self.home()).config(), text, HOME);
@@ -209,8 +207,7 @@ impl LoadedConfig {
         finish(layers, self.sources.clone())
     }
 
-    /// Returns the path of the system-wide `charter.cbor`, if it exists and system-wide settings
-    /// apply.
+    /// Returns the path of the system-wide charter, if it applies to this home.
     #[must_use]
     pub fn system_charter_file(&self) -> Option<PathBuf> {
         let file = self.sources.system.join(crate::charter_file::FILE_NAME);
@@ -243,7 +240,7 @@ impl LoadedConfig {
         (!path.as_os_str().is_empty()).then(|| self.home().join(path))
     }
 
-    /// Returns the path of the public page's socket, if that page is enabled and uses one.
+    /// Returns the path of the public page's socket, if there is one.
     #[must_use]
     pub fn public_socket(&self) -> Option<PathBuf> {
         let web = &self.config.web;
@@ -251,7 +248,8 @@ impl LoadedConfig {
             .then(|| PathBuf::from(&web.public_listen))
     }
 
-    /// Checks that a public page has the links that the law requires.
+    /// Checks that an enabled public page has a legal notice and a privacy statement. The law
+    /// requires both.
     ///
     /// # Errors
     ///
@@ -271,12 +269,10 @@ impl LoadedConfig {
         }
     }
 
-    /// Returns the path of the read-only socket for users in the node's group. These users cannot
-    /// access the home.
+    /// Returns the path of the read-only socket for the node's Unix group.
     ///
-    /// The socket exists if the node is system-wide or systemd sets `RUNTIME_DIRECTORY`. It never
-    /// exists for an explicitly chosen home, because the variable might then belong to another
-    /// service.
+    /// Returns `None` unless the node is system-wide or systemd sets `RUNTIME_DIRECTORY`. Also
+    /// returns `None` if the user chose the home folder explicitly.
     #[must_use]
     pub fn group_socket(&self) -> Option<PathBuf> {
         let given = || first_folder(&self.sources.variables, "RUNTIME_DIRECTORY");

@@ -7,17 +7,17 @@ use jiff::Span;
 use jiff::civil::Date;
 use kreisnetz_api::{PendingData, PendingItem, TrustData};
 
-/// Number of days by which a request is postponed.
+/// Number of days for which a postponed membership request is hidden.
 const POSTPONE_DAYS: i64 = 30;
 
-/// The notes in a policy file, by publisher id.
+/// The administrator's notes about publishers. They do not affect admission.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Notes {
-    /// Publishers whose check digits were verified out of band.
+    /// Publishers whose identity the administrator has verified.
     pub(super) confirmed: BTreeSet<String>,
-    /// Publishers whose request is hidden.
+    /// Publishers whose membership requests are hidden.
     pub(super) ignored: BTreeSet<String>,
-    /// Publishers whose request is hidden until the given date.
+    /// Publishers whose membership requests are postponed, each with an end date.
     pub(super) later: BTreeMap<String, Date>,
 }
 
@@ -35,7 +35,8 @@ impl Notes {
             .map(Into::into);
     }
 
-    /// Removes postponed and ignored requests from a list, and counts them.
+    /// Removes the hidden membership requests from `data`, and counts them. Our `own` request
+    /// always stays.
     pub fn filter_hidden(&self, data: &mut PendingData, own: &str, today: Date) {
         let before = data.items.len();
         data.items
@@ -48,7 +49,7 @@ impl Notes {
     }
 }
 
-/// Returns the date until which a request is postponed.
+/// Returns the date until which a request is hidden if it is postponed `today`.
 pub(super) fn postponed_until(today: Date) -> Date {
     today.saturating_add(Span::new().days(POSTPONE_DAYS))
 }

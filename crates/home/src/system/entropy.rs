@@ -7,8 +7,7 @@ use kreisnetz_identity::{Digest, SecretKey};
 use rand_core::{Rng, TryCryptoRng, TryRng};
 use zeroize::Zeroizing;
 
-/// Environment variable with a seed for reproducible keys. Only read in builds with debug
-/// assertions.
+/// Environment variable with a seed for reproducible keys. Only debug builds read it.
 const SEED_VARIABLE: &str = "KREISNETZ_TEST_SEED";
 /// Domain separation tag.
 const DOMAIN: &[u8] = b"kreisnetz/test-entropy/1";
@@ -34,7 +33,7 @@ pub enum Entropy {
     Seeded(SeededStream),
 }
 
-/// SHA-256 in counter mode.
+/// A deterministic byte stream, generated with SHA-256 in counter mode.
 #[derive(Debug)]
 pub struct SeededStream {
     seed: Digest,
@@ -42,10 +41,9 @@ pub struct SeededStream {
 }
 
 impl Entropy {
-    /// Returns the system source, unless a test sets a seed.
+    /// Returns the operating system's random source, unless a test has set a seed.
     ///
-    /// All nodes of a test network share one seed, so `label` is mixed in to give each its own
-    /// keys.
+    /// `label` is mixed into the seed, so that each test node gets different keys.
     ///
     /// # Errors
     ///

@@ -26,15 +26,16 @@ struct Distribution {
 }
 
 impl Distribution {
-    /// Whether the access IRI is an HTTP(S) URL. It is a URN if the publisher has no export URL.
+    /// Whether the distribution has an HTTP(S) URL.
     fn is_reachable(&self) -> bool {
         self.access.starts_with("https://") || self.access.starts_with("http://")
     }
 }
 
-/// Adds the catalog and its datasets.
+/// Adds the catalog and its datasets to the graph.
 ///
-/// Entries without distributions are skipped. The `Full` profile keeps them if they are assets.
+/// Entries without a public file or repository are skipped. The `Full` profile exports every asset
+/// regardless.
 pub(super) fn add(graph: &mut Graph, catalog: &Catalog<'_>, profile: Profile) {
     let iri = names::catalog(catalog);
     let is_exported = |item: &Item<'_>, found: &[Distribution]| {
@@ -331,12 +332,12 @@ fn add_status(graph: &mut Graph, catalog: &Catalog<'_>, entry: &Entry) {
     graph.concept(&status, state, "en");
 }
 
-/// Whether the entry has a reachable distribution.
+/// Whether the entry has a public file or repository, which makes it a dataset.
 pub(super) fn is_dataset(catalog: &Catalog<'_>, item: &Item<'_>) -> bool {
     !distributions(catalog, item).is_empty()
 }
 
-/// Counts the entry's files that are unreachable because their publisher has no export URL.
+/// Counts the entry's files that have no public URL.
 pub(super) fn count_unreachable(catalog: &Catalog<'_>, item: &Item<'_>) -> usize {
     all_distributions(catalog, item)
         .iter()
@@ -344,7 +345,7 @@ pub(super) fn count_unreachable(catalog: &Catalog<'_>, item: &Item<'_>) -> usize
         .count()
 }
 
-/// Adds a comment to the catalog if files are omitted for lack of a public address.
+/// Adds a comment about omitted files to the catalog.
 pub(super) fn note_omissions(graph: &mut Graph, catalog: &Catalog<'_>, files: usize) {
     if files == 0 {
         return;
@@ -362,15 +363,14 @@ pub(super) fn note_omissions(graph: &mut Graph, catalog: &Catalog<'_>, files: us
     graph.lang_text(&iri, rdfs::COMMENT, &english, "en");
 }
 
-/// Returns the entry's reachable distributions.
+/// Returns the entry's distributions that have an HTTP(S) URL.
 fn distributions(catalog: &Catalog<'_>, item: &Item<'_>) -> Vec<Distribution> {
     let mut found = all_distributions(catalog, item);
     found.retain(Distribution::is_reachable);
     found
 }
 
-/// Returns all distributions, including unreachable ones. For an asset, these are its files and its
-/// repository. For any other kind of entry, they are the asset files that the entry references.
+/// Returns all of the entry's distributions, even those without an HTTP(S) URL.
 fn all_distributions(catalog: &Catalog<'_>, item: &Item<'_>) -> Vec<Distribution> {
     let entry = item.entry;
     let iri = names::entry_in(catalog, entry.slug().as_str());

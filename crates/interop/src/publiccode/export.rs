@@ -24,20 +24,19 @@ const USED_BY_MAX: usize = 100;
 /// Minimum length of `longDescription`.
 const DESCRIPTION_CHARS_MIN: usize = 150;
 
-/// Export data that is not part of the entry: its publisher, users and contractor.
+/// Additional data needed to export an entry as publiccode.yml.
 #[derive(Clone, Copy, Debug)]
 pub struct ExportContext<'a> {
     pub id: PublisherId,
-    /// `None` for partners.
+    /// Official municipality code, or `None` for a partner organisation.
     pub ags: Option<Ags>,
     /// The publisher's name.
     pub name: &'a str,
-    /// Fallback contact for entries without their own.
+    /// The contact to use if the entry has no contact of its own.
     pub contact: Option<Contact<'a>>,
     /// Names of the organisations that confirmed using the software.
     pub used_by: &'a [String],
-    /// Name of the maintenance contractor. Set if the asset links to the contractor's entry instead
-    /// of naming it.
+    /// Name of the maintenance contractor, if the asset only has a reference to it.
     pub contractor: Option<&'a str>,
 }
 
@@ -47,7 +46,8 @@ pub enum ExportError {
     /// The entry is not a software asset.
     #[error("only software has a publiccode.yml")]
     NotSoftware,
-    /// The entry is a mirror. An export would wrongly name its publisher as the author.
+    /// The entry is a copy from a public directory. An export would wrongly present its publisher
+    /// as the software's author.
     #[error("entry is a mirror; the original file is in its repository")]
     Mirrored,
     /// The entry has no repository, which the standard requires.
@@ -171,7 +171,7 @@ struct Contractor<'a> {
     until: String,
 }
 
-/// A maintenance contact. The standard expects a person, but we export an office.
+/// An office that serves as the maintenance contact.
 #[derive(Serialize)]
 struct Office<'a> {
     name: &'a str,
@@ -270,7 +270,7 @@ fn file<'a>(entry: &'a Entry, context: &ExportContext<'a>) -> Result<File<'a>, E
     })
 }
 
-/// Returns the organisation URI: the DCAT-AP.de geocoding IRI, or a kreisnetz URN for partners.
+/// Returns the URI that identifies the publisher.
 fn organisation(context: &ExportContext<'_>) -> String {
     match context.ags {
         Some(ags) => crate::dcat::names::geocoding(ags),
@@ -301,8 +301,7 @@ fn files_with_role<'a>(
         .filter(|path| formats::has_extension(path, extensions))
 }
 
-/// Returns a section for each language that has both a summary and a description. The standard does
-/// not allow partial sections.
+/// Returns the complete `description` sections, by language.
 fn descriptions<'a>(entry: &'a Entry, name: &'a str) -> BTreeMap<&'a str, Description<'a>> {
     let (summary, description) = (entry.summary(), entry.description());
     let links = |rel: &'static str| {

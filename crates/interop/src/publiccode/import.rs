@@ -21,8 +21,7 @@ use super::render::{self, Missing};
 pub struct Imported {
     /// Slug of the draft: `drafts/<slug>.toml`.
     pub slug: String,
-    /// The asset draft as TOML. Comments in it record the source, the file digest and missing
-    /// fields.
+    /// The asset draft as TOML.
     pub draft: String,
     /// Required fields that could not be imported, in draft order.
     pub missing: Vec<Missing>,
@@ -30,10 +29,10 @@ pub struct Imported {
     pub findings: Vec<Finding>,
     /// The original file.
     pub verbatim: Vec<u8>,
-    /// Number of `usedBy` items. They are unverified and do not count as adoptions.
+    /// Number of users listed in `usedBy`. They are unverified and do not count as adopters.
     pub used_by_count: usize,
-    /// The copy of the file that will be replicated. The caller stores it as `publiccode.yml` in
-    /// the draft folder.
+    /// The copy of the file to publish with the asset. The caller stores it as `publiccode.yml` in
+    /// the draft's folder.
     pub replica: Replica,
     /// Referenced files to copy into the draft folder, keeping their relative paths.
     pub local_files: Vec<LocalFile>,
@@ -46,7 +45,7 @@ pub struct Imported {
 }
 
 impl Imported {
-    /// Returns the bytes to replicate, or `None` if the file is withheld.
+    /// Returns the publishable copy of the file, if there is one.
     #[must_use]
     pub fn replicated(&self) -> Option<&[u8]> {
         match &self.replica {
@@ -113,7 +112,7 @@ pub fn import(bytes: &[u8], origin: &Origin, context: &Context) -> Result<Import
     })
 }
 
-/// Removes guessed values, which would need manual confirmation.
+/// Removes the guessed values from `draft`.
 fn drop_guesses(draft: &mut Draft, findings: &[Finding]) {
     for finding in findings {
         match finding.slug {
@@ -132,8 +131,7 @@ fn to_local_file(file: &File) -> LocalFile {
     }
 }
 
-/// Returns the suggested slug if it is valid. Otherwise derives a slug from the software name, the
-/// repository or the file name, in that order of preference.
+/// Derives the slug for the draft.
 fn derive_slug(mapped: &Mapped, origin: &Origin, context: &Context) -> String {
     let suggested = context.slug.as_deref().and_then(|slug| slug.parse().ok());
     let repository = mapped

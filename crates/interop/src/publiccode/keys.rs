@@ -6,16 +6,16 @@
 use super::categories::SOFTWARE_TYPES;
 use super::{formats, standard};
 
-/// A key of the standard. Versions are given by their minor number, so 5 means 0.5. By default, a
-/// nested key is available whenever its parent is.
+/// A key that the publiccode.yml standard defines.
+///
+/// Versions are minor numbers, so 5 means 0.5.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Key {
     pub(super) name: &'static str,
     pub(super) shape: Shape,
     /// Version that introduced the key.
     pub(super) since: u32,
-    /// The last version in which the key is required. A nested key is required only if its parent
-    /// is present.
+    /// The last version in which the key is required.
     required_until: Option<u32>,
     /// Version that deprecated the key.
     deprecated_since: Option<u32>,
@@ -54,7 +54,7 @@ pub(super) enum ScalarFormat {
     Phone,
     /// A URI.
     Uri,
-    /// A URI or a predefined alias.
+    /// The id of a supported standard, given as a URI or as a predefined alias.
     Standard,
     Language,
     Country,
@@ -72,7 +72,7 @@ impl Key {
         self.required_until.is_some_and(|last| minor <= last)
     }
 
-    /// If the key is deprecated in version `minor`, returns the version that deprecated it.
+    /// Returns the version that deprecated the key, unless it is later than `minor`.
     pub(super) fn deprecated_in(&self, minor: u32) -> Option<u32> {
         self.deprecated_since.filter(|since| minor >= *since)
     }
@@ -165,7 +165,10 @@ const AUDIENCE: &[Key] = &[
     key("unsupportedCountries", List(ScalarFormat::Country)),
 ];
 
-/// `longDescription` and `features` are also required, but only in one language.
+/// The keys of the description in one language.
+///
+/// `longDescription` and `features` are not marked as required, because only one language needs
+/// them.
 const DESCRIPTION: &[Key] = &[
     key("localisedName", One(ScalarFormat::Any)),
     key("genericName", One(ScalarFormat::Any))

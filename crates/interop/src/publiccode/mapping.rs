@@ -56,7 +56,7 @@ const KEYS: &[&str] = &[
     "supports",
 ];
 
-/// The draft plus additional information from the file.
+/// The result of converting a publiccode.yml into a draft.
 #[derive(Debug)]
 pub(crate) struct Mapped {
     pub(crate) draft: Draft,
@@ -66,7 +66,7 @@ pub(crate) struct Mapped {
     pub(crate) lineage: Lineage,
 }
 
-/// Maps all keys of a file.
+/// Converts all keys of a publiccode.yml into a draft.
 pub(crate) fn map(
     reader: &mut Reader<'_>,
     root: &Node,
@@ -170,7 +170,7 @@ fn is_country(name: &str) -> bool {
     name.len() == 2 && name.bytes().all(|byte| byte.is_ascii_alphabetic())
 }
 
-/// Reports that `value` was replaced by `used`.
+/// Reports that `value` was replaced with `used`.
 pub(crate) fn report_substitution(
     reader: &mut Reader<'_>,
     entry: &Entry<'_>,

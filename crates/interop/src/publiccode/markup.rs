@@ -4,7 +4,7 @@
 //! `a < b` unchanged. Any remaining text that resembles an image or a tag is escaped, because
 //! [`kreisnetz_entries::text::check`] would reject it.
 
-/// Maximum lookahead in bytes for the end of an image or tag. Avoids quadratic run time.
+/// Maximum length of an image or tag in bytes. The limit prevents quadratic run time.
 const SPAN_MAX: usize = 1_000;
 
 /// Elements whose tags are removed without inserting a space.
@@ -12,8 +12,7 @@ const INLINE: [&str; 18] = [
     "a", "abbr", "b", "big", "cite", "code", "em", "font", "i", "kbd", "mark", "small", "span",
     "strong", "sub", "tt", "u", "var",
 ];
-/// Elements that separate words. An unknown name in angle brackets, such as `<Name>`, is treated as
-/// text.
+/// HTML elements whose tags are replaced with whitespace, because they separate words.
 const SEPARATING: [&str; 28] = [
     "blockquote",
     "br",
@@ -51,8 +50,7 @@ pub(crate) fn strip(text: &str) -> Option<String> {
     (plain != text).then_some(plain)
 }
 
-/// Escapes anything that resembles the start of an image or tag: `<https://…>` loses its brackets,
-/// and `a<b` becomes `a< b`.
+/// Escapes text that looks like an image or an HTML tag.
 pub(crate) fn escape(text: &str) -> String {
     let mut plain = String::with_capacity(text.len());
     let mut rest = text;
@@ -135,8 +133,7 @@ fn lookahead(text: &str) -> &str {
     &text[..text.floor_char_boundary(SPAN_MAX)]
 }
 
-/// If the text starts with an HTML tag or comment, returns the length of that markup and the string
-/// that replaces it.
+/// Returns the length and the replacement of the HTML tag at the start of `text`.
 fn tag(text: &str) -> Option<(usize, &'static str)> {
     let text = lookahead(text);
     if text.starts_with("<!--") {

@@ -22,22 +22,22 @@ pub struct Origin {
 pub struct LocalFile {
     /// Path relative to the publiccode.yml, NFC-normalized and valid in a manifest.
     pub path: String,
-    /// `logo` or `screenshot`.
+    /// Role of the file: `logo` or `screenshot`.
     pub role: &'static str,
 }
 
 /// Publisher-specific import settings.
 #[derive(Clone, Debug, Default)]
 pub struct Context {
-    /// The publisher's AGS (5 or 8 digits). `None` for partners or if unknown.
+    /// The publisher's municipality code, if known.
     pub ags: Option<String>,
     /// Suggested slug for the draft. If absent or invalid, it is derived from the software name.
     pub slug: Option<String>,
-    /// The publisher's role mailbox, which replaces personal contacts in the replicated copy.
+    /// The office contact that replaces personal contacts in the file.
     pub mailbox: Option<Mailbox>,
 }
 
-/// A role name and its email address.
+/// The name and email address of an office.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Mailbox {
     role: String,
@@ -54,10 +54,9 @@ impl Origin {
         }
     }
 
-    /// Sets the Git remote that the file came from. The remote is used to distinguish originals,
-    /// forks and variants.
+    /// Sets the Git remote that the file came from. The import uses it to detect forks.
     ///
-    /// Credentials are stripped. Remotes without a public host name are ignored.
+    /// Credentials are removed. A remote without a public host name is ignored.
     #[must_use]
     pub fn with_repository(mut self, repository: &str) -> Self {
         self.repository = web::from_git_remote(repository);
@@ -82,9 +81,9 @@ impl Origin {
         self
     }
 
-    /// Marks the import as a mirror of third-party software. Nobody will edit such a draft by hand.
+    /// Marks the import as an unreviewed copy of third-party software.
     ///
-    /// The draft then contains no guessed values and no files, and may use any European language.
+    /// The draft then contains no guessed values and no files.
     #[must_use]
     pub const fn mirrored(mut self) -> Self {
         self.is_mirrored = true;
@@ -121,8 +120,7 @@ impl fmt::Display for Origin {
 }
 
 impl Mailbox {
-    /// Creates a mailbox. The values come from the publisher's own data and must already be
-    /// validated.
+    /// Creates a mailbox from already validated values.
     #[must_use]
     pub fn new(role: &str, email: &str) -> Self {
         Self {

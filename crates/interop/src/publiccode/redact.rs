@@ -6,10 +6,10 @@
 use super::document::{Node, Style, Value};
 use super::persons::PersonalData;
 
-/// Redaction marker. Valid as a plain YAML scalar in any position.
+/// The text that replaces personal data. It is valid anywhere in a YAML file without quoting.
 const REDACTION_MARKER: &str = "…";
 
-/// Redacts the file, or withholds it if redaction fails.
+/// Returns a publishable copy of the file without personal data, if possible.
 pub(crate) fn replica(root: &Node, source: &str, personal_data: &PersonalData) -> Replica {
     let copy = rewrite(root, source, personal_data);
     if copy == source {
@@ -66,7 +66,7 @@ fn redact_scalar(node: &Node, text: &str, personal_data: &PersonalData) -> Optio
     (scrubbed.removed > 0).then_some(scrubbed.text)
 }
 
-/// Redacts a block scalar in its source form, to preserve the indentation.
+/// Redacts the `lines` of a YAML block scalar. Returns `None` if nothing changes.
 fn redact_block(node: &Node, lines: &str, personal_data: &PersonalData) -> Option<String> {
     if let Some(replacement) = personal_data.replacement(node.bytes.start) {
         return Some(replacement.split_whitespace().collect::<Vec<_>>().join(" "));
@@ -109,14 +109,14 @@ fn quoted(text: &str) -> String {
     result
 }
 
-/// The version of the file that is safe to replicate.
+/// The version of an imported publiccode.yml that is safe to publish.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Replica {
     /// The original file, which contains no personal data.
     Verbatim,
-    /// A copy with personal contacts replaced by role mailboxes.
+    /// A copy with the personal data redacted.
     Redacted(Vec<u8>),
-    /// The file is not replicated, because redaction failed or the import is a mirror.
+    /// No copy of the file may be published.
     Withheld,
 }
 
@@ -149,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn replaces_contact_with_role_mailbox() {
+    fn replaces_personal_contact_with_office() {
         let file = "# Pflege: Erika Muster\nname: kuubu\nmaintenance:\n  type: internal\n  contacts:\n    - name: Erika Muster # seit 2020\n      email: 'erika.muster@kreis.example'\n      phone: +49 581 8200123\n      affiliation: Kreis\n";
         let expected = "# Pflege: …\nname: kuubu\nmaintenance:\n  type: internal\n  contacts:\n    - name: \"Stabsstelle Digitalisierung\" # seit 2020\n      email: \"digitalisierung@lk-uelzen.example\"\n      phone: \"\"\n      affiliation: Kreis\n";
         assert_eq!(redacted(file), expected);
@@ -175,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn redacts_keys_and_duplicates() {
+    fn redacts_key_names_and_repeated_keys() {
         let copy =
             redacted("a: 1\na: max.muster@kreis.example\n? erika.muster@kreis.example\n: 2\n");
         assert!(!copy.contains("muster"), "{copy}");

@@ -118,8 +118,7 @@ impl Driver {
         peers.len()
     }
 
-    /// Dials only the addresses given by the operator, so that the result applies to exactly those
-    /// addresses.
+    /// Dials a peer at the operator's request, using only the addresses in `contact`.
     fn dial_by_hand(&mut self, contact: &Contact) -> Result<(), DialFailure> {
         let peer = contact.peer();
         self.dialler

@@ -18,7 +18,7 @@ use crate::limits::HANDSHAKE_OUT_MAX;
 
 /// Maximum gap between the two connections of a simultaneous dial.
 const CROSSED_WITHIN: Duration = Duration::from_secs(2);
-/// Maximum gap between the TCP and QUIC connections of one dial. Equals the handshake timeout.
+/// Maximum gap between the TCP and QUIC connections of a single dial.
 const ONE_DIAL_WITHIN: Duration = HANDSHAKE_OUT_MAX;
 /// Grace period for the peer to close a redundant connection.
 const DROPPED_WITHIN: Duration = Duration::from_secs(3);
@@ -34,13 +34,12 @@ struct Held {
     connection: ConnectionId,
     since: Duration,
     is_inbound: bool,
-    /// The peer has until this time to close the connection. Set when a newer inbound connection
-    /// arrives.
+    /// Deadline for the peer to close this connection, if it is redundant.
     grace_until: Option<Duration>,
 }
 
 impl Held {
-    /// Returns whether this connection is presumed dead, now that the peer has opened a new one.
+    /// Returns whether a reconnect at `now` implies that this connection is dead.
     fn is_dead(&self, now: Duration) -> bool {
         let together = if self.is_inbound {
             ONE_DIAL_WITHIN
@@ -81,8 +80,7 @@ impl Connections {
         dead
     }
 
-    /// Removes and returns the redundant connections that the peer did not close in time. They are
-    /// presumed dead.
+    /// Removes and returns the redundant connections that the peer did not close in time.
     pub(super) fn take_dead(&mut self, now: Duration) -> Vec<ConnectionId> {
         let held = self
             .peers
@@ -159,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn quick_reconnect_waits_for_grace_period() {
+    fn old_connection_gets_grace_period_after_quick_reconnect() {
         let mut connections = Connections::default();
         assert!(
             connections
@@ -177,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn dial_over_two_transports_keeps_the_surviving_connection() {
+    fn peer_may_close_either_of_two_parallel_connections() {
         for (dropped, kept) in [(1, 2), (2, 1)] {
             let mut connections = Connections::default();
             assert!(
@@ -201,7 +199,7 @@ mod tests {
     }
 
     #[test]
-    fn simultaneous_and_outbound_dials_close_nothing() {
+    fn simultaneous_dials_do_not_mark_connections_dead() {
         let mut connections = Connections::default();
         assert!(
             connections

@@ -114,8 +114,7 @@ impl Driver {
         self.store(StoreJob::Catalog { delta, reply });
     }
 
-    /// Sends a response. Large responses to guests share a limited pool of slots, and are aborted
-    /// if they lose their slot.
+    /// Sends a response. Large responses to non-members are subject to a concurrency limit.
     fn respond<F>(&mut self, token: StreamToken, is_large: bool, send: impl FnOnce(SyncStream) -> F)
     where
         F: Future<Output = Result<(), FrameError>> + Send + 'static,
@@ -281,5 +280,5 @@ impl Driver {
 /// The retry delay that we send to a peer that has too many streams.
 const BUSY_MS: u64 = 5_000;
 
-/// The retry delay that we send to a guest if no slot is free for a large response.
+/// Retry delay when too many large responses are in progress, in milliseconds.
 const SLOT_BUSY_MS: u64 = 500;

@@ -7,7 +7,7 @@ use std::time::Duration;
 use kreisnetz_identity::PublisherId;
 use tokio::sync::oneshot;
 
-/// Maximum number of publishers with a collection in progress.
+/// Maximum number of concurrent queries, one per publisher.
 const PUBLISHERS_MAX: usize = 16;
 
 #[derive(Debug, Default)]
@@ -15,7 +15,7 @@ pub(super) struct Witnesses {
     gathering: BTreeMap<PublisherId, Gathering>,
 }
 
-/// Timeout for a collection. Detecting that a peer has gone offline would take much longer.
+/// Timeout for collecting the peers' responses.
 const GATHERED_WITHIN: Duration = Duration::from_secs(2);
 
 #[derive(Debug, Default)]
@@ -26,11 +26,10 @@ struct Gathering {
 }
 
 impl Witnesses {
-    /// Registers a request for the witnesses of `publisher`. Returns `true` if the peers must be
-    /// queried.
+    /// Registers a caller waiting for attestations of `publisher`'s catalog.
     ///
-    /// Concurrent requests for one publisher share a result. If too many publishers are being
-    /// queried, `reply` immediately gets an empty result.
+    /// Returns `true` if a new query must be sent to the peers. If too many queries are running,
+    /// `reply` immediately gets an empty result.
     pub(super) fn wanted(
         &mut self,
         now: Duration,
@@ -54,14 +53,14 @@ impl Witnesses {
         is_new
     }
 
-    /// Records a witness from a peer.
+    /// Stores a peer's attestation that it has seen the catalog of `publisher`.
     pub(super) fn received(&mut self, publisher: &PublisherId, bytes: Vec<u8>) {
         if let Some(gathering) = self.gathering.get_mut(publisher) {
             gathering.received.push(bytes);
         }
     }
 
-    /// Completes timed-out collections with the witnesses received so far.
+    /// Completes the timed-out queries with their partial results.
     pub(super) fn complete_overdue(&mut self, now: Duration) {
         let is_over =
             |gathering: &Gathering| now.saturating_sub(gathering.since) >= GATHERED_WITHIN;
@@ -74,7 +73,7 @@ impl Witnesses {
         over.iter().for_each(|publisher| self.gathered(publisher));
     }
 
-    /// Completes a collection and replies to its callers.
+    /// Completes the query for `publisher` and replies to its callers.
     pub(super) fn gathered(&mut self, publisher: &PublisherId) {
         let Some(Gathering {
             received, waiting, ..

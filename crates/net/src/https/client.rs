@@ -28,13 +28,14 @@ use crate::limits::TCP_SILENCE_MAX;
 use crate::proxy::AGENT;
 use crate::web_address::{PORT_HTTPS, WebAddress};
 
-/// Maximum size of a buffered response body. Only greetings and acknowledgements are buffered.
+/// Maximum size of a response body that is buffered in memory. The limit does not apply to
+/// tunnelled data, which is streamed.
 const SMALL_BODY_MAX: usize = 1024;
 
-/// Minimum interval between empty polls. A well-behaved server holds them for [`HELD`].
+/// Minimum interval between long polls that return no data.
 const EMPTY_POLL_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Timeout for the local lookup of a name that the proxy will resolve again.
+/// Timeout for the local DNS lookup that checks a host name.
 const PRECHECK_WITHIN: Duration = Duration::from_secs(1);
 
 /// Request timeout, allowing for a long poll.
@@ -51,7 +52,7 @@ const PAUSE_MAX: Duration = Duration::from_secs(2);
 pub struct Hello {
     /// The node's libp2p peer ID.
     pub peer: String,
-    /// `kreisnetz/1`.
+    /// The protocol name, which is always `kreisnetz/1`.
     pub protocol: String,
 }
 
@@ -97,7 +98,7 @@ pub enum HttpsError {
 #[derive(Clone, Debug)]
 pub(crate) struct Web {
     rules: DialRules,
-    /// Initialised lazily, since most nodes never need it.
+    /// The TLS configuration. It is created on first use, since most nodes never need it.
     tls: Arc<OnceLock<Result<Arc<ClientConfig>, rustls::Error>>>,
 }
 
@@ -137,11 +138,9 @@ impl Web {
         Ok(stream)
     }
 
-    /// Resolves the host name locally, and fails if it leads to a forbidden address. This keeps the
-    /// proxy from connecting there.
+    /// Fails if the host name resolves to a forbidden address, such as an intranet host.
     ///
-    /// A name that does not resolve is allowed, because in many networks only the proxy can resolve
-    /// public names.
+    /// Unresolvable names pass, because often only the proxy can resolve public names.
     async fn refuse_intranet_name(&self, address: &WebAddress) -> io::Result<()> {
         let WebAddress { name, port } = address;
         if !self.rules.proxy().is_for(name, *port) {
@@ -191,7 +190,8 @@ impl Web {
         Ok((requests, issuer.unwrap_or_default()))
     }
 
-    /// Resolves the name only once, so that we dial the same address that we checked.
+    /// Connects to `address` without a proxy, dialling only checked IP addresses. The name is
+    /// resolved only once, so the address cannot change after the check.
     async fn connect_directly(&self, address: &WebAddress) -> io::Result<TcpStream> {
         let unknown = || io::Error::other(HttpsError::Name(address.name.clone()));
         let found = tokio::net::lookup_host((address.name.as_str(), address.port)).await;
@@ -287,11 +287,10 @@ pub(super) fn request(
     request.body(Full::new(body)).unwrap_or_default()
 }
 
-/// Encodes `bytes` as a multipart form with one file, because web application firewalls reject
-/// other body types.
+/// Encodes `bytes` as a multipart form, so that web application firewalls accept them.
 ///
-/// Random bytes can also match a firewall rule by chance, so the data is XORed with a mask that
-/// varies per call. The mask is the first byte of the file.
+/// The data is XORed with a random first byte. A retry thus avoids accidental matches with firewall
+/// rules.
 pub(super) fn form(boundary: &str, bytes: &[u8]) -> Bytes {
     let mask = masks()
         .find(|mask| !looks_like_boundary(bytes, *mask))
@@ -307,14 +306,13 @@ pub(super) fn form(boundary: &str, bytes: &[u8]) -> Bytes {
     form.into()
 }
 
-/// Iterates over all masks, starting at a random one.
+/// Iterates over all 256 byte values, starting at a random one.
 fn masks() -> impl Iterator<Item = u8> {
     let first = getrandom::u32().unwrap_or_default().to_be_bytes()[0];
     (0..=u8::MAX).map(move |step| first.wrapping_add(step))
 }
 
-/// Returns whether the masked bytes contain a line that starts with `--`. ModSecurity rejects such
-/// a line as a stray boundary. For a body of 256 KiB, one mask in 64 produces such a line.
+/// Returns whether the masked `bytes` resemble a multipart boundary, which ModSecurity rejects.
 fn looks_like_boundary(bytes: &[u8], mask: u8) -> bool {
     let line = [b'\n' ^ mask, b'-' ^ mask, b'-' ^ mask];
     memchr::memmem::find(bytes, &line).is_some()
@@ -377,7 +375,7 @@ impl Link {
         }
     }
 
-    /// Sends a request, retrying on failure. Gives up after the remote node's session timeout.
+    /// Sends a request, retrying until the session would have timed out.
     async fn send(
         &mut self,
         direction: &str,
@@ -456,7 +454,7 @@ mod tests {
     }
 
     #[test]
-    fn masking_avoids_boundary_lookalikes() {
+    fn masked_data_never_resembles_a_multipart_boundary() {
         let bytes = b"--Uelzen\n--Coesfeld\r\n--".repeat(64);
         for _ in 0..64 {
             let form = form("uelzen", &bytes);

@@ -22,10 +22,9 @@ use crate::traffic::Traffic;
 #[derive(Debug, Default)]
 pub struct Streams {
     kind: StreamKind,
-    /// Established connections per peer. The connection that the peer most recently established or
-    /// used comes last.
+    /// Established connections per peer, with the most recently active one last.
     connections: BTreeMap<PeerId, Vec<ConnectionId>>,
-    /// Cloned by each open stream, so the reference count shows whether a peer is in use.
+    /// For each peer, a reference count of its open streams.
     used: BTreeMap<PeerId, Arc<()>>,
     /// Outbound streams that are being opened, up to [`Bounds::opened`] per connection.
     opening: BTreeMap<OpenId, ConnectionId>,
@@ -46,11 +45,9 @@ impl Streams {
         }
     }
 
-    /// Requests a stream to a connected peer. The result arrives as [`StreamEvent::Opened`] or
-    /// [`StreamEvent::OpenFailed`] with the returned ID.
+    /// Starts opening a stream to a connected peer.
     ///
-    /// Uses the connection that the peer most recently established or used. Others may be dead, or
-    /// lead to a clone with the same peer ID.
+    /// The result arrives as [`StreamEvent::Opened`] or [`StreamEvent::OpenFailed`].
     ///
     /// # Errors
     ///
@@ -198,8 +195,7 @@ impl NetworkBehaviour for Streams {
         self.emit(event);
     }
 
-    /// No waker is needed: the swarm polls this behaviour after each call into it, and the driver
-    /// polls the swarm.
+    /// Returns the next queued action. No waker is needed, because the swarm polls after each call.
     fn poll(&mut self, _: &mut Context<'_>) -> Poll<ToSwarm<Self::ToSwarm, THandlerInEvent<Self>>> {
         self.actions.pop_front().map_or(Poll::Pending, Poll::Ready)
     }

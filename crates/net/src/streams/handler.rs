@@ -80,10 +80,9 @@ pub struct Handler {
     busy: Arc<Semaphore>,
     opened: PollSemaphore,
     traffic: Traffic,
-    /// Outbound streams waiting for a permit, which a finished stream releases only once it has
-    /// closed. The behaviour bounds the length of this queue.
+    /// Outbound streams waiting for a free slot.
     pending_opens: VecDeque<OpenId>,
-    /// Bounded, because every event that carries a stream holds a permit.
+    /// Events waiting to be passed to the behaviour.
     events: VecDeque<HandlerEvent>,
 }
 
@@ -100,8 +99,7 @@ impl Handler {
         }
     }
 
-    /// Handles an inbound stream. Resets the stream if there is no capacity to either serve it or
-    /// respond with BUSY.
+    /// Handles an inbound stream.
     fn arrived(&mut self, stream: libp2p::Stream) {
         if let Ok(counted) = Arc::clone(&self.served).try_acquire_owned() {
             let stream = SyncStream::new(stream, self.traffic.clone(), counted);

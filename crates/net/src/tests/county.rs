@@ -115,8 +115,7 @@ impl Source for SharedStore {
 }
 
 impl SharedStore {
-    /// Runs jobs sequentially, like the storage thread. It is slow and has a queue of one, so that
-    /// the driver sees backpressure.
+    /// Spawns a deliberately slow store task, and returns its job queue.
     fn owner(&self) -> mpsc::Sender<StoreJob> {
         let (jobs, mut queue) = mpsc::channel(1);
         let memory_store = self.clone();
@@ -309,7 +308,7 @@ impl County {
         .await;
     }
 
-    /// Returns a publisher's stored live entries.
+    /// Returns the stored entries of `publisher`, excluding withdrawn ones.
     pub(super) fn holds(&self, publisher: &PublisherId) -> Vec<Vec<u8>> {
         let memory_store = self.memory_store.0.lock().unwrap();
         let Some((_, leaves)) = memory_store.held.get(publisher) else {

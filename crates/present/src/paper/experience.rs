@@ -7,24 +7,23 @@ use crate::wording::{adopters, findings};
 use kreisnetz_api::i18n::{Language, args, utc_day};
 use kreisnetz_api::{Admission, Adopter, Contract, Costs, Moment, ShowData};
 
-/// Maximum number of quoted findings and lessons across all solutions.
+/// Maximum number of quotations in a paper, across all solutions.
 const QUOTES_MAX: usize = 4;
-/// Each solution may exceed `QUOTES_MAX` to get this many, so that no county is quoted alone.
+/// Number of quotations that each solution is always allowed.
 const QUOTES_MIN: usize = 2;
-/// Maximum length of a quotation.
+/// Maximum length of a quotation, in characters.
 const QUOTE_CHARS_MAX: usize = 200;
-/// Maximum number of former adopters named per solution. The rest are only counted.
+/// Maximum number of former adopters named per solution.
 const ENDED_MAX: usize = 3;
 
-/// Maximum number of entries cited for their costs or contracts, across all solutions. The rest are
-/// only counted.
+/// Maximum number of entries that a paper cites as sources for costs or contracts.
 const FIGURE_SOURCES_MAX: usize = 12;
 
-/// The section's bullet points and their sources.
+/// Quotations from other counties, with their sources.
 #[derive(Default)]
 pub(super) struct Quotations {
     pub(super) points: Vec<String>,
-    /// Sources of the quotations and figures, apart from the solutions' own entries.
+    /// Sources of the quotations and figures. The solutions' own entries are not included.
     pub(super) sources: Vec<String>,
     /// References of all cited entries.
     cited: BTreeSet<String>,
@@ -124,7 +123,7 @@ impl Quotations {
         points
     }
 
-    /// Cites up to `max` further adoptions that state costs, a contract or a note.
+    /// Cites up to `max` adoptions of `solution` as sources for its figures.
     fn cite_figures(&mut self, language: Language, name: &str, solution: &ShowData, max: usize) {
         let mut reports: Vec<_> = solution.all_adopters().map(|it| &it.experience).collect();
         reports.retain(|it| {
@@ -164,7 +163,7 @@ fn sentence(text: &str) -> String {
     capitalize(text) + if is_terminated { "" } else { "." }
 }
 
-/// Returns a digest prefix long enough to distinguish versions.
+/// Shortens a digest for display.
 pub(super) fn short_digest(digest: &str) -> &str {
     digest.get(..12).unwrap_or(digest)
 }

@@ -15,10 +15,10 @@ const NAME_CHARS_MAX: usize = 40;
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Paper {
     pub language: Language,
-    /// County, office and date.
+    /// The line above the title, which names the county, the office and the date.
     pub letterhead: String,
     pub title: String,
-    /// Occasion, solutions, procurement, experience, open points, proposed decision, sources.
+    /// The sections in the order in which they are printed.
     pub sections: Vec<Section>,
 }
 
@@ -36,7 +36,7 @@ pub enum Block {
     Note(String),
     /// Bullet points.
     List(Vec<String>),
-    /// Headings, and rows with a cell for each heading.
+    /// A table, given as its column headings and its rows.
     Table(Vec<String>, Vec<Vec<TableCell>>),
 }
 
@@ -49,7 +49,7 @@ pub struct TableCell {
 }
 
 impl Paper {
-    /// Builds the paper. The more solutions it covers, the fewer quotations each solution gets.
+    /// Builds a council paper from `data`.
     #[must_use]
     pub fn new(data: &PaperData, language: Language) -> Self {
         let names = short_names(data);
@@ -120,7 +120,7 @@ impl Paper {
     }
 }
 
-/// Returns a short name per solution, or its reference if the name is ambiguous.
+/// Returns a short, unambiguous name for each solution.
 fn short_names(data: &PaperData) -> Vec<String> {
     let short = |solution: &ShowData| {
         truncate_words(
@@ -150,8 +150,7 @@ fn short_names(data: &PaperData) -> Vec<String> {
         .collect()
 }
 
-/// Returns the publisher's name. For a mirrored entry, returns a phrase that names the source
-/// directory and says that the publisher only mirrors it.
+/// Returns the origin of an entry: its publisher, vendor or source directory.
 fn origin(language: Language, entry: &Entry) -> UntrustedText {
     let name = &entry.publisher.name;
     if let Some(product) = &entry.product {
@@ -170,7 +169,7 @@ fn origin(language: Language, entry: &Entry) -> UntrustedText {
     )
 }
 
-/// Explains the proposed amounts, and names the sources that report more.
+/// Returns notes that explain the proposed budget.
 fn budget_notes(language: Language, solution: &ShowData) -> Vec<Block> {
     let (summary, budget) = (&solution.costs, solution.costs.budget);
     let sources = solution
@@ -205,7 +204,7 @@ fn has_product(solutions: &[(&str, &ShowData)]) -> bool {
     solutions.iter().any(|(_, it)| it.entry.product.is_some())
 }
 
-/// Whether the county that issues the paper already operates the solution.
+/// Whether our county already operates the solution.
 fn is_in_use(solution: &ShowData) -> bool {
     let mut adopters = solution.adopters_list.iter();
     adopters.any(|it| it.stage == "operation" && it.publisher.admission == Admission::Own)
@@ -292,7 +291,7 @@ fn overview(language: Language, solutions: &[(&str, &ShowData)]) -> Vec<Block> {
     blocks
 }
 
-/// Lists providers, procurement, offers, papers and notes. Empty if none of them is known.
+/// Describes how to procure the solutions.
 fn procurement(language: Language, solutions: &[(&str, &ShowData)]) -> Vec<Block> {
     const NOTE_CHARS_MAX: usize = 200;
     let max = if solutions.len() == 1 { 2 } else { 1 };
@@ -386,7 +385,7 @@ fn unconfirmed_addresses(language: Language, solutions: &[(&str, &ShowData)]) ->
     points.collect()
 }
 
-/// Lists each open point once, grouping points that apply to the same solutions.
+/// Returns the open questions as bullet points.
 fn open_points(language: Language, data: &PaperData, names: &[String]) -> Vec<String> {
     let mut affected: BTreeMap<OpenPoint, Vec<String>> = BTreeMap::new();
     for (item, name) in data.items.iter().zip(names) {

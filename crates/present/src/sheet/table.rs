@@ -6,13 +6,13 @@ use kreisnetz_api::{Day, Entry, UntrustedText, terminal};
 use crate::wording::recalls;
 use crate::wording::text::line;
 
-/// The message key of a heading, and a function that returns an item's cell.
+/// A column: the message key of its heading, and a function that builds its cells.
 type Column<'a, T> = (&'a str, &'a dyn Fn(&T) -> Cell);
 
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Cell {
     Empty,
-    /// Text, even if it looks like a number.
+    /// A text cell. It is never converted to a number.
     Text(String),
     /// Highlighted text about a recall.
     Alert(String),
@@ -28,7 +28,7 @@ pub struct Sheet {
     /// Label of the tab: up to 31 characters, without any of `[]:*?/\`.
     pub name: String,
     pub headings: Vec<String>,
-    /// Each row has one cell per heading.
+    /// The data rows. Each row has one cell per heading.
     pub rows: Vec<Vec<Cell>>,
 }
 
@@ -51,7 +51,7 @@ impl Cell {
         text.map_or(Self::Empty, |text| Self::Alert(terminal::line(&text)))
     }
 
-    /// Creates the cell that names a solution. A recalled one is marked in words and in colour.
+    /// Creates a cell with a solution's name, highlighted if the solution is recalled.
     pub(crate) fn marked(language: Language, name: String, is_recalled: bool) -> Self {
         match is_recalled {
             true => Self::alert(Some(recalls::marked(language, name, true))),

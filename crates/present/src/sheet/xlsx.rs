@@ -14,16 +14,15 @@ use rust_xlsxwriter::{
 use super::{Cell, Sheet};
 use crate::wording::text::truncate_words;
 
-/// Maximum number of characters per cell. Stays below the format's limit of 32,767 UTF-16 code
-/// units.
+/// Maximum number of characters per cell. The format allows 32,767 UTF-16 code units.
 const CELL_CHARS_MAX: usize = 16_000;
 /// Minimum and maximum column width in characters. Longer text wraps.
 const COLUMN_CHARS: (usize, usize) = (11, 42);
 /// Maximum number of lines per row, given the format's height limit of 409 points.
 const ROW_LINES_MAX: usize = 27;
-/// Total column width that is printed on one page, in characters.
+/// Width of a printed page, in characters.
 const PAGE_CHARS: usize = 220;
-/// Paper size code.
+/// The code for the paper size A4 in the `.xlsx` format.
 const A4: u8 = 9;
 
 /// Encodes `sheets` as a workbook.
@@ -146,7 +145,7 @@ impl Formats {
     }
 }
 
-/// Returns the text of a cell that can wrap. Empty for other cells.
+/// Returns the content of a text cell, or an empty string for any other cell.
 fn text(cell: &Cell) -> &str {
     match cell {
         Cell::Text(text) | Cell::Alert(text) => text,
@@ -173,7 +172,8 @@ fn height<'a>(texts: impl Iterator<Item = &'a str>, widths: &[usize]) -> f64 {
     (lines.max().unwrap_or_default().clamp(1, ROW_LINES_MAX) * 15 + 2) as f64
 }
 
-/// Returns `None` for days before 1900, which the format cannot express.
+/// Converts `day` to an Excel date. Returns `None` for days before 1900, which Excel cannot
+/// represent.
 fn excel_day(day: Day) -> Option<ExcelDateTime> {
     let date = day.date();
     let year = u16::try_from(date.year()).ok().filter(|it| *it >= 1900)?;

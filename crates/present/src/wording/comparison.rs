@@ -6,7 +6,7 @@ use kreisnetz_entries::vocabulary::{STATE, TOPIC};
 
 use super::{fields, labels, value};
 
-/// Rows omitted from human-readable comparisons of solutions, because other rows cover them.
+/// Keys of the rows that appear only in machine-readable output.
 const MACHINE_ONLY: [&str; 11] = [
     "confirmed",
     "unconfirmed",
@@ -28,8 +28,7 @@ pub struct Row<'a> {
     pub label: String,
     pub values: &'a [Option<FactValue>],
     pub texts: Vec<String>,
-    /// The value that all compared solutions share. `None` if they differ, or if the value makes no
-    /// sense without the row's label.
+    /// The value that all compared solutions have in common, if any.
     pub common: Option<String>,
 }
 
@@ -96,11 +95,10 @@ impl<'a> Row<'a> {
         }
     }
 
-    /// Returns the best column in this row, and the message key of its badge. The best column has
+    /// Returns the index of the best column and the message key of its badge. The best column has
     /// the most adopters or the lowest five-year cost.
     ///
-    /// Returns `None` if a figure is missing, estimated or from a single source, or if there is no
-    /// clear winner. The gap to the runner-up must exceed 10% of the highest value.
+    /// Returns `None` unless the figures are reliable and the lead exceeds 10%.
     #[must_use]
     pub fn best(&self) -> Option<(usize, &'static str)> {
         let bounds = |cell: &Option<FactValue>| match (self.key, cell.as_ref()?) {

@@ -69,7 +69,7 @@ pub fn sureness(language: Language, sureness: CostConfidence) -> String {
     })
 }
 
-/// Describes the sources of an amount, its reliability and its missing components.
+/// Describes how reliable and complete an amount is.
 pub fn caveat(language: Language, range: impl Into<CostRange>) -> String {
     let range = range.into();
     join_nonempty(
@@ -107,7 +107,8 @@ pub fn with_reliability(language: Language, range: impl Into<CostRange>) -> Stri
     phrase(language, "cost-plain", range.into())
 }
 
-/// Formats what one county pays per year, once and per unit. Empty if it states nothing.
+/// Formats the yearly cost, the one-off cost and the unit prices. The result is empty if no costs
+/// are stated.
 #[must_use]
 pub fn payments(language: Language, costs: &Costs) -> String {
     let amounts = [("cost-year", costs.year), ("cost-once", costs.once)].into_iter();
@@ -178,8 +179,7 @@ pub fn brief(language: Language, costs: &CostSummary) -> String {
     }
 }
 
-/// Summarises the costs of all sources in lines: yearly, one-off with effort, five-year, and the
-/// [`remarks`].
+/// Formats a cost summary as lines of text.
 #[must_use]
 pub fn summary(language: Language, costs: &CostSummary) -> Vec<String> {
     let figures = lines(
@@ -194,7 +194,7 @@ pub fn summary(language: Language, costs: &CostSummary) -> Vec<String> {
         .collect()
 }
 
-/// Names the outliers and other unsupported figures, with one line for each kind of doubt.
+/// Returns remarks on outliers and on disputed or unconfirmed figures.
 #[must_use]
 pub fn remarks(language: Language, costs: &CostSummary) -> Vec<String> {
     let kinds = [
@@ -210,7 +210,7 @@ pub fn remarks(language: Language, costs: &CostSummary) -> Vec<String> {
     kinds.into_iter().filter_map(sentence).collect()
 }
 
-/// Lists the figures of `remarks` by source.
+/// Formats the figures in `remarks`, grouped by the source that reported them.
 pub(super) fn named<'a>(
     language: Language,
     remarks: impl Iterator<Item = &'a CostRemark>,
@@ -219,7 +219,7 @@ pub(super) fn named<'a>(
     by_source(language, figures)
 }
 
-/// Formats cents with their cost basis, or a number of `person-days`.
+/// Formats a figure with its unit. `value` is in cents, unless `basis` is `person-days`.
 #[must_use]
 pub fn figure(language: Language, basis: &str, value: u64) -> String {
     let amount = labels::euros(language, value);
@@ -247,7 +247,7 @@ pub fn by_source(
     format_list(language, names, NAMES_MAX)
 }
 
-/// Like `summary`, but for a single publisher or adopter.
+/// Returns the lines of a cost summary for a single publisher or adopter.
 #[must_use]
 pub fn single_source(language: Language, costs: &Costs) -> Vec<String> {
     let amounts =
@@ -297,7 +297,7 @@ fn lines(
     .collect()
 }
 
-/// Describes the assumptions behind all amounts, such as "brutto, ohne eigenes Personal". Pass the
+/// Describes the assumptions behind the costs, such as "brutto, ohne eigenes Personal". Pass
 /// `population` if prices per inhabitant were scaled.
 #[must_use]
 pub fn basis(language: Language, population: Option<u64>) -> String {

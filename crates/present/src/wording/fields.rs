@@ -15,11 +15,10 @@ use super::{Fact, adopters, findings, labels};
 use kreisnetz_api::i18n::{Args, Language, args, day, decimal_from_str, integer};
 use kreisnetz_api::{Day, Entry, PublisherKind, ShowData, terminal};
 
-/// Marks year fields: an integer field with this upper bound is formatted without thousands
-/// separators.
+/// Largest valid year. Integer fields with this maximum are formatted as years.
 const YEAR_MAX: u64 = 2099;
 
-/// Returns the fields present in `body`, in schema order. Long list items become separate facts.
+/// Formats all fields in `body`, in schema order.
 #[must_use]
 pub fn all(language: Language, kind: &str, body: &Map<String, Value>) -> Vec<Fact> {
     let mut facts = Vec::new();
@@ -47,7 +46,7 @@ pub fn all(language: Language, kind: &str, body: &Map<String, Value>) -> Vec<Fac
     facts
 }
 
-/// Returns one fact for each field in `names` that is present in `body`.
+/// Formats the fields of `body` that are listed in `names`.
 #[must_use]
 pub fn selected(
     language: Language,
@@ -73,8 +72,10 @@ pub fn field_fact(language: Language, kind: &str, name: &str, raw: &Value) -> Op
     })
 }
 
-/// Adjusts the `maintenance` field for display. The type `internal` is shown as "by the county", so
-/// it is changed to `maker` if no county made the asset.
+/// Returns the entry's `maintenance` field, adjusted for display.
+///
+/// The type `internal` is displayed as "by the county". It is therefore replaced with `maker` if no
+/// county made the asset.
 pub(super) fn maintenance(entry: &Entry, raw: &Value) -> Value {
     let is_county_made = entry.publisher.kind == PublisherKind::County && entry.mirror.is_none();
     let mut field = raw.clone();
@@ -98,7 +99,7 @@ pub fn body(data: &ShowData) -> Map<String, Value> {
     body
 }
 
-/// Picks the best translation for the reader, returning its language tag and untrusted text.
+/// Returns the language tag and the untrusted text of the best translation.
 #[must_use]
 pub fn best_translation(language: Language, texts: &Value) -> Option<(&str, &str)> {
     let rank = |tag: &str| (tag != language.tag(), tag != "de", tag != "en");
@@ -132,7 +133,7 @@ pub(super) fn name(field: &Field, language: Language) -> &'static str {
     }
 }
 
-/// Formats a value and wraps it in the message `phrase-PATH`, if that exists.
+/// Formats the value of a field as a localised phrase.
 pub(super) fn phrase(language: Language, path: &str, field: &Field, raw: &Value) -> String {
     let text = value(language, field.name, &field.shape, raw);
     if text.is_empty() {
@@ -230,7 +231,7 @@ pub(super) fn value(language: Language, name: &str, shape: &Shape, raw: &Value) 
     }
 }
 
-/// Returns the name of a category or scope, or `word` in quotes if it is unknown.
+/// Returns the label of a software category, or `word` in quotes if it is unknown.
 fn field_of_use(language: Language, known: Option<&FieldOfUse>, word: &str) -> String {
     known.map_or_else(
         || language.text("quotation", &args!["text" => word]),
@@ -238,8 +239,7 @@ fn field_of_use(language: Language, known: Option<&FieldOfUse>, word: &str) -> S
     )
 }
 
-/// Returns the categories and scopes of software. They tell the reader what an entry in a foreign
-/// language is about.
+/// Lists the fields of use of a piece of software.
 pub(super) fn fields_of_use(language: Language, body: &Map<String, Value>) -> Option<Fact> {
     let software = body.get("software")?;
     let names = ["categories", "scopes"].into_iter().flat_map(|name| {
@@ -319,8 +319,8 @@ fn table(language: Language, name: &str, fields: &[Field], map: &Map<String, Val
     }
 }
 
-/// Formats an approval. German needs the grammatical gender of the deciding body, which is guessed
-/// from its suffix.
+/// Formats a phrase such as "approved by the council on 1 May". `body` names the committee. Its
+/// German gender is guessed from its ending.
 fn approval(language: Language, body: &str, day: &str) -> String {
     let noun = body.split(' ').next().unwrap_or_default().to_lowercase();
     let ends = |endings: &[&str]| endings.iter().any(|ending| noun.ends_with(ending));

@@ -7,10 +7,10 @@ use kreisnetz_api::{
     AdoptionCounts, AdoptionItem, Day, Freshness, InboxItem, InboxKind, SearchHit,
 };
 
-/// Maximum number of email addresses in a notice. `adopters` lists all of them.
+/// Maximum number of email addresses in a notice.
 const ADDRESSES_MAX: usize = 20;
 
-/// Describes any item for the staff. `about` names the local entry that the item concerns.
+/// Summarises an inbox item. `about` is the name of the entry concerned.
 #[must_use]
 pub fn summary(language: Language, item: &InboxItem, about: &str) -> String {
     let notice = text(language, item).or_else(|| super::recalls::release_notes(language, item));
@@ -24,7 +24,7 @@ pub fn summary(language: Language, item: &InboxItem, about: &str) -> String {
     })
 }
 
-/// Formats a recall, erasure, support or succession notice. Returns `None` for other items.
+/// Returns the text of a notice, such as a recall. Returns `None` for other inbox items.
 #[must_use]
 pub fn text(language: Language, item: &InboxItem) -> Option<String> {
     if let Some(text) = super::recalls::message(language, item) {
@@ -69,7 +69,7 @@ pub fn text(language: Language, item: &InboxItem) -> Option<String> {
     Some(format!("{sentence} {users}"))
 }
 
-/// Reports how many further messages from the same county are held back.
+/// Says how many further messages from the same county are hidden, if any.
 #[must_use]
 pub fn held_back(language: Language, item: &InboxItem) -> Option<String> {
     let publisher = item.publisher.as_ref().filter(|_| item.more > 0)?;
@@ -77,7 +77,7 @@ pub fn held_back(language: Language, item: &InboxItem) -> Option<String> {
     Some(language.text("inbox-held-back", &args))
 }
 
-/// Returns the badges of a search hit: its age, the end of its support, and its adopters.
+/// Returns the badges to show on a search hit.
 pub fn badges(language: Language, hit: &SearchHit) -> impl Iterator<Item = String> {
     let entry = &hit.entry;
     let is_adopted = entry.adopters != AdoptionCounts::default();
@@ -112,7 +112,7 @@ pub fn provider_state(language: Language, item: &AdoptionItem) -> Option<String>
     }))
 }
 
-/// Returns the badge for an adopted entry whose publisher is silent.
+/// Returns a warning badge if the publisher of an adopted entry is inactive.
 #[must_use]
 pub fn silence_badge(language: Language, item: &AdoptionItem) -> Option<String> {
     item.silent_since

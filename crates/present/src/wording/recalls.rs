@@ -5,11 +5,11 @@ use kreisnetz_api::{AdopterItem, Freshness, InboxItem, InboxKind, RecallInfo, Sh
 
 use super::text::{entry_name, join_nonempty, line, quoted};
 
-/// The schema's limit, so that a reason is never shortened.
+/// Maximum length of a recall's reason. Equals the limit in the schema.
 const REASON_CHARS_MAX: usize = 500;
 const NOTES_CHARS_MAX: usize = 400;
 
-/// Returns one sentence per recall of an entry, and whether that recall is verified and in force.
+/// Describes each recall of an entry. The flag is `true` for a verified, active recall.
 pub fn of_entry(language: Language, data: &ShowData) -> impl Iterator<Item = (String, bool)> {
     data.recalls.iter().map(move |recall| {
         let entry = entry_name(language, recall.title.as_ref(), &recall.reference);
@@ -24,7 +24,7 @@ pub fn of_entry(language: Language, data: &ShowData) -> impl Iterator<Item = (St
     })
 }
 
-/// Like [`of_entry`], for views that already mark a withdrawn entry as recalled.
+/// Describes an entry's recalls, without repeating that the entry was withdrawn.
 pub fn beside_entry(language: Language, data: &ShowData) -> impl Iterator<Item = (String, bool)> {
     let is_repeated = data.entry.freshness == Freshness::Withdrawn
         && data.recalls.first().is_some_and(|it| it.reason.is_none());
@@ -40,7 +40,7 @@ pub fn marked(language: Language, name: String, is_recalled: bool) -> String {
     }
 }
 
-/// Reports that a recall affects an adopter, or may do so because its version is not public.
+/// Returns a warning if a recall may affect an adopter.
 #[must_use]
 pub fn of_adopter(language: Language, item: &AdopterItem) -> Option<String> {
     let key = match item.version {

@@ -10,8 +10,7 @@ use kreisnetz_api::{CountySize, Freshness, MatchKind, Need, ShowData, UntrustedT
 /// Maximum number of counties named in one line.
 const NAMES_MAX: usize = 4;
 
-/// Returns a strategy's measures. If `refs` is set, each is followed by the entries that implement
-/// it.
+/// Formats the measures of a strategy. `refs` adds the entries that implement them.
 #[must_use]
 pub fn measures(language: Language, data: &ShowData, refs: bool) -> Vec<Fact> {
     let fact = |text| Fact::new(language, "heading-measures", text);
@@ -55,7 +54,7 @@ pub fn needed_by(language: Language, need: &Need) -> String {
     language.text("need-names", &args!["names" => names])
 }
 
-/// Returns the counties that have joined a request, or the request that it has joined itself.
+/// Lists the counties that are asking for the same support.
 #[must_use]
 pub fn requesters(language: Language, data: &ShowData) -> Vec<Fact> {
     let Some(need) = &data.need else {
@@ -107,7 +106,7 @@ pub fn matches(language: Language, data: &ShowData) -> Vec<Fact> {
         .collect()
 }
 
-/// Returns equivalent entries and URLs, each with the reason.
+/// Lists the entries and URLs that are equivalent to this entry.
 #[must_use]
 pub fn equivalents(language: Language, data: &ShowData) -> Vec<Fact> {
     // The entries of the solution have their own facts.
@@ -156,14 +155,13 @@ pub fn similar(language: Language, data: &ShowData) -> Vec<Fact> {
         .collect()
 }
 
-/// Formats a size comparison, such as "1,9-mal so viele Einwohner, 62 % der Dichte". Values within
-/// 10% are described as about equal.
+/// Formats a county's relative size, such as "1,9-mal so viele Einwohner, 62 % der Dichte".
 #[must_use]
 pub fn size(language: Language, size: CountySize) -> String {
     ratios(language, size).join(", ")
 }
 
-/// Compares the population and the density with another county's.
+/// Formats a county's relative population and relative population density.
 #[must_use]
 pub fn ratios(language: Language, size: CountySize) -> [String; 2] {
     let compared = |(metric, percent): (&str, u64)| {

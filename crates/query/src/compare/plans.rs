@@ -13,7 +13,7 @@ use kreisnetz_identity::PublisherId;
 use super::{Cells, count, term, terms, texts};
 use crate::QueryView;
 
-/// Row keys for the number of measures in each state, in vocabulary order.
+/// Keys of the rows that count a strategy's measures by state.
 const MEASURE_STATE_KEYS: [&str; 4] = [
     "measures_planned",
     "measures_running",

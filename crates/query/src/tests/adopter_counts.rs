@@ -5,8 +5,7 @@ use kreisnetz_api::{AdoptersRequest, AdoptionCounts, SearchRequest};
 use super::entries::{adoption, forged_adoption, kuubu};
 use super::world::{BEVENSEN, COESFELD, LUECHOW, UELZEN, UELZEN_RIVAL, World};
 
-/// Returns kuubu's adoption counts, asserting that the adopter list, the search hit and the index
-/// agree.
+/// Returns the test asset's adoption counts, and asserts that all views agree.
 fn counts(world: &World, days: u64) -> AdoptionCounts {
     let catalogs = world.view(days);
     let list = catalogs
@@ -59,8 +58,6 @@ fn counts(world: &World, days: u64) -> AdoptionCounts {
     list.counts
 }
 
-/// Creates Coesfeld's node in a network where Uelzen offers kuubu. Two more members are tied to
-/// Uelzen: a second identity with its AGS, and one of its municipalities.
 fn world() -> World {
     let mut world = World::new(COESFELD, &[UELZEN, UELZEN_RIVAL, BEVENSEN, COESFELD]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);

@@ -13,7 +13,7 @@ use super::entries::{asset, dataset, kuubu, put, training};
 use super::world::{COESFELD, LUECHOW, UELZEN, World};
 use crate::QueryView;
 
-/// Coesfeld's node. Uelzen has an `export_url`; Lüchow-Dannenberg does not.
+/// Creates a network in which only one publisher has an `export_url`.
 fn world() -> World {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     let county = json!({
@@ -333,8 +333,7 @@ fn export_is_deterministic_in_every_format() {
     }
 }
 
-/// Returns the paths of a Python interpreter that has pyshacl, and of the validation script. Panics
-/// if either is missing.
+/// Returns the paths of the Python interpreter and the SHACL validation script.
 fn shacl_tools() -> (PathBuf, PathBuf) {
     let data = std::env::var_os("TEST_DATA_DIR").map_or_else(
         || Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/data"),
@@ -357,8 +356,8 @@ fn shacl_tools() -> (PathBuf, PathBuf) {
     (python, script)
 }
 
-/// Validates `(name, content)` files against a profile's SHACL shapes. Returns whether they passed,
-/// and the validator's output.
+/// Validates files against a profile's SHACL shapes. Returns the verdict and the validator's
+/// output.
 fn validate(profile: &str, files: &[(String, String)]) -> (bool, String) {
     let (python, script) = shacl_tools();
     let folder = tempfile::tempdir().unwrap();
@@ -379,7 +378,7 @@ fn validate(profile: &str, files: &[(String, String)]) -> (bool, String) {
 
 #[test]
 #[ignore = "needs Python and test data"]
-fn shapes_accept_every_format() {
+fn every_format_passes_shacl_validation() {
     let world = world();
     let written = |profile: &str, format: &str, end: &str| {
         (
@@ -427,7 +426,7 @@ fn shapes_accept_every_format() {
 
 #[test]
 #[ignore = "needs Python and test data"]
-fn shapes_accept_pages() {
+fn paginated_export_passes_shacl_validation() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let assets =
         (0..101).map(|number| asset(&format!("baustein-{number:03}"), "Ein Baustein", "1"));
@@ -507,7 +506,7 @@ fn page(catalogs: &QueryView, publisher: &str, after: &str) -> String {
     String::from_utf8(catalogs.catalogue(&request).unwrap().bytes).unwrap()
 }
 
-/// Default number of counties. For the full run:
+/// Default number of counties in the export test. To test with all counties, run:
 ///
 /// `TEST_COUNTIES=400 cargo test -p kreisnetz-query --lib whole_country -- --ignored`
 const COUNTIES: usize = 12;
@@ -584,7 +583,7 @@ fn shapes_accept_whole_country() {
 
 #[test]
 #[ignore = "needs Python and test data"]
-fn shapes_reject_missing_titles() {
+fn missing_title_fails_shacl_validation() {
     let text = export(&world(), with_profile("de3"));
     let broken: String = text
         .lines()

@@ -18,7 +18,7 @@ fn with_costs(adoption: Change, costs: &Value) -> Change {
     with_field(adoption, "costs", tree(costs))
 }
 
-/// Coesfeld pays 3,900 euros a year. Lüchow-Dannenberg pays 5,100 a year plus 4,000 one-off.
+/// Creates a network with two adopters that report different costs.
 fn world() -> World {
     let mut world = World::new(UELZEN, &[UELZEN, COESFELD, LUECHOW, DUELMEN]);
     world.publish(

@@ -12,8 +12,7 @@ use super::world::{COESFELD, DAY, LUECHOW, START, UELZEN, World};
 
 const MAILBOX: &str = "digital@kreis.example";
 
-/// Creates the node of `own` in a network where Uelzen has published `entry`. Coesfeld and
-/// Lüchow-Dannenberg are rolling out that entry.
+/// Creates a network in which two counties have adopted `entry`.
 fn adopted(own: &'static str, entry: Change) -> World {
     let mut world = World::new(own, &[UELZEN, COESFELD, LUECHOW]);
     world.publish(UELZEN, vec![entry]);
@@ -25,7 +24,7 @@ fn adopted(own: &'static str, entry: Change) -> World {
     world
 }
 
-/// kuubu, with maintenance ending on day 200 (8 June 2027).
+/// Returns a test asset whose maintenance ends after 200 days.
 fn maintained_for_200_days() -> Change {
     let fields = [("type", "community"), ("until", "2027-06-08")];
     let fields = fields.map(|(key, value)| (key, Tree::from(value)));
@@ -57,7 +56,7 @@ fn failing_checks(world: &World, day: u64) -> Vec<String> {
         .collect()
 }
 
-/// Asserts that inbox, adoptions, watch, status, news page and feed all report this one notice.
+/// Asserts that all views report the given notice.
 #[track_caller]
 fn assert_notice_everywhere(world: &World, day: u64, what: InboxKind, words: &str) {
     let items = inbox(world, day);
@@ -116,7 +115,7 @@ fn change_without_new_version_is_reported_as_a_revision() {
 }
 
 #[test]
-fn end_of_maintenance_is_announced_twice() {
+fn maintenance_end_is_announced_before_and_after() {
     let mut world = adopted(COESFELD, maintained_for_200_days());
     assert!(inbox(&world, 19).is_empty());
     assert_notice_everywhere(&world, 20, InboxKind::MaintenanceEnding, "ends on");
@@ -127,7 +126,7 @@ fn end_of_maintenance_is_announced_twice() {
 }
 
 #[test]
-fn reports_silent_publisher_unless_this_node_was_offline() {
+fn reports_inactive_publisher_unless_node_was_offline() {
     let mut world = adopted(COESFELD, kuubu("1.4.0"));
     assert!(inbox(&world, 31).is_empty());
     renew_heads(&mut world, &[LUECHOW], 28);

@@ -31,7 +31,7 @@ pub(super) const START: Timestamp = Timestamp::from_seconds(1_795_176_000);
 pub(super) const UELZEN: &str = "03360";
 pub(super) const COESFELD: &str = "05558";
 pub(super) const LUECHOW: &str = "03354";
-/// A second identity claiming Uelzen's AGS, with a different key.
+/// A second identity that claims to be the county of Uelzen, with a different key.
 pub(super) const UELZEN_RIVAL: &str = "03360b";
 /// A municipality of Uelzen.
 pub(super) const BEVENSEN: &str = "03360025";
@@ -85,7 +85,7 @@ impl World {
         }
     }
 
-    /// Coesfeld's node in a network with Uelzen, which offers kuubu.
+    /// Creates a network in which another county offers the standard test asset.
     pub(super) fn with_kuubu() -> Self {
         let mut world = Self::new(COESFELD, &[UELZEN, COESFELD]);
         world.publish(UELZEN, vec![super::entries::kuubu("2.1.0")]);
@@ -100,7 +100,7 @@ impl World {
         self.publishers[ags].publisher()
     }
 
-    /// Signs and stores the next head with `changes`, dated one day after the previous head.
+    /// Publishes `changes` as the given county, one day after its previous update.
     pub(super) fn publish(&mut self, ags: &str, changes: Vec<Change>) {
         let issued = self.head(ags).map_or(START, |head| head.issued.plus(DAY));
         self.publish_at(ags, changes, issued);
@@ -150,8 +150,7 @@ impl World {
             .unwrap()
     }
 
-    /// Simulates key theft. The node receives a head for its own catalog, signed on another machine
-    /// with the current key.
+    /// Simulates key theft: another machine signs `changes` to our catalog.
     pub(super) fn receive_foreign_head(&mut self, changes: Vec<Change>, issued: Timestamp) {
         self.merge_own(&self.sign_next(self.own, changes, issued));
     }
@@ -167,7 +166,7 @@ impl World {
         kreisnetz_store::repair(&mut self.store, signer, delta, START, Vec::new()).unwrap();
     }
 
-    /// Republishes the unchanged catalog under a new epoch. The home keeps the old key.
+    /// Simulates a county re-signing its catalog with a new key on another machine.
     pub(super) fn recover(&mut self, ags: &'static str, days: u64) {
         let (old, now) = (&self.publishers[ags], START.plus(days * DAY));
         let epoch = next_epoch(now, Some(old.epoch()));
@@ -179,7 +178,7 @@ impl World {
         self.store.put(&update).unwrap();
     }
 
-    /// Pins the adopted versions in the store, as the storage thread does.
+    /// Makes the store keep the adopted entry versions.
     fn pin_adopted(&mut self) {
         let derived = derive(self.store.reader()).unwrap();
         let adopted = kreisnetz_replica::storage::pinned_versions(&derived, self.id(self.own));
@@ -197,7 +196,7 @@ impl World {
             .unwrap();
     }
 
-    /// Signs a second head with the latest sequence number, and stores the conflict.
+    /// Forks a county's catalog and stores the resulting conflict.
     pub(super) fn fork(&mut self, ags: &str) -> Conflict {
         let newest = self.head(ags).unwrap();
         let mut rival = Head::clone(&newest);
@@ -208,8 +207,7 @@ impl World {
         conflict
     }
 
-    /// Returns a witness statement, signed by `ags`, for the latest head of `about`. Stores the
-    /// signer's identity but not the statement.
+    /// Returns one county's signed confirmation that it has seen another county's catalog.
     pub(super) fn witness(&mut self, ags: &str, about: &str, days: u64) -> VerifiedWitness {
         let signer = &self.publishers[ags];
         self.store.put_identity(signer.identity()).unwrap();
@@ -236,7 +234,7 @@ impl World {
         .with_ags(self.publishers[ags].identity().ags())
     }
 
-    /// Returns the running node's query view, `days` after the first head.
+    /// Returns the query view of a running node, `days` after the start of the test.
     pub(super) fn view(&self, days: u64) -> QueryView {
         let now = START.plus(days * DAY);
         let reader = self.store.reader().clone();
@@ -262,7 +260,7 @@ impl World {
         }
     }
 
-    /// Returns a copy of the home in the state that a crash at this moment would leave.
+    /// Returns a copy of the home directory as a crash would leave it.
     pub(super) fn crashed_home(&self) -> (TempDir, Home) {
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());

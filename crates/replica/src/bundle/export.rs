@@ -16,13 +16,13 @@ use crate::bundle::chunks::{self, Chunk, ChunkWriter};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::panics::catch_silently;
 
-/// The contents of a bundle, known before it is written.
+/// The catalogs to export as a bundle.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 pub struct ExportPlan {
     /// Publishers of the catalogs, sorted by id.
     #[serde(skip)]
     pub publishers: Vec<PublisherId>,
-    /// Head of a snapshot to export instead of the current catalog. Only valid with a single
+    /// Digest of the head of an older catalog version to export. Only valid with a single
     /// publisher.
     #[serde(skip)]
     pub snapshot: Option<Digest>,
@@ -81,8 +81,7 @@ pub fn start_export(
     }
 }
 
-/// Writes the stored catalogs to `target`. Each catalog is read from a consistent view of the
-/// store.
+/// Writes the stored catalogs to `target` as a bundle.
 ///
 /// # Errors
 ///

@@ -13,7 +13,7 @@ use kreisnetz_identity::{Ags, Digest, PublisherId};
 
 use super::Effort;
 
-/// An `operation` adoption counts as unconfirmed this many months after its last confirmation.
+/// Number of months for which a confirmation of use stays valid.
 const CONFIRMED_MONTHS: i32 = 12;
 
 /// The key of an entry: its publisher and its slug.
@@ -25,15 +25,13 @@ pub struct Adoption {
     pub adopter: PublisherId,
     /// Slug of the adoption entry itself.
     pub slug: Slug,
-    /// Sequence number of the adopter's head that last changed the adoption.
+    /// Sequence number of the catalog version that last changed the adoption.
     pub rev: u64,
-    /// Modification date stated in the entry. Used as a tie-breaker, because a recovery gives all
-    /// entries the same `rev`.
+    /// The modification date stated in the entry.
     pub modified: Option<Date>,
-    /// The adopted entry as named in the reference, without following mergers or identity changes.
-    /// The index uses the resolved entry instead.
+    /// The adopted entry, as named in the adoption.
     pub target: Subject,
-    /// The AGS given in the reference.
+    /// Municipality code of the adopted entry's publisher, as stated in the adoption.
     pub target_ags: Option<Ags>,
     /// Sequence number and digest of the adopted entry, if the adopter published them.
     pub pin: Option<(u64, Digest)>,
@@ -48,7 +46,7 @@ pub struct Adoption {
     pub effort: Effort,
 }
 
-/// Classification of an adoption, ordered from strongest to weakest.
+/// The status of an adoption, from strongest to weakest.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum AdoptionClass {
     /// In operation, confirmed within 12 months.
@@ -62,8 +60,8 @@ pub enum AdoptionClass {
 }
 
 impl Adoption {
-    /// Extracts the adoption and its subject from an entry. Returns `None` if the entry is not an
-    /// adoption, or if it refers to one of `adopter`'s own entries.
+    /// Parses an adoption entry. Also returns the key of the adopted entry. Returns `None` for
+    /// other entries, and for an adoption of the adopter's own entry.
     #[must_use]
     pub fn from_entry(adopter: PublisherId, rev: u64, entry: &Entry) -> Option<(Subject, Self)> {
         let view = entry.adoption()?;
@@ -96,7 +94,7 @@ impl Adoption {
         Some((target, adoption))
     }
 
-    /// Whether the adoption names a product. Such a use is its own target.
+    /// Whether the adoption is about a third-party product.
     #[must_use]
     pub fn is_product(&self) -> bool {
         self.target.0 == self.adopter
@@ -127,7 +125,7 @@ pub struct AdoptionIndex {
 }
 
 impl AdoptionIndex {
-    /// Inserts or replaces an adoption. Returns the subjects whose adopters changed.
+    /// Inserts or replaces an adoption of `subject`. Returns the entries whose adopters changed.
     pub fn insert(&mut self, subject: Subject, adoption: Adoption) -> Vec<Subject> {
         let entry = (adoption.adopter, adoption.slug.clone());
         let mut changed: Vec<Subject> = self.remove(&entry).into_iter().collect();
@@ -142,7 +140,7 @@ impl AdoptionIndex {
         changed
     }
 
-    /// Removes the adoption stored for `entry` and returns its subject.
+    /// Removes an adoption and returns the key of the adopted entry.
     pub fn remove(&mut self, entry: &Subject) -> Option<Subject> {
         let subject = self.by_entry.remove(entry)?;
         if let Some(adoptions) = self.by_subject.get_mut(&subject) {
@@ -154,15 +152,14 @@ impl AdoptionIndex {
         Some(subject)
     }
 
-    /// Returns all adoptions with their resolved subjects.
+    /// Returns all adoptions, each with the key of the adopted entry.
     pub(super) fn all(&self) -> impl Iterator<Item = (&Subject, &Adoption)> {
         self.by_subject.iter().flat_map(|(subject, adoptions)| {
             adoptions.iter().map(move |adoption| (subject, adoption))
         })
     }
 
-    /// Returns the adoptions of `subject`. If a publisher has several, only its most recently
-    /// changed adoption is returned.
+    /// Returns each publisher's latest adoption of `subject`.
     #[must_use]
     pub fn for_subject(&self, subject: &Subject) -> Vec<&Adoption> {
         let mut newest: BTreeMap<PublisherId, &Adoption> = BTreeMap::new();
@@ -177,7 +174,7 @@ impl AdoptionIndex {
         newest.into_values().collect()
     }
 
-    /// Returns the subject of an adoption entry.
+    /// Returns the key of the entry that `adoption` adopts.
     #[must_use]
     pub fn subject_of(&self, adoption: &Subject) -> Option<&Subject> {
         self.by_entry.get(adoption)
@@ -200,7 +197,7 @@ impl AdoptionIndex {
         self.by_subject.keys()
     }
 
-    /// Returns a publisher's adoptions with their subjects, ordered by adoption slug.
+    /// Returns a publisher's adoptions, each with the key of the adopted entry.
     pub fn by_adopter(&self, adopter: PublisherId) -> impl Iterator<Item = (&Subject, &Adoption)> {
         self.by_entry
             .iter()

@@ -16,16 +16,13 @@ pub struct Effort {
     pub days: Option<u64>,
     once: Option<Amount>,
     year: Option<Amount>,
-    /// In the order of [`PER_UNIT`].
+    /// The per-unit prices, in the order of [`PER_UNIT`].
     per_unit: [Option<Amount>; 3],
 }
 
 impl Effort {
-    /// Sums an entry's cost lines.
-    ///
-    /// If an item has several lines, only the most certain lines count. This avoids adding a quote
-    /// to its own invoice. If several recurring lines are equally certain, only the latest year
-    /// counts.
+    /// Sums the cost lines of an entry. For each item, only the most reliable lines count. Among
+    /// equally reliable recurring costs, only those of the latest year count.
     #[must_use]
     pub fn from_costs(costs: &[Cost<'_>], days: Option<u64>) -> Self {
         let lines: Vec<CostLine<'_>> = costs.iter().filter_map(CostLine::from_cost).collect();
@@ -46,8 +43,7 @@ impl Effort {
         }
     }
 
-    /// Computes an adopter's costs. Recurring costs are ignored if they predate the latest year
-    /// with an amount that is neither a quote nor an estimate.
+    /// Computes the costs that an adoption reports, ignoring outdated recurring costs.
     #[must_use]
     pub fn from_adoption(adoption: &AdoptionView<'_>) -> Self {
         let mut costs = adoption.costs();
@@ -67,8 +63,7 @@ impl Effort {
         self.once.map(|once| once.cents)
     }
 
-    /// Returns the yearly costs in cents, or `None` if there are none or they include a per-unit
-    /// price.
+    /// Returns the yearly costs in cents. `None` if they are unknown or include a per-unit price.
     #[must_use]
     pub fn year_cents(&self) -> Option<u64> {
         self.year
@@ -108,8 +103,9 @@ impl Effort {
         }
     }
 
-    /// Returns `once` plus five times `year`, rounded. `missing_units` is set if a price per unit
-    /// is not included in `year`.
+    /// Returns the rounded total cost over five years.
+    ///
+    /// `missing_units` means that `year` lacks some per-unit prices.
     #[must_use]
     pub fn five_years(
         once: Option<Amount>,
@@ -128,10 +124,10 @@ impl Effort {
 }
 
 struct CostLine<'a> {
-    /// Item name with the year removed, so that "Betrieb 2025" and "Betrieb 2026" match.
+    /// Name of the cost item, without any year.
     item: String,
     basis: &'a str,
-    /// The year of a recurring cost. `None` for one-off costs, which are summed across years.
+    /// The year of a recurring cost. `None` for one-off costs.
     year: Option<u64>,
     amount: Amount,
 }
@@ -197,7 +193,7 @@ fn times(amount: Amount, factor: u64) -> Amount {
     }
 }
 
-/// Marks an amount as projected rather than invoiced or quoted.
+/// Marks an amount as a projection.
 fn projected(amount: Amount) -> Amount {
     Amount {
         sureness: amount.sureness.max(CostConfidence::Projected),
@@ -205,8 +201,8 @@ fn projected(amount: Amount) -> Amount {
     }
 }
 
-/// Rounds to a multiple of `step` cents. A lower bound is rounded down. Amounts below `step` are
-/// left unchanged, so that they do not become zero.
+/// Rounds to a multiple of `step` cents. A lower bound is rounded down. Amounts below `step` stay
+/// unchanged.
 fn rounded(mut amount: Amount, step: u64) -> Amount {
     if amount.cents > step {
         let half = if amount.at_least { 0 } else { step / 2 };

@@ -15,7 +15,7 @@ use super::Subject;
 /// The party that commissioned an evaluation, according to its author.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Client {
-    /// The publisher of the referenced entry.
+    /// A publisher, identified by a reference to one of its entries.
     Publisher(PublisherId),
     /// A free-text name, used if no entry is referenced.
     Named(String),
@@ -33,35 +33,33 @@ impl Client {
     }
 }
 
-/// A statement about entries: an evaluation, a pilot, feedback, or a service that runs on an asset.
+/// An evaluation, a pilot, feedback, or a service that runs on an asset.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Judgement {
     pub author: PublisherId,
-    /// Slug of the entry that contains the statement.
+    /// Slug of the judgement's own entry.
     pub slug: Slug,
-    /// Sequence number of the author's head that last changed the judgement.
+    /// Sequence number of the catalog version that last changed the judgement.
     pub rev: u64,
-    /// Modification date stated in the entry. Used as a tie-breaker, because a recovery gives all
-    /// entries the same `rev`.
+    /// The modification date stated in the entry.
     pub modified: Option<Date>,
     /// Evaluation, pilot, feedback or service.
     pub kind: Kind,
     /// State of the entry. `None` for feedback.
     pub state: Option<String>,
-    /// The group whose responses a feedback entry summarises.
+    /// The group of people that gave the feedback.
     pub audience: Option<String>,
     /// The party that commissioned an evaluation.
     pub client: Option<Client>,
-    /// The entries that `pins` resolve to.
+    /// The keys of the judged entries.
     pub about: Vec<Subject>,
-    /// References to the exact versions being judged. For a reply, the entry it replies to.
+    /// References to the exact versions that are judged or replied to.
     pub pins: Vec<EntryRef>,
     pub is_reply: bool,
 }
 
 impl Judgement {
-    /// Extracts the judgement from an entry. Returns `None` if the entry's kind is not a judgement.
-    /// A service counts only if it is in operation and uses one of its author's assets.
+    /// Parses a judgement, or returns `None` if `entry` is not one.
     #[must_use]
     pub fn from_entry(author: PublisherId, rev: u64, entry: &Entry) -> Option<Self> {
         let (kind, evaluation, feedback) = (entry.kind()?, entry.evaluation(), entry.feedback());
@@ -96,7 +94,7 @@ impl Judgement {
     }
 }
 
-/// If `entry` is a service in operation, returns the assets it uses that `author` also published.
+/// Returns the author's own assets that an operating service runs on, if any.
 fn own_assets(author: PublisherId, entry: &Entry) -> Option<Vec<EntryRef>> {
     let mut assets = entry
         .service()
@@ -110,7 +108,7 @@ fn subject(reference: &EntryRef) -> Subject {
     (reference.publisher(), reference.slug().clone())
 }
 
-/// All live judgements, indexed by subject.
+/// All current judgements, indexed by the entry that they judge.
 #[derive(Clone, Debug, Default)]
 pub struct Judgements {
     by_entry: BTreeMap<Subject, Judgement>,
@@ -118,7 +116,7 @@ pub struct Judgements {
 }
 
 impl Judgements {
-    /// Inserts or replaces a judgement. Returns the affected subjects.
+    /// Inserts or replaces a judgement. Returns the entries whose judgements changed.
     pub fn insert(&mut self, judgement: Judgement) -> Vec<Subject> {
         let entry = judgement.entry();
         let mut changed: BTreeSet<Subject> = self.remove(&entry).into_iter().collect();
@@ -133,7 +131,7 @@ impl Judgements {
         changed.into_iter().collect()
     }
 
-    /// Removes the judgement stored for `entry` and returns its subjects.
+    /// Removes a judgement and returns the keys of the judged entries.
     pub fn remove(&mut self, entry: &Subject) -> Vec<Subject> {
         let Some(judgement) = self.by_entry.remove(entry) else {
             return Vec::new();
@@ -149,8 +147,7 @@ impl Judgements {
         judgement.about
     }
 
-    /// Returns the judgements about `subject`. If a publisher has several feedback entries for one
-    /// audience, only the most recently changed entry is returned.
+    /// Returns the judgements about `subject`, without superseded feedback.
     #[must_use]
     pub fn for_subject(&self, subject: &Subject) -> Vec<&Judgement> {
         let all = self

@@ -18,10 +18,10 @@ use kreisnetz_identity::{Ags, Class, FIRST_EPOCH, Identity, PublisherId, Timesta
 use super::{ArrivalTimes, Postdated};
 use kreisnetz_home::system::clock::day_of;
 
-/// Maximum number of head dates kept per publisher.
+/// Maximum number of signing times kept per publisher.
 pub(super) const ISSUED_MAX: usize = 64;
 
-/// Words that can precede a county's name to refer to the county's administration.
+/// Prefixes that may precede a county's name, such as "Landkreis".
 const OFFICES: [&str; 7] = [
     "kreis",
     "kreistag",
@@ -32,8 +32,7 @@ const OFFICES: [&str; 7] = [
     "stadtverwaltung",
 ];
 
-/// The unit in which statements are counted. A county shares its voice with its municipalities and
-/// with any other identity that has its AGS.
+/// The party that a publisher speaks for. A county and its municipalities are one party.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Voice {
     County(Ags),
@@ -43,28 +42,27 @@ pub enum Voice {
 /// This node's state for one publisher.
 #[derive(Clone, Debug)]
 pub struct KnownPublisher {
-    /// The verified inception.
+    /// The publisher's verified identity document.
     pub identity: Arc<Identity>,
-    /// The latest head, if any.
+    /// The latest signed head of the publisher's catalog, if any.
     pub head: Option<Verified<Head>>,
-    /// Issue times of the most recent heads of the current epoch, by `seq`.
+    /// Signing times of the most recent catalog versions, by sequence number.
     pub issued: Arc<BTreeMap<u64, Timestamp>>,
-    /// Arrival times of the heads received since startup.
+    /// Arrival times of the catalog versions received since startup.
     pub received: Arc<ArrivalTimes>,
     pub(crate) postdated: Option<Postdated>,
-    /// Whether this publisher is a member that shares its AGS with another member.
+    /// Whether this member shares its municipality code with another member.
     pub is_disputed: bool,
-    /// Two heads with the same sequence number in the current epoch.
+    /// Two different heads with the same sequence number, both signed with the current key.
     pub conflict: Option<Arc<Conflict>>,
-    /// Rural area type from the `county` entry. Lets users search for entries from similar
-    /// counties.
+    /// The type of rural area, as stated in the publisher's `county` entry.
     pub rural_type: Option<String>,
-    /// Date on which the publisher last confirmed its entries, from its `county` entry.
+    /// The date on which the publisher last confirmed that its entries are up to date.
     pub confirmed_on: Option<Date>,
 }
 
 impl KnownPublisher {
-    /// Creates a publisher with no head.
+    /// Creates a publisher without a catalog.
     #[must_use]
     pub fn new(identity: Arc<Identity>) -> Self {
         Self {
@@ -88,7 +86,8 @@ impl KnownPublisher {
         }
     }
 
-    /// Records a newly stored head. A new epoch discards the dates and the conflict of the old one.
+    /// Sets the publisher's latest catalog head. A new signing key discards the recorded signing
+    /// times and the recorded conflict.
     pub fn set_head(&mut self, head: Verified<Head>, received_unix_ms: u64) {
         if self.epoch() != Some(head.epoch) {
             (self.issued, self.conflict) = (Arc::default(), None);
@@ -102,8 +101,7 @@ impl KnownPublisher {
         self.head = Some(head);
     }
 
-    /// Records a conflict if it belongs to the current epoch and takes precedence over the conflict
-    /// already recorded.
+    /// Records a conflict between two catalog versions, unless it is outdated.
     pub fn set_conflict(&mut self, conflict: Conflict) {
         let replaces = (self.conflict.as_ref()).is_none_or(|known| conflict.supersedes(known));
         if replaces && self.epoch() == Some(conflict.position().epoch) {
@@ -111,14 +109,13 @@ impl KnownPublisher {
         }
     }
 
-    /// Returns the epoch of the newest head.
+    /// Returns the publisher's current key epoch.
     #[must_use]
     pub fn epoch(&self) -> Option<u64> {
         self.head.as_ref().map(|head| head.epoch)
     }
 
-    /// Returns the signing time of the latest head. If that head was postdated, returns the time at
-    /// which it was received.
+    /// Returns when the catalog was last signed. A future date is replaced with the arrival time.
     #[must_use]
     pub fn last_signed(&self) -> Option<Timestamp> {
         self.head
@@ -126,7 +123,7 @@ impl KnownPublisher {
             .map(|head| self.corrected_time(head.seq, head.issued))
     }
 
-    /// Returns `claimed`, or the time of receipt if head `seq` was postdated.
+    /// Returns the signing time `claimed`, or the arrival time if `claimed` was in the future.
     pub fn corrected_time(&self, seq: u64, claimed: Timestamp) -> Timestamp {
         let postdated = self.postdated.zip(self.epoch());
         postdated.map_or(claimed, |(postdated, epoch)| {
@@ -134,37 +131,32 @@ impl KnownPublisher {
         })
     }
 
-    /// Returns the date of the publisher's newest head, if that head is older than
-    /// [`SILENT_AFTER_SECONDS`].
+    /// Returns when an inactive publisher last signed its catalog. `None` for an active publisher.
     #[must_use]
     pub fn silent_since(&self, now: Timestamp) -> Option<Timestamp> {
         self.last_signed()
             .filter(|signed| now.since(*signed) > SILENT_AFTER_SECONDS)
     }
 
-    /// Whether the publisher has signed no head for [`SILENT_AFTER_SECONDS`].
+    /// Whether the publisher has been inactive for [`SILENT_AFTER_SECONDS`].
     #[must_use]
     pub fn is_silent(&self, now: Timestamp) -> bool {
         self.silent_since(now).is_some()
     }
 
-    /// Looks up the publisher's county in the official list. For a municipality, this is the county
-    /// that contains it.
+    /// Returns the county that the publisher belongs to.
     #[must_use]
     pub fn county(&self) -> Option<&'static County> {
         self.identity.ags().and_then(county::by_ags)
     }
 
-    /// Returns the claims made in the publisher's inception.
+    /// Returns what the publisher claims about itself in its identity document.
     #[must_use]
     pub fn claim(&self) -> Claim<'_> {
         Claim::from_identity(&self.identity)
     }
 
-    /// Returns the slug for human-readable references.
-    ///
-    /// A disputed publisher's slug carries a marker, because some lists show only the slug:
-    /// `uelzen-umstritten-3e579776`.
+    /// Returns the publisher's slug for display. A disputed publisher's slug is marked.
     #[must_use]
     pub fn slug(&self) -> String {
         if self.is_disputed {
@@ -174,22 +166,21 @@ impl KnownPublisher {
         }
     }
 
-    /// Returns the slug without a dispute marker, for the index, file names and signed text.
+    /// Returns the publisher's slug, which stays the same during a dispute. Use it for the index,
+    /// file names and signed text.
     #[must_use]
     pub fn stable_slug(&self) -> String {
         self.claim().slug(&self.identity.publisher())
     }
 
-    /// Returns the slug with an id suffix, to distinguish identities with the same AGS:
-    /// `uelzen-3e579776`.
+    /// Returns the slug followed by part of the id, such as `uelzen-3e579776`.
     #[must_use]
     pub fn slug_with_id(&self) -> String {
         let id = short_id(&self.identity.publisher());
         format!("{}-{id}", self.stable_slug())
     }
 
-    /// Whether `slug` is this publisher's slug with an id suffix, with or without the dispute
-    /// marker. Both forms are accepted even if there is no dispute.
+    /// Whether `slug` names exactly this identity, as in `uelzen-3e579776`.
     #[must_use]
     pub fn has_exact_slug(&self, slug: &str) -> bool {
         slug == self.slug_with_id() || slug == self.disputed_slug()
@@ -206,14 +197,13 @@ impl KnownPublisher {
         self.with_dispute_marker(self.claim().name()).into()
     }
 
-    /// Returns the name with a county's designation. See [`Claim::full_name`].
+    /// Returns the full name, such as "Landkreis Uelzen". See [`Claim::full_name`].
     #[must_use]
     pub fn full_name(&self) -> String {
         self.with_dispute_marker(self.claim().full_name())
     }
 
-    /// Appends the dispute marker if the publisher is disputed. The marker is part of the name so
-    /// that no output can omit it. It is bilingual because names are not translated.
+    /// Appends "disputed" to `name` if the publisher is disputed.
     fn with_dispute_marker(&self, name: String) -> String {
         if !self.is_disputed {
             return name;
@@ -222,8 +212,7 @@ impl KnownPublisher {
         format!("{name} [umstritten/disputed {id}]")
     }
 
-    /// Whether `name` matches this publisher's slug, self-chosen name or official name, optionally
-    /// with a prefix such as "Landkreis".
+    /// Whether `name` matches this publisher's slug or one of its names.
     #[must_use]
     pub fn matches_name(&self, name: &str) -> bool {
         let input = text::slugify(name);
@@ -242,10 +231,11 @@ impl KnownPublisher {
             .any(|own| own == input || bare == Some(own.as_str()))
     }
 
-    /// Returns when an entry last changed. This is normally the issue time of head `rev`.
+    /// Returns when an entry last changed. `rev` is the sequence number of the head that changed
+    /// it.
     ///
-    /// The date stated in the entry is used instead if that head is unknown, or if a recovery has
-    /// reset `rev` to 1.
+    /// The date in `entry` is used if that head is unknown, or if a key replacement has reset
+    /// `rev`.
     #[must_use]
     pub fn updated_at(&self, rev: u64, entry: Option<&Entry>) -> Timestamp {
         let stated = || {
@@ -265,16 +255,17 @@ impl KnownPublisher {
             .unwrap_or_default()
     }
 
-    /// Returns the date on which the publisher last confirmed its entries. A date after the latest
-    /// head is implausible and yields `None`.
+    /// Returns the date on which the publisher last confirmed that its entries are up to date. A
+    /// date after the publisher's latest head is ignored.
     #[must_use]
     pub fn last_confirmed(&self) -> Option<Date> {
         let limit = day_of(self.last_signed()?);
         self.confirmed_on.filter(|day| *day <= limit)
     }
 
-    /// Whether this publisher's vouch for `other` can count. Only counties can vouch, and a
-    /// municipality can be vouched for only by its own county.
+    /// Whether this publisher may vouch for `other`.
+    ///
+    /// Only counties can vouch. Only its own county can vouch for a municipality.
     #[must_use]
     pub fn may_vouch_for(&self, other: &Self) -> bool {
         let municipality = other.identity.ags().filter(Ags::is_municipality);
@@ -282,7 +273,7 @@ impl KnownPublisher {
             && municipality.is_none_or(|ags| Some(ags.county()) == self.identity.ags())
     }
 
-    /// Returns the publisher's attributes needed to validate its entries.
+    /// Returns the publisher details needed to validate its entries.
     #[must_use]
     pub fn writer(&self) -> Writer {
         Writer::new(
@@ -292,7 +283,7 @@ impl KnownPublisher {
         )
     }
 
-    /// Returns the publisher's frontier item, if it has a head.
+    /// Returns this publisher's item in the version vector, or `None` if it has no catalog.
     #[must_use]
     pub fn frontier_item(&self) -> Option<FrontierItem> {
         self.head.as_ref().map(FrontierItem::from_head)

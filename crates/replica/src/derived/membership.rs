@@ -10,11 +10,10 @@ use kreisnetz_identity::{Class, PublisherId};
 
 use super::KnownPublisher;
 
-/// Placeholder id for a read-only node, which has no publisher. Real ids are digests, so none is
-/// all zeros.
+/// Placeholder publisher id for a read-only node.
 pub const NOBODY: PublisherId = PublisherId::from_bytes([0; 32]);
 
-/// The result of admission on this node, with its input.
+/// This node's view of which publishers are members.
 #[derive(Clone, Debug)]
 pub struct MembershipView {
     /// Our own publisher, or [`NOBODY`].
@@ -23,13 +22,13 @@ pub struct MembershipView {
     pub charter: Arc<Chain>,
     /// The membership status of each publisher.
     pub admission: Admission,
-    /// The input of `admission`.
+    /// The inputs from which the membership was computed.
     pub register: Arc<Register>,
     sole_supports: OnceLock<Vec<PublisherId>>,
 }
 
 impl MembershipView {
-    /// Runs admission. `register` must have been built for `charter`.
+    /// Computes the membership from `register`, which must have been built for `charter`.
     #[must_use]
     pub fn new(own: PublisherId, charter: Arc<Chain>, register: Arc<Register>) -> Self {
         Self {
@@ -48,13 +47,13 @@ impl MembershipView {
         Self::new(own, charter, register)
     }
 
-    /// Whether this node has no identity.
+    /// Whether this is a read-only node.
     #[must_use]
     pub fn is_reader(&self) -> bool {
         self.own == NOBODY
     }
 
-    /// Whether `id` is a member or this node's own publisher. Searches cover only their catalogs.
+    /// Whether `id` is a member or this node's own publisher.
     #[must_use]
     pub fn is_member_or_own(&self, id: &PublisherId) -> bool {
         *id == self.own || self.admission.membership(id).is_member()
@@ -66,8 +65,7 @@ impl MembershipView {
         self.admission.membership(id) == Membership::Blocked
     }
 
-    /// Returns the error for a blocked or unadmitted publisher. `slug` is the name shown in the
-    /// error.
+    /// Returns the error for a publisher that is blocked or not a member.
     #[must_use]
     pub fn admission_failure(&self, id: &PublisherId, slug: &str) -> Failure {
         let failure = if self.charter.blocked.contains(id) {
@@ -80,11 +78,8 @@ impl MembershipView {
         failure.with("publisher", slug)
     }
 
-    /// Returns the members that our own membership depends on. Losing any one of them would end our
-    /// membership.
-    ///
-    /// The result is cached, because computing it takes many admission runs, and because monitoring
-    /// tools poll `status`.
+    /// Returns the members that could each end our membership by no longer vouching for us. The
+    /// result is expensive to compute and is cached.
     pub fn sole_supports(&self) -> &[PublisherId] {
         self.sole_supports
             .get_or_init(|| self.register.critical_vouchers(&self.own))

@@ -26,8 +26,8 @@ pub fn in_use<'d>(
         .find(|adoption| adoption.adopter == own && adoption.stage != ENDED)
 }
 
-/// If `subject` was recalled while we still use it, returns the withdrawal leaf and the adopted
-/// version.
+/// Returns the withdrawal record and our adopted version of a recalled entry that we still use.
+/// Returns `None` unless the entry was withdrawn with a recall.
 pub fn recalled(
     reader: &Reader,
     derived: &Derived,

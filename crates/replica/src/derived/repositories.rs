@@ -9,7 +9,7 @@ use super::links;
 pub struct Repository(Digest);
 
 impl Repository {
-    /// Returns `None` for a bare host. URLs are case-insensitive, as on GitHub and GitLab.
+    /// Parses a repository URL, ignoring case. Returns `None` if the URL has no path.
     pub fn from_url(url: &str) -> Option<Self> {
         links::source_key(&url.to_lowercase()).map(|link| Self(Digest::of(link.as_bytes())))
     }

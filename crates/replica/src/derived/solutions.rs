@@ -34,16 +34,16 @@ pub(super) use claim::recall_keys;
 
 use super::Subject;
 
-/// Maximum number of entries of one publisher in a solution. Any others are not grouped.
+/// Maximum number of entries per publisher in one solution. Further entries stay ungrouped.
 const PER_PUBLISHER_MAX: usize = 4;
 
-/// The solutions, and the claims that they are computed from.
+/// Groups the entries that describe the same product. Each group is called a solution.
 #[derive(Clone, Debug, Default)]
 pub struct Solutions {
-    /// Copy-on-write per catalog.
+    /// Each entry's description of its product, by publisher and slug.
     claims: BTreeMap<PublisherId, Arc<BTreeMap<Slug, Claim>>>,
     grouping: Arc<Grouping>,
-    /// Whether an input of the grouping has changed.
+    /// Whether the grouping is out of date and must be recomputed.
     pub(super) is_stale: bool,
 }
 
@@ -51,31 +51,32 @@ pub struct Solutions {
 #[derive(Debug, Default)]
 pub(super) struct Grouping {
     solutions: Vec<Solution>,
-    /// Indices into `solutions`.
+    /// Maps each entry to the index of its solution.
     by_entry: HashMap<Subject, usize>,
-    /// Anchors of the entries that share a hit.
+    /// Groups of search index ids that are shown as one hit.
     hits: Arc<Vec<Vec<u64>>>,
 }
 
 #[derive(Debug, Eq, PartialEq)]
 struct Solution {
-    /// In order of precedence, beginning with the lead.
+    /// The entries in order of precedence. The first one represents the solution.
     entries: Vec<Subject>,
-    /// Whether the figures of the mirrors and uses count for the lead.
+    /// Whether the solution's main entry inherits the adoptions and reviews of its mirrors and
+    /// product adoptions.
     is_backed: bool,
-    /// The domain that the counties agree on, as in [`Claim`].
+    /// Hash of the product's domain, if the counties agree on one.
     origin: Option<u64>,
-    /// The topics of all entries, as in [`Claim`].
+    /// The topics of all entries, as a bit set.
     topics: u64,
 }
 
-/// The context in which claims are grouped.
+/// Information about publishers and entries that is needed for grouping.
 pub(super) trait Standing {
     /// Whether the publisher is a member or our own.
     fn is_member(&self, publisher: &PublisherId) -> bool;
-    /// Whether a successor's entry has replaced this one.
+    /// Whether a successor has taken over the entry.
     fn is_continued(&self, publisher: PublisherId, slug: &Slug) -> bool;
-    /// Returns `None` for a partner.
+    /// Returns the code of the publisher's county, or `None` for a partner organisation.
     fn county(&self, publisher: &PublisherId) -> Option<Ags>;
     /// Whether the entry has an adoption that has not ended.
     fn is_adopted(&self, subject: &Subject) -> bool;
@@ -85,7 +86,7 @@ pub(super) trait Standing {
     fn is_recalled(&self, subject: &Subject, version: Option<&str>) -> bool;
 }
 
-/// A member's claim.
+/// A member's entry that may be grouped into a solution.
 #[derive(Clone, Copy)]
 struct Candidate<'a> {
     publisher: PublisherId,
@@ -100,17 +101,17 @@ impl Candidate<'_> {
     }
 }
 
-/// A candidate and its standing within a solution.
+/// An entry of a solution, with the data for ranking it.
 #[derive(Clone, Copy)]
 struct Ranked<'a> {
     entry: Candidate<'a>,
-    /// Number of counties behind the entry, at least 1. For a use, these are those of all uses.
+    /// Number of counties that publish or use the entry. At least 1.
     backing: usize,
     is_recalled: bool,
 }
 
 impl Solutions {
-    /// Sets or clears the claim of an entry.
+    /// Sets or clears an entry's product description.
     pub(super) fn set(&mut self, subject: &Subject, claim: Option<Claim>) {
         if self.claim(subject) == claim.as_ref() {
             return;
@@ -127,7 +128,7 @@ impl Solutions {
         self.claims.get(publisher)?.get(slug)
     }
 
-    /// Returns the stated and guessed keys of an entry.
+    /// Returns all hashes that may identify an entry's product.
     pub(super) fn keys(&self, subject: &Subject) -> Vec<u64> {
         let all = |claim: &Claim| [&claim.keys.stated[..], &claim.keys.guessed[..]].concat();
         self.claim(subject).map(all).unwrap_or_default()
@@ -137,13 +138,14 @@ impl Solutions {
         (self.grouping.solutions).get(*self.grouping.by_entry.get(subject)?)
     }
 
-    /// Returns `None` for an entry that cannot be part of a solution.
+    /// Returns an entry's role in its solution: asset, mirror or product adoption.
     #[must_use]
     pub fn role(&self, subject: &Subject) -> Option<SolutionRole> {
         Some(self.claim(subject)?.role)
     }
 
-    /// Returns all entries of the solution in order of precedence, or only `subject` itself.
+    /// Returns all entries about the same product as `subject`, including `subject` itself. They
+    /// are in order of precedence.
     #[must_use]
     pub fn entries<'a>(&'a self, subject: &'a Subject) -> Vec<&'a Subject> {
         (self.solution(subject)).map_or_else(|| vec![subject], |it| it.entries.iter().collect())
@@ -156,10 +158,11 @@ impl Solutions {
         lead.unwrap_or(subject)
     }
 
-    /// Returns the entries whose adoptions and judgements count for `subject`.
+    /// Returns the entries whose adoptions and reviews count towards `subject`.
     ///
-    /// For a use, these are all entries of the solution. A lead that another county operates gets
-    /// those of the mirrors and uses. An asset that merely claims an address inherits nothing.
+    /// A product adoption gets all entries of its solution. A solution's main entry also gets the
+    /// mirrors and product adoptions if another county operates it. Any other entry gets only
+    /// itself.
     #[must_use]
     pub fn pooled<'a>(&'a self, subject: &'a Subject) -> Vec<&'a Subject> {
         if self.role(subject) == Some(SolutionRole::Use) {
@@ -174,8 +177,9 @@ impl Solutions {
         entries
     }
 
-    /// Groups the uses of the solution by the domain of their address, the largest group first.
-    /// Empty unless `subject` states a domain that the other entries do not confirm.
+    /// Groups a product's adoptions by the domain of their URL, largest group first.
+    ///
+    /// The result is empty if the URL of `subject` is confirmed.
     #[must_use]
     pub fn unconfirmed_addresses(&self, subject: &Subject) -> Vec<Vec<&Subject>> {
         let origin = |entry: &Subject| {
@@ -200,7 +204,7 @@ impl Solutions {
         groups
     }
 
-    /// Returns the topics of all entries of the solution, if `subject` is its lead.
+    /// Returns the topics of the solution that `subject` represents.
     pub(crate) fn topics(&self, subject: &Subject) -> impl Iterator<Item = &'static str> + use<> {
         let led = (self.solution(subject)).filter(|it| it.entries.first() == Some(subject));
         let topics = led.map_or(0, |solution| solution.topics);
@@ -208,14 +212,15 @@ impl Solutions {
         positions.filter_map(move |(at, topic)| ((topics >> at) & 1 == 1).then_some(topic))
     }
 
-    /// Returns the groups for [`kreisnetz_search::Query::solutions`].
+    /// Returns the groups of entries that a search shows as one hit. Pass them as
+    /// [`kreisnetz_search::Query::solutions`].
     #[must_use]
     pub fn hits(&self) -> Arc<Vec<Vec<u64>>> {
         Arc::clone(&self.grouping.hits)
     }
 
-    /// Returns the entries with the same name or address as a product. The flag is set if the maker
-    /// is the same too. Scans the hashes of all claims.
+    /// Returns the entries whose product has the given name or URL. The flag says whether the maker
+    /// matches too. This scans all entries.
     #[must_use]
     pub fn resembling(
         &self,
@@ -241,7 +246,7 @@ impl Solutions {
         found
     }
 
-    /// Computes the solutions from the current claims.
+    /// Computes which entries describe the same product.
     pub(super) fn group(&self, standing: &impl Standing) -> Grouping {
         let mut candidates = Vec::new();
         for (publisher, catalog) in &self.claims {
@@ -289,7 +294,7 @@ impl Solutions {
         grouping
     }
 
-    /// Installs `grouping`. Returns the old and new leads of the solutions that changed.
+    /// Replaces the grouping. Returns the main entries of the solutions that changed.
     pub(super) fn replace(&mut self, grouping: Grouping) -> Vec<Subject> {
         let before = std::mem::replace(&mut self.grouping, Arc::new(grouping));
         self.is_stale = false;
@@ -307,10 +312,10 @@ impl Solutions {
     }
 }
 
-/// Moves the first entry that may lead to the front. Returns `false` if there is none.
+/// Moves the solution's main entry to the front of `ranked`. Returns `false` if no entry qualifies.
 ///
-/// A recalled entry never leads. An asset leads only with more backing than the assets of all
-/// other publishers, since either may be the false one.
+/// A recalled entry never qualifies. An asset needs the backing of more counties than any other
+/// publisher's asset.
 fn choose_lead(ranked: &mut [Ranked<'_>]) -> bool {
     let is_asset = |it: &Ranked<'_>| it.entry.claim.role == SolutionRole::Asset;
     let is_rivalled = |asset: &Ranked<'_>| {
@@ -325,7 +330,8 @@ fn choose_lead(ranked: &mut [Ranked<'_>]) -> bool {
     true
 }
 
-/// Returns the anchors of the entries that share a hit. Each group begins with the entry shown.
+/// Groups a solution's entries into search hits. Each hit is a list of search index ids. The first
+/// entry of each list is shown.
 fn fold(ranked: &[Ranked<'_>], is_backed: bool) -> Vec<Vec<u64>> {
     let mut groups: Vec<(&Ranked<'_>, Vec<u64>)> = Vec::new();
     for (at, other) in ranked.iter().enumerate() {
@@ -344,8 +350,9 @@ fn fold(ranked: &[Ranked<'_>], is_backed: bool) -> Vec<Vec<u64>> {
     groups.filter(|anchors| anchors.len() > 1).collect()
 }
 
-/// Whether the mirror or use `other` joins the hit of `shown`. Unless `shown` inherits the figures
-/// of `other`, the hit must not lose what `other` says.
+/// Whether `other` may be merged into the search hit for `shown`.
+///
+/// `inherits` says whether `shown` inherits the adopters of `other`.
 fn may_fold(shown: &Ranked<'_>, other: &Ranked<'_>, inherits: bool) -> bool {
     let (first, second) = (shown.entry.claim, other.entry.claim);
     let has_same_name = first.keys.name == second.keys.name;
@@ -359,8 +366,8 @@ fn may_fold(shown: &Ranked<'_>, other: &Ranked<'_>, inherits: bool) -> bool {
     }
 }
 
-/// Returns the domain that all entries state, or else the one that several counties state, and
-/// more than any other.
+/// Returns the hash of the product's domain, if the entries agree on one. Without unanimity, a
+/// domain needs at least two counties and more than any other domain.
 fn agreed_origin(members: &[Candidate<'_>]) -> Option<u64> {
     let origin = |it: &Candidate<'_>| it.claim.wording.origin;
     let first = origin(members.first()?);

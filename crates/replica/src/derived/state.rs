@@ -18,11 +18,10 @@ use super::{
     MembershipView, PrivateVersions, Recall, Recalls, Solutions, Subject, Succession, Vouches,
 };
 
-/// Age at which a head counts as stale. Active members sign a new head every week.
+/// Age at which a catalog counts as stale. Active members re-sign theirs weekly.
 const STALE_AFTER_SECONDS: u64 = 9 * 24 * 60 * 60;
 
-/// State derived from the store. Each change replaces the entire value, so readers see a consistent
-/// snapshot.
+/// A consistent snapshot of the state derived from the store.
 #[derive(Clone, Debug, Default)]
 pub struct Derived {
     pub publishers: BTreeMap<PublisherId, KnownPublisher>,
@@ -31,17 +30,18 @@ pub struct Derived {
     /// All live judgements.
     pub judgements: Judgements,
     pub recalls: Recalls,
-    /// Loaded from the home, not derived from the store.
+    /// Our private record of the versions that we use. It is loaded from a file, not derived from
+    /// the store.
     pub versions: Arc<PrivateVersions>,
     /// All live vouches.
     pub vouches: Vouches,
-    /// The assets, mirrors and uses that describe the same product.
+    /// The groups of entries that describe the same product.
     pub solutions: Solutions,
-    /// Live entries that need a newer version of the program.
+    /// The entries that can only be read by a newer version of this program.
     pub unsupported: BTreeSet<Subject>,
-    /// Predecessors, successors and `continues`.
+    /// The publishers' declared predecessors and successors.
     pub succession: Succession,
-    /// Members' entries that have been continued by a successor's entry.
+    /// The members' entries that a successor has taken over.
     pub(super) continued: BTreeSet<Subject>,
 }
 
@@ -51,16 +51,14 @@ impl Derived {
         self.publishers.get(id)
     }
 
-    /// Returns the newest head of a publisher.
+    /// Returns the latest head of a publisher's catalog.
     #[must_use]
     pub fn head(&self, id: &PublisherId) -> Option<&Verified<Head>> {
         self.publishers.get(id)?.head.as_ref()
     }
 
-    /// If the heads of all other members are stale, returns the date of the newest one.
-    ///
-    /// In that case this node has probably been offline, so it cannot tell which members are
-    /// inactive.
+    /// Returns the date of the newest catalog from another member, if even that catalog is stale.
+    /// This node has then probably been offline and cannot tell which members are inactive.
     #[must_use]
     pub fn stale_since(&self, membership: &MembershipView, now: Timestamp) -> Option<Timestamp> {
         self.publishers
@@ -71,8 +69,7 @@ impl Derived {
             .filter(|newest| now.since(*newest) > STALE_AFTER_SECONDS)
     }
 
-    /// Returns the frontier items of all publishers except `own`, ordered by id. This is the input
-    /// to `seen_root`.
+    /// Returns the version vector of all catalogs except that of `own`, ordered by publisher id.
     pub fn frontier_without(&self, own: PublisherId) -> impl Iterator<Item = FrontierItem> + '_ {
         self.publishers
             .iter()
@@ -86,14 +83,13 @@ impl Derived {
         self.solutions.role(subject) == Some(SolutionRole::Use)
     }
 
-    /// Groups the entries of the members of `membership` into solutions. Returns the entries to
-    /// reindex.
+    /// Regroups the entries by product. Returns the entries to reindex.
     pub fn regroup(&mut self, membership: &MembershipView) -> Vec<Subject> {
         let grouping = self.solutions.group(&(&*self, membership));
         self.solutions.replace(grouping)
     }
 
-    /// Returns every AGS that is declared as a predecessor.
+    /// Returns the municipality codes of all declared predecessors.
     #[must_use]
     pub fn predecessor_ags(&self) -> BTreeSet<Ags> {
         let publishers = self.succession.publishers();
@@ -118,14 +114,14 @@ impl Derived {
         (publisher, slug.clone())
     }
 
-    /// Like [`Self::resolve`], for an entry of a known publisher.
+    /// Resolves an entry's key, following mergers and identity changes.
     #[must_use]
     pub fn resolve_subject(&self, subject: &Subject) -> Subject {
         let (publisher, slug) = self.resolver().resolve(subject.0, None, &subject.1);
         (publisher, slug.clone())
     }
 
-    /// Whether a successor's entry has replaced this one.
+    /// Whether a successor has taken over the entry.
     #[must_use]
     pub fn is_continued(&self, subject: &Subject) -> bool {
         self.continued.contains(subject)
@@ -136,8 +132,8 @@ impl Derived {
         self.resolver().successors(county)
     }
 
-    /// Returns the targets of all `continues` fields, even if the target's publisher has not agreed
-    /// to the succession.
+    /// Returns the entries that other entries claim to continue. The original publisher need not
+    /// have agreed.
     pub(crate) fn continuation_targets(&self) -> impl Iterator<Item = Subject> {
         self.succession.continuation_targets().map(|named| {
             let publisher = (self.resolver()).current_identity(named.publisher(), named.ags());
@@ -152,7 +148,7 @@ impl Derived {
         self.relink()
     }
 
-    /// Re-resolves the subjects of all adoptions and judgements. Returns the entries to reindex.
+    /// Re-resolves the targets of all adoptions and reviews. Returns the entries to reindex.
     pub(crate) fn relink(&mut self) -> Vec<Subject> {
         let continued = self
             .continuation_targets()
@@ -204,8 +200,7 @@ impl Derived {
         touched
     }
 
-    /// Returns the newest adoption of each publisher for each entry that counts for `subject`. See
-    /// [`Solutions::pooled`].
+    /// Returns the adoptions of `subject` and of equivalent entries. See [`Solutions::pooled`].
     #[must_use]
     pub fn solution_adoptions(&self, subject: &Subject) -> Vec<&Adoption> {
         let entries = self.solutions.pooled(subject).into_iter();
@@ -213,13 +208,11 @@ impl Derived {
         adoptions.collect()
     }
 
-    /// Returns the adoptions that count for `subject` on `today`, one per county. See
-    /// [`Solutions::pooled`].
+    /// Returns the adoptions that count towards `subject`, at most one per county. Adoptions of
+    /// equivalent entries are included (see [`Solutions::pooled`]).
     ///
-    /// Only adoptions by members and by this node's own county count. An adoption by the entry's
-    /// provider never counts. A municipality counts towards its county. Within a county, the
-    /// strongest class wins; on a tie, the county's own adoption beats a municipality's, and then
-    /// one with costs beats one without.
+    /// Only adoptions by members and by our own county count. Adoptions by the entry's provider do
+    /// not. A municipality counts towards its county.
     #[must_use]
     pub fn counted_adoptions(
         &self,
@@ -230,7 +223,7 @@ impl Derived {
         self.count(subject, &self.solutions.pooled(subject), membership, today)
     }
 
-    /// Like [`Self::counted_adoptions`], but without those of other entries of the solution.
+    /// Returns the adoptions of `subject` itself, at most one per county.
     #[must_use]
     pub fn direct_adoptions(
         &self,
@@ -283,20 +276,20 @@ impl Derived {
         best.into_values().collect()
     }
 
-    /// Whether an adoption is a member's or our own, and no successor has replaced it.
+    /// Whether `adoption` is from a member or from us, and has not been superseded.
     fn is_current(&self, adoption: &Adoption, membership: &MembershipView) -> bool {
         membership.is_member_or_own(&adoption.adopter)
             && (self.continued.is_empty()
                 || !self.is_continued(&(adoption.adopter, adoption.slug.clone())))
     }
 
-    /// Returns the county that a publisher counts towards.
+    /// Returns the code of the county that a publisher belongs to.
     fn county(&self, publisher: &PublisherId) -> Option<Ags> {
         Some(self.publisher(publisher)?.identity.ags()?.county())
     }
 
-    /// Returns the judgements that count for `subject`, by members and by this node's own county,
-    /// with their authors. Excludes services and superseded judgements.
+    /// Returns the reviews that count towards `subject`, each with its author. Only reviews by
+    /// members and by our own county count. Services and superseded reviews do not.
     #[must_use]
     pub fn counted_judgements(
         &self,
@@ -320,8 +313,7 @@ impl Derived {
             .collect()
     }
 
-    /// Returns the recalls of `subject`, lifted ones included. A predecessor's recall counts while
-    /// the predecessor is a member, unless the successor has copied that recall.
+    /// Returns the recalls of `subject`, including lifted ones.
     pub fn recalls_of<'a>(
         &'a self,
         subject: &Subject,
@@ -336,8 +328,8 @@ impl Derived {
         })
     }
 
-    /// Returns the other entries that claim to be the product of `subject` and may have a recall.
-    /// They include withdrawn ones.
+    /// Returns the recalled entries that claim to be the same product as `subject`. The entries may
+    /// be withdrawn, and the recalls may be lifted.
     #[must_use]
     pub fn recall_candidates<'a>(&'a self, subject: &'a Subject) -> Vec<&'a Subject> {
         let mut found = self.solutions.entries(subject);
@@ -358,11 +350,8 @@ impl Derived {
             .any(|judgement| judgement.kind == Kind::Service && judgement.author == subject.0)
     }
 
-    /// Whether an evaluation is independent of the publishers of the evaluated entries. This
-    /// requires that:
-    ///
-    /// - neither its author nor its client is one of those publishers, and
-    /// - its author is in a different county from all of them.
+    /// Whether an evaluation's author and client are independent of the evaluated publishers.
+    /// Neither may be one of those publishers. The author must also be in a different county.
     #[must_use]
     pub fn is_independent(&self, judgement: &Judgement) -> bool {
         let area = |id: &PublisherId| self.publisher(id)?.identity.ags().map(|ags| ags.county());

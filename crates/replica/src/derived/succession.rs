@@ -35,15 +35,16 @@ impl Lineage {
     }
 }
 
-/// All statements about succession, whether or not the other side agrees.
+/// Index of the predecessors and successors that publishers have declared. It includes unconfirmed
+/// declarations.
 #[derive(Clone, Debug, Default)]
 pub struct Succession {
     lineages: BTreeMap<PublisherId, Lineage>,
-    /// The `continues` of each entry that has one.
+    /// Maps each entry to the entry that it claims to continue.
     continues: BTreeMap<Subject, EntryRef>,
-    /// Reverse index of `continues`, by target slug.
+    /// The entries that claim to continue another entry, indexed by the original's slug.
     by_target_slug: BTreeMap<Slug, BTreeSet<Subject>>,
-    /// `None` until admission has first run. No references are redirected until then.
+    /// The current membership. `None` at startup. No references are redirected until it is set.
     membership: Option<Arc<MembershipView>>,
 }
 
@@ -61,7 +62,8 @@ impl Succession {
         self.lineages.is_empty()
     }
 
-    /// Returns whether the lineage changed.
+    /// Sets the predecessors and successors that `publisher` declares. Returns whether they
+    /// changed.
     pub(super) fn set_lineage(&mut self, publisher: PublisherId, lineage: Lineage) -> bool {
         let before = if lineage == Lineage::default() {
             self.lineages.remove(&publisher)
@@ -102,7 +104,7 @@ impl Succession {
         self.lineages.keys()
     }
 
-    /// The entry that `entry` claims to continue.
+    /// Returns the entry that `entry` claims to continue.
     pub fn continuation_target(&self, entry: &Subject) -> Option<&EntryRef> {
         self.continues.get(entry)
     }
@@ -112,8 +114,7 @@ impl Succession {
     }
 }
 
-/// Resolves references across identity changes and successions. The module documentation lists the
-/// rules.
+/// Resolves references across mergers and identity changes.
 #[derive(Clone, Copy)]
 pub(super) struct Resolver<'a> {
     pub(super) succession: &'a Succession,
@@ -121,8 +122,7 @@ pub(super) struct Resolver<'a> {
 }
 
 impl<'a> Resolver<'a> {
-    /// Resolves a reference. `ags` is the AGS that the reference gives for its publisher. On a
-    /// cycle, stops at the first repeated entry.
+    /// Resolves a reference to the current entry, following mergers and identity changes.
     pub(super) fn resolve(
         self,
         publisher: PublisherId,
@@ -141,10 +141,10 @@ impl<'a> Resolver<'a> {
         current
     }
 
-    /// Maps a non-member to the only member with the same AGS. Returns `publisher` unchanged if it
-    /// is a member or there is no such match.
+    /// Returns the current identity of `publisher`. A non-member is replaced if exactly one member
+    /// has its municipality code.
     ///
-    /// `ags` is used only if the publisher's identity is not stored.
+    /// `ags` supplies the municipality code if the publisher's identity is not stored.
     pub(super) fn current_identity(self, publisher: PublisherId, ags: Option<Ags>) -> PublisherId {
         let membership = self.succession.membership.as_ref();
         if membership.is_none_or(|membership| membership.is_member_or_own(&publisher)) {
@@ -157,8 +157,8 @@ impl<'a> Resolver<'a> {
             .unwrap_or(publisher)
     }
 
-    /// Returns the successors of `publisher` in declaration order. A succession counts only if both
-    /// sides are members and both declare it.
+    /// Returns the confirmed successors of `publisher`, in declaration order. Both sides must be
+    /// members and must declare the succession.
     pub(super) fn successors(self, publisher: PublisherId) -> impl Iterator<Item = PublisherId> {
         let named = self.succession.successors(&publisher).iter();
         named.filter_map(move |ags| {
@@ -173,8 +173,7 @@ impl<'a> Resolver<'a> {
         })
     }
 
-    /// Returns the successor's entry that continues `current`. If several entries match, picks the
-    /// first successor, then the lowest slug.
+    /// Returns the successor's entry that continues `current`.
     fn continuation(self, current: (PublisherId, &Slug)) -> Option<(PublisherId, &'a Slug)> {
         self.successors(current.0).find_map(|successor| {
             let entries = self.succession.by_target_slug.get(current.1)?.iter();

@@ -26,11 +26,10 @@ use kreisnetz_home::system::panics::catch_silently;
 
 /// Maximum number of threads that read the store at startup.
 const THREADS_MAX: usize = 4;
-/// Minimum number of publishers for which a thread is worthwhile.
+/// Minimum number of publishers to scan per thread.
 const PUBLISHERS_PER_THREAD_MIN: usize = 32;
 
-/// Whether an asset may be software with an address. Parsing an entry is slower than storing it, so
-/// the raw bytes are checked first.
+/// Quickly checks whether an encoded entry may describe software with a URL.
 fn may_have_address(bytes: &[u8]) -> bool {
     static WORDS: LazyLock<[Finder<'_>; 3]> =
         LazyLock::new(|| ["repository", "homepage", "software"].map(Finder::new));
@@ -67,11 +66,10 @@ pub fn derive(reader: &Reader) -> Result<Derived, Failure> {
     Ok(derived)
 }
 
-/// A publisher, and those of its leaves that affect the derived state.
+/// A publisher and its relevant catalog leaves.
 type Scanned = (KnownPublisher, Vec<Leaf>);
 
-/// Scans all publishers. Runs in parallel, because it delays every command while the node is
-/// stopped.
+/// Loads all publishers from the store, using several threads.
 fn scan_in_parallel(reader: &Reader) -> Result<Vec<Scanned>, Failure> {
     let publishers = reader.publishers().map_err(read_failure)?;
     let is_relevant = |bytes: &[u8]| needs_upgrade(bytes) || may_have_address(bytes);
@@ -98,7 +96,7 @@ fn scan_in_parallel(reader: &Reader) -> Result<Vec<Scanned>, Failure> {
     })
 }
 
-/// Keeps the leaves whose kind affects the derived state, and those whose entry is in `relevant`.
+/// Loads a publisher and its relevant catalog leaves.
 fn scan(
     publisher: &PublisherId,
     relevant: &BTreeSet<Digest>,
@@ -154,8 +152,7 @@ fn affects_derived(kind: &str) -> bool {
     )
 }
 
-/// Whether a change to this entry may affect the derived state. Considers both the old and the new
-/// version of the entry.
+/// Whether a change to this entry may affect the derived state.
 pub(crate) fn needs_update(subject: &Subject, kind: Option<&str>, derived: &Derived) -> bool {
     let is_indexed =
         derived.adoptions.contains(subject) || derived.judgements.by_entry(subject).is_some();
@@ -165,8 +162,7 @@ pub(crate) fn needs_update(subject: &Subject, kind: Option<&str>, derived: &Deri
     kind.is_none_or(affects_derived) || subject.1.as_str() == Kind::County.name() || is_indexed
 }
 
-/// Updates adoptions, judgements, vouches, succession and publisher details from one entry. Returns
-/// the other entries that are affected.
+/// Updates `derived` after `subject` has changed. Returns the other affected entries.
 pub(crate) fn update_statements(
     subject: &Subject,
     derived: &mut Derived,
@@ -233,8 +229,7 @@ pub(crate) fn update_statements(
     Ok(BTreeSet::from_iter(affected).into_iter().cloned().collect())
 }
 
-/// Records an entry's `continues` field. Skips the entry if its publisher declares no predecessor,
-/// because the field then has no effect.
+/// Records which entry `subject` claims to continue.
 fn update_continues(
     known: &KnownPublisher,
     subject: &Subject,
@@ -250,10 +245,10 @@ fn update_continues(
     Ok(())
 }
 
-/// Records which product an asset describes, and whether an entry needs a newer program version.
+/// Updates an entry's product description in `derived`. Also records whether the entry needs a
+/// program upgrade.
 ///
-/// The entry is read from the store unless it is in `received`. It is not validated: an invalid
-/// asset has no document in the index and no place in any list.
+/// The entry is not validated, because invalid entries are never shown.
 pub(crate) fn update_claim(
     subject: &Subject,
     leaf: Option<&Leaf>,
@@ -285,8 +280,7 @@ pub(crate) fn update_claim(
     Ok(())
 }
 
-/// Whether the entry needs a newer program version. Avoids parsing in the common case, where the
-/// entry begins with `v: 1` and has no `crit` field.
+/// Whether the encoded entry needs a newer version of this program.
 fn needs_upgrade(bytes: &[u8]) -> bool {
     static CRIT: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new(b"\x64crit"));
 
@@ -294,7 +288,7 @@ fn needs_upgrade(bytes: &[u8]) -> bool {
     !is_plain && Entry::parse(bytes).is_ok_and(|entry| entry.needs_upgrade())
 }
 
-/// Returns the readable part of a live entry, or `None` if readers must skip it.
+/// Loads an entry without its unknown and invalid fields. Returns `None` if it is unavailable.
 pub(crate) fn readable_entry(
     known: &KnownPublisher,
     subject: &Subject,

@@ -16,27 +16,22 @@ use kreisnetz_api::failure::Failure;
 
 use crate::derived::Subject;
 
-/// Indexing starts once nothing has been stored for this long. This keeps indexing from competing
-/// with ingestion.
+/// Time without new changes after which indexing starts. The wait keeps indexing from slowing down
+/// incoming catalogs.
 const QUIET_PERIOD: Duration = Duration::from_millis(400);
 /// Maximum indexing delay while changes keep arriving.
 const DELAY_MAX: Duration = Duration::from_secs(10);
-/// Maximum size of a small batch of changes. Such a batch is indexed so quickly that a search can
-/// wait for it.
+/// Maximum number of pending changes that count as a small batch. A search waits for a small batch
+/// to be indexed.
 const SMALL_BATCH_MAX: u64 = 128;
-/// Maximum delay for such a small batch if no search triggers indexing.
+/// Maximum delay before a small batch of changes is indexed.
 const SMALL_BATCH_DELAY_MAX: Duration = Duration::from_secs(120);
-/// Maximum time that a search waits for a small batch to be indexed. After that, the search runs
-/// without those changes.
+/// Maximum time that a search waits for pending changes to be indexed.
 const CATCH_UP_MAX: Duration = Duration::from_secs(1);
-/// The quiet period lasts at least this many times as long as the last commit. `DELAY_COMMITS` does
-/// the same for the maximum delay.
-///
-/// This keeps frequent commits from slowing down ingestion on a busy machine.
+/// Minimum pause before indexing, as a multiple of the last commit's duration.
 const QUIET_COMMITS: u32 = 9;
 const DELAY_COMMITS: u32 = 20;
-/// Cap on the measured commit duration. Limits the indexing delay on a slow disk to this value
-/// times [`DELAY_COMMITS`].
+/// Upper limit for the measured duration of a commit.
 const COMMIT_DURATION_MAX: Duration = Duration::from_secs(15);
 /// Maximum time spent indexing during shutdown. Remaining changes are indexed at the next start.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
@@ -50,11 +45,11 @@ pub(crate) struct Backlog(Arc<(Mutex<State>, Condvar)>);
 
 #[derive(Default)]
 struct State {
-    /// Sequence number of the last change that is stored and included in the derived state.
+    /// Sequence number of the last change that is ready to be indexed.
     upto: u64,
     /// Sequence number of the last change visible to searches.
     visible: u64,
-    /// Whether a new index is still being filled. `status` warns about this.
+    /// Whether a new index is still being filled.
     is_filling: bool,
     /// When searches started waiting for the index.
     awaited_since: Option<Instant>,
@@ -65,16 +60,16 @@ struct State {
     recount: bool,
     /// Duration of the last commit.
     commit_duration: Duration,
-    /// Callers waiting for `touched` to be indexed.
+    /// Callbacks to run once the entries in `touched` are indexed.
     waiters: Vec<Callback>,
     /// Callers waiting for the entire change log to be indexed.
     log_waiters: Vec<Callback>,
     /// Pending liveness checks of the index thread.
     pings: Vec<Callback>,
     shutdown_at: Option<Instant>,
-    /// While this is set, the thread only does work that a caller is waiting for.
+    /// Whether background indexing is paused.
     paused: bool,
-    /// Whether the index is temporarily unavailable. Callers do not wait while this is set.
+    /// Whether the index is temporarily unavailable.
     suspended: bool,
     /// Error from a failed search.
     search_error: Option<String>,
@@ -83,8 +78,8 @@ struct State {
 
 /// Next task for the index thread.
 pub(crate) enum Work {
-    /// Reindex `touched`, plus all adopted entries if `recount` is set, then commit and run
-    /// `answers`.
+    /// Reindex the `touched` entries and notify the `waiters`. `recount` also updates all adopter
+    /// counts.
     Flush {
         touched: BTreeSet<Subject>,
         recount: bool,
@@ -99,8 +94,7 @@ pub(crate) enum Work {
 }
 
 impl Backlog {
-    /// Records that all changes through `upto` are stored. `touched` lists other entries that they
-    /// affect.
+    /// Records that all changes up to `upto` are stored, and queues `touched` for reindexing.
     pub(crate) fn record_stored(&self, upto: u64, touched: impl IntoIterator<Item = Subject>) {
         let mut state = self.lock();
         let now = Instant::now();
@@ -142,7 +136,7 @@ impl Backlog {
         self.0.1.notify_one();
     }
 
-    /// If only a few changes are pending, blocks until they are indexed or a timeout expires.
+    /// Waits briefly for a small backlog to be indexed.
     pub(crate) fn catch_up(&self) {
         let mut state = self.lock();
         if !state.has_small_batch() || state.paused || !state.is_working() {
@@ -164,7 +158,7 @@ impl Backlog {
         }
     }
 
-    /// If only a few changes are pending, returns the sequence number of the last one.
+    /// Returns the sequence number of the last pending change, if the backlog is small.
     pub(crate) fn small_batch_end(&self) -> Option<u64> {
         let state = self.lock();
         (state.has_small_batch() && !state.paused).then_some(state.upto)
@@ -192,7 +186,7 @@ impl Backlog {
         self.0.1.notify_one();
     }
 
-    /// Stops background indexing. Work that a caller is waiting for is still done.
+    /// Pauses background indexing. Waiting callers are still served.
     pub(crate) fn pause(&self) {
         self.lock().paused = true;
     }
@@ -209,8 +203,7 @@ impl Backlog {
         self.0.1.notify_one();
     }
 
-    /// Marks the index as temporarily unavailable. Wakes all waiting callers and requeues `touched`
-    /// and `recount`.
+    /// Marks the index as unavailable, requeues the unfinished work and wakes all waiting callers.
     pub(crate) fn suspend(&self, touched: BTreeSet<Subject>, recount: bool) {
         let waiters = {
             let mut state = self.lock();
@@ -315,14 +308,15 @@ impl Backlog {
         waited.unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Ignores poisoning, since a panic in another thread cannot leave the state inconsistent.
+    /// Locks the state, ignoring poisoning.
     fn lock(&self) -> MutexGuard<'_, State> {
         self.0.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
 impl State {
-    /// Whether the index thread is guaranteed to wake a caller that starts waiting now.
+    /// Whether the index thread is running normally. If so, it is guaranteed to wake a caller that
+    /// starts waiting now.
     const fn is_working(&self) -> bool {
         self.failure.is_none() && !self.suspended && self.shutdown_at.is_none()
     }
@@ -338,8 +332,8 @@ impl State {
         waiters
     }
 
-    /// Returns when background indexing is due, given the arrival times of the newest and the
-    /// oldest pending change.
+    /// Returns when background indexing is due. `last` and `first` are the arrival times of the
+    /// newest and the oldest pending change.
     fn due_at(&self, last: Instant, first: Instant) -> Instant {
         // Index the entries in `touched` soon. They are not in the change log, so a crash would
         // lose the pending work.
@@ -360,8 +354,8 @@ impl State {
         }
     }
 
-    /// Returns the next task during shutdown. Flushes `touched` first, because it is not in the
-    /// change log and would be lost.
+    /// Returns the next task during shutdown. Pending entries outside the change log are indexed
+    /// first, because they would otherwise be lost.
     fn shutdown_work(&mut self) -> Work {
         if self.touched.is_empty() {
             Work::Shutdown
@@ -397,7 +391,7 @@ mod tests {
     }
 
     #[test]
-    fn entries_that_a_caller_waits_for_are_indexed_first() {
+    fn awaited_entries_are_indexed_first() {
         let backlog = Backlog::default();
         backlog.record_stored(900, [subject("radweg")]);
         backlog.on_indexed([subject("kuubu")], Box::new(|| {}));

@@ -121,8 +121,7 @@ pub const SYNONYMS_FILE: &str = "synonyms.txt";
 /// Maximum size of the synonyms file.
 const SYNONYMS_BYTES_MAX: u64 = 4 * 1024 * 1024;
 
-/// Returns the built-in synonyms merged with the county's own. Invalid lines are logged and
-/// skipped, so that search keeps working.
+/// Loads the built-in and the county's own synonyms. Invalid lines are logged and skipped.
 pub fn load_synonyms(index: &Path) -> Synonyms {
     let file = index.with_file_name(SYNONYMS_FILE);
     let built_in = Synonyms::built_in();
@@ -154,8 +153,8 @@ pub(crate) struct IndexContext<'a> {
 }
 
 impl IndexUpdater {
-    /// Opens the index for a store whose last change is `sequence`. The index may lag behind. If it
-    /// is unusable for any reason, it is replaced with an empty one.
+    /// Opens the index in `folder`, replacing it if it is unusable. `sequence` is the store's last
+    /// change.
     pub(crate) fn open(folder: &Path, sequence: u64, is_reader: bool) -> Result<Self, IndexError> {
         Self::open_with(None, folder, sequence, is_reader)
     }
@@ -245,7 +244,7 @@ impl IndexUpdater {
         self.uncommitted
     }
 
-    /// Starts a full rebuild, for when the change log does not reach back far enough.
+    /// Starts rebuilding the whole index.
     fn start_rebuild(&mut self, sequence: u64, context: &IndexContext<'_>) {
         tracing::info!(
             event = "index_rebuild",
@@ -262,7 +261,7 @@ impl IndexUpdater {
         });
     }
 
-    /// Indexes the next batch of changes, not going past `upto`. Returns whether more remain.
+    /// Indexes the next batch of changes up to `upto`. Returns whether more remain.
     pub(crate) fn step(
         &mut self,
         upto: u64,
@@ -303,10 +302,8 @@ impl IndexUpdater {
         }
     }
 
-    /// Runs one step of a rebuild, which reindexes the next batch of a publisher's entries. Batches
-    /// keep a concurrent publish from waiting long.
-    ///
-    /// The index's position in the change log advances only after the last step.
+    /// Reindexes the next batch of entries during a rebuild. The index's position in the change log
+    /// advances only after the last batch.
     fn rebuild(
         &mut self,
         mut rebuilding: RebuildProgress,
@@ -334,8 +331,8 @@ impl IndexUpdater {
         Ok(true)
     }
 
-    /// Reindexes all adopted and judged entries after the date or the membership has changed. Of
-    /// the uses of a product, only the lead carries the figures.
+    /// Updates the adoption and review counts in the index. Call this after the date or the
+    /// membership has changed.
     pub(crate) fn recount(&mut self, context: &IndexContext<'_>) -> Result<(), IndexError> {
         let solutions = &context.derived.solutions;
         let judged = context.derived.judgements.subjects();
@@ -353,8 +350,7 @@ impl IndexUpdater {
         Ok(())
     }
 
-    /// Reindexes changed entries and the entries that they adopt or judge. Each is indexed once,
-    /// because counting an entry's judgements again for each of them would be quadratic.
+    /// Reindexes `subjects` and the entries that they adopt or review.
     pub(crate) fn reindex_with_related<'a>(
         &mut self,
         subjects: impl IntoIterator<Item = &'a Subject>,
@@ -439,8 +435,7 @@ impl IndexUpdater {
         Ok(programmes)
     }
 
-    /// Reindexes the entries that a programme funds. Such entries should be searchable by the
-    /// programme's name, but they may have been indexed before the programme arrived.
+    /// Reindexes the entries that `programme` funds.
     fn index_funded(
         &mut self,
         programme: &Subject,
@@ -515,10 +510,7 @@ impl IndexUpdater {
     }
 }
 
-/// Builds an in-memory index of the entire store. Used to query a stopped node if its on-disk index
-/// is out of sync.
-///
-/// `check_cancelled` is called periodically and can abort the build by returning an error.
+/// Builds an in-memory index of the entire store. An error from `check_cancelled` aborts the build.
 pub fn index_in_memory(
     reader: &Reader,
     derived: &Derived,
@@ -558,8 +550,8 @@ pub fn index_in_memory(
     Ok(updater.searcher())
 }
 
-/// Returns the version of an entry to index, if any. For a recalled entry that we use, this is the
-/// adopted version, so that our users can find the recall.
+/// Returns the version of an entry that should be indexed, if any. If we use a recalled entry, the
+/// adopted version stays indexed so that our users can find the recall.
 fn indexable_entry(
     known: &KnownPublisher,
     subject: &Subject,
@@ -585,7 +577,7 @@ fn indexable_entry(
     }
 }
 
-/// Whether `subject` is a product use whose solution has another lead.
+/// Whether `subject` is a product adoption that is merged into another search hit.
 fn is_represented_use(subject: &Subject, derived: &Derived) -> bool {
     derived.solutions.lead(subject) != subject && derived.is_product_use(subject)
 }

@@ -24,20 +24,20 @@ use kreisnetz_home::store;
 const THREAD_NAME: &str = "storage";
 
 impl Storage {
-    /// Returns our own identity, or `None` for a reader.
+    /// Returns our own identity, or `None` on a read-only node.
     #[must_use]
     pub fn identity(&self) -> Option<&Arc<Identity>> {
         self.signer.as_ref().map(Signer::identity)
     }
 
-    /// Returns the delegation under which this node signs, or `None` for a reader.
+    /// Returns the certificate for this node's signing key, or `None` on a read-only node.
     #[must_use]
     pub fn delegation(&self) -> Option<&Signed<Delegation>> {
         self.signer.as_ref().map(Signer::delegation)
     }
 
-    /// Pauses indexing, so that its cost can be measured. Our own entries are still indexed. The
-    /// index catches up on the next run.
+    /// Pauses background indexing until the next start. Our own entries are still indexed. Used in
+    /// benchmarks.
     pub fn pause_index(&self) {
         self.backlog.pause();
     }
@@ -107,8 +107,7 @@ impl Storage {
         self.commit_batch(batch)
     }
 
-    /// Adds a write to the batch. For any other command, commits the batch and then runs the
-    /// command.
+    /// Handles one command. Writes are added to `batch`, and other commands commit it first.
     fn dispatch(&mut self, command: Command, batch: &mut Batch) -> Step {
         match command {
             Command::Group(commands) => {
@@ -233,7 +232,7 @@ impl Storage {
     }
 
     /// Whether there is enough disk space for a command. Running out of space during a write would
-    /// close the store and terminate the process.
+    /// terminate the process.
     fn has_space_for(&self, command: &Exclusive) -> bool {
         match command {
             Exclusive::Publish { .. } | Exclusive::UpdateCharter { .. } => {
@@ -280,11 +279,7 @@ impl Storage {
         applied.map_or_else(ControlFlow::Break, ControlFlow::Continue)
     }
 
-    /// Deletes an unused identity. An identity is in use if:
-    ///
-    /// - it is ours,
-    /// - it has a catalog, or
-    /// - a vouch, the charter or the policy refers to it.
+    /// Deletes a publisher's identity unless it is still in use.
     fn forget_identity(&mut self, publisher: &PublisherId) -> Result<(), Failure> {
         let is_bare = |known: &KnownPublisher| known.head.is_none() && *publisher != self.own();
         let is_removable = self
@@ -306,13 +301,13 @@ impl Storage {
         Ok(())
     }
 
-    /// Runs admission under a new local policy.
+    /// Sets a new local policy and recomputes the membership.
     pub fn admit(&mut self, policy: Policy) -> Result<Arc<MembershipView>, Failure> {
         self.admission.set_policy(policy);
         self.readmit()
     }
 
-    /// Runs admission and publishes the result.
+    /// Recomputes the membership and makes the result visible to all readers.
     pub(crate) fn readmit(&mut self) -> Result<Arc<MembershipView>, Failure> {
         let before = self.membership.borrow().clone();
         let after = Arc::new(self.admission.view(before.own));

@@ -9,11 +9,11 @@ use tokio::sync::watch;
 
 use crate::derived::{Derived, KnownPublisher, MembershipView};
 
-/// The input of admission.
+/// Tracks the inputs for computing membership.
 #[derive(Debug)]
 pub(crate) struct AdmissionTracker {
     charter: Arc<Chain>,
-    /// Shared with the last published view, and copied on write.
+    /// The tracked identities, vouches and policy. Copied on write.
     register: Arc<Register>,
     /// Incremented whenever an identity or vouch changes.
     changes: watch::Sender<u64>,
@@ -33,7 +33,7 @@ impl AdmissionTracker {
         self.changes.subscribe()
     }
 
-    /// Updates the register from the current identities and catalogs of these publishers.
+    /// Updates the tracked identities and vouches of `publishers` from `derived`.
     pub(crate) fn update<'a>(
         &mut self,
         publishers: impl IntoIterator<Item = &'a PublisherId>,
@@ -93,13 +93,13 @@ impl AdmissionTracker {
         }
     }
 
-    /// Runs admission.
+    /// Computes the current membership.
     pub(crate) fn view(&self, own: PublisherId) -> MembershipView {
         MembershipView::new(own, Arc::clone(&self.charter), Arc::clone(&self.register))
     }
 }
 
-/// Runs admission once and marks disputes in `derived`. For use without a storage thread.
+/// Computes the membership without a storage thread, and marks disputed members in `derived`.
 pub fn compute_membership(
     own: PublisherId,
     charter: Arc<Chain>,
@@ -112,7 +112,7 @@ pub fn compute_membership(
     membership
 }
 
-/// Logs new members, lapsed members and new disputes.
+/// Logs the publishers that became members, lost their membership or became disputed.
 pub(super) fn log_changes(before: &Admission, after: &Admission) {
     for publisher in after.members() {
         if before.membership(&publisher).is_member() {

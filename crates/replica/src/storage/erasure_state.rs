@@ -13,17 +13,18 @@ use kreisnetz_store::{Reader, ReplacedFile};
 use kreisnetz_home::Home;
 use kreisnetz_home::store::read_failure;
 
-/// State kept across sweeps.
+/// The state that is kept between two runs of the periodic deletion.
 #[derive(Debug)]
 pub(crate) struct ErasureState {
     pub(super) home: Home,
     /// Digest of the charter whose entry blocks were last applied.
     pub(super) charter: Option<Digest>,
-    /// For each replaced identity, the state from which its inherited blocks were last computed.
+    /// The inputs of the last deletion check for each replaced identity.
     pub(super) inherited: BTreeMap<PublisherId, Inheritance>,
-    /// Time range in which no quarantine expires. Reset to empty when the store changes.
+    /// A time range in which no erased entry is due for final deletion. It is reset when the store
+    /// changes.
     pub(super) quiet: Range<Timestamp>,
-    /// The store's sequence at the last sweep.
+    /// The store's sequence number at the last deletion run.
     pub(super) sequence: u64,
     pub(super) former_members: BTreeMap<PublisherId, Timestamp>,
     /// Deleted catalogs that the network task has not been told about yet.
@@ -33,12 +34,12 @@ pub(crate) struct ErasureState {
     pub(super) is_overdue: Arc<AtomicBool>,
 }
 
-/// The inputs from which a replaced identity's blocked entries are computed.
+/// The inputs that decide what to delete from a replaced identity's catalog.
 #[derive(Debug, Eq, PartialEq)]
 pub(super) struct Inheritance {
     pub(super) member: PublisherId,
     pub(super) charter: Digest,
-    /// The head digests of the replaced identity and of the member that replaces it.
+    /// The head digests of the old and the new identity.
     pub(super) heads: [Option<Digest>; 2],
 }
 

@@ -12,8 +12,8 @@ use kreisnetz_home::failpoint::Failpoint;
 use kreisnetz_home::store::{read_failure, storage_failure};
 
 impl Storage {
-    /// Merges a received version of our own catalog with the stored version. It may come from a
-    /// peer or from a bundle. An error is fatal to the thread.
+    /// Merges a received version of our own catalog with the stored version. An error stops the
+    /// storage thread.
     pub(super) fn repair(&mut self, delta: Delta) -> Result<StoreOutcome, Failure> {
         if !self.disk_space.make_space() {
             return Ok(StoreOutcome::Failed);
@@ -117,8 +117,8 @@ impl Storage {
         Ok(())
     }
 
-    /// Deletes expired catalogs that lost a fork, and starts the expiry timer for new ones. If the
-    /// disk is full, this is deferred to the next day.
+    /// Deletes the expired catalog versions that lost a conflict. Also starts the retention period
+    /// for versions that have newly lost one.
     pub(super) fn expire_losers(&mut self) -> Result<(), Failure> {
         if self.disk_space.can_write() {
             self.store
@@ -129,8 +129,7 @@ impl Storage {
         Ok(())
     }
 
-    /// Logs a warning if an earlier run recorded an alarm, or recorded that the identity has moved
-    /// to another signing key.
+    /// Logs a warning at startup if another machine has signed our catalog or our key was replaced.
     pub(super) fn warn_at_start(&self) -> Result<(), Failure> {
         let count = self.foreign_count()?;
         if count > 0 {
@@ -157,7 +156,9 @@ impl Storage {
         }
     }
 
-    /// Logs `head` and returns `true` if the number of foreign heads now exceeds `known`.
+    /// Warns if another machine signed `head`, and returns whether it did.
+    ///
+    /// `known` is the previous number of heads from other machines.
     fn warn_if_foreign(&self, head: &Verified<Head>, known: u64) -> Result<bool, Failure> {
         let is_new = self.foreign_count()? > known;
         if is_new {

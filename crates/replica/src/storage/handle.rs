@@ -22,7 +22,7 @@ use kreisnetz_home::charter_file::Update;
 /// Capacity of the command queue. Senders wait when it is full.
 pub const COMMANDS_MAX: usize = 256;
 
-/// Maximum number of catalogs verified concurrently. Enough to keep the storage thread busy.
+/// Maximum number of catalogs that are verified concurrently.
 const VERIFYING_MAX: usize = 2;
 
 /// The storage thread has exited.
@@ -41,7 +41,7 @@ impl From<StorageStopped> for Failure {
 pub struct WriteGroup(Vec<Command>);
 
 impl WriteGroup {
-    /// Adds an identity. The receiver yields whether it was new.
+    /// Adds an identity to the write group. The receiver reports whether it was new.
     pub fn identity(
         &mut self,
         identity: Arc<Identity>,
@@ -81,8 +81,8 @@ impl StorageHandle {
         )
     }
 
-    /// Verifies a pulled catalog against the stored one and stores it durably. A version of our own
-    /// catalog is merged instead.
+    /// Verifies a downloaded catalog and stores it durably. A version of our own catalog is merged
+    /// instead.
     ///
     /// # Errors
     ///
@@ -111,7 +111,7 @@ impl StorageHandle {
         }
     }
 
-    /// Stores an identity durably, before any of its catalogs. Returns whether it was new.
+    /// Stores an identity durably. Returns whether it was new.
     ///
     /// # Errors
     ///
@@ -136,7 +136,8 @@ impl StorageHandle {
             .map_err(|_| StorageStopped)
     }
 
-    /// Stores a pair of conflicting heads, unless the stored pair takes precedence.
+    /// Stores a conflict between two versions of a catalog. Does nothing if a stored conflict takes
+    /// precedence.
     ///
     /// # Errors
     ///
@@ -146,8 +147,8 @@ impl StorageHandle {
             .await?
     }
 
-    /// Compares a head with its publisher's stored history. Raises the alarm if the head is in our
-    /// name but was not signed by this machine.
+    /// Compares a catalog head with the stored history. Raises an alarm if another machine signed
+    /// it in our name.
     ///
     /// # Errors
     ///
@@ -157,8 +158,9 @@ impl StorageHandle {
             .await?
     }
 
-    /// Clears the alarm. Returns `false` and changes nothing if `count` is not the current number
-    /// of foreign heads.
+    /// Clears the alarm about another machine signing our catalog.
+    ///
+    /// Returns `false` and does nothing if `count` is not the current number of incidents.
     ///
     /// # Errors
     ///
@@ -168,13 +170,14 @@ impl StorageHandle {
             .await?
     }
 
-    /// Changes the charter durably and runs admission. Returns whether anything changed.
+    /// Stores a charter update durably and recomputes the membership. Returns whether anything
+    /// changed.
     pub async fn update_charter(&self, update: Update) -> Result<bool, Failure> {
         self.call_exclusive(|reply| Exclusive::UpdateCharter { update, reply })
             .await?
     }
 
-    /// Releases entries that lost a merge, after they have been saved as drafts.
+    /// Deletes entries that were overwritten in a merge. Save them as drafts first.
     ///
     /// # Errors
     ///
@@ -184,7 +187,7 @@ impl StorageHandle {
             .await?
     }
 
-    /// Signs a new head of our catalog and stores it durably. The result is safe to announce.
+    /// Signs a new version of our catalog and stores it durably.
     ///
     /// # Errors
     ///
@@ -219,8 +222,8 @@ impl StorageHandle {
             .await
     }
 
-    /// Deletes an identity. The identity is kept if it has a catalog, or if a vouch, the charter or
-    /// the policy refers to it.
+    /// Deletes a publisher's identity unless it is still in use. It is in use if it has a catalog,
+    /// or if a vouch, the charter or the policy refers to it.
     ///
     /// # Errors
     ///
@@ -230,7 +233,7 @@ impl StorageHandle {
             .await
     }
 
-    /// Returns the position of our next head, for use in references between new entries.
+    /// Returns the epoch and sequence number of our next catalog version.
     ///
     /// # Errors
     ///
@@ -240,7 +243,7 @@ impl StorageHandle {
             .await?
     }
 
-    /// Whether the command queue is full, in which case servers respond with "busy".
+    /// Whether the command queue is full.
     #[must_use]
     pub fn is_full(&self) -> bool {
         self.commands.capacity() == 0
@@ -269,7 +272,7 @@ impl StorageHandle {
             .await?
     }
 
-    /// Durably records the version in use for our adoption `slug`, without publishing it.
+    /// Privately records which version we use for our adoption `slug`.
     ///
     /// # Errors
     ///
@@ -289,7 +292,7 @@ impl StorageHandle {
         .await?
     }
 
-    /// Verifies a witness statement received from a peer, and stores it if it adds information.
+    /// Verifies and stores another member's confirmation that it has seen a catalog.
     ///
     /// # Errors
     ///
@@ -299,7 +302,7 @@ impl StorageHandle {
             .await?
     }
 
-    /// Runs the daily work if the date has changed: recounts adopters and expires losing catalogs.
+    /// Runs the daily tasks, such as recounting adopters, if the date has changed.
     ///
     /// # Errors
     ///
@@ -320,7 +323,7 @@ impl StorageHandle {
             .await?
     }
 
-    /// Like [`Self::admit`], under the current policy.
+    /// Recomputes the membership under the current policy.
     ///
     /// # Errors
     ///
@@ -331,8 +334,10 @@ impl StorageHandle {
             .await?
     }
 
-    /// Runs all due deletions and purges the bytes from disk. Former members' catalogs are deleted
-    /// only if membership `is_settled`. Returns the catalogs deleted since the last call.
+    /// Runs all due deletions. Returns the publishers whose catalogs were deleted since the last
+    /// call.
+    ///
+    /// Former members' catalogs are deleted only if `is_settled` is `true`.
     ///
     /// # Errors
     ///

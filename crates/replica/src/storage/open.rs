@@ -30,12 +30,11 @@ use kreisnetz_home::system::clock::Clock;
 use kreisnetz_home::system::panics::catch_silently;
 use kreisnetz_home::{Home, charter_file};
 
-/// Maximum number of changes indexed synchronously at startup. A larger backlog is processed in the
+/// Maximum number of changes indexed synchronously at startup. A larger backlog is indexed in the
 /// background.
 const LAG_MAX: u64 = 1_024;
 
-/// Opens a home's storage, recovers from any crash, and updates the index if it is only slightly
-/// behind. The caller must hold the home lock.
+/// Opens the node's storage and recovers from any crash. The caller must hold the home lock.
 ///
 /// # Errors
 ///
@@ -51,8 +50,8 @@ pub fn open(
     open_with_lag(home, charter, policy, clock, LAG_MAX)
 }
 
-/// Like [`open`], but updates the index synchronously only if it is no more than `lag_max` changes
-/// behind.
+/// Opens the node's storage like [`open`]. The index is updated synchronously only if it is at most
+/// `lag_max` changes behind.
 pub fn open_with_lag(
     home: &Home,
     charter: Arc<Chain>,
@@ -196,7 +195,7 @@ fn open_index(
     Ok(updater)
 }
 
-/// Creates a backlog of the entries to reindex at startup, regardless of the index's position.
+/// Creates the backlog with the entries that must be reindexed at every startup.
 fn initial_backlog(
     context: &IndexContext<'_>,
     mut touched: Vec<Subject>,

@@ -5,15 +5,15 @@ use kreisnetz_store::{StorageError, Store, WitnessOutcome};
 
 use crate::derived::{Derived, MembershipView};
 
-/// The outcome for a witness statement that a peer sent.
+/// The result of processing a member's confirmation that it has seen a catalog.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum WitnessResult {
-    /// Valid, and either stored or redundant.
+    /// The statement is valid. It was stored unless it was redundant.
     Accepted(WitnessOutcome),
-    /// Ignored without penalty. The statement is not from a member, is signed with a superseded
-    /// key, or concerns a catalog that is not stored.
+    /// The statement was ignored, for example because it is from a non-member. The peer is not
+    /// penalised.
     Irrelevant,
-    /// Invalid. Counts against the peer that sent it.
+    /// The statement is invalid. The peer that sent it is penalised.
     Invalid(WitnessError),
 }
 

@@ -20,27 +20,24 @@ const ENDINGS: [&str; 12] = [
     "", "e", "n", "s", "en", "er", "es", "em", "ern", "se", "sen", "ses",
 ];
 
-/// Minimum lengths for accepting a word as the last part of a compound when the text before it is
-/// unknown. Each pair is `(word length, length of the text before it)`. Meeting one pair is enough.
+/// Minimum lengths for accepting a compound's last part after an unknown prefix, as `(part,
+/// prefix)` pairs.
 const TRUSTED_HEAD_LENGTHS: [(usize, usize); 2] = [(6, 3), (5, 5)];
 
-/// Minimum length for accepting a word as the first part of a compound when the text after it is
-/// unknown.
+/// Minimum length of a compound's first part if the rest is unknown.
 const TRUSTED_FIRST_PART_MIN: usize = 7;
 
-/// Minimum length for accepting a word as a middle part of a compound when only the text before it
-/// is known.
+/// Minimum length of a compound's middle part if the rest is unknown.
 const TRUSTED_MIDDLE_PART_MIN: usize = 5;
 
-/// Verb prefixes. These derive a new word rather than forming a compound.
+/// German verb prefixes. A word with one of these prefixes is not a compound.
 const VERB_PREFIXES: [&str; 35] = [
     "ab", "an", "auf", "aus", "be", "bei", "dar", "durch", "ein", "emp", "ent", "er", "ge", "her",
     "hin", "miss", "mit", "nach", "uber", "um", "un", "unter", "ver", "vor", "weg", "wider",
     "wieder", "zer", "zu", "hinter", "herum", "heraus", "voraus", "zuruck", "zusammen",
 ];
 
-/// Returns the forms that `word` can take inside a compound, shortest first. Forms with a different
-/// stem are excluded, so *buchen* does not yield *Buch*.
+/// Returns the forms that `word` can take inside a compound, shortest first.
 pub(crate) fn bases(word: &Word) -> Vec<String> {
     let plain = stem::word(strip_inflection(&word.surface).to_owned(), Language::German);
     let mut bases = vec![word.surface.clone()];
@@ -60,7 +57,7 @@ pub(crate) fn bases(word: &Word) -> Vec<String> {
     bases
 }
 
-/// Prefix length used to prefilter lexicon lookups.
+/// Number of leading letters used to prefilter lexicon lookups.
 pub(crate) const PREFIX_LETTERS: usize = 5;
 
 /// The set of words that can be parts of compounds.
@@ -68,14 +65,14 @@ pub(crate) trait Lexicon {
     /// Whether `word` is in the lexicon.
     fn contains(&self, word: &str) -> bool;
 
-    /// Fast prefilter. If `false`, `text` does not start with a known word of at least
-    /// [`PREFIX_LETTERS`] letters. This rules out most positions in a compound.
+    /// Whether `text` may start with a known word of at least [`PREFIX_LETTERS`] letters. There are
+    /// no false negatives.
     fn may_contain_prefix(&self, text: &str) -> bool {
         let _ = text;
         true
     }
 
-    /// Fast prefilter. If `false`, no known word has the same ending as `text`.
+    /// Whether `text` may have the ending of a known word. There are no false negatives.
     fn may_contain_ending(&self, text: &str) -> bool {
         let _ = text;
         true
@@ -113,11 +110,11 @@ pub(crate) struct Matcher<'a> {
     word: &'a Word,
     bases: &'a [String],
     lexicon: &'a dyn Lexicon,
-    /// Cache: whether a prefix consists of known words.
+    /// Caches whether the text before the word consists of known words.
     prefix_cache: RefCell<HashMap<&'a str, bool>>,
-    /// Cache: whether a suffix consists of known words.
+    /// Caches whether the text after the word consists of known words.
     suffix_cache: RefCell<HashMap<&'a str, bool>>,
-    /// Cache: whether `base` + `link` spells a known word with a different stem.
+    /// Cached results of `is_other_word`.
     other_word_cache: RefCell<HashMap<(&'a str, &'static str), bool>>,
 }
 
@@ -133,7 +130,7 @@ impl<'a> Matcher<'a> {
         }
     }
 
-    /// Whether `compound` contains one of the word's bases as a part.
+    /// Whether `compound` contains the searched word as one of its parts.
     pub(crate) fn matches(&self, compound: &'a str) -> bool {
         if !compound.is_ascii() {
             return false;
@@ -158,7 +155,7 @@ impl<'a> Matcher<'a> {
     }
 }
 
-/// A compound split around an occurrence of `base`.
+/// A compound, split around the searched word.
 struct Split<'s, 'a> {
     matcher: &'s Matcher<'a>,
     prefix: &'a str,
@@ -175,8 +172,7 @@ impl<'a> Split<'_, 'a> {
         is_prefix_known && (self.has_known_suffix() || self.has_trusted_suffix())
     }
 
-    /// Whether the text before `base` consists of known words. Checks the last letters first,
-    /// because that is cheap and rejects most candidates.
+    /// Whether the text before the searched word consists of known words.
     fn is_prefix_known(&self) -> bool {
         let before_link = |link: &&str| self.prefix.strip_suffix(*link);
         LINKING_ELEMENTS
@@ -208,8 +204,8 @@ impl<'a> Split<'_, 'a> {
                 && !self.splits_without_base())
     }
 
-    /// Whether the compound splits into known words, none of which contains `base`. For example,
-    /// *Landkreise* splits into *Land* + *Kreise*, which rules out *Reise* as a part.
+    /// Whether the compound also splits without the searched word, as *Land-Kreise* does without
+    /// *Reise*.
     fn splits_without_base(&self) -> bool {
         let compound = format!("{}{}{}", self.prefix, self.base, self.suffix);
         is_segmentable(
@@ -243,11 +239,7 @@ impl<'a> Split<'_, 'a> {
             .or_insert_with(|| is_segmentable(suffix, &ENDINGS, self.matcher.lexicon))
     }
 
-    /// Whether to accept the text after `base` although it is not a known word.
-    ///
-    /// That text must be pronounceable, and `base` must be too long to have matched by chance. This
-    /// means five letters after a known word (*Hochwasserpegel*), or seven at the start of the
-    /// compound (*Energiemanagement*).
+    /// Whether the unknown text after the searched word is a plausible part of a compound.
     fn has_trusted_suffix(&self) -> bool {
         let letters = if self.prefix.is_empty() {
             TRUSTED_FIRST_PART_MIN
@@ -259,8 +251,7 @@ impl<'a> Split<'_, 'a> {
             && is_plausible(self.suffix)
     }
 
-    /// Whether `base` + `link` is a known word with a different stem. *Burg* + *er* is *Bürger*,
-    /// whereas *Kind* + *er* is still a form of *Kind*.
+    /// Whether the searched word plus `link` is an unrelated word, such as *Burg* + *er*.
     fn is_other_word(&self, link: &'static str) -> bool {
         let is_other = || {
             let joined = format!("{}{link}", self.base);
@@ -299,13 +290,13 @@ fn is_segmentable(text: &str, endings: &[&str], lexicon: &dyn Lexicon) -> bool {
     Segmenter::segment(text, endings, lexicon).is_some()
 }
 
-/// Backtracking segmentation of a text into known words and linking elements, longest match first.
+/// Splits a text into known words, by backtracking.
 struct Segmenter<'a> {
     text: &'a str,
     /// Suffixes allowed after the last word.
     endings: &'a [&'a str],
     lexicon: &'a dyn Lexicon,
-    /// Bit set of offsets from which segmentation has already failed. Offsets never exceed
+    /// Bit set of the offsets at which segmentation has already failed. Offsets never exceed
     /// [`WORD_BYTES_MAX`].
     failed_offsets: u128,
     parts: Vec<Range<usize>>,

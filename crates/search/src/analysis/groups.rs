@@ -9,8 +9,7 @@ pub(crate) struct Group {
     pub(crate) parts: Vec<Range<usize>>,
 }
 
-/// Whether `c` joins adjacent runs: hyphens, dots, underscores, apostrophes and German gender
-/// markers.
+/// Whether `c` joins two words, as a hyphen or a dot does.
 fn is_joiner(c: char) -> bool {
     matches!(
         c,

@@ -148,8 +148,7 @@ const JUDGMENTS: &[Judgment] = &[
     ("nonsense", "\"\" ()", &[]),
 ];
 
-/// Queries for the held-out set. Their expected results were fixed before the first run, which had
-/// recall 0.907 and precision 1.000.
+/// Queries for the entries that were not used for tuning.
 const HELD_OUT: &[Judgment] = &[
     ("inflection", "Impftermin", &["impftermine"]),
     ("inflection", "Loipen", &["loipen"]),

@@ -11,13 +11,13 @@ use rand_chacha::rand_core::{Rng, SeedableRng};
 use crate::disk::{Image, Machine};
 use crate::fixtures::{assert_consistent, uelzen};
 
-/// Digests of acknowledged heads by sequence number. These numbers must never be reused.
+/// Digests of the committed catalog heads, by sequence number.
 type AckedHeads = BTreeMap<u64, Digest>;
 
 const PUBLICATIONS: u64 = 12;
 const IMAGES: u64 = 200;
 
-/// Publishes a series of entries, withdrawing every third, and acknowledges each head.
+/// Publishes and withdraws some entries. Returns the committed heads.
 fn run(machine: &Machine, store: &mut Store) -> AckedHeads {
     let mut acked = AckedHeads::new();
     for number in 1..=PUBLICATIONS {
@@ -35,8 +35,7 @@ fn run(machine: &Machine, store: &mut Store) -> AckedHeads {
     acked
 }
 
-/// Returns the file of an empty, closed store. Tests start from this file, so that a power cut
-/// never interrupts the creation of the store.
+/// Returns the file of an empty, closed store.
 fn empty_store_file() -> Vec<u8> {
     let machine = Machine::default();
     drop(Store::create_in(machine.store(), network()).unwrap());
@@ -47,8 +46,7 @@ fn open(machine: &Machine) -> Store {
     Store::open_in(machine.store()).expect("store should open after a power cut")
 }
 
-/// Asserts that no acknowledged head was lost, the store is consistent, and the next sequence
-/// number is unused.
+/// Asserts that the store kept all committed heads after a power cut.
 fn assert_recovered(image: &Image, acked: &AckedHeads, seed: &str) {
     let mut store = open(&image.machine);
     let county = uelzen();
@@ -94,7 +92,7 @@ fn assert_recovered(image: &Image, acked: &AckedHeads, seed: &str) {
 }
 
 #[test]
-fn power_cut_preserves_acknowledged_heads() {
+fn power_cut_loses_no_committed_catalog() {
     let start = empty_store_file();
     let machine = Machine::with_file(start.clone());
     let mut store = open(&machine);

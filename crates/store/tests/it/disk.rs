@@ -36,7 +36,7 @@ enum Step {
         length: u64,
     },
     Sync,
-    /// Marker for the acknowledgement of a sequence number. Not a disk operation.
+    /// Marker for the point at which this sequence number was committed.
     Acknowledged(u64),
 }
 
@@ -51,7 +51,7 @@ pub(crate) enum InjectedFault {
     OnceAfter(u64),
 }
 
-/// The state of the file after a cut, and what was acknowledged before it.
+/// The file after a power cut, and the last committed sequence number.
 pub(crate) struct Image {
     pub(crate) machine: Machine,
     pub(crate) acknowledged: u64,
@@ -96,8 +96,7 @@ impl Machine {
         self.0.lock().unwrap().journal.len()
     }
 
-    /// Simulates a power cut after `steps` journal entries. `start` is the file content at the
-    /// start of the journal.
+    /// Simulates a power cut after `steps` operations on the file content `start`.
     pub(crate) fn cut_power(&self, start: &[u8], steps: usize, rng: &mut ChaCha8Rng) -> Image {
         let mut durable = start.to_vec();
         let mut pending = Vec::new();
@@ -179,7 +178,7 @@ fn apply(file: &mut Vec<u8>, step: &Step) {
     }
 }
 
-/// Randomly keeps, drops or tears each page of an unflushed write.
+/// Applies a random part of an unflushed write to `file`.
 fn apply_partially(file: &mut Vec<u8>, step: &Step, rng: &mut ChaCha8Rng) {
     let Step::Write { offset, data } = step else {
         if rng.next_u32().is_multiple_of(2) {

@@ -12,7 +12,7 @@ use crate::ui::Ui;
 #[derive(Clone, Debug)]
 pub enum Outcome {
     Page(Response),
-    /// A redirect to this URL. After a POST, it keeps a reload from sending the form again.
+    /// A redirect to this URL.
     SeeOther(String),
 }
 
@@ -35,7 +35,7 @@ impl Editor<'_> {
         wording::user(self.ui, &self.desk.user().name)
     }
 
-    /// Whether the URL of a proposal selects the short form for a release.
+    /// Whether the URL asks for the form that releases a new version.
     pub(super) fn is_release(&self) -> bool {
         self.ui.parameter("view") == Some("release")
     }
@@ -70,7 +70,7 @@ impl Editor<'_> {
         self.ui.entry_link(&self.subject(action)?)
     }
 
-    /// Returns the comment of the approver who returned the proposal, as a sentence.
+    /// Formats the approver's comment on a returned proposal, if any.
     pub(super) fn comment(&self, summary: &Summary) -> Option<String> {
         let comment = summary.comment.as_ref()?;
         let user = wording::user(self.ui, &comment.user);

@@ -33,12 +33,12 @@ struct Page<'a> {
     title: String,
     intro: Option<String>,
     subject: Option<Link>,
-    /// Links to related tasks and proposals, each introduced by its note.
+    /// Links to related tasks and proposals.
     pointers: Vec<Link>,
     comment: Option<String>,
     is_stored_now: bool,
     errors_title: String,
-    /// The note of each link is the label of its control.
+    /// Links to the controls that have errors.
     errors: Vec<Link>,
     conflicts: Vec<Detail>,
     target: String,
@@ -48,7 +48,7 @@ struct Page<'a> {
     more_title: String,
     is_more_open: bool,
     has_upload: bool,
-    /// Target of the button that discards a stored proposal.
+    /// The URL to which the "discard" button posts. `None` if the proposal is not stored.
     discard: Option<String>,
 }
 
@@ -175,8 +175,7 @@ pub(super) fn page(
     Outcome::html(status, &page)
 }
 
-/// Returns the layout, and whether it is that of a release. The full form is used if the short one
-/// lacks a field that needs attention.
+/// Chooses the form's layout. The flag is `true` for the short release form.
 fn layout(
     proposal: &Proposal,
     is_release: bool,
@@ -194,7 +193,7 @@ fn layout(
     Ok((layout(is_release)?, is_release))
 }
 
-/// Returns the stage whose dates are in the form. A new adoption has none.
+/// Returns an adoption's stage before this edit. Empty for a new adoption.
 fn previous_stage(proposal: &Proposal) -> String {
     let is_known = proposal.is_saved || proposal.slug.is_some();
     let stage = proposal.values.get("stage").filter(|_| is_known);
@@ -248,8 +247,7 @@ fn pointers(editor: &Editor<'_>, proposal: &Proposal, is_recalled: bool) -> Vec<
     pointers
 }
 
-/// Attaches each mistake to the innermost control that contains its key. Returns the links for the
-/// summary, in the order of the form.
+/// Attaches each mistake to its control. Returns the links for the error summary.
 fn assign(ui: &Ui<'_>, controls: &mut [&mut Control], mistakes: &[Mistake]) -> Vec<Link> {
     let mut links = Vec::new();
     for mistake in mistakes {
@@ -274,7 +272,7 @@ fn assign(ui: &Ui<'_>, controls: &mut [&mut Control], mistakes: &[Mistake]) -> V
     links
 }
 
-/// Describes the other version of each field that two people changed.
+/// Describes the conflicting edits to a proposal.
 fn conflicts(wording: Wording<'_>, proposal: &Proposal, layout: &Layout) -> Vec<Detail> {
     let mut fields = [layout.first.as_slice(), layout.more.as_slice()].concat();
     fields.extend(

@@ -10,7 +10,7 @@ use kreisnetz_entries::vocabulary::{VOUCH_METHOD, WITHDRAW_REASON};
 use super::values::{draft_fields, field};
 use crate::desk::Action;
 
-/// Fields that the program maintains. They keep their values.
+/// Fields that the program sets itself and that forms hide.
 const INTERNAL: &[&str] = &[
     "continues",
     "mirror",
@@ -49,21 +49,21 @@ const METHODS: Shape = Shape::List {
 };
 
 pub(super) struct Layout {
-    /// Prefix of the form's own labels and hints: a kind or a task.
+    /// Name of the form, used in the keys of its localised texts.
     pub(super) form: &'static str,
     pub(super) first: Vec<Field>,
-    /// Fields below "More details".
+    /// The fields in the "More details" section.
     pub(super) more: Vec<Field>,
 }
 
-/// Returns the kind with this name, if people write entries of that kind.
+/// Returns the entry kind called `name`, if users can create entries of that kind.
 pub(super) fn writable(name: &str) -> Option<Kind> {
     let kind: Kind = name.parse().ok()?;
     (kind == Kind::Adoption || schema::of(kind).origin == Origin::Draft).then_some(kind)
 }
 
 impl Layout {
-    /// Returns `None` if the action needs a form for `kind` and there is none.
+    /// Returns the layout of the form for `action`, or `None` if `kind` has no form.
     pub(super) fn new(action: &Action, kind: &str, is_release: bool) -> Option<Self> {
         let (form, first) = match action {
             Action::Use { .. } => return Some(Self::adoption(false)),
@@ -147,8 +147,7 @@ impl Layout {
         }
     }
 
-    /// With `is_product`, the form asks for an outside product. Otherwise the action names the
-    /// solution.
+    /// Returns the layout of the adoption form. `is_product` adds the product fields.
     fn adoption(is_product: bool) -> Self {
         let mut more = editable(Kind::Adoption);
         more.retain(|field| !["about", "version"].contains(&field.name));

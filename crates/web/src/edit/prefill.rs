@@ -13,7 +13,7 @@ const REQUEST_MONTHS: i64 = 3;
 const OFFER_MONTHS: i64 = 6;
 const TITLE_MAX: usize = 100;
 
-/// Fills the form for a new entry. The parameter `ref` names a request to join or to answer.
+/// Fills in the initial values of the form for a new entry.
 pub(super) fn new_entry(ui: &Ui<'_>, kind: Kind, values: &mut Values) {
     let in_months = |months: i64| {
         let today = ui.now.day().date();
@@ -53,7 +53,7 @@ pub(super) fn new_entry(ui: &Ui<'_>, kind: Kind, values: &mut Values) {
     }
 }
 
-/// Entries need German text, whatever the language of the page.
+/// Prefills `values` from a support request, always in German.
 fn from_request(ui: &Ui<'_>, kind: Kind, request: &ShowData, values: &mut Values) {
     let reference = &request.entry.reference;
     let title = ui.source.title(reference, Language::German);
@@ -79,7 +79,7 @@ fn from_request(ui: &Ui<'_>, kind: Kind, request: &ShowData, values: &mut Values
     }
 }
 
-/// Clears the fields that describe the previous version.
+/// Clears the version-specific fields for a new release.
 pub(super) fn release(ui: &Ui<'_>, values: &mut Values) {
     values.retain(|name, _| !["version", "release_notes"].contains(&field_of(name)));
     values.insert("released".into(), ui.now.day().date().to_string());

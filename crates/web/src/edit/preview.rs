@@ -22,7 +22,7 @@ use crate::rich_text::{self, Block};
 use crate::table::Detail;
 use crate::ui::{Ui, full_name};
 
-/// Maximum number of published entries that the page after an approval links to.
+/// Maximum number of entries linked after an approval.
 const LINKED_MAX: usize = 3;
 /// Maximum length of a list of column headings.
 const HEADINGS_CHARS_MAX: usize = 2_000;
@@ -36,13 +36,13 @@ struct Page<'a> {
     title: String,
     /// Authors, state and time of the last change.
     meta: Vec<String>,
-    /// The next step for this user.
+    /// An introductory sentence that tells this user what to do next.
     lead: String,
     errors: Vec<String>,
     warnings: Vec<String>,
     comment: Option<String>,
     subject: Option<Link>,
-    /// Inputs and effects that are not part of an entry.
+    /// Additional details of the proposal.
     facts: Vec<Detail>,
     changes: Vec<Change>,
     /// States the page number, if the preview has several pages.
@@ -50,13 +50,13 @@ struct Page<'a> {
     /// Links to the previous and the next page.
     neighbours: Vec<Link>,
     target: String,
-    /// The digest, if this user can publish the proposal now.
+    /// The proposal's digest, if this user can approve it now.
     digest: Option<String>,
     approve: String,
     may_submit: bool,
     may_return: bool,
     may_discard: bool,
-    /// The comment that could not be sent.
+    /// The comment that the user typed, kept after a failed attempt.
     typed_comment: String,
     form: Option<String>,
 }
@@ -64,7 +64,7 @@ struct Page<'a> {
 struct Change {
     heading: String,
     differences: Vec<Difference>,
-    /// Changed files. Each link's note marks the file as added, replaced or removed.
+    /// Links to the changed files.
     files: Vec<Link>,
     pictures: Vec<Link>,
     /// The entry after the change.
@@ -80,7 +80,7 @@ struct Card {
     facts: Vec<Detail>,
 }
 
-/// A decision that failed.
+/// A failed action on a proposal, such as an approval.
 pub(super) struct Refusal<'a> {
     status: u16,
     text: String,
@@ -121,7 +121,7 @@ pub(super) fn decide(editor: &Editor<'_>, id: &str, form: &Submission) -> Result
     }
 }
 
-/// Renders the preview. A proposal with errors is shown in its form, unless it has been submitted.
+/// Renders the preview of a proposal, or its form if the draft has errors.
 pub(super) fn page(
     editor: &Editor<'_>,
     id: &str,
@@ -284,7 +284,7 @@ fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
     facts
 }
 
-/// Lists the imported and ignored columns, and the rows that have problems or have vanished.
+/// Summarises the import of a software inventory.
 fn table_facts(ui: &Ui<'_>, table: &TableImportData) -> Vec<Detail> {
     let columns = |key: &str, is_read: bool| {
         let all = table.sheets.iter().flat_map(|sheet| &sheet.columns);
@@ -386,7 +386,7 @@ fn card(description: Description<'_>, kind: String, title: String, fields: &[Fie
     }
 }
 
-/// Returns the uploaded pictures, each with the URL of its re-encoded version.
+/// Returns the uploaded pictures with their URLs.
 fn pictures(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Vec<Link> {
     let uploads = proposal.files.iter().filter(|known| {
         known.is_upload

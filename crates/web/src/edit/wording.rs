@@ -15,7 +15,7 @@ use super::values::is_multiline;
 use crate::desk::{Action, OWNER, Summary};
 use crate::ui::Ui;
 
-/// The texts of one form.
+/// Looks up the localised labels and hints for one form.
 #[derive(Clone, Copy)]
 pub(super) struct Wording<'a> {
     pub(super) ui: &'a Ui<'a>,
@@ -85,7 +85,7 @@ impl Wording<'_> {
         join_nonempty([own, generic, condition], " ")
     }
 
-    /// Returns the label of one of the values that the field `name` can have.
+    /// Returns the label for the option `value` of the field `name`.
     pub(super) fn choice(&self, name: &str, shape: &Shape, value: &str) -> String {
         let language = self.ui.language;
         let own = self.find("choice", name, &format!("-{value}"));
@@ -131,7 +131,7 @@ fn optional(ui: &Ui<'_>, key: &str) -> Option<String> {
     ui.language.try_text(key, &Args::default())
 }
 
-/// Returns the suffix of the messages `edit-title-…` and `edit-intro-…`.
+/// Returns the name of `action` for use in message keys.
 fn task(action: &Action, is_release: bool) -> &str {
     match action {
         Action::New { kind } => kind.as_str(),
@@ -209,12 +209,13 @@ pub(super) fn warning(ui: &Ui<'_>, warning: &Warning) -> String {
         .unwrap_or_else(|| sentence(&warning.text(ui.language)))
 }
 
-/// Formats a failure without its hints, which are commands.
+/// Formats a failure for a web form, without command-line hints.
 pub(super) fn failure(ui: &Ui<'_>, failure: &Failure) -> String {
     sentence(&failure.message(ui.language))
 }
 
-/// Turns a message for the command line into a sentence, without a clause that names a command.
+/// Turns a command-line message into a sentence for a web page. Clauses that mention a command or a
+/// flag are cut off.
 fn sentence(text: &str) -> String {
     let command = text.find("kreisnetz ").or_else(|| text.find(" --"));
     let end = command.and_then(|start| text[..start].rfind([';', ':', '.']));

@@ -16,10 +16,11 @@ use crate::ui::Ui;
 
 const COLUMNS_MAX: usize = 4;
 
-/// Rows omitted for solutions, because the headings, sources or cost ranges cover them.
+/// Rows to omit because the page shows their content elsewhere.
 const REDUNDANT_ROWS: [&str; 4] = ["five_years", "once", "year", "updated"];
 
-/// Row groups for solutions. Unlisted rows go in the last group.
+/// The groups of rows in a comparison, each with the keys of its rows. Unlisted rows go into the
+/// last group.
 const GROUPS: [(&str, &[&str]); 3] = [
     (
         "web-compare-proof",
@@ -61,7 +62,7 @@ struct Page<'a> {
     table: Table,
     common: String,
     removals: Vec<Link>,
-    /// A search that keeps the compared entries selected. `None` if the table is full.
+    /// URL for adding another entry. `None` if the comparison is full.
     add_href: Option<String>,
     sources: Vec<String>,
 }

@@ -16,16 +16,17 @@ use crate::pictures::file_label;
 use crate::rich_text::Span;
 use crate::ui::{Ui, full_name};
 
-/// Maximum length of the source text that is shown. Keeps the page within its size budget.
+/// Maximum number of source bytes shown.
 const SHOWN_BYTES_MAX: usize = 48 * 1024;
-/// Maximum size of the output. Tables and link references can multiply the source.
+/// Maximum size of the rendered output. Tables and link references can make the output much larger
+/// than the source.
 const OUTPUT_BYTES_MAX: usize = 4 * SHOWN_BYTES_MAX;
-/// Maximum number of table cells that a file could have. The parser pads short rows in memory.
+/// Maximum number of table cells in a file, including empty ones.
 const CELLS_MAX: usize = 60_000;
-/// Elements that are nested deeper lose their markup.
+/// Maximum nesting depth of elements. Deeper elements are shown as plain text.
 const DEPTH_MAX: usize = 12;
 
-/// Allows one document at a time. A hostile one takes about 10 MB.
+/// Limits rendering to one document at a time. A hostile document can take about 10 MB.
 static RENDERING: Mutex<()> = Mutex::new(());
 
 const HEADINGS: [(&str, &str); 5] = [
@@ -50,7 +51,8 @@ struct Page<'a> {
 }
 
 enum Token {
-    /// Not escaped. The lifetime keeps untrusted text out.
+    /// Trusted HTML that is written without escaping. The `'static` lifetime keeps untrusted text
+    /// out.
     Markup(&'static str),
     /// The start tag of a list, with its first number.
     OrderedList(u64),
@@ -97,7 +99,7 @@ struct Writer {
     /// Number of text tokens with visible characters.
     visible: usize,
     open: Vec<Open>,
-    /// Source levels of the headings that enclose the current position.
+    /// The source levels of the enclosing headings.
     sections: Vec<usize>,
     is_in_table_head: bool,
     is_cut: bool,
@@ -108,7 +110,7 @@ struct Open {
     end: &'static str,
     /// The target of a link.
     url: Option<String>,
-    /// Value of [`Writer::visible`] at the start, if the element must not be empty.
+    /// Number of visible tokens before this element. `None` if the element may be empty.
     visible: Option<usize>,
 }
 

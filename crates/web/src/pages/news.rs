@@ -25,7 +25,8 @@ struct Page<'a> {
     omitted: usize,
 }
 
-/// Atom feed (RFC 4287). Links are relative because the node does not know its intranet host name.
+/// An Atom feed (RFC 4287). Links are relative because the node does not know its intranet host
+/// name.
 #[derive(Template)]
 #[template(path = "news.xml")]
 struct Feed<'a> {
@@ -124,7 +125,7 @@ pub(crate) fn feed(ui: &Ui<'_>) -> Result<Response, Failure> {
     ))
 }
 
-/// Links to the form of the adoption that a message is about.
+/// Returns a link to the form for editing the adoption that `item` is about.
 fn action(ui: &Ui<'_>, item: &InboxItem) -> Option<Link> {
     let is_about_use = match item.what {
         InboxKind::Refused | InboxKind::FilesUnconfirmed => false,

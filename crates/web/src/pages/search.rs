@@ -19,7 +19,7 @@ use crate::ui::{Ui, full_name};
 pub(crate) use facets::SOLUTIONS;
 
 const PAGE_SIZE: u64 = 20;
-/// Maximum number of rows in a download, equal to the limit of a single search.
+/// Maximum number of rows in a download. Equals the limit of a single search.
 const TABLE_ROWS_MAX: u64 = 1_000;
 /// Maximum page number.
 const PAGES_MAX: u64 = 500;
@@ -32,7 +32,7 @@ struct Page<'a> {
     title: String,
     count: String,
     notes: Vec<String>,
-    /// Shortcuts shown if the query is the name of a county or Land.
+    /// Links to the counties or federal states that the query names.
     places: Vec<Link>,
     tabs: Vec<Link>,
     orders: Vec<Link>,
@@ -121,7 +121,7 @@ pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {
     Response::xlsx(&name, &[sheet], ui.language)
 }
 
-/// Returns the hits for programs, with the columns of `kreisnetz export csv`.
+/// Returns the search hits as a CSV download, with the same columns as `kreisnetz export csv`.
 pub(crate) fn csv(ui: &Ui<'_>) -> Result<Response, Failure> {
     let text = sheet::hits::csv(&table_rows(ui)?);
     let name = format!("{}.csv", ui.say("web-file-hits"));
@@ -160,10 +160,7 @@ fn page_number(ui: &Ui<'_>) -> u64 {
         .clamp(1, PAGES_MAX)
 }
 
-/// Returns one tab for all solutions and one for each other kind.
-///
-/// A search folds services, material and adoptions into their solution. Separate tabs for these
-/// kinds would count such entries twice, so that the counts would not add up.
+/// Returns the tabs above the search results.
 fn tabs(ui: &Ui<'_>, request: &SearchRequest, data: &SearchData) -> Result<Vec<Link>, Failure> {
     let (chosen, listed) = (ui.parameter("kind"), ui.search_request(0).kind);
     let solution_kinds = facets::solution_kinds();

@@ -17,7 +17,7 @@ use tracing_subscriber::fmt::MakeWriter;
 use super::recent::RecentLog;
 use kreisnetz_home::config::LogAddresses;
 
-/// Set by systemd to the `device:inode` of the stream connected to the journal.
+/// Environment variable in which systemd identifies the journal's stream.
 const JOURNAL_VARIABLE: &str = "JOURNAL_STREAM";
 
 /// Escape sequence that resets the terminal colour (ECMA-48, section 8.3.117).
@@ -80,7 +80,7 @@ impl MakeWriter<'_> for Stderr {
 }
 
 impl LineWriter {
-    /// Saves a line for diagnostic reports, which are shared with third parties.
+    /// Appends a line to the log file for `doctor --report`. The reports go to third parties.
     fn save(&self, text: &str) {
         let mut recent = self.recent.lock().unwrap_or_else(PoisonError::into_inner);
         if self.priority.is_some() {
@@ -93,7 +93,7 @@ impl LineWriter {
 }
 
 impl Write for LineWriter {
-    /// Expects a complete line, which is what the `tracing_subscriber` formatters write.
+    /// Writes one log line. `line` must be a complete line.
     fn write(&mut self, line: &[u8]) -> io::Result<usize> {
         let text = String::from_utf8_lossy(line);
         self.save(&without_addresses(&text));
@@ -111,10 +111,10 @@ impl Write for LineWriter {
     }
 }
 
-/// Whether stderr is connected to the systemd journal.
+/// Whether stderr is connected to the systemd journal (systemd.exec(5)).
 ///
-/// The variable's presence is not enough, since processes with a redirected stderr inherit it too
-/// (systemd.exec(5)).
+/// The presence of `JOURNAL_STREAM` is not enough, because a process with a redirected stderr also
+/// inherits it.
 pub(super) fn is_journal() -> bool {
     let Ok(connected) = std::env::var(JOURNAL_VARIABLE) else {
         return false;
@@ -122,14 +122,13 @@ pub(super) fn is_journal() -> bool {
     fstat(io::stderr()).is_ok_and(|file| connected == format!("{}:{}", file.st_dev, file.st_ino))
 }
 
-/// Adds the error priority to `text`, for `journalctl -p err`. Returns `None` if stderr is not the
-/// journal.
+/// Formats `text` as an error for the systemd journal. Returns `None` if stderr is not the journal.
 #[must_use]
 pub fn as_journal_error(text: &str) -> Option<String> {
     is_journal().then(|| with_priority(text, priority(Level::ERROR)))
 }
 
-/// Prefixes every line, since the journal stores each as a separate entry.
+/// Prefixes every line of `text` with the syslog `priority`.
 fn with_priority(text: &str, priority: u8) -> String {
     text.lines()
         .map(|line| format!("<{priority}>{line}\n"))
@@ -184,8 +183,7 @@ fn mask_addresses(line: &str, addresses: LogAddresses) -> Cow<'_, str> {
     }
 }
 
-/// Parses an IP address at the start of `text` and returns it with its length. A port or
-/// punctuation may follow.
+/// Parses an IP address at the start of `text`. Returns the address and its length.
 fn parse_address(text: &str) -> Option<(IpAddr, usize)> {
     let trimmed = text.trim_end_matches(['.', ':']);
     let with_port = || {
@@ -260,7 +258,7 @@ mod tests {
     }
 
     #[test]
-    fn text_that_only_resembles_an_address_is_not_masked() {
+    fn text_resembling_an_address_is_not_masked() {
         for line in [
             "kreisnetz_net::add",
             "at 12:30:45.123",

@@ -15,7 +15,7 @@ use crate::service::{BODY_BYTES_MAX, Node};
 
 const IDEMPOTENCY_KEY_BYTES_MAX: usize = 128;
 
-/// Serves an endpoint of kind `K` over HTTP. Only streaming endpoints implement this directly.
+/// Serves an API endpoint over HTTP. Only streaming endpoints implement this directly.
 #[diagnostic::on_unimplemented(
     message = "the endpoint `{Self}` has no handler",
     note = "implement `Handler` in node/src/service, or `Query` in crates/query"
@@ -35,7 +35,7 @@ pub(super) struct Call {
     path_parameters: Vec<(String, String)>,
     uri: Uri,
     pub(super) headers: HeaderMap,
-    /// The body if the route expects JSON, and empty otherwise.
+    /// The request body if the route expects JSON. Otherwise empty.
     json: Bytes,
     /// The unread body if the route does not expect JSON.
     pub(super) stream: Body,
@@ -122,7 +122,7 @@ async fn read_body(body: Body, limit: usize) -> Result<Bytes, Failure> {
     }
 }
 
-/// Parses `If-Match: "<epoch>.<seq>"`, the equivalent of `--expect`.
+/// Parses the expected catalog version from the header `If-Match: "<epoch>.<seq>"`.
 fn if_match(headers: &HeaderMap) -> Result<Option<ExpectedHead>, Failure> {
     let Some(value) = headers.get(header::IF_MATCH) else {
         return Ok(None);

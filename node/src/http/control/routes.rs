@@ -39,8 +39,8 @@ impl<H: Handler<Response: IntoReply>> Serve<kind::Operation> for H {
     }
 }
 
-/// Maximum number of concurrent requests; excess ones get `node_busy`. The limit is per socket, so
-/// read-only clients cannot starve writers.
+/// Maximum number of concurrent requests per socket. Further requests get `node_busy`. Read-only
+/// clients cannot starve writers, because they use their own socket.
 const REQUESTS_MAX: usize = 64;
 
 /// The requests that a socket accepts.
@@ -79,7 +79,7 @@ pub(super) fn router(node: Node, access: Access) -> Router {
         .method_not_allowed_fallback(wrong_method)
 }
 
-/// An endpoint with its types erased, so that the code below is compiled only once.
+/// An API endpoint with its types erased, to reduce compile time.
 #[derive(Clone, Copy)]
 struct ErasedEndpoint {
     route: Route,
@@ -104,7 +104,8 @@ struct Socket {
     node: Node,
     cache: ResponseCache,
     slots: Arc<Semaphore>,
-    /// Limits long requests to half of `slots`, so that they cannot starve short ones.
+    /// Limits the number of concurrent long-running requests. The limit is half of all requests, so
+    /// that short ones cannot be starved.
     long_slots: Arc<Semaphore>,
 }
 
@@ -164,7 +165,7 @@ async fn unknown_route(method: Method, uri: Uri) -> Reply {
     )
 }
 
-/// The router adds the `Allow` header.
+/// Responds with 405 Method Not Allowed. The router adds the `Allow` header.
 async fn wrong_method(method: Method, uri: Uri) -> Reply {
     let mut reply = unknown_route(method, uri).await;
     *reply.status_mut() = StatusCode::METHOD_NOT_ALLOWED;

@@ -18,10 +18,8 @@ struct Mount {
     headers: Vec<(&'static str, HeaderValue)>,
 }
 
-/// Serves `routes` below `base_path`, and adds the default headers that a response lacks. Turns
-/// every error that a browser can meet into a page.
-///
-/// The routes also answer without the prefix, since some proxies remove it.
+/// Serves `routes` both with and without the prefix `base_path`. Adds default headers and error
+/// pages. Some proxies remove the prefix.
 pub(super) fn mount(routes: Router, base_path: &str, web: &Web) -> Router {
     let frames = match web.frame_ancestors.as_slice() {
         [] => NO_FRAMES.to_owned(),
@@ -61,7 +59,9 @@ fn is_for_programs(path: &str) -> bool {
     path.starts_with("/api/") || path.starts_with("/dcat/") || path.ends_with(".json") && !is_file
 }
 
-/// Replaces the body of an error response with a page. Keeps pages, and keeps JSON for programs.
+/// Replaces the body of an error response with an HTML page.
+///
+/// `is_for_programs` keeps an existing machine-readable body. An HTML body is always kept.
 fn explain(reply: &mut Reply, is_for_programs: bool) {
     let media_type = reply.headers().get(header::CONTENT_TYPE);
     let media_type = media_type.and_then(|value| value.to_str().ok());

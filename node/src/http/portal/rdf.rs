@@ -18,15 +18,13 @@ use crate::http::reply::{self, IntoReply};
 use crate::service::Handler;
 use kreisnetz_query::page;
 
-/// Alias for the node's own publisher.
+/// The publisher name that stands for the node's own county in queries.
 const OWN: &str = "self";
-/// File extension of an entry's proof. The entry's RDF record links to the proof.
+/// File extension of the URL that serves the cryptographic proof for an entry.
 const PROOF: &str = "proof";
 
-/// Serves the catalog of datasets or of services.
-///
-/// The extension selects the format. A URL without an extension identifies the catalog itself, and
-/// uses content negotiation.
+/// Serves the county's catalog of datasets or services as RDF. The file extension selects the
+/// format, or else the `Accept` header does.
 pub(super) async fn catalogue(
     State(shared): SharedState,
     Path(document): Path<String>,
@@ -62,8 +60,7 @@ pub(super) async fn catalogue(
     rdf_response(result, format)
 }
 
-/// Serves one entry at the URL by which other catalogs refer to it. The format is selected by the
-/// extension, or else by `Accept`.
+/// Serves one entry as RDF, or its proof file.
 pub(super) async fn entry(
     State(shared): SharedState,
     Path(document): Path<String>,
@@ -168,8 +165,7 @@ fn format(extension: Option<&str>, headers: &HeaderMap) -> Option<Format> {
         .find(|format| format.extension() == extension)
 }
 
-/// Returns the first supported format in `Accept`, defaulting to Turtle. Weights are ignored, since
-/// all formats carry the same data.
+/// Returns the first supported format in `Accept`, defaulting to Turtle. Weights are ignored.
 fn negotiate_format(headers: &HeaderMap) -> Format {
     let accepts = headers
         .get(header::ACCEPT)
@@ -184,8 +180,8 @@ fn negotiate_format(headers: &HeaderMap) -> Format {
     supported.next().unwrap_or_default()
 }
 
-/// Parses the pagination cursor `after`, a slug that is empty for the first page. Any other
-/// parameter is an error.
+/// Parses the pagination cursor `after`. Returns an empty string for the first page. Any other
+/// query parameter is an error.
 fn parse_cursor(query: Option<&str>) -> Result<String, Failure> {
     let mut after = String::new();
     for (name, value) in page::parameters(query) {

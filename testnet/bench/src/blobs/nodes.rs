@@ -28,8 +28,8 @@ files = [{ path = "daten", role = "main" }]
 "#;
 const REFERENCE: &str = "uelzen/kuubu";
 
-/// Moves `content` into the first node's drafts, publishes the asset, and measures its adoption by
-/// the second node.
+/// Measures the transfer of the files in `content` between two nodes. The files are moved out of
+/// `content`.
 pub(super) fn carry(workspace: &Workspace, content: &Path) -> anyhow::Result<Carried> {
     let mut nodes = found(&workspace.folder)?;
     for node in &mut nodes {
@@ -60,7 +60,7 @@ pub(super) fn carry(workspace: &Workspace, content: &Path) -> anyhow::Result<Car
     Ok(carried)
 }
 
-/// Creates two homes whose counties are the trustees of a new network.
+/// Founds a network of two nodes.
 fn found(folder: &Path) -> anyhow::Result<[Node; 2]> {
     fs::create_dir_all(folder)?;
     let file = folder.join("charter.cbor");

@@ -74,13 +74,13 @@ impl Catalog {
         }
     }
 
-    /// Returns a request handler that serves only this catalog, as the publisher's first head.
+    /// Signs this catalog as `publisher` and returns a request handler that serves it.
     pub(crate) fn served_by(self, target: &Target, publisher: &Publisher) -> Handler {
         let head = publisher.head(1, None, self.summary);
         self.served_under(head, target, publisher)
     }
 
-    /// Like `served_by`, but with the given head.
+    /// Like `served_by`, but serves the catalog with the given signed head.
     pub(crate) fn served_under(
         self,
         head: Vec<u8>,
@@ -129,8 +129,7 @@ impl Catalog {
     }
 }
 
-/// Computes the Merkle root. The left subtree's size is the largest power of two below the number
-/// of leaves.
+/// Computes the Merkle root.
 fn root(hashes: &[Id]) -> Id {
     match hashes {
         [] => cbor::sha256(&[]),

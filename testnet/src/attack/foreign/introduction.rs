@@ -13,15 +13,14 @@ use super::publisher::Summary;
 use super::sync::{self, Handler};
 use super::{Connection, Publisher, Target, Visitor};
 
-/// Timeout for the node to request the inceptions.
+/// Time that the node gets to request the identity documents.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(3);
-/// Time given to the node to read the last inception.
+/// Time that the node gets to read the last identity document.
 const READ_WITHIN: Duration = Duration::from_millis(100);
 
-/// Announces a head for each publisher and returns how many inceptions the node requested before
-/// the timeout.
+/// Announces `publishers` to a node. Returns how many of their identities the node requested.
 ///
-/// Use a different `seq` for each call, since nodes ignore heads they have already seen.
+/// Use a new `seq` for each call, because nodes ignore repeated announcements.
 ///
 /// # Errors
 ///
@@ -53,8 +52,7 @@ pub(crate) async fn introduce(
     Ok(requested.load(Ordering::Relaxed))
 }
 
-/// Returns a request handler that serves only the inceptions of `publishers`. Each such request
-/// increments `requested`.
+/// Returns a request handler that serves the identities of `publishers` and counts the requests.
 fn knows(target: &Target, publishers: &[Publisher], requested: &Arc<AtomicU64>) -> Handler {
     let (publishers, requested, otherwise) = (
         publishers.to_vec(),

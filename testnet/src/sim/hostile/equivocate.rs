@@ -15,13 +15,12 @@ use crate::sim::signed_catalog::{Draft, SignedCatalog};
 /// Delay between consecutive heads of a branch.
 const PACE: Micros = 20 * SECOND;
 
-/// Shows each peer the branch for its half of the network.
+/// An attacker that shows each half of the network a different version of its catalog.
 #[derive(Debug)]
 pub(super) struct Equivocator {
     branches: [Vec<SignedCatalog>; 2],
     heads: usize,
-    /// Node index that splits the network: lower nodes get the first branch. If `None`, the
-    /// even-numbered nodes get the first branch.
+    /// The node index at which the network is split. `None` splits it into even and odd nodes.
     border: Option<NodeId>,
     next: Micros,
     /// Length of the branch last announced to each peer.
@@ -29,7 +28,7 @@ pub(super) struct Equivocator {
 }
 
 impl Equivocator {
-    /// Creates two branches of one head each.
+    /// Creates an attacker whose two branches have one head each.
     pub(super) const fn single_head() -> Self {
         Self {
             branches: [Vec::new(), Vec::new()],
@@ -40,8 +39,7 @@ impl Equivocator {
         }
     }
 
-    /// Creates two branches of three heads each. The network is split by node index, in the same
-    /// way as by a partition.
+    /// Creates an attacker whose two branches have three heads each.
     pub(super) fn several_heads(nodes: usize) -> Self {
         Self {
             branches: [Vec::new(), Vec::new()],

@@ -25,15 +25,15 @@ enum Attack {
     MaxSeq,
     /// Signs more successive heads than the rate limit allows.
     Burst,
-    /// Advertises an epoch in its frontier without having the key for that epoch.
+    /// Claims to have a catalog signed with a newer key.
     ClaimEpoch,
     /// Signs many heads with the same sequence number.
     EqualNumbers,
-    /// Publishes a large entry, to exhaust the victim's daily intake limit.
+    /// Publishes a large entry to use up the victim's download quota.
     Intake,
     /// Sends more requests than the quotas of its peer id allow.
     Requests,
-    /// Announces a head whose leaves it never serves.
+    /// Announces a catalog but never serves its content.
     Withhold,
     /// Recalls every entry.
     WithdrawAll,
@@ -52,17 +52,16 @@ impl Attack {
     ];
 }
 
-/// A hostile peer that repeats all forgery attacks in random order. It relays its victims' genuine
-/// heads, but refuses to serve their genuine catalogs.
+/// A hostile peer that runs all forgery attacks in random order.
 #[derive(Debug)]
 pub(crate) struct Forger {
     keys: Vec<Arc<Signer>>,
     /// Attacks that remain in this round.
     planned: Vec<Attack>,
     next: Micros,
-    /// For each victim, the highest forged catalog that the forger serves.
+    /// The highest-ranked forged catalog of each victim.
     served: BTreeMap<PublisherId, Arc<SignedCatalog>>,
-    /// The frontier that the forger advertises. It lists the latest forged head of each victim.
+    /// The forged version vector that is sent to peers.
     claimed: BTreeMap<PublisherId, FrontierItem>,
     by_digest: BTreeMap<Digest, Arc<SignedCatalog>>,
 }
@@ -140,7 +139,7 @@ impl Forger {
         ResponseFrames::frontier(&Vec::from_iter(self.claimed.values().copied()))
     }
 
-    /// Serves `forged` if there is one. Otherwise randomly refuses or stalls.
+    /// Serves the `forged` catalog. Without one, refuses or stalls at random.
     fn serve(
         context: &mut AttackContext<'_>,
         publisher: &PublisherId,
@@ -218,7 +217,7 @@ impl Adversary for Forger {
     }
 }
 
-/// Signs one head on top of `base`.
+/// Signs a forged catalog version that follows `base`.
 fn forgery(
     context: &mut AttackContext<'_>,
     key: &Signer,

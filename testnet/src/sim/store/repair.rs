@@ -12,8 +12,7 @@ use crate::sim::signed_catalog::SignedCatalog;
 #[derive(Debug)]
 pub(crate) enum Repair {
     Unchanged,
-    /// The other machine's catalog is taken as is, because it ranks higher and already contains
-    /// everything.
+    /// The other machine's catalog is used unchanged.
     Adopted,
     Signed(SignedCatalog),
 }
@@ -24,13 +23,12 @@ impl Store {
         self.merged.insert(head);
     }
 
-    /// Returns whether `head` was signed on another machine under `signer`'s delegation and still
-    /// has to be merged.
+    /// Whether `head` is an unmerged fork of the signer's own catalog.
     pub(crate) fn is_unmerged(&self, signer: &Signer, head: &Verified<Head>) -> bool {
         head.has_delegation(signer.delegation()) && !self.merged.contains(&head.digest())
     }
 
-    /// Merges an [unmerged](Self::is_unmerged) catalog. Also returns the leaves that lost.
+    /// Merges a fork into the county's own catalog. Returns the outcome and the discarded leaves.
     pub(crate) fn repair(
         &mut self,
         (county, signer): (NodeId, &Signer),
@@ -119,7 +117,7 @@ mod tests {
             self.simulated.put(UELZEN, Arc::new(signed));
         }
 
-        /// Returns whether a merge head was signed.
+        /// Merges a fork into both stores and compares them. Returns whether a new head was signed.
         fn merge(&mut self, signer: &Signer, foreign: Arc<SignedCatalog>) -> bool {
             let delta = Delta {
                 head: Verified::clone(&foreign.head),

@@ -20,7 +20,7 @@ impl World {
         self.plan(at, Event::Charter { node, run, chain });
     }
 
-    /// Extends the stored chain according to the majority rule and applies the resulting version.
+    /// Stores and applies the `offered` charter versions if enough trustees have signed them.
     pub(super) fn take_charter(&mut self, node: NodeId, offered: &Chain) {
         let Some(mut chain) = self.node(node).store.charter.as_deref().cloned() else {
             return;

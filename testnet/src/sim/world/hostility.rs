@@ -59,7 +59,7 @@ impl World {
         }
     }
 
-    /// Passes an incoming gossip message to the node's attack, if it has one.
+    /// Lets a hostile node observe an incoming gossip message.
     pub(super) fn observe_gossip(&mut self, node: NodeId, bytes: &[u8]) {
         if let Some(adversary) = self.node_mut(node).adversary.as_mut() {
             adversary.on_gossip(bytes);
@@ -74,8 +74,7 @@ impl World {
             .is_some_and(|adversary| adversary.withholds(peer, bytes))
     }
 
-    /// Lets the node's attack respond to a request instead of the engine. Returns whether the
-    /// attack responded.
+    /// Lets a hostile node answer a request in place of its engine. Returns whether it did.
     pub(super) fn intercepts_request(
         &mut self,
         node: NodeId,

@@ -123,7 +123,7 @@ impl World {
         self.send_frames(node, stream, &shared(frames), more, 0);
     }
 
-    /// Returns a delta if it fits into `bytes_max`. Its entries are counted at their nominal size.
+    /// Returns a catalog's changes after `since`, or `None` if they exceed `bytes_max`.
     pub(super) fn small_delta(
         &self,
         held: &SignedCatalog,
@@ -144,7 +144,7 @@ impl World {
         )
     }
 
-    /// Returns the nominal size of a delta's entries minus their actual size, in bytes.
+    /// Returns the bytes needed to pad a delta's entries to their simulated size.
     pub(super) fn padding(&self, delta: &SmallDelta) -> u64 {
         delta
             .entries()
@@ -204,7 +204,6 @@ impl World {
     }
 }
 
-/// Returns whether the requested base is newer than the stored head.
 const fn is_beyond(since: Since, held: u64) -> bool {
     match since {
         Since::Start => false,

@@ -114,7 +114,7 @@ impl World {
         self.send_frames(node, stream, &shared(frames), 0, 0);
     }
 
-    /// Sends a catalog, accounting for its entries at their nominal size.
+    /// Sends a catalog as a response.
     pub(super) fn send_catalog(
         &mut self,
         node: NodeId,
@@ -132,8 +132,8 @@ impl World {
         );
     }
 
-    /// Sends frames in order, with a delay of `pace` between them. The second-to-last frame counts
-    /// as `more` bytes larger than it is.
+    /// Sends `frames` at intervals of `pace`. The simulated size of the second-to-last frame is
+    /// increased by `more` bytes.
     pub(super) fn send_frames(
         &mut self,
         node: NodeId,

@@ -5,26 +5,26 @@ use kreisnetz_entries::text::slugify;
 
 use super::compound;
 
-/// The meaning of a word in a heading or beside an amount.
+/// The meaning of a word in a cost cell or its column heading.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 enum Word {
     Cost,
-    /// Unlike costs, the price of a year need not be yearly.
+    /// A word such as "price".
     Price,
     Euro,
-    /// What is paid for. Together with a period, it marks a cost column.
+    /// A word for a paid service, such as "maintenance".
     Service,
-    /// Like `Service`, but a price may also be per licence.
+    /// A word such as "licence".
     Licence,
-    /// Something that may be counted instead of priced.
+    /// A word for something countable. Its column may contain quantities instead of prices.
     Count,
-    /// Implies a one-off payment, but on its own may head a column of dates.
+    /// A word such as "purchase", which implies a one-off payment.
     Purchase,
-    /// An adjective or adverb, with the payments per year.
+    /// An adjective or adverb such as "monthly". The value is the number of payments per year.
     Periodic(u64),
-    /// A noun, with the payments per year.
+    /// A noun such as "month". The value is the number of payments per year.
     Period(u64),
-    /// A value of the vocabulary `cost-basis`.
+    /// The unit that is charged for, such as "per user".
     Basis(&'static str),
     Per,
     And,
@@ -33,7 +33,7 @@ enum Word {
     Estimate,
     Total,
     Neutral,
-    /// A currency or scale that is not converted.
+    /// An unsupported currency or scale.
     Unsupported,
 }
 
@@ -83,19 +83,19 @@ const PHRASES: [(&str, &str); 10] = [
     ("-ohne-ust-", "-netto-"),
     ("-without-vat-", "-netto-"),
 ];
-/// Signs that do not change the meaning of an amount, unlike `$`, `%` or `<`.
+/// Characters that do not change the meaning of an amount.
 const NEUTRAL_SIGNS: &str = "€.,:-–_/&*()[]~≈";
 /// Maximum length in bytes of the text around an amount.
 const QUALIFIERS_MAX: usize = 200;
 
-/// The qualifiers of an amount.
+/// The unit of an amount, such as "per month" or "in thousands".
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub(super) struct Unit {
-    /// Payments per year. 0 is a one-off payment.
+    /// Number of payments per year. 0 means a one-off payment.
     payments: Option<u64>,
     /// The cost basis, if the amount is per user, inhabitant or site.
     per: Option<&'static str>,
-    /// Whether the qualifiers contradict each other or cannot be converted, as in `USD per licence`.
+    /// Whether the unit is contradictory or unsupported.
     is_unclear: bool,
     in_thousands: bool,
     is_estimate: bool,
@@ -107,14 +107,14 @@ pub(super) struct Unit {
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(super) struct Amount {
     pub(super) cents: u64,
-    /// A value of the vocabulary `cost-basis`.
+    /// What the amount is charged for, such as `per-year`.
     pub(super) basis: &'static str,
     pub(super) is_estimate: bool,
 }
 
 impl Unit {
-    /// Returns the unit of a cost column. Returns `None` for any other heading, and for one with an
-    /// unknown word, such as `Eingesparte Kosten`.
+    /// Parses the unit from a column heading. Returns `None` unless the heading is clearly about
+    /// costs.
     pub(super) fn from_heading(heading: &str) -> Option<Self> {
         let (unit, words) = Self::parse(heading);
         let words: Vec<Word> = words.into_iter().collect::<Option<_>>()?;
@@ -136,12 +136,12 @@ impl Unit {
         })
     }
 
-    /// Returns the unit of a column that `--map` declares as costs. Unknown words are ignored.
+    /// Parses the unit from the heading of a column selected with `--map`. Ignores unknown words.
     pub(super) fn from_mapped_heading(heading: &str) -> Self {
         Self::from_heading(heading).unwrap_or_else(|| Self::parse(heading).0)
     }
 
-    /// Returns the qualifiers in `text`, and the meaning of each word. An unknown word is `None`.
+    /// Parses a unit from `text`. Also returns the meaning of each word, if known.
     fn parse(text: &str) -> (Self, Vec<Option<Word>>) {
         let is_neutral =
             |c: char| c.is_alphanumeric() || c.is_whitespace() || NEUTRAL_SIGNS.contains(c);
@@ -186,7 +186,7 @@ impl Unit {
         (unit, words)
     }
 
-    /// Fills in what this unit leaves open.
+    /// Fills in the missing parts of this unit from `other`.
     pub(super) fn or(self, other: Self) -> Self {
         Self {
             payments: self.payments.or(other.payments),
@@ -216,7 +216,7 @@ impl Unit {
         }
     }
 
-    /// Reads a cell of a column with this unit. The error is a problem slug.
+    /// Parses the amount in `text`, with `self` as the default unit. Fails with a problem code.
     pub(super) fn amount(self, text: &str) -> Result<Amount, &'static str> {
         let is_free = ["kostenlos", "kostenfrei", "gratis", "free"].contains(&&*slugify(text));
         let text = if is_free { "0" } else { text };
@@ -260,7 +260,7 @@ impl Unit {
     }
 }
 
-/// Returns the words of `text`, joined by hyphens. Phrases become single words.
+/// Normalises `text` to lowercase words joined by hyphens.
 fn slug(text: &str) -> String {
     let text = text.replace("T€", " teur ").replace("T €", " teur ");
     let text = text.replace('€', " eur ").replace('/', " per ");

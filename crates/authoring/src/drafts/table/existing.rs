@@ -11,14 +11,14 @@ use super::row::Row;
 use super::stamp::{Stamp, checksum};
 use crate::drafts::folder;
 
-/// The draft of a product use.
+/// An existing draft that adopts a product.
 pub(super) struct Existing {
     pub(super) slug: String,
     pub(super) text: String,
-    /// `None` if the draft is not valid TOML.
+    /// The parsed draft. `None` if the draft is not valid TOML.
     pub(super) values: Option<toml::Table>,
     pub(super) product: KnownRequest,
-    /// `None` if the draft was written by hand.
+    /// The comment that links the draft to its table row, if it was imported.
     pub(super) stamp: Option<Stamp>,
 }
 
@@ -32,7 +32,7 @@ impl Existing {
     }
 }
 
-/// Returns the drafts of product uses. Adds the slugs of all drafts to `taken`.
+/// Reads the drafts that adopt a product. Adds the slugs of all drafts to `taken`.
 pub(super) fn read(drafts: &Path, taken: &mut BTreeSet<String>) -> Result<Vec<Existing>, Failure> {
     let mut found = Vec::new();
     for path in folder::list_drafts(drafts)? {
@@ -77,15 +77,15 @@ pub(super) fn row_checksum(row: &Row) -> String {
     checksum(&name_key(&row.product.name))
 }
 
-/// The drafts of the rows of one inventory.
+/// The result of matching the rows of an imported table to existing drafts.
 pub(super) struct Pairing {
-    /// Position of each row's draft.
+    /// For each row, the index of the matching draft, if there is one.
     pub(super) drafts: Vec<Option<usize>>,
-    /// The name under which the inventory is recorded in stamps.
+    /// The table's name, as recorded in its drafts.
     pub(super) table: String,
 }
 
-/// The fields by which a row is matched to a draft.
+/// The fields used to match a row to a draft.
 struct Identity {
     name: String,
     keys: Vec<u64>,
@@ -98,9 +98,9 @@ impl Identity {
 }
 
 impl Pairing {
-    /// Pairs by name and key first. Among the table's own drafts, either is then enough, so that a
-    /// corrected address or name updates the draft. Last, the name is enough for any draft whose
-    /// source does not contradict the row.
+    /// Matches each row to an existing draft by product name, URL and vendor.
+    ///
+    /// A partial match is enough for a draft that came from the same table.
     pub(super) fn new(file: &str, rows: &[Row], existing: &[Existing]) -> Self {
         let identity = |name, product| Identity {
             name,
@@ -149,8 +149,9 @@ impl Pairing {
     }
 }
 
-/// Recognises a renamed file. It shares more than half of its names with an earlier table and vice
-/// versa, and at least one of these products has the same source.
+/// Returns the name under which the table was first imported, or `file` for a new table.
+///
+/// A renamed table is recognised by the products that it lists.
 fn table_name(
     file: &str,
     rows: &[Identity],

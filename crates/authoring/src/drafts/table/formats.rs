@@ -10,13 +10,13 @@ use super::xlsx::{self, Parts};
 
 /// Maximum size of a workbook's unpacked content.
 const UNPACKED_MAX: u64 = 16 * 1024 * 1024;
-/// Maximum number of fields in a CSV file. The reader also needs memory for the empty ones.
+/// Maximum number of fields in a CSV file, including empty ones.
 const FIELDS_MAX: usize = 500_000;
-/// Maximum number of tags in a part of a workbook. The parser keeps a stack of the open ones.
+/// Maximum number of tags in each XML file of a workbook. This limits the parser's memory use.
 const TAGS_MAX: usize = 1_000_000;
 const SEPARATORS: [u8; 4] = *b";\t,|";
 
-/// Reads the sheets of a file. A CSV file is split at the separator that gives the best `score`.
+/// Parses a workbook or CSV file into sheets. The CSV separator with the highest `score` is used.
 pub(super) fn read<S: Ord>(
     bytes: &[u8],
     score: impl Fn(&Sheet) -> S,
@@ -49,7 +49,7 @@ pub(super) fn read<S: Ord>(
         .collect()
 }
 
-/// Unpacks an archive. The sizes in its directory are ignored, because they may be false.
+/// Unpacks a zip archive without trusting its declared file sizes.
 fn unpack(bytes: &[u8]) -> Result<Parts, ReadError> {
     let mut archive = zip::ZipArchive::new(Cursor::new(bytes)).map_err(|_| ReadError::Format)?;
     let (mut remaining, mut parts) = (UNPACKED_MAX, Parts::new());

@@ -8,23 +8,24 @@ use kreisnetz_entries::text::slugify;
 use super::amount::Unit;
 use super::compound;
 
-/// Parts of headings that rule out reading the column, even with `--map`.
+/// Heading fragments that mark a column as private. Private columns are never read, even with
+/// `--map`.
 const PRIVATE_WORDS: &str = "ansprech kontakt contact verantwortlich responsible owner betreuer \
     bearbeiter person vorname nachname telefon phone durchwahl mail passwor kennwort schluessel \
     version release patch";
-/// Parts of words that mark content as confidential.
+/// Word fragments that mark content as confidential.
 const SECRET_WORDS: &str =
     "vertraulich confidential geheim secret nfd dienstgebrauch sensib sensitive restricted";
-/// Like `SECRET_WORDS`, but also used for other things, as in `intern gehostet`.
+/// Ambiguous word fragments that may mark content as confidential.
 const INTERNAL_WORDS: &str = "intern privat nichtoeffentlich";
 const NEGATIONS: &str = "nicht not kein keine non";
-/// Words that may accompany the heading of a column that clears rows for publication.
+/// Words to ignore in headings such as "publish (yes/no)".
 const CLEARANCE_FILLERS: &str = "ja nein j n yes no y x vs nur only zur zum fuer den im for do darf \
     werden freigabe freigegeben erlaubt ok kreisnetz eintrag zeile";
 /// Words that do not change the meaning of a heading.
 const FILLERS: &str = "der des die das dem von vom fuer zur zum und oder bzw u of the and or it edv \
     dv fach kurz haupt eingesetzt genutzt verwendet offiziell aktuell oeffentlich public used";
-/// Words that may accompany only the headings of certain fields.
+/// Extra words that are allowed in the headings of certain fields.
 #[rustfmt::skip]
 const MODIFIERS: &[(&str, &[Field])] = &[
     ("art typ type form weg modell model methode method route ueber via",
@@ -34,7 +35,7 @@ const MODIFIERS: &[(&str, &[Field])] = &[
     ("extern external kommunal technisch", &[Field::Provider, Field::Vendor]),
     ("datum date vertrag contract", &[Field::ContractUntil]),
 ];
-/// Words for a product's name that do not name the product itself.
+/// Generic heading words such as "name" or "title".
 const LABELS: &str = "name bezeichnung benennung titel title";
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -58,7 +59,7 @@ pub(super) enum Field {
     Cost(Unit),
 }
 
-/// Each field with its name and its headings. If a sheet has several of them, the earliest is used.
+/// The name and the known column headings of each field. Earlier headings take precedence.
 #[rustfmt::skip]
 const HEADINGS: &[(Field, &str, &str)] = &[
     (Field::Name, "name", "produktname product-name softwarename software-name name-der-software \
@@ -114,7 +115,7 @@ impl Field {
         listed.map_or("", |(.., words)| words)
     }
 
-    /// Whether the column only decides if a row is imported. Its content never becomes public.
+    /// Whether this field is a flag that says if a row may be published.
     pub(super) const fn is_clearance(self) -> bool {
         matches!(self, Self::Public | Self::Confidential)
     }
@@ -124,7 +125,7 @@ impl Field {
     }
 }
 
-/// Returns the fields that a heading can stand for, each with its rank. Lower ranks are better.
+/// Returns the fields that `heading` may stand for. Lower ranks are more likely.
 pub(super) fn candidates(heading: &str) -> Vec<(usize, Field)> {
     if let Some(field) = clearance(heading, false) {
         return vec![(0, field)];
@@ -151,7 +152,7 @@ pub(super) fn candidates(heading: &str) -> Vec<(usize, Field)> {
     parts.flat_map(|parts| by_parts(&parts)).collect()
 }
 
-/// Cuts a heading before its first bracket.
+/// Returns the part of `heading` before its first bracket.
 fn without_remark(heading: &str) -> &str {
     heading.split(['(', '[']).next().unwrap_or_default()
 }
@@ -179,7 +180,7 @@ fn parts(slug: &str) -> Option<Vec<&'static str>> {
     Some(all)
 }
 
-/// Returns the fields that fit all parts of a heading. Each ranks just below its best part.
+/// Returns the fields that fit all words of a heading. Lower ranks are more likely.
 fn by_parts(parts: &[&str]) -> Vec<(usize, Field)> {
     let modified = |part: &str| MODIFIERS.iter().find(|(words, _)| has(words, part));
     let rank = |field: Field| {
@@ -210,9 +211,9 @@ fn by_parts(parts: &[&str]) -> Vec<(usize, Field)> {
     fields.filter_map(rank).collect()
 }
 
-/// Returns the field of a column that clears rows for publication or withholds them.
+/// Returns the field for a heading such as "public" or "confidential".
 ///
-/// If the column contains yes and no, a word such as `vertraulich` suffices in any heading.
+/// Matching is more lenient if the column contains yes/no values (`is_yes_no`).
 pub(super) fn clearance(heading: &str, is_yes_no: bool) -> Option<Field> {
     let slug = slugify(heading);
     let words = || slug.split('-');
@@ -249,12 +250,12 @@ pub(super) fn is_private(heading: &str) -> bool {
     is_internal || is_restricted || mentions(PRIVATE_WORDS, &slug) || mentions(SECRET_WORDS, &slug)
 }
 
-/// Whether `word` is in a list that is separated by spaces.
+/// Whether the space-separated `list` contains `word`.
 fn has(list: &str, word: &str) -> bool {
     list.split(' ').any(|listed| listed == word)
 }
 
-/// Whether `slug` contains a word of a list that is separated by spaces.
+/// Whether any word of the space-separated `list` occurs in `slug`.
 pub(super) fn mentions(list: &str, slug: &str) -> bool {
     list.split(' ').any(|word| slug.contains(word))
 }

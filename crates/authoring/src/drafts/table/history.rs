@@ -11,18 +11,18 @@ use kreisnetz_home::{PLAIN_MODE, io_failure, is_absent, read_text, replace};
 use super::existing::Existing;
 use super::stamp::checksum;
 
-/// Name of the file in the drafts folder.
+/// Name of the import history file in the drafts folder.
 const FILE_NAME: &str = "imported.list";
 /// Maximum size of the file. Sufficient for 60,000 rows.
 const BYTES_MAX: u64 = 2 * 1024 * 1024;
 
-/// Checksums of a row's name, of its table and of its draft's slug.
+/// Checksums of the product name, the table name and the draft's slug.
 type Record = [String; 3];
 
 #[derive(Debug)]
 pub(super) struct History {
     records: BTreeSet<Record>,
-    /// Checksums of the names of rows whose draft was deleted.
+    /// Checksums of the product names whose drafts were deleted.
     deleted: BTreeSet<String>,
     stored: String,
 }
@@ -59,7 +59,7 @@ impl History {
         self.records.insert([row, checksum(table), checksum(slug)]);
     }
 
-    /// Forgets a row, so that it can get a draft again.
+    /// Forgets a row, so that the next import recreates its draft.
     pub(super) fn remove(&mut self, row: &str) {
         self.records.retain(|[other, ..]| other != row);
     }

@@ -11,7 +11,8 @@ use quick_xml::events::{BytesStart, Event};
 
 use super::grid::{Budget, Cell, ReadError, SHEETS_MAX, Sheet};
 
-/// The members of an archive, by path in lower case. Each is removed when it is parsed.
+/// The files in a workbook's zip archive, keyed by lowercase path. Each file is removed when it is
+/// parsed.
 pub(super) type Parts = BTreeMap<String, Vec<u8>>;
 type Reader<'a> = quick_xml::Reader<&'a [u8]>;
 
@@ -209,7 +210,8 @@ impl Workbook {
 }
 
 impl Format {
-    /// Parses the section for positive numbers of a code such as `#,##0 "T€";-#,##0 "T€"`.
+    /// Parses an Excel number format such as `#,##0 "T€"`. Only the section for positive numbers is
+    /// used.
     fn parse(code: &str) -> Self {
         let code = code.replace("General", "0");
         let (mut unit, mut chars) = (String::new(), code.chars().peekable());
@@ -236,7 +238,7 @@ impl Format {
     }
 }
 
-/// Calls `on_element` for each start tag of a part. A missing part has none.
+/// Calls `on_element` for each start tag in `xml`. Does nothing if `xml` is `None`.
 fn visit(
     xml: Option<Vec<u8>>,
     mut on_element: impl FnMut(&mut Reader<'_>, &BytesStart<'_>) -> Result<(), ReadError>,
@@ -279,7 +281,7 @@ fn content(reader: &mut Reader<'_>, start: &BytesStart<'_>) -> Result<(String, b
     Ok((text, has_formula))
 }
 
-/// Returns the relationships of the part at `path`, by ID.
+/// Reads the links from the file at `path` to other files in the workbook, by ID.
 fn relationships(
     parts: &mut Parts,
     path: &str,
@@ -298,13 +300,13 @@ fn relationships(
     Ok(found)
 }
 
-/// Returns the path of the first part of a kind that is related to the part at `path`.
+/// Returns the path of the first related file of type `kind`.
 fn find(related: &BTreeMap<String, Relationship>, path: &str, kind: &str) -> Option<String> {
     let found = related.values().find(|it| it.kind.ends_with(kind))?;
     Some(resolve(path, &found.target))
 }
 
-/// Resolves `target` relative to the part at `path`.
+/// Resolves `target` relative to the file at `path`.
 fn resolve(path: &str, target: &str) -> String {
     match (target.strip_prefix('/'), path.rsplit_once('/')) {
         (Some(absolute), _) => absolute.to_lowercase(),

@@ -18,14 +18,12 @@ struct Statements {
     starting_points: BTreeSet<PublisherId>,
     blocked: BTreeSet<PublisherId>,
     inceptions: BTreeMap<PublisherId, Profile>,
-    /// In slug order.
+    /// The vouches of each author, sorted by slug.
     vouches: BTreeMap<PublisherId, Vec<Vouch>>,
 }
 
 impl Statements {
-    /// Returns the smallest set that satisfies the membership rule. Starting points are members,
-    /// and so is every publisher with enough vouches from members. Blocked publishers are never
-    /// members.
+    /// Computes the members by naively applying the membership rule.
     fn members(&self) -> BTreeSet<PublisherId> {
         let mut members = BTreeSet::new();
         loop {
@@ -61,8 +59,7 @@ impl Statements {
         }
     }
 
-    /// Keeps one vouch per AGS or partner. Keeps up to 300 vouches for the author's own
-    /// municipalities, and up to 24 other vouches.
+    /// Returns the vouches of `author` that are within its limits.
     fn within_limits(&self, author: &PublisherId, county: &str) -> Vec<Vouch> {
         let mut distinct: Vec<Vouch> = Vec::new();
         for vouch in self.vouches.get(author).into_iter().flatten() {

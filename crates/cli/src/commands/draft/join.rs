@@ -7,7 +7,8 @@ use kreisnetz_entries::kind::Kind;
 use crate::connect::open;
 use crate::session::Session;
 
-/// Looks up the request and describes the draft. Its slug defaults to that of the request.
+/// Returns the parameters for a draft that joins another county's support request. `slug` defaults
+/// to the slug of the support request.
 pub(super) async fn request(
     session: &mut Session<'_>,
     reference: &str,

@@ -67,7 +67,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>
     }
 }
 
-/// Whether a section has a real description. An editor may have left an empty template instead.
+/// Whether `section` contains a description that is neither empty nor a placeholder.
 fn has_description(section: &Entry<'_>) -> bool {
     ["shortDescription", "longDescription"]
         .iter()
@@ -75,8 +75,7 @@ fn has_description(section: &Entry<'_>) -> bool {
         .any(|text| !text.trim().is_empty() && !is_placeholder(text))
 }
 
-/// Picks one section per language. A tag without a region (`de`) wins over a regional one
-/// (`de-CH`). Among equals, the first section wins.
+/// Selects one description section per language, preferring `de` to `de-CH`.
 fn select_sections<'n>(
     reader: &mut Reader<'_>,
     sections: &[Entry<'n>],
@@ -134,7 +133,7 @@ fn select_sections<'n>(
         .collect()
 }
 
-/// Reads one language and returns its features.
+/// Imports the description in one language and returns its features.
 fn read_language(
     reader: &mut Reader<'_>,
     draft: &mut Draft,
@@ -187,8 +186,7 @@ fn read_language(
     features
 }
 
-/// Whether the feature list only repeats the short description. Authors do this because the
-/// standard requires at least one feature.
+/// Whether the feature list only repeats the short description.
 fn repeats_summary(features: &Entry<'_>, section: &Entry<'_>) -> bool {
     let Value::List(items) = &features.node.value else {
         return false;
@@ -203,8 +201,9 @@ fn insert_translation(translations: &mut Translations, language: Language, text:
     }
 }
 
-/// Pairs up translations of features by index. If the lists differ in length, keeps only one
-/// language, preferring German.
+/// Pairs up the translations of each feature.
+///
+/// If the lists differ in length, only one language is kept.
 fn pair_features(
     reader: &mut Reader<'_>,
     entry: &Entry<'_>,

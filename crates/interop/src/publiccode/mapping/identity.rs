@@ -14,21 +14,20 @@ use super::report_missing;
 pub(crate) const TITLE: LengthLimits = LengthLimits { min: 1, max: 100 };
 const BASED_ON_MAX: usize = 4;
 
-/// Relationship between the described software and the repository the file came from.
+/// Whether the software is an original, a fork or a variant.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Lineage {
-    /// The source repository is unknown, or the file has no `url`.
+    /// The file's `url` or its origin is unknown.
     Unknown,
-    /// `url` matches the source repository.
+    /// The file came from the repository in its `url`.
     Original,
-    /// `url` points to another repository. This is a technical fork, treated as an alias of the
-    /// original.
+    /// The file came from a fork of the repository in its `url`.
     Fork,
-    /// `isBasedOn` is set, so the software is a separate asset.
+    /// The software is based on other software (`isBasedOn`).
     Variant,
 }
 
-/// Uses `name` as the German title. A `localisedName` may override it later.
+/// Imports `name` as the draft's German title, and returns it.
 pub(crate) fn name(
     reader: &mut Reader<'_>,
     draft: &mut Draft,
@@ -44,7 +43,7 @@ pub(crate) fn name(
     name
 }
 
-/// Imports `url` and `isBasedOn`, and compares them with the source repository.
+/// Imports `url` and `isBasedOn`. Returns whether the software is an original, a fork or a variant.
 pub(crate) fn read_urls(
     reader: &mut Reader<'_>,
     draft: &mut Draft,
@@ -92,7 +91,7 @@ fn classify(draft: &Draft, origin: &Origin) -> Lineage {
     }
 }
 
-/// Accepts a string or a list. Some catalogs write `false` for an empty list.
+/// Imports `isBasedOn`, which may be a string, a list or `false`.
 fn read_based_on(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) {
     if entry
         .node

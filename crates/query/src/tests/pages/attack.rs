@@ -8,8 +8,7 @@ use kreisnetz_entries::tree::{Tree, TreeMap};
 pub(super) const MARKUP: &str =
     "=evil\"'><script>alert(1)</script>;@A1,&lt;<img src=//evil.example onerror=x>]]><!--";
 
-/// Hostile Markdown that passes validation. It hides HTML and invisible characters in entities such
-/// as `&lt;`.
+/// Hostile Markdown that passes validation.
 const MARKDOWN: &str = "# evil &lt;script&gt; &#x202E;&#0;&#27;\n\n\
     [a](javascript:evil()) [b](//evil.example) [https://uelzen.example](https://evil.example)\n\
     [c](https://uelzen.example&#64;evil.example) [](https://evil.example/\"onclick=\"x)\n\n\
@@ -20,22 +19,23 @@ const FORBIDDEN: &str =
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Attack {
-    /// Markup, formulas, and the smallest valid numbers and dates.
+    /// Inserts markup, spreadsheet formulas, and the smallest valid numbers and dates.
     Markup,
-    /// Unbreakable words, stacked accents, Hebrew, and the largest valid numbers and dates.
+    /// Inserts very long words, stacked accents, Hebrew text, and the largest valid numbers and
+    /// dates.
     Overlong,
-    /// Characters without a glyph, which pass validation but are stripped from pages.
+    /// Inserts invisible characters that pass validation but are removed from pages.
     Blank,
-    /// Invalid entries with control characters and 64-bit numbers, but valid vocabulary terms.
+    /// Inserts control characters and huge numbers, which make the entry invalid.
     Forbidden,
-    /// Like `Forbidden`, plus invalid terms and language tags, and an invisible title.
+    /// Inserts invalid values everywhere, including terms and language tags.
     Garbage,
 }
 
 pub(super) struct Attacker<'a> {
     pub(super) attack: Attack,
     pub(super) writer: Writer,
-    /// Candidate targets for reference fields, by kind. The first match is used.
+    /// The entries that references may point to, each with its kind.
     pub(super) targets: &'a [(&'a str, EntryRef)],
 }
 
@@ -101,8 +101,7 @@ impl Attacker<'_> {
         table
     }
 
-    /// Returns a hostile value that passes `accepts`. In a table, the fields are replaced one at a
-    /// time.
+    /// Returns a hostile replacement for a field's value, if there is an acceptable one.
     fn hostile_value(
         &self,
         old: Option<&Tree>,

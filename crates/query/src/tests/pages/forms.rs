@@ -73,7 +73,7 @@ fn values_of(kind: Kind, draft: Value) -> Values {
     to_values(kind, &serde_json::from_value(draft).unwrap())
 }
 
-/// Returns the fields that a browser sends if nothing is touched.
+/// Returns the fields that a browser would post for the unchanged form.
 fn untouched(page: &Element) -> Vec<(String, String)> {
     let controls = page.all(".editing form")[0].all("*").into_iter();
     let fields = controls.filter_map(|control| {
@@ -96,8 +96,7 @@ fn untouched(page: &Element) -> Vec<(String, String)> {
     fields.collect()
 }
 
-/// Sends the form at `address` with some fields replaced. Returns the edit that reached the desk,
-/// and the page that reports the failure to store it.
+/// Fills in and posts the form at `address`. Returns the received edit and the response page.
 fn post(site: &Site, address: &str, typed: &[(&str, &str)]) -> (Edit, Element) {
     let page = site.page(address, "de");
     let mut form = Submission {
@@ -235,7 +234,7 @@ fn reads_german_notation() {
 }
 
 #[test]
-fn earlier_start_replaces_contradicting_dates() {
+fn new_start_date_removes_contradicting_dates() {
     let world = World::with_kuubu();
     let mut site = Site::new(&world, 0);
     let dates = json!({ "interest": "2020-01-01", "agreed": "2026-01-01" });
@@ -253,7 +252,7 @@ fn earlier_start_replaces_contradicting_dates() {
 }
 
 #[test]
-fn linked_forms_hold_the_page_invariants() {
+fn every_form_is_linked_and_well_formed() {
     let world = World::with_kuubu();
     let site = Site::new(&world, 0).with_forms();
     for language in LANGUAGES {

@@ -63,9 +63,8 @@ pub(super) fn assert_no_codes_in_page(address: &str, page: &Element) {
     }
 }
 
-/// The crawl in `routes` covers all pages of the demo. This adds a recall and the terminal.
 #[test]
-fn shows_no_codes() {
+fn german_output_contains_no_internal_codes() {
     let mut world = demo::world();
     for (ags, slug, stage) in [
         (UELZEN, "kuubu", "interest"),
@@ -159,7 +158,7 @@ fn shows_no_codes() {
 }
 
 #[test]
-fn every_check_has_a_sentence() {
+fn every_health_check_has_german_text() {
     for id in CheckId::ALL {
         let key = format!("web-health-{}", id.as_str());
         assert_ne!(Language::German.say(&key), key);

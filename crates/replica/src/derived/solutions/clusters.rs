@@ -17,15 +17,17 @@ use super::claim::Keys;
 use super::groups::{Entry, Fit, Group};
 use super::support::{Counties, QUORUM, Sets, Witness};
 
-/// Maximum number of groups that are found under one index term. Those with most counties are kept.
+/// Maximum number of groups that are compared per shared term.
 const CANDIDATES_MAX: usize = 6;
-/// Maximum number of groups that only one county lists and that are compared with others.
+/// Maximum number of single-county groups that are compared, per county.
 const LONE_GROUPS_MAX: usize = 1_000;
 
-/// An entry's keys and its publisher's county. Partners have no county and no vote.
+/// An entry's product hashes and its publisher's county. The county is `None` for a partner
+/// organisation.
 pub(super) type Input<'a> = (&'a Keys, Option<Ags>);
 
-/// Returns the clusters with more than one entry, as ascending indices into `inputs`.
+/// Finds the clusters of entries about the same product, as lists of indices into `inputs`. Each
+/// list is sorted and has at least two indices.
 pub(super) fn find(inputs: &[Input<'_>]) -> Vec<Vec<usize>> {
     let mut numbers: BTreeMap<Ags, usize> =
         inputs.iter().filter_map(|it| Some((it.1?, 0))).collect();
@@ -50,7 +52,7 @@ pub(super) fn find(inputs: &[Input<'_>]) -> Vec<Vec<usize>> {
     clusters
 }
 
-/// Returns the entries of each group. An entry without a key is in none.
+/// Groups the entries that share a key. Returns each group as a list of indices.
 fn group_by_key(entries: &[Entry<'_>]) -> Vec<Vec<usize>> {
     let mut mentions = Vec::new();
     for (at, entry) in entries.iter().enumerate() {
@@ -99,7 +101,7 @@ fn group_by_key(entries: &[Entry<'_>]) -> Vec<Vec<usize>> {
     groups
 }
 
-/// Returns the pairs of groups that are worth comparing.
+/// Returns the index pairs of the groups that are worth comparing.
 fn candidates(groups: &[Group<'_>]) -> Vec<(usize, usize)> {
     let (mut index, mut lone) = (Vec::new(), BTreeMap::new());
     for (at, group) in groups.iter().enumerate() {
@@ -125,7 +127,9 @@ fn candidates(groups: &[Group<'_>]) -> Vec<(usize, usize)> {
     pairs
 }
 
-/// Attaches groups to others. `groups` is sorted by the number of counties, descending.
+/// Merges the groups that describe the same product.
+///
+/// `groups` must be sorted by descending number of counties.
 fn attach(groups: &[Group<'_>]) -> Sets {
     let mut fits = Vec::new();
     for (at, other) in candidates(groups) {

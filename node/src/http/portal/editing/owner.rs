@@ -81,7 +81,7 @@ impl Secrets {
         }
     }
 
-    /// Completes when the link has expired unused, or when the session is over.
+    /// Completes when the session or its unused login link expires.
     async fn expired(&self) {
         sleep(LINK_LIFETIME).await;
         if self.is_link_used.swap(true, Ordering::SeqCst) {
@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn link_works_once_and_session_needs_path_and_cookie() {
+    fn session_requires_one_time_link_path_and_cookie() {
         use Admission::{Link, Refused, Session};
         let (secrets, local) = (Secrets::new().unwrap(), "127.0.0.1:4711");
         let page = format!("{}/edit/", secrets.base_path);
