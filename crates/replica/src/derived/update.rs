@@ -42,13 +42,11 @@ fn may_have_address(bytes: &[u8]) -> bool {
 
 /// Builds the derived state from the entire store.
 pub fn derive(reader: &Reader) -> Result<Derived, Failure> {
-    let (mut derived, mut relevant) = (Derived::default(), Vec::new());
-    for (known, leaves) in scan_in_parallel(reader)? {
-        let publisher = known.identity.publisher();
-        derived.publishers.insert(publisher, known);
-        relevant.push((publisher, leaves));
+    let mut derived = Derived::default();
+    let (publishers, relevant) = scan_in_parallel(reader)?;
+    for known in publishers {
+        derived.publishers.insert(known.identity.publisher(), known);
     }
-    relevant.sort_by_key(|(publisher, _)| *publisher);
     for (publisher, leaves) in relevant {
         for leaf in leaves {
             let subject = (publisher, leaf.slug().clone());
@@ -67,19 +65,17 @@ pub fn derive(reader: &Reader) -> Result<Derived, Failure> {
     Ok(derived)
 }
 
-/// A publisher, and those of its leaves that affect the derived state.
-type Scanned = (KnownPublisher, Vec<Leaf>);
+/// The leaves that affect the derived state, sorted by publisher.
+type RelevantLeaves = Vec<(PublisherId, Vec<Leaf>)>;
 
 /// Scans all publishers. Runs in parallel, because it delays every command while the node is
 /// stopped.
-fn scan_in_parallel(reader: &Reader) -> Result<Vec<Scanned>, Failure> {
+fn scan_in_parallel(reader: &Reader) -> Result<(Vec<KnownPublisher>, RelevantLeaves), Failure> {
     let publishers = reader.publishers().map_err(read_failure)?;
-    let is_relevant = |bytes: &[u8]| needs_upgrade(bytes) || may_have_address(bytes);
-    let relevant = reader.find_entries(is_relevant).map_err(read_failure)?;
     let next = AtomicUsize::new(0);
-    let work = || -> Result<Vec<Scanned>, Failure> {
+    let work = || -> Result<Vec<KnownPublisher>, Failure> {
         std::iter::from_fn(|| publishers.get(next.fetch_add(1, Ordering::Relaxed)))
-            .filter_map(|publisher| scan(publisher, &relevant, reader).transpose())
+            .filter_map(|publisher| read_publisher(publisher, reader).transpose())
             .collect()
     };
     let threads = thread::available_parallelism().map_or(1, NonZero::get);
@@ -88,22 +84,38 @@ fn scan_in_parallel(reader: &Reader) -> Result<Vec<Scanned>, Failure> {
         // If a thread cannot be spawned, the others do its share.
         let spawn = |_| thread::Builder::new().spawn_scoped(scope, || catch_silently(work));
         let helpers: Vec<_> = (1..threads).flat_map(spawn).collect();
+        // The helpers verify signatures in the meantime.
+        let leaves = relevant_leaves(&publishers, reader)?;
         let mut scanned = work()?;
         for helper in helpers {
             // redb panics on some kinds of damage.
             let result = helper.join().ok().flatten();
             scanned.extend(result.ok_or(ErrorCode::StoreDamaged)??);
         }
-        Ok(scanned)
+        Ok((scanned, leaves))
     })
 }
 
-/// Keeps the leaves whose kind affects the derived state, and those whose entry is in `relevant`.
-fn scan(
+fn relevant_leaves(publishers: &[PublisherId], reader: &Reader) -> Result<RelevantLeaves, Failure> {
+    let is_relevant = |bytes: &[u8]| needs_upgrade(bytes) || may_have_address(bytes);
+    let relevant = reader.find_entries(is_relevant).map_err(read_failure)?;
+    let read = |publisher: &PublisherId| {
+        let mut leaves = reader.leaves(publisher).map_err(read_failure)?;
+        leaves.retain(|leaf| {
+            let is_relevant = |(digest, _)| relevant.contains(&digest);
+            affects_derived(leaf.kind()) || leaf.entry().is_some_and(is_relevant)
+        });
+        leaves.shrink_to_fit();
+        Ok((*publisher, leaves))
+    };
+    publishers.iter().map(read).collect()
+}
+
+/// Reads and verifies a publisher's identity and head.
+fn read_publisher(
     publisher: &PublisherId,
-    relevant: &BTreeSet<Digest>,
     reader: &Reader,
-) -> Result<Option<Scanned>, Failure> {
+) -> Result<Option<KnownPublisher>, Failure> {
     let Some(identity) = reader.identity(publisher).map_err(read_failure)? else {
         return Ok(None);
     };
@@ -130,13 +142,7 @@ fn scan(
     if let Some(conflict) = conflict {
         known.set_conflict(conflict);
     }
-    let mut leaves = reader.leaves(publisher).map_err(read_failure)?;
-    leaves.retain(|leaf| {
-        let is_relevant = |(digest, _)| relevant.contains(&digest);
-        affects_derived(leaf.kind()) || leaf.entry().is_some_and(is_relevant)
-    });
-    leaves.shrink_to_fit();
-    Ok(Some((known, leaves)))
+    Ok(Some(known))
 }
 
 /// Whether entries of this kind affect the derived state.
