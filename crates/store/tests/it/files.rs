@@ -170,7 +170,7 @@ fn rejects_newer_layout() {
 /// Child process of another test. It publishes until it is killed.
 #[test]
 #[ignore = "the child process of another test"]
-fn a_victim_publishes_until_it_is_killed() {
+fn child_publishes_until_killed() {
     let folder = std::path::PathBuf::from(std::env::var_os(CHILD_HOME_VAR).unwrap());
     let mut store = Store::open(&folder.join("store.redb")).unwrap();
     for number in 0_u64.. {
@@ -178,8 +178,9 @@ fn a_victim_publishes_until_it_is_killed() {
             .publish(&mut store, vec![put("kuubu", &number.to_string())])
             .unwrap();
         use std::io::Write;
-        let mut out = std::io::stderr();
-        writeln!(out, "published {} {}", head.seq, head.digest()).unwrap();
+        // A single short write to a pipe is atomic, so the kill cannot truncate the line.
+        let line = format!("published {} {}\n", head.seq, head.digest());
+        std::io::stderr().write_all(line.as_bytes()).unwrap();
     }
 }
 
@@ -200,7 +201,7 @@ fn committed_catalogs_survive_a_killed_process() {
                 "--exact",
                 "--ignored",
                 "--nocapture",
-                "files::a_victim_publishes_until_it_is_killed",
+                "files::child_publishes_until_killed",
             ])
             .env(CHILD_HOME_VAR, home.0.path())
             .stdout(Stdio::null())
