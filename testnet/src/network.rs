@@ -369,16 +369,13 @@ fn log_tail(log: &Path) -> String {
     lines[lines.len().saturating_sub(5)..].join("\n  ")
 }
 
-/// Checks that a node's `status` reports `total` entries.
+/// Checks that a node's `status` reports `total` entries, including its own.
 fn check_entry_count(status: &Value, total: u64) -> Result<(), String> {
     let replica = status["replica"]["entries"].as_u64().unwrap_or_default();
-    let own = status["catalog"]["entries"].as_u64().unwrap_or_default();
-    if replica == total || replica + own == total {
+    if replica == total {
         return Ok(());
     }
-    Err(format!(
-        "expected {total} entries, found {replica} replicated and {own} own"
-    ))
+    Err(format!("expected {total} entries, found {replica}"))
 }
 
 #[cfg(test)]
@@ -387,11 +384,11 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn entry_count_accepts_own_entries_listed_separately() {
+    fn own_entries_do_not_count_twice() {
         let status =
             |replica: u64| json!({"catalog": {"entries": 3}, "replica": {"entries": replica}});
         assert_eq!(check_entry_count(&status(10), 10), Ok(()));
-        assert_eq!(check_entry_count(&status(7), 10), Ok(()));
+        assert!(check_entry_count(&status(7), 10).is_err());
         assert!(check_entry_count(&status(9), 10).is_err_and(|error| error.contains("10 entries")));
     }
 }

@@ -57,15 +57,19 @@ impl<'a> Downloads<'a> {
             victims,
         };
         if let Some(last) = assets.last() {
-            downloads
-                .node()
-                .poll_until(&["show", &downloads.reference(last)], TIMEOUT, |_| {
-                    (last.requests() > 0)
-                        .then_some(())
-                        .ok_or_else(|| "the steward has not fetched the file".to_owned())
-                })?;
+            downloads.wait_for_fetch(last)?;
         }
         Ok(downloads)
+    }
+
+    /// Waits until the first node has requested the asset's file.
+    pub(super) fn wait_for_fetch(&self, asset: &Asset) -> Result<(), Failure> {
+        let show = ["show", &self.reference(asset)];
+        Ok(self.node().poll_until(&show, TIMEOUT, |_| {
+            (asset.requests() > 0)
+                .then_some(())
+                .ok_or_else(|| "the steward has not fetched the file".to_owned())
+        })?)
     }
 
     pub(super) fn node(&self) -> Node {

@@ -15,9 +15,12 @@ use super::stage::{Count, Stage};
 use super::victims::Victims;
 use crate::failure::Failure;
 use crate::measurement::Measurement;
+use crate::wait::retry;
 
 const REQUESTS: usize = 660;
 const HELD: Duration = Duration::from_secs(25);
+/// Timeout for the first warning in the log.
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let mut victims = Victims::found(stage, &[])?;
@@ -38,17 +41,22 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let attackers = listeners.into_iter().cycle().take(2 * REQUESTS);
     let _attackers = stage.attack(attackers.map(|address| hold(address, begun.clone())));
     let mut figures = observe(stage, &victims)?;
-    let log = std::fs::read_to_string(victims.network.testnet.nodes[0].log());
-    let warnings = log
-        .map_err(Failure::AttackerSetup)?
-        .matches("https_requests_limited")
-        .count();
+    let warnings = retry(TIMEOUT, |_| true, || count_warnings(&victims));
     figures.push(Measurement::non_zero(
         "warnings in the log",
-        warnings as u64,
+        warnings.unwrap_or_default(),
     ));
     figures.push(Measurement::non_zero("requests begun", begun.get()));
     Ok(figures)
+}
+
+/// Counts the first node's warnings about refused requests. Fails if there are none.
+fn count_warnings(victims: &Victims) -> std::io::Result<u64> {
+    let log = std::fs::read_to_string(victims.network.testnet.nodes[0].log())?;
+    match log.matches("https_requests_limited").count() {
+        0 => Err(std::io::ErrorKind::NotFound.into()),
+        count => Ok(count as u64),
+    }
 }
 
 /// Forwards each request from `tunnel` to `listener` over a new connection, like nginx.

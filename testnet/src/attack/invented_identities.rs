@@ -3,7 +3,7 @@
 
 use std::time::{Duration, Instant};
 
-use super::foreign::introduction::introduce;
+use super::foreign::introduction::{announce, introduce};
 use super::foreign::{Publisher, Target, Visitor};
 use super::observer::observe;
 use super::stage::{Count, Stage};
@@ -25,6 +25,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let taken = Count::default();
     let attackers =
         stage.attack((0..CONNECTIONS).map(|number| fill(victims.target(0), number, taken.clone())));
+    taken.wait_for(1, TIMEOUT);
     let mut figures = observe(stage, &victims)?;
     drop(attackers);
     figures.push(newcomer_is_seen(stage, &victims, "a newcomer is seen", 1));
@@ -70,7 +71,11 @@ fn newcomer_is_seen(
     );
     let (id, began) = (hex::encode(newcomer.id), Instant::now());
     let _calling = stage.attack([async move {
-        drop(introduce(&target, &Visitor::newcomer(100 + number), 2, &[newcomer]).await)
+        let (visitor, publishers) = (Visitor::newcomer(100 + number), [newcomer]);
+        // Like a real newcomer, stay connected while the node fetches the identity.
+        if let Ok((connection, _)) = announce(&target, &visitor, 2, &publishers).await {
+            connection.closed().await;
+        }
     }]);
     let node = victims.network.node(&victims.network.testnet.nodes[0]);
     let seen = node.poll_until(&["pending", "--all"], TIMEOUT, |pending| {

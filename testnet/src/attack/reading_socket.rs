@@ -23,6 +23,8 @@ const FILE: &str = "foerderprogramme.csv";
 /// A response that takes longer than this is assumed to be a long poll.
 const LONG_POLL_THRESHOLD: Duration = Duration::from_secs(2);
 const FILE_BYTES: usize = 4 << 20;
+/// Timeout for the first request to occupy a slot.
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Starts 700 downloads and reads only the first bytes of each.
 pub(super) fn downloads(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
@@ -80,6 +82,7 @@ fn saturate(
         }
     });
     let _attackers = stage.attack(attackers);
+    sent.wait_for(1, TIMEOUT);
     let mut figures = observe(stage, victims)?;
     figures.push(Measurement::non_zero(what, sent.get()));
     Ok(figures)

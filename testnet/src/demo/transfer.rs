@@ -51,7 +51,9 @@ const ADOPT: [&str; 4] = ["adopt", REFERENCE, "--yes", "--no-input"];
 pub(super) fn run(story: &mut Story) -> Result<String, StepError> {
     let target = tempfile::tempdir().map_err(Failure::at_file(std::env::temp_dir()))?;
     let author = story.network.find(AUTHOR)?;
-    let throttled = indices(story, HOLDERS.iter().chain([&READER]))?;
+    // Any other node could become a steward and deliver everything before the faults are injected.
+    let mut throttled = story.network.all();
+    throttled.retain(|index| *index != author);
     let result = prepare(story, &throttled).and_then(|()| {
         story.network.stop(&[author])?;
         fetch_with_faults(story, &target.path().join(SLUG))

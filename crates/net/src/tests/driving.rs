@@ -335,8 +335,17 @@ async fn rejects_malformed_gossip_messages() {
         })
         .await;
     assert_eq!(reason.code(), "malformed");
-    let points = uelzen.handle.peers().await.unwrap();
-    assert!(points.iter().all(|peer| peer.points < -30.0), "{points:?}");
+    // The other messages may still be in flight.
+    let penalised = async {
+        loop {
+            let peers = uelzen.handle.peers().await.unwrap();
+            if peers.iter().all(|peer| peer.points < -30.0) {
+                return;
+            }
+            tokio::time::sleep(Duration::from_millis(20)).await;
+        }
+    };
+    timeout(PATIENCE, penalised).await.unwrap();
 }
 
 #[tokio::test]

@@ -31,6 +31,28 @@ pub(crate) async fn introduce(
     seq: u64,
     publishers: &[Publisher],
 ) -> io::Result<u64> {
+    let (_connection, requested) = announce(target, visitor, seq, publishers).await?;
+    let all_requested = async {
+        while requested.load(Ordering::Relaxed) < publishers.len() as u64 {
+            sleep(Duration::from_millis(10)).await;
+        }
+        sleep(READ_WITHIN).await;
+    };
+    let _ = timeout(REQUEST_TIMEOUT, all_requested).await;
+    Ok(requested.load(Ordering::Relaxed))
+}
+
+/// Like [`introduce`], but does not wait. Returns the connection and the counter of requests.
+///
+/// # Errors
+///
+/// Fails if the node closes the connection.
+pub(crate) async fn announce(
+    target: &Target,
+    visitor: &Visitor,
+    seq: u64,
+    publishers: &[Publisher],
+) -> io::Result<(Connection, Arc<AtomicU64>)> {
     let heads: Vec<Vec<u8>> = publishers
         .iter()
         .map(|publisher| publisher.head(seq, Some([7; 32]), Summary::empty()))
@@ -42,14 +64,7 @@ pub(crate) async fn introduce(
         .await?
         .publish(Topic::Heads, &heads)
         .await?;
-    let all_requested = async {
-        while requested.load(Ordering::Relaxed) < publishers.len() as u64 {
-            sleep(Duration::from_millis(10)).await;
-        }
-        sleep(READ_WITHIN).await;
-    };
-    let _ = timeout(REQUEST_TIMEOUT, all_requested).await;
-    Ok(requested.load(Ordering::Relaxed))
+    Ok((connection, requested))
 }
 
 /// Returns a request handler that serves the identities of `publishers` and counts the requests.
