@@ -348,7 +348,8 @@ fn full_disk_or_quota_prevents_adoption() {
 #[test]
 #[ignore = "needs user namespaces"]
 fn download_resumes_after_disk_full() {
-    let mut town = town(2, "2MiB");
+    // The rate leaves more than eight seconds for filling the disk during the download.
+    let mut town = town(2, "1MiB");
     town.nodes[1]
         .run(&["config", "set", "assets.free_min", "128KiB"])
         .ok();

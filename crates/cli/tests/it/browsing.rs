@@ -143,7 +143,13 @@ fn browses_the_catalogs() {
         ("--home /nonexistent show ue", ""),
         ("show $(id)/", ""),
     ] {
-        assert_eq!(complete(neighbour, line), candidates, "{line}");
+        // Completion offers nothing if the node takes more than two seconds to respond.
+        let mut offered = String::new();
+        wait_for(line, || {
+            offered = complete(neighbour, line);
+            candidates.is_empty() || !offered.is_empty()
+        });
+        assert_eq!(offered, candidates, "{line}");
     }
 
     let is_paged = |line: &str| {

@@ -35,11 +35,11 @@ fn sighup_reloads_only_valid_settings() {
     fs::write(&file, "[health]\ndisk_free_min = \"a lot\"\n").unwrap();
     node.signal("-HUP");
     wait_check_level(node, port, "settings_refused", 1);
+    // The check reads the file itself, so it can fail before the node has handled the signal.
+    wait_for("the file and line in the log", || {
+        node.log().contains("config.toml:2")
+    });
     assert_check_level(port, "disk_low", 1);
-    assert!(
-        node.log().contains("config.toml:2"),
-        "the log names the file and line"
-    );
 
     fs::write(&file, before).unwrap();
     node.signal("-HUP");
@@ -82,7 +82,8 @@ fn recreates_deleted_sockets() {
     let run = node.home.join("run");
     for gone in [run.join("read.sock"), run.join("control.sock"), run.clone()] {
         if gone.is_dir() {
-            fs::remove_dir_all(&gone).unwrap()
+            // Renaming is atomic. The node could recreate a socket during a recursive deletion.
+            fs::rename(&gone, node.home.join("deleted")).unwrap()
         } else {
             fs::remove_file(&gone).unwrap()
         }
@@ -94,8 +95,10 @@ fn recreates_deleted_sockets() {
     }
     assert_ne!(node.run(&["run"]).code, 0, "the home is still in use");
 
-    fs::remove_dir_all(&run).unwrap();
-    fs::write(&run, "in the way").unwrap();
+    // The node may recreate the folder between the two steps.
+    wait_for("a file in place of the folder", || {
+        fs::remove_dir_all(&run).is_ok() && fs::write(&run, "in the way").is_ok()
+    });
     wait_for("the node to report not ready", || {
         crate::portals::get(port, "/health/ready", &[]).0 == 503
     });

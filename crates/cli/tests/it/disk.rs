@@ -72,8 +72,10 @@ fn full_disk_allows_withdrawal_and_recovers() {
         "replication is paused"
     );
 
-    // Simulate another process using up the space that was freed by deleting the reserve file.
-    fs::remove_file(&reserve).unwrap();
+    // Simulate another process using up the reserve. Deleting the file would free its space for a
+    // moment, in which replication could resume.
+    let taken = uelzen.tmpfs_path("taken");
+    fs::rename(&reserve, &taken).unwrap();
     fill_disk(&filler);
     wait_check_level(uelzen, port, "disk_full", 2);
     withdraw(uelzen, "lotse").fails(40, "disk_full");
@@ -84,6 +86,7 @@ fn full_disk_allows_withdrawal_and_recovers() {
     );
 
     fs::remove_file(&filler).unwrap();
+    fs::remove_file(&taken).unwrap();
     let freed = Instant::now();
     wait_check_level(uelzen, port, "disk_full", 0);
     wait_check_level(uelzen, port, "disk_scarce", 0);

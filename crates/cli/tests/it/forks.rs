@@ -133,7 +133,9 @@ fn clones_converge_while_both_are_running() {
     // If each clone responded to every foreign head by signing a new one, the nodes would never
     // converge on this head.
     let published = uelzen.publish_service("rufbus", "Rufbus");
-    clone.wait_title("uelzen/rufbus", "Rufbus");
+    for node in nodes {
+        node.wait_title("uelzen/rufbus", "Rufbus");
+    }
     for node in nodes {
         assert_eq!(head(node)[1], published["head"]);
     }
