@@ -124,7 +124,9 @@ fn every_field_and_metric_changes() {
 
     let mut elsewhere = Town::unfounded(1);
     let (id, peer) = start_impostor(&town, &mut elsewhere.nodes[0]);
-    node.run(&["trust", &id]).ok();
+    wait_for("the impostor's identity", || {
+        node.run(&["trust", &id]).code == 0
+    });
     let mut wait_members = |field: &str, count: u64| {
         wait_for(field, || seen.sample(node, port)["members"][field] == count);
     };

@@ -36,6 +36,9 @@ fn read_only_home_applies_vouches_and_blocks() {
     let stranger = town.nodes[3].publisher("self");
     let id = stranger["publisher"]["id"].as_str().unwrap();
     for node in &town.nodes[..3] {
+        // Publish the `node` entry now. Otherwise it is signed automatically, possibly between the
+        // two syncs below.
+        node.publish();
         let vouch = ["vouch", id, "--yes", "--no-input"];
         wait_for("the vouch", || node.run(&vouch).code == 0);
     }

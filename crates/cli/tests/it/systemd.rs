@@ -108,15 +108,20 @@ fn watchdog_distinguishes_busy_from_stuck_node() {
             systemd.wait_message("WATCHDOG=1");
         }
 
-        let logged = uelzen.log().len();
+        let mut logged = uelzen.log().len();
         set_failpoint("hang");
-        wait_for("the stuck part to be named", || {
-            let is_named = uelzen.log()[logged..].contains(&format!("part=\"{part}\""));
+        // A part that is starved of CPU time is also reported as stuck. In that case the watchdog
+        // is fed again, and another report follows once the part really hangs.
+        wait_for("silence after the stuck part is named", || {
+            let log = uelzen.log();
             systemd.messages().for_each(drop);
-            is_named
+            if !log[logged..].contains(&format!("part=\"{part}\"")) {
+                return false;
+            }
+            logged = log.len();
+            std::thread::sleep(Duration::from_millis(600));
+            systemd.messages().all(|message| message != "WATCHDOG=1")
         });
-        std::thread::sleep(Duration::from_millis(600));
-        assert!(systemd.messages().all(|message| message != "WATCHDOG=1"));
         uelzen.kill();
         publish.wait().unwrap();
     }

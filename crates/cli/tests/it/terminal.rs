@@ -12,7 +12,8 @@ use crate::town::wrap_command;
 /// The master side of the pseudo-terminal.
 pub(crate) struct Terminal {
     master: File,
-    buffered: String,
+    /// Raw bytes, because a read can end inside a character.
+    buffered: Vec<u8>,
 }
 
 impl Terminal {
@@ -52,7 +53,7 @@ impl Terminal {
         (
             Self {
                 master: master.into(),
-                buffered: String::new(),
+                buffered: Vec::new(),
             },
             child,
         )
@@ -63,16 +64,20 @@ impl Terminal {
     pub(crate) fn read_until(&mut self, text: &str) -> String {
         let mut chunk = [0; 1024];
         loop {
-            if let Some(at) = self.buffered.find(text) {
+            let mut windows = self.buffered.windows(text.len());
+            if let Some(at) = windows.position(|bytes| bytes == text.as_bytes()) {
                 let rest = self.buffered.split_off(at + text.len());
-                return std::mem::replace(&mut self.buffered, rest);
+                let output = std::mem::replace(&mut self.buffered, rest);
+                return String::from_utf8_lossy(&output).into_owned();
             }
-            let count = self
-                .master
-                .read(&mut chunk)
-                .unwrap_or_else(|error| panic!("{error}, without {text:?}: {}", self.buffered));
-            self.buffered
-                .push_str(&String::from_utf8_lossy(&chunk[..count]));
+            let count = match self.master.read(&mut chunk) {
+                Ok(count) => count,
+                Err(error) => {
+                    let output = String::from_utf8_lossy(&self.buffered);
+                    panic!("{error}, without {text:?}: {output}")
+                }
+            };
+            self.buffered.extend_from_slice(&chunk[..count]);
         }
     }
 
