@@ -27,6 +27,7 @@ error-usage-personal_text = „{ $value }“ sieht nach einem Namen oder einer T
 error-usage-vouch_digits = Die Prüfziffern gehören nicht zu dieser Identität. Bitte vergleichen Sie sie noch einmal am Telefon. Weichen sie weiterhin ab, bürgen Sie nicht.
 warning-draft_kept = Die IT hat unveröffentlichte Änderungen an diesem Eintrag (Entwurf { $where }). Sie bleiben erhalten, werden aber nicht veröffentlicht. Bitte informieren Sie die IT.
 problem-table_edited = „{ $name }“ wurde übersprungen, weil die IT dazu einen Entwurf hat, der vom veröffentlichten Eintrag abweicht
+warning-proposal_damaged = Der Vorschlag { $where } ist nicht lesbar und fehlt in der Liste. Siehe: kreisnetz status
 check-proposal_damaged = diese Vorschläge sind nicht lesbar und fehlen in den Listen: { $files }
 check-proposal_damaged-hint = Eigentümer und Rechte prüfen; sonst die Datei aus einer Sicherung wiederherstellen oder samt dem gleichnamigen Ordner löschen
 help-check-proposal_damaged = Jeder Vorschlag aus dem Browser ist eine Datei im Ordner proposals. Eine davon ist beschädigt oder für den Knoten nicht lesbar. Die übrigen Vorschläge sind nicht betroffen.

@@ -27,6 +27,7 @@ error-usage-personal_text = "{ $value }" looks like a name or a telephone number
 error-usage-vouch_digits = The check digits do not belong to this identity. Please compare them again by telephone. If they still differ, do not vouch.
 warning-draft_kept = The IT department has unpublished changes to this entry (draft { $where }). They are kept, but not published. Please let the IT department know.
 problem-table_edited = "{ $name }" was skipped, because the IT department has a draft of it that differs from the published entry
+warning-proposal_damaged = The proposal { $where } cannot be read and is not listed. See: kreisnetz status
 check-proposal_damaged = these proposals cannot be read and are missing from the lists: { $files }
 check-proposal_damaged-hint = check owner and permissions; otherwise restore the file from a backup, or delete it together with the folder of the same name
 help-check-proposal_damaged = Each proposal from the browser is a file in the folder proposals. One of them is damaged, or the node may not read it. The other proposals are not affected.

@@ -50,15 +50,16 @@ pub fn list(workspace: &DraftsFolder<'_>) -> Result<ApiResponse<DraftListData>, 
         Err(failure) if failure.code() == ErrorCode::StoreDamaged => return Err(failure),
         found => found.unwrap_or_else(|_| items(None)),
     };
+    let proposals = kreisnetz_home::proposals::list(workspace.loaded.home());
     let data = DraftListData {
         items,
-        proposals: kreisnetz_home::proposals::list(workspace.loaded.home()).waiting,
+        proposals: proposals.waiting,
     };
-    Ok(ApiResponse::new(
-        data,
-        moment_of(workspace.clock.now()),
-        Source::Store,
-    ))
+    let mut response = ApiResponse::new(data, moment_of(workspace.clock.now()), Source::Store);
+    for path in proposals.damaged {
+        response = response.warn("proposal_damaged", Some(path.display().to_string()));
+    }
+    Ok(response)
 }
 
 fn item(file: &DraftFile, context: Option<&DraftContext>, errors: u64, warnings: u64) -> DraftItem {

@@ -60,8 +60,6 @@ fn unreadable_files_are_errors() {
     node.publish();
     node.write_draft("raeume", &service("Räume"));
     let backups = town.folder();
-    fs::create_dir(node.home.join("proposals")).unwrap();
-    fs::write(node.home.join("proposals/0123456789abcdef.json"), "{}").unwrap();
     for (path, mode, args) in [
         ("drafts", 0o400, &["draft", "lint"][..]),
         (
@@ -69,7 +67,6 @@ fn unreadable_files_are_errors() {
             0o400,
             &["backup", "create", backups.to_str().unwrap()],
         ),
-        ("proposals/0123456789abcdef.json", 0o000, &["draft", "list"]),
     ] {
         let set_mode = |mode| {
             fs::set_permissions(node.home.join(path), Permissions::from_mode(mode)).unwrap();
@@ -82,6 +79,16 @@ fn unreadable_files_are_errors() {
             "{args:?}: {output:?}"
         );
     }
+
+    // A damaged proposal is reported, but does not hide the drafts.
+    let proposal = "proposals/0123456789abcdef.json";
+    fs::create_dir(node.home.join("proposals")).unwrap();
+    fs::write(node.home.join(proposal), "{}").unwrap();
+    let output = node.run(&["draft", "list"]);
+    assert!(
+        output.stdout.contains("raeume") && output.stderr.contains(proposal),
+        "{output:?}"
+    );
 }
 
 #[test]

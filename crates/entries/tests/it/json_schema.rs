@@ -118,7 +118,7 @@ mirror = { source = "Developers Italia", as_of = 2026-03-01, delisted = "Nein" }
 "#;
     let lenient = [
         mirror.to_owned(),
-        set(ASSET, "kind", r#""BAUSTEIN""#),
+        set(ASSET, "kind", r#""LÖSUNG""#),
         set(ASSET, "state", r#"" In Betrieb""#),
         set(
             ASSET,
@@ -173,12 +173,12 @@ fn taplo_rejects_invalid_drafts() {
             "'bis' was unexpected",
         ),
         (
-            edit(ASSET, "licence", None),
-            r#""licence" is a required property"#,
+            edit(ASSET, "type", None),
+            r#""type" is a required property"#,
         ),
         (
-            edit(ASSET, "version", None),
-            r#""version" is a required property"#,
+            edit(ADOPTION, "confirmed_on", None),
+            r#""confirmed_on" is a required property"#,
         ),
         (
             set(ASSET, "successor", r#""neu-2""#),

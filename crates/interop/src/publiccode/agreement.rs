@@ -85,24 +85,21 @@ fn facts_match(entry: &Entry, asset: &AssetView<'_>, imported: &Draft) -> bool {
 }
 
 fn software_matches(asset: &AssetView<'_>, imported: &Software) -> bool {
-    let Some(software) = asset.software() else {
-        return false;
-    };
+    let software = asset.software();
     let lists = [
         ("platforms", &imported.platforms),
         ("categories", &imported.categories),
         ("languages", &imported.languages),
         ("depends_on", &imported.depends_on),
     ];
-    absent_or_equal(imported.kind, software.text("type"))
-        && absent_or_equal(
-            imported.localisation_ready,
-            software
-                .get("localisation_ready")
-                .and_then(|ready| ready.as_bool()),
-        )
+    let kind = software.and_then(|software| software.text("type"));
+    let is_localisable =
+        software.and_then(|software| software.get("localisation_ready")?.as_bool());
+    absent_or_equal(imported.kind, kind)
+        && absent_or_equal(imported.localisation_ready, is_localisable)
         && lists.iter().all(|(key, imported)| {
-            imported.is_empty() || software.texts(key).eq(imported.iter().map(String::as_str))
+            let texts = imported.iter().map(String::as_str);
+            imported.is_empty() || software.is_some_and(|software| software.texts(key).eq(texts))
         })
 }
 

@@ -1,7 +1,7 @@
 //! Renders a draft as TOML, in schema order.
 //!
-//! Each missing field is written as a comment that lists the allowed values. This lets `lint`
-//! report the field, and avoids publishing made-up defaults.
+//! Each missing field is written as a comment that lists the allowed values. This avoids publishing
+//! made-up defaults.
 
 use kreisnetz_entries::text;
 use toml_edit::{Array, Formatted, InlineTable, Value};
@@ -9,7 +9,7 @@ use toml_edit::{Array, Formatted, InlineTable, Value};
 use super::draft::{Draft, File, Link, Maintenance, Software};
 use super::language::{Language, Translations};
 
-/// A required field that could not be imported.
+/// A required or recommended field that could not be imported.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Missing {
     /// Path of the field, such as `privacy` or `software.type`.

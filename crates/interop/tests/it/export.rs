@@ -260,6 +260,15 @@ fn fails_without_required_values() {
         export(&entry(&invalid_language), &export_context(&[])).unwrap_err(),
         ExportError::NoLanguage
     );
+    for (line, error) in [
+        ("description", ExportError::NoDescription),
+        ("licence", ExportError::Missing("licence")),
+        ("maintenance", ExportError::Missing("maintenance")),
+        ("platforms", ExportError::Missing("software.platforms")),
+    ] {
+        let exported = export(&entry(&without(line)), &export_context(&[]));
+        assert_eq!(exported, Err(error));
+    }
 }
 
 #[test]

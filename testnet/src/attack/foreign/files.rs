@@ -33,6 +33,7 @@ pub(crate) struct Asset {
     /// The SHA-256 hash that the manifest states for the file.
     pub(crate) sha256: Id,
     pub(crate) licence: &'static str,
+    pub(crate) summary: &'static str,
     /// Whether the manifest has unknown fields.
     pub(crate) is_extended: bool,
     /// Number of requests for the file, shared between clones.
@@ -46,6 +47,7 @@ impl Asset {
             slug,
             sha256: cbor::sha256(slug.as_bytes()),
             licence: "CC0-1.0",
+            summary: "Erträge und Aufwendungen als Tabelle.",
             is_extended: false,
             requests: Arc::default(),
         }
@@ -154,7 +156,7 @@ impl Asset {
             "asset",
             self.slug,
             [
-                ("summary", german("Erträge und Aufwendungen als Tabelle.")),
+                ("summary", german(self.summary)),
                 (
                     "description",
                     german(&"Die Tabelle nennt Erträge und Aufwendungen. ".repeat(4)),
