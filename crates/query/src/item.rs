@@ -91,8 +91,14 @@ impl QueryView {
             .derived
             .publisher(&provider)
             .map_or_else(|| provider.to_string(), |known| known.name().to_string());
+        let was_operated = adoption.dates().any(|(stage, _)| stage == "operation");
+        let stage = match adoption.stage() {
+            "ended" if !was_operated => "dropped",
+            stage => stage,
+        };
         let names = args![
             "title" => &name,
+            "stage" => stage,
             "provider" => provider,
             "adopter" => found.known.name().to_string(),
         ];

@@ -135,7 +135,7 @@ async function submitAndApprove (button = 'Freigeben und veröffentlichen') {
   await anna.press('Zur Freigabe einreichen')
   await bernd.page.goto('/edit/')
   await bernd.press(TITLE, button)
-  await bernd.sees('ist veröffentlicht')
+  await bernd.sees(button === 'Jetzt zurückziehen' ? 'ist zurückgezogen' : 'ist veröffentlicht')
 }
 
 async function publish () {
@@ -155,7 +155,8 @@ async function offerSolution () {
   await anna.fill({
     Kurzbeschreibung: 'Bürgerinnen und Bürger buchen ihren Termin selbst.',
     'Art der Lösung': 'Software',
-    'Wie weit': 'Fertig und im Einsatz'
+    'Wie weit': 'Fertig und im Einsatz',
+    Version: '1.0'
   })
   await anna.tick('Mobilität und Verkehr')
   await anna.page.getByLabel('Dateien auswählen').setInputFiles([
@@ -181,7 +182,7 @@ async function offerSolution () {
   await anna.sees('Bitte die Kosten ergänzen.')
   await anna.press('Angaben ändern')
   await anna.unfold('Weitere Angaben')
-  await anna.fill({ Wofür: 'Einrichtung', 'Wie oft': 'Einmalig', Betrag: '4.800,50', Version: '1.0', 'Art der Software': 'Webanwendung' })
+  await anna.fill({ Wofür: 'Einrichtung', 'Wie oft': 'Einmalig', Betrag: '4.800,50', 'Art der Software': 'Webanwendung' })
   await anna.press('Weiter zur Vorschau')
   await anna.sees('4.800,50 €')
   await submitAndApprove()
@@ -217,11 +218,13 @@ async function adopt (entry) {
   await clara.tick('Interesse')
   await clara.press('Weiter zur Vorschau')
   await publish()
+  await clara.press(TITLE)
+  await clara.sees('interessiert sich für')
 
   await clara.page.goto(entry)
   await clara.press('Unsere Nutzung ändern')
   await clara.tick('Betrieb')
-  await clara.fill({ 'Wer betreibt': 'Eigenbetrieb', Wofür: 'Server', 'Wie oft': 'Je Jahr', Betrag: '1.200', Erfahrungen: 'Die Umstellung gelang in zwei Wochen.' })
+  await clara.fill({ 'Wer betreibt': 'Wir selbst', Wofür: 'Server', 'Wie oft': 'Jährlich', Betrag: '1.200', Erfahrungen: 'Die Umstellung gelang in zwei Wochen.' })
   await clara.press('Kostenposition hinzufügen')
   await clara.check('use')
   await clara.press('Weiter zur Vorschau')
@@ -248,6 +251,7 @@ async function releaseAndRecall (entry) {
   await anna.press('Weiter zur Vorschau')
   await anna.check('recall-preview')
   await submitAndApprove()
+  await bernd.sees('Der Rückruf ist veröffentlicht')
   await clara.awaits('/new', 'Fremde Termine sind einsehbar.')
   await clara.sees(`Uelzen hat „${TITLE}“`)
   await anna.page.goto(entry)
@@ -286,7 +290,7 @@ async function remainingTasks (entry) {
   await bernd.sees('zurückgegeben von bernd', 'eingereicht von anna')
   await bernd.check('log')
 
-  await clara.press('Beitragen', 'Hilfe suchen')
+  await clara.press('Beitragen', 'um Hilfe bitten')
   await clara.fill({ Titel: 'Wohngeldantrag online', 'Was brauchen wir': 'Einen Antrag ohne Papier.' })
   await clara.tick('Soziales und Integration', 'Fertige Lösung', 'Beratung')
   await clara.check('need')

@@ -21,9 +21,11 @@ paper-unconfirmed = unbestätigt
 paper-once = Einmalig
 paper-year = Im Jahr
 paper-five-years = In fünf Jahren
-paper-costs-note = Kosten { $basis }. Festpreise anderer Kreise sind unverändert übernommen. Fünf Jahre: die genannten einmaligen und fünfmal die jährlichen Kosten, gerundet. Jeder Kreis zählt einmal, auch ehemalige Nutzer; der Anbieter zählt mit, solange weniger als drei Kreise Kosten nennen.
+paper-costs-note = Kosten { $basis }. Fünf Jahre: die genannten einmaligen und fünfmal die jährlichen Kosten, gerundet.
+paper-costs-counties = Festpreise anderer Kreise sind unverändert übernommen. Jeder Kreis zählt einmal, auch ehemalige Nutzer; der Anbieter zählt mit, solange weniger als drei Kreise Kosten nennen.
+paper-effort = eigener Aufwand: { $value }
 paper-experience = Erfahrungen anderer Kreise
-paper-no-experience = Zu { $names } liegen im Netz keine Erfahrungsberichte anderer Kreise vor.
+paper-no-experience = Zu { $names } liegen in kreisnetz keine Erfahrungsberichte anderer Kreise vor.
 paper-more-ended =
     { $count ->
         [one] Ein weiterer Kreis hat
@@ -52,15 +54,15 @@ paper-more-sources =
     } zu { $name }
 paper-report = { $ref } vom { $day }, Prüfsumme { $digest }
 
-open-none = Aus den Angaben im Netz ergeben sich keine offenen Punkte; sie sind nicht geprüft.
+open-none = Aus den Angaben in kreisnetz ergeben sich keine offenen Punkte; sie sind nicht geprüft.
 open-recalled = Vor einem Beschluss ist zu klären, ob der Rückruf die vorgesehene Version betrifft.
 open-discontinued = Der Anbieter führt die Lösung derzeit nicht fort.
 open-mirrored = Die Angaben stammen aus einem öffentlichen Verzeichnis; der Hersteller hat sie nicht signiert.
-open-silent = Der Anbieter ist seit dem { $day } im Netz inaktiv; die Wartung ist zu klären.
+open-silent = Der Anbieter ist seit dem { $day } in kreisnetz inaktiv; die Wartung ist zu klären.
 open-unchanged = Die Angaben sind seit dem { $day } unverändert und beim Anbieter zu bestätigen.
 open-expired = Die Frist ist abgelaufen.
 open-unfinished = Die Lösung ist noch nicht fertig.
-open-unused = Kein anderer Kreis meldet derzeit den Betrieb.
+open-unused = Eine laufende Nachnutzung durch andere Kreise ist nicht gemeldet.
 open-costs-unknown = Die Kosten sind beim Anbieter zu erfragen.
 open-costs-incomplete = Die Kosten sind nicht vollständig belegt.
 open-costs-estimated = Die Kosten enthalten Schätzungen; ein Angebot ist einzuholen.

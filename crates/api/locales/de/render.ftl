@@ -301,7 +301,14 @@ warning-draft_set_aside = Der Entwurf und seine Dateien liegen jetzt in { $where
 warning-draft_not_set_aside = Der Eintrag ist zurückgezogen, aber sein Entwurf ließ sich nicht verschieben. Bitte löschen Sie ihn mit seinen Dateien selbst: { $where }
 withdrawal-blocked = gesperrt
 adoption-title = { $title } in { $adopter }
-adoption-summary = Nachnutzung von { $title } aus { $provider } durch { $adopter }.
+adoption-summary =
+    { $stage ->
+        [interest] { $adopter } interessiert sich für { $title } aus { $provider }.
+        [alignment] { $adopter } stimmt sich mit { $provider } über { $title } ab.
+        [ended] { $adopter } hat die Nachnutzung von { $title } aus { $provider } beendet.
+        [dropped] { $adopter } hat das Vorhaben mit { $title } aus { $provider } beendet.
+       *[other] Nachnutzung von { $title } aus { $provider } durch { $adopter }.
+    }
 adopt-next = Weiter: kreisnetz nachnutzungen
 file-written = { $path }, { $size }: geprüft und nach { $to } geschrieben
 file-next = Weiter: kreisnetz nachnutzen { $ref }

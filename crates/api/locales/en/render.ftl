@@ -311,7 +311,14 @@ warning-draft_set_aside = the draft and its files are now in { $where } and will
 warning-draft_not_set_aside = the entry is withdrawn, but its draft could not be moved; delete it and its files yourself: { $where }
 withdrawal-blocked = blocked
 adoption-title = { $title } in { $adopter }
-adoption-summary = Adoption of { $title } from { $provider } by { $adopter }.
+adoption-summary =
+    { $stage ->
+        [interest] { $adopter } is interested in { $title } from { $provider }.
+        [alignment] { $adopter } is discussing { $title } with { $provider }.
+        [ended] { $adopter } no longer uses { $title } from { $provider }.
+        [dropped] { $adopter } has ended its project with { $title } from { $provider }.
+       *[other] Adoption of { $title } from { $provider } by { $adopter }.
+    }
 adopt-next = Next: kreisnetz adoptions
 file-written = { $path }, { $size }: verified and written to { $to }
 file-next = Next: kreisnetz adopt { $ref }

@@ -279,13 +279,17 @@ fn overview(language: Language, solutions: &[(&str, &ShowData)]) -> Vec<Block> {
         let remarks = costs::remarks(language, &solution.costs).into_iter();
         remarks.map(move |remark| Block::Note(format!("{name}: {remark}.")))
     });
+    let basis = args!["basis" => costs::basis(language, population)];
+    let has_adopters =
+        (solutions.iter()).any(|(_, solution)| solution.all_adopters().next().is_some());
+    let notes = [
+        Some(language.text("paper-costs-note", &basis)),
+        has_adopters.then(|| language.say("paper-costs-counties")),
+    ];
     let mut blocks = vec![
         Block::List(summaries.collect()),
         Block::Table(headings.map(|key| language.say(key)).into(), rows.collect()),
-        Block::Note(language.text(
-            "paper-costs-note",
-            &args!["basis" => costs::basis(language, population)],
-        )),
+        Block::Note(join_nonempty(notes, " ")),
     ];
     blocks.extend(remarks);
     blocks
@@ -360,7 +364,12 @@ fn row(language: Language, name: &str, solution: &ShowData) -> Vec<TableCell> {
         money(
             missing_key("one-off"),
             summary.once,
-            summary.effort_days.map(|days| costs::days(language, days)),
+            summary.effort_days.map(|days| {
+                language.text(
+                    "paper-effort",
+                    &args!["value" => costs::days(language, days)],
+                )
+            }),
         ),
         money(
             missing_key("per-year"),

@@ -393,7 +393,7 @@ fn paper_lists_former_adopters_questions_and_sources() {
                 "Grenzen: Zwei Kreise.",
                 "Lörrach, beendet am 01.01.2026, aus Kostengründen.",
                 "kuubu: Die Kosten sind nicht vollständig belegt",
-                "Hilfe im Alltag: Kein anderer Kreis meldet",
+                "Hilfe im Alltag: Eine laufende Nachnutzung",
                 "Alle Lösungen: Zur vorgeschriebenen Barrierefreiheit",
                 "personenbezogene Daten",
                 "[kuubu / Hilfe im Alltag]",

@@ -29,9 +29,9 @@ const LICENCES: [(&str, &str); 11] = [
     ("CC-BY-SA-4.0", "share-alike"),
     ("CC0-1.0", "free"),
     ("EUPL-1.2", "software"),
-    ("AGPL-3.0-or-later", "software"),
-    ("Apache-2.0", "software"),
-    ("MIT", "software"),
+    ("AGPL-3.0-or-later", "other-software"),
+    ("Apache-2.0", "other-software"),
+    ("MIT", "other-software"),
     ("DL-DE-BY-2.0", "data"),
     ("DL-DE-ZERO-2.0", "data"),
     (PROPRIETARY, "proprietary"),
@@ -156,6 +156,9 @@ impl<'a> Builder<'a> {
                 Presence::OnlyWhen(when) | Presence::ExactlyWhen(when) => {
                     let value = when.any_of.first().copied().unwrap_or_default();
                     control.class = format!("{} if-{value}", control.class);
+                    if marks_optional && matches!(field.presence, Presence::OnlyWhen(_)) {
+                        control.label = self.wording.ui.fill("edit-optional", &control.label);
+                    }
                 }
                 // Feedback needs these fields unless it is a reply.
                 Presence::Optional if self.wording.form == "feedback" => {}

@@ -228,6 +228,9 @@ fn pointers(editor: &Editor<'_>, proposal: &Proposal, is_recalled: bool) -> Vec<
         Action::New { kind } if kind == Kind::Asset.name() => {
             pointers.push(pointer("service", ui.to("/edit/new/service")));
         }
+        Action::New { kind } if kind == Kind::SupportRequest.name() => {
+            pointers.push(pointer("search", ui.to("/")));
+        }
         Action::Recall { slug } if is_recalled => {
             pointers.push(pointer("all-clear", task(slug, "all-clear")));
         }

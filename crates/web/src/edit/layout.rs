@@ -24,7 +24,15 @@ const INTERNAL: &[&str] = &[
 ];
 
 /// The fields that follow the texts in the first part of the form for an asset.
-const SOLUTION: &[&str] = &["type", "state", "successor", "topics", "files", "licence"];
+const SOLUTION: &[&str] = &[
+    "type",
+    "state",
+    "successor",
+    "version",
+    "topics",
+    "files",
+    "licence",
+];
 
 /// The first part of the form for an adoption, in order.
 const ADOPTION: &[&str] = &[

@@ -19,7 +19,6 @@ use crate::ui::Ui;
 
 /// Maximum number of proposals on the start page.
 const LISTED_MAX: usize = 20;
-const RESULTS: [&str; 4] = ["published", "submitted", "returned", "discarded"];
 
 #[derive(Template)]
 #[template(path = "edit/start.html")]
@@ -84,12 +83,12 @@ pub(super) fn start(editor: &Editor<'_>) -> Result<Outcome, Failure> {
     proposals.retain(|it| is_waiting(it) || it.editors.contains(&user.name));
     proposals.sort_by_key(|it| !is_waiting(it));
     proposals.truncate(LISTED_MAX);
-    let done = ui.parameter("done").filter(|done| RESULTS.contains(done));
+    let done = ui.parameter("done");
     let published = ui.all("ref").into_iter();
     let page = Start {
         ui,
         user: editor.user_name(),
-        done: done.map(|done| ui.say(&format!("edit-done-{done}"))),
+        done: done.and_then(|done| wording::optional(ui, &format!("edit-done-{done}"))),
         published: published
             .filter_map(|entry| published_link(ui, &entry))
             .collect(),

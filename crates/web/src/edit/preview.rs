@@ -100,7 +100,17 @@ pub(super) fn decide(editor: &Editor<'_>, id: &str, form: &Submission) -> Result
     };
     let none = |()| Vec::new();
     let (done, result) = match input::text(form, "_op") {
-        "approve" => ("published", desk.approve(id, input::text(form, "digest"))),
+        "approve" => {
+            let done = match desk.load(id).map(|proposal| proposal.summary.action) {
+                Ok(Action::New { .. }) => "created",
+                Ok(Action::Change { .. }) if editor.is_release() => "released",
+                Ok(Action::Use { .. }) => "reported",
+                Ok(Action::Recall { .. }) => "recalled",
+                Ok(Action::Withdraw { .. }) => "withdrawn",
+                _ => "published",
+            };
+            (done, desk.approve(id, input::text(form, "digest")))
+        }
         "submit" => ("submitted", desk.submit(id).map(none)),
         "return" if comment.is_empty() => return refuse(422, ui.say("edit-comment-missing")),
         "return" => ("returned", desk.send_back(id, comment).map(none)),

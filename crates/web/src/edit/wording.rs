@@ -127,7 +127,8 @@ impl Wording<'_> {
     }
 }
 
-fn optional(ui: &Ui<'_>, key: &str) -> Option<String> {
+/// Returns the message `key`, or `None` if there is no such message.
+pub(super) fn optional(ui: &Ui<'_>, key: &str) -> Option<String> {
     ui.language.try_text(key, &Args::default())
 }
 

@@ -213,16 +213,20 @@ pub(super) fn cost_table(ui: &Ui<'_>, data: &ShowData) -> Table {
         let days = reported
             .effort_days
             .map(|days| ui.text("web-days", &args!["range" => days, "count" => days]));
+        let recurring = |amount: Option<Amount>| match amount {
+            None if !reported.unit_prices.is_empty() => ui.heading("paper-by-unit"),
+            _ => money(amount),
+        };
         let cells = vec![
             Cell::new(line(&publisher.name)).note(join_nonempty(
                 [role, costs::unit_prices(language, &reported.unit_prices)],
                 "; ",
             )),
             money(reported.once),
-            money(reported.year),
+            recurring(reported.year),
             days.map_or_else(|| money(None), Cell::new),
             reported.five_years.map_or_else(
-                || money(None),
+                || recurring(None),
                 |sum| money(Some(sum)).share(sum.cents.min(highest), highest),
             ),
         ];
