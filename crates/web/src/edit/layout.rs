@@ -24,15 +24,7 @@ const INTERNAL: &[&str] = &[
 ];
 
 /// The fields that follow the texts in the first part of the form for an asset.
-const SOLUTION: &[&str] = &[
-    "type",
-    "state",
-    "successor",
-    "version",
-    "topics",
-    "files",
-    "licence",
-];
+const SOLUTION: &[&str] = &["type", "state", "successor", "version", "topics", "files"];
 
 /// The first part of the form for an adoption, in order.
 const ADOPTION: &[&str] = &[
@@ -135,6 +127,13 @@ impl Layout {
             first.extend(take(&mut more, &["description"]));
         }
         first.extend(take(&mut more, SOLUTION));
+        // Few authors know the licence when they first offer a solution.
+        let licence = take(&mut more, &["licence"]);
+        if is_new {
+            more = [licence, more].concat();
+        } else {
+            first.extend(licence);
+        }
         Self {
             form: Kind::Asset.name(),
             first,
