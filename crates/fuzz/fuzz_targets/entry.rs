@@ -1,6 +1,7 @@
 //! Fuzzes entry parsing, validation, and the accessors used by search and export.
 #![no_main]
 
+use kreisnetz_entries::Vouch;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_interop::publiccode::export::{ExportContext, export};
@@ -30,7 +31,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
         entry.feedback(),
         entry.pilot(),
         entry.service(),
-        entry.vouch(),
+        Vouch::from_entry(&entry),
     );
     if let Some(node) = entry.node() {
         node.nodes()
