@@ -15,7 +15,7 @@ PARTS = re.compile(
 )
 PLACEHOLDERS = {
     "REF REF": "coesfeld/kuubu celle/kuubu", "REF…": "coesfeld/kuubu", "REF": "coesfeld/kuubu",
-    "COMMAND": "search", "COUNTY": "coesfeld", "LOGIN": ADMIN, "WORD": "ehrenamt",
+    "COMMAND": "search", "COUNTY": "coesfeld", "LOGIN": ADMIN, "WORD": "ehrenamt", "WORDS": "ehrenamt",
 }
 # Sentences name these commands without asking the administrator to run them.
 MENTIONED = {"sudo kreisnetz connect INVITATION"}

@@ -2,6 +2,7 @@
 
 import time
 from contextlib import contextmanager
+from datetime import date, timedelta
 from pathlib import Path
 from unittest.mock import patch
 
@@ -25,6 +26,23 @@ def publishes():
     sh(f"""sed -i 's/^title = .*/title = "{title}"/' {HOME}/drafts/kuubu.toml""")
     expect("success", "kreisnetz publish kuubu --yes; echo success")
     expect(title, f"{founder('celle')} show uelzen/kuubu")
+
+
+def support_request(name):
+    """Publishes an open request as a founder, and returns its reference."""
+    Path(f"/srv/{name}/home/drafts/anfrage-{name}.toml").write_text(f"""
+        kind = "support-request"
+        title = "Abfallkalender für {name}"
+        summary = "Wir suchen einen Abfallkalender als App."
+        topics = ["environment"]
+        state = "open"
+        forms = ["advice"]
+        need = "Ein Gespräch mit einem Kreis, der einen hat."
+        deadline = {date.today() + timedelta(days=30)}
+    """)
+    sh(f"{founder(name)} publish anfrage-{name}")
+    expect("Abfallkalender", f"kreisnetz show {name}/anfrage-{name}")
+    return f"{name}/anfrage-{name}"
 
 
 @contextmanager
@@ -141,8 +159,24 @@ def several_counties(text):
 def everyday(text):
     text.run(until="draft new", SLUG="termine")
     sh(f"sed '/^files = /,/^]/d' {HOME}/drafts/kuubu.toml >{HOME}/drafts/termine.toml")
-    text.run(DIR="/tmp/adopted", FILE="kuubu")
+    text.run(DIR="/tmp/adopted", FILE="kuubu", REQUEST=support_request("coesfeld"))
     sh("cd /tmp/adopted; sha256sum --check SHA256SUMS")
+
+
+@section("Importing your inventory")
+def inventory(text):
+    sh("kreisnetz adopt https://aktenplan.example.org --title Aktenplan --yes")
+    text.run(NAME="aktenplan")
+
+
+@section("One solution, one hit")
+def one_solution(text):
+    text.run(NAME="kuubu")
+
+
+@section("Support requests")
+def support_requests(text):
+    text.run(REQUEST=support_request("goslar"))
 
 
 @section("nginx", "Apache")
