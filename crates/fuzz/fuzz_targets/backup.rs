@@ -5,18 +5,18 @@ use std::collections::BTreeMap;
 use std::io::Write;
 use std::sync::LazyLock;
 
-use kreisnetz_admin::backup::{BackupRequest, perform};
+use kreisnetz_admin::backup::{BackupRequest, run};
 use kreisnetz_home::config::{HomeLocation, LoadedConfig, Sources, load};
 use tempfile::{NamedTempFile, TempDir, tempdir};
 
 static HOME: LazyLock<(TempDir, LoadedConfig)> = LazyLock::new(|| {
     let folder = tempdir().expect("a folder");
-    let place = HomeLocation {
+    let location = HomeLocation {
         home: folder.path().to_owned(),
-        named: true,
+        explicit: true,
     };
     let loaded = load(Sources {
-        place,
+        location,
         system: folder.path().join("etc"),
         variables: BTreeMap::new(),
     })
@@ -27,7 +27,7 @@ static HOME: LazyLock<(TempDir, LoadedConfig)> = LazyLock::new(|| {
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let mut file = NamedTempFile::new_in(HOME.0.path()).expect("a file");
     file.write_all(bytes).expect("room on the disk");
-    let _ = perform(
+    let _ = run(
         &HOME.1,
         BackupRequest::Verify {
             file: file.path().to_owned(),

@@ -5,11 +5,11 @@ use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, anyhow};
-use kreisnetz_admin::backup::{BackupRequest, perform};
+use kreisnetz_admin::backup::{BackupRequest, run};
 use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::{Moment, SearchRequest};
 use kreisnetz_bundle::Writer;
-use kreisnetz_catalog::{Chain, Conflict, Evidence, Leaf, Proof, Ranked, Since, Terms, Trustee};
+use kreisnetz_catalog::{Chain, Conflict, Leaf, Proof, ProofInput, Ranked, Since, Terms, Trustee};
 use kreisnetz_entries::draft::{Draft, Resolved};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_fuzz::{Author, founder};
@@ -117,7 +117,7 @@ fn main() -> Result<()> {
         .and_then(Leaf::entry)
         .context("an entry")?;
     let live = uelzen.entries.get(&leaf.0).map(Vec::as_slice);
-    let evidence = Evidence {
+    let evidence = ProofInput {
         head: &newest,
         identity: uelzen.identity(),
         leaves: &uelzen.leaves,
@@ -129,7 +129,7 @@ fn main() -> Result<()> {
 
     let mut bundle = Vec::new();
     let mut writer = Writer::new(&mut bundle, network())?;
-    writer.catalog(
+    writer.write_catalog(
         uelzen.identity(),
         &newest,
         &uelzen.leaves,
@@ -237,12 +237,12 @@ fn backup(bundle: &[u8]) -> Result<Vec<u8>> {
         folder.path().join("kuubu.tar"),
     );
     fs::write(&catalog, bundle)?;
-    let place = HomeLocation {
+    let location = HomeLocation {
         home: folder.path().to_owned(),
-        named: true,
+        explicit: true,
     };
     let loaded = load(Sources {
-        place,
+        location,
         system: folder.path().join("etc"),
         variables: BTreeMap::new(),
     })
@@ -254,7 +254,7 @@ fn backup(bundle: &[u8]) -> Result<Vec<u8>> {
         target: target.clone(),
         now,
     };
-    perform(&loaded, request).map_err(|failure| anyhow!("{failure}"))?;
+    run(&loaded, request).map_err(|failure| anyhow!("{failure}"))?;
     Ok(fs::read(target)?)
 }
 
