@@ -363,7 +363,7 @@ pub async fn forward_changes(
     }
 }
 
-/// Periodically tells the network task which nodes belong to inactive publishers.
+/// Periodically reports the nodes of inactive publishers to the network task.
 pub async fn forward_silent_peers(book: AddressBook, network: NetworkHandle, clock: Clock) {
     loop {
         let reading = book.clone();

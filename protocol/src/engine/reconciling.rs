@@ -86,7 +86,7 @@ impl<P: Clone + Ord> Engine<P> {
         Ok(Flow::Close)
     }
 
-    /// Compares a peer's version vector with ours and requests what we lack.
+    /// Compares a peer's version vector with ours and requests the missing data.
     fn compare(&mut self, peer: &P, theirs: &Reconciliation) {
         if let Some(differing) = theirs.differing {
             // Request the differing buckets, unless the frontiers have converged in the meantime.

@@ -179,7 +179,7 @@ pub(crate) fn parse_url(input: &str) -> Result<Option<String>, Failure> {
     Ok(Some(format!("https://{input}")).filter(|url| has_domain && scalar::is_url(url)))
 }
 
-/// Loads the adoption that `input` refers to. The `bool` says whether the adoption is ours.
+/// Loads the adoption that `input` refers to. The `bool` is true if the adoption is ours.
 fn referenced_entry(
     reader: &Reader,
     view: &View,

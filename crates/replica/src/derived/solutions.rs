@@ -352,7 +352,7 @@ fn fold(ranked: &[Ranked<'_>], is_backed: bool) -> Vec<Vec<u64>> {
 
 /// Whether `other` may be merged into the search hit for `shown`.
 ///
-/// `inherits` says whether `shown` inherits the adopters of `other`.
+/// `inherits` is true if `shown` inherits the adopters of `other`.
 fn may_fold(shown: &Ranked<'_>, other: &Ranked<'_>, inherits: bool) -> bool {
     let (first, second) = (shown.entry.claim, other.entry.claim);
     let has_same_name = first.keys.name == second.keys.name;

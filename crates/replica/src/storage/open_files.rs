@@ -31,7 +31,7 @@ impl OpenFiles {
         lost.map(|(path, _)| path.clone()).collect()
     }
 
-    /// Runs `replace` and then records the files anew. Replaced files are therefore not reported as
+    /// Runs `replace` and then records the files again. Replaced files are therefore not reported as
     /// lost.
     pub(super) fn replace<T>(&self, replace: impl FnOnce() -> T) -> T {
         let mut files = self.lock();

@@ -99,7 +99,7 @@ impl World {
         }
     }
 
-    /// Recomputes the membership on a node, and tells its engine what has changed.
+    /// Recomputes the membership on a node, and notifies its engine of the changes.
     pub(super) fn admit(&mut self, node: NodeId) {
         let Some(trust) = self.nodes[node.index()].trust.as_mut() else {
             return;
