@@ -18,6 +18,9 @@ pub(crate) struct UnknownIdentities<P> {
     backlog: VecDeque<PublisherId>,
     /// Publishers that have announced themselves, each with the peer to ask for its identity.
     self_announced: BTreeMap<PublisherId, P>,
+    /// Peers that have been asked for everything that they may be asked for in this round. Avoids
+    /// scanning `vouched` after every input.
+    exhausted: BTreeSet<P>,
     /// Number of the current round.
     round: usize,
 }
@@ -28,6 +31,7 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
             vouched: BTreeMap::new(),
             backlog: VecDeque::new(),
             self_announced: BTreeMap::new(),
+            exhausted: BTreeSet::new(),
             round: 0,
         }
     }
@@ -46,6 +50,7 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
             && let Some(publisher) = self.backlog.pop_front()
         {
             self.vouched.insert(publisher, BTreeSet::new());
+            self.exhausted.clear();
         }
     }
 
@@ -95,7 +100,10 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
         if announced.is_some() {
             return announced;
         }
-        if peers.is_empty() {
+        let available: Vec<&P> = (peers.iter())
+            .filter(|peer| !self.exhausted.contains(peer) && has_slot(peer))
+            .collect();
+        if available.is_empty() {
             return None;
         }
         let offset = self.round.wrapping_mul(STRANGER_PEERS_MAX);
@@ -104,13 +112,19 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
             .iter_mut()
             .filter(|(id, tried)| tried.len() < STRANGER_PEERS_MAX && !in_flight.contains(id))
         {
-            let first = offset.wrapping_add(usize::from(publisher.as_bytes()[1])) % peers.len();
-            let mut rotated = peers[first..].iter().chain(&peers[..first]);
-            if let Some(peer) = rotated.find(|peer| !tried.contains(peer) && has_slot(peer)) {
+            let first = offset.wrapping_add(usize::from(publisher.as_bytes()[1])) % available.len();
+            let mut rotated = available[first..].iter().chain(&available[..first]);
+            if let Some(&peer) = rotated.find(|peer| !tried.contains(peer)) {
                 tried.insert(peer.clone());
                 return Some((*publisher, peer.clone()));
             }
         }
+        // A peer is still needed if a request to another peer may fail.
+        let is_exhausted = |peer: &&P| {
+            (in_flight.iter().filter_map(|id| self.vouched.get(id)))
+                .all(|tried| tried.contains(peer))
+        };
+        (self.exhausted).extend(available.into_iter().filter(is_exhausted).cloned());
         None
     }
 
@@ -125,6 +139,7 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
 
     /// Removes a disconnected peer.
     pub(crate) fn forget(&mut self, peer: &P) {
+        self.exhausted.remove(peer);
         self.self_announced
             .retain(|_, self_announced| self_announced != peer);
     }
@@ -181,6 +196,17 @@ mod tests {
         }
         strangers.known(&stranger(1));
         assert_eq!(start_requests(&mut strangers, &PEERS), []);
+    }
+
+    #[test]
+    fn skips_exhausted_peers_until_more_is_wanted() {
+        let mut strangers = UnknownIdentities::new();
+        strangers.want([stranger(1)]);
+        while !start_requests(&mut strangers, &PEERS).is_empty() {}
+        let next = strangers.next(&PEERS, &BTreeSet::new(), |peer| panic!("considered {peer}"));
+        assert_eq!(next, None);
+        strangers.want([stranger(1), stranger(2)]);
+        assert_eq!(start_requests(&mut strangers, &PEERS).len(), 1);
     }
 
     #[test]

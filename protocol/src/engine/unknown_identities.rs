@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use kreisnetz_catalog::Rank;
+use kreisnetz_catalog::{Membership, Rank};
 use kreisnetz_identity::{Digest, Identity, IdentityError, PublisherId};
 
 use super::Engine;
@@ -15,11 +15,14 @@ use crate::{Output, Reason, Request, Response};
 
 impl<P: Clone + Ord> Engine<P> {
     /// Sets the publishers whose identities are needed, and fetches the missing ones.
+    ///
+    /// Skips founding members, whose identities arrive with their catalogs.
     pub(super) fn want_identities(&mut self, publishers: Vec<PublisherId>) {
         let unknown: Vec<_> = publishers
             .iter()
             .copied()
             .filter(|publisher| self.lacks_identity(publisher))
+            .filter(|publisher| self.admission.membership(publisher) != Membership::Founding)
             .collect();
         for alone in self.newcomers.set_pinned(publishers.into_iter().collect()) {
             if self.identity(&alone).is_some() {

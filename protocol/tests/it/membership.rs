@@ -86,3 +86,18 @@ fn pulls_catalog_that_was_announced_before_admission() {
     let is_pull = |(_, request): &(usize, Request)| !matches!(request, Request::Hello(_));
     assert!(sent.iter().any(is_pull), "{sent:?}");
 }
+
+#[test]
+fn founders_identities_are_not_requested_separately() {
+    let mut engine = engine_of(&County::new(UELZEN));
+    let admission = Arc::new(admission(0..20));
+    outputs(&mut engine, Input::AdmissionChanged { admission });
+    connect(&mut engine, COESFELD);
+    let publishers = Vec::from_iter((0..=20).map(|number| County::new(number).publisher()));
+    let publisher = publishers[20];
+    let sent = outputs(&mut engine, Input::IdentitiesWanted { publishers });
+    assert_eq!(
+        requests(&sent),
+        [(COESFELD, Request::Identity { publisher })]
+    );
+}
