@@ -390,7 +390,7 @@ impl Reader {
         since: Since,
     ) -> Result<Option<DeltaStream>, ReadError> {
         match self.identity(publisher)? {
-            Some(identity) => self.delta_with_identity(&identity, since),
+            Some(identity) => self.delta_with_identity(&identity, None, since),
             None => Ok(None),
         }
     }
@@ -398,12 +398,15 @@ impl Reader {
     /// Returns the changes to a catalog like [`delta`](Self::delta), for an already verified
     /// identity.
     ///
+    /// If the stored head equals `known_head`, its signatures are not verified again.
+    ///
     /// # Errors
     ///
     /// [`ReadError`].
     pub fn delta_with_identity(
         &self,
         identity: &Identity,
+        known_head: Option<&Verified<Head>>,
         since: Since,
     ) -> Result<Option<DeltaStream>, ReadError> {
         let publisher = &identity.publisher();
@@ -412,7 +415,10 @@ impl Reader {
         let Some(bytes) = heads.get(publisher.as_bytes())? else {
             return Ok(None);
         };
-        let head = verified_head(bytes.value(), identity)?;
+        let head = match known_head {
+            Some(known) if known.bytes() == bytes.value() => known.clone(),
+            _ => verified_head(bytes.value(), identity)?,
+        };
         let leaves = match self.leaf_cache.get(Base::from_head(head.bytes())) {
             Some(catalog) => catalog
                 .tree()

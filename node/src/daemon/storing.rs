@@ -208,6 +208,12 @@ impl CatalogServer {
             .map(|known| Arc::clone(&known.identity))
     }
 
+    fn delta(&self, identity: &Identity, since: Since) -> Result<Option<StoredDelta>, ReadError> {
+        let derived = self.store_view.derived();
+        let known_head = derived.head(&identity.publisher());
+        (self.store_view.reader).delta_with_identity(identity, known_head, since)
+    }
+
     fn read(&self, request: StoreRead, frames: &mpsc::Sender<Vec<u8>>) {
         let reader = &self.store_view.reader;
         match request {
@@ -218,7 +224,7 @@ impl CatalogServer {
                 }),
             ),
             StoreRead::Delta { publisher, since } => {
-                let read = |identity: &Identity| reader.delta_with_identity(identity, since);
+                let read = |identity: &Identity| self.delta(identity, since);
                 self.send_catalog(&publisher, since, read, frames);
             }
             StoreRead::Loser { publisher, head } => {
@@ -264,11 +270,7 @@ impl CatalogServer {
     /// unreadable, are too large or contain a blocked entry.
     fn read_small(&self, publisher: &PublisherId, since: Since) -> Option<SmallDelta> {
         let identity = self.identity(publisher)?;
-        let mut delta = self
-            .store_view
-            .reader
-            .delta_with_identity(&identity, since)
-            .ok()??;
+        let mut delta = self.delta(&identity, since).ok()??;
         if !delta.is_complete() {
             return None;
         }

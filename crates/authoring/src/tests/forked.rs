@@ -220,7 +220,7 @@ async fn suggests_recover_when_sequence_numbers_are_exhausted() {
     let serving = here
         .store_view
         .reader
-        .delta_with_identity(&own.identity, Since::Start);
+        .delta_with_identity(&own.identity, None, Since::Start);
     let serving = serving.unwrap().unwrap();
     let delta = Delta {
         head: sign_head(&head, &signer),

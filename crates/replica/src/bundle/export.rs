@@ -101,7 +101,7 @@ pub fn write_bundle(
         let identity = identity.ok_or(ErrorCode::StoreDamaged)?;
         let catalog = match &snapshot {
             Some(head) => reader.snapshot(&identity, head),
-            None => reader.delta_with_identity(&identity, Since::Start),
+            None => reader.delta_with_identity(&identity, None, Since::Start),
         };
         // The publisher may have been blocked since the export was planned.
         let Some(catalog) = catalog.map_err(read_failure)? else {
