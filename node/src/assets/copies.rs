@@ -29,7 +29,7 @@ use tokio::time::{Instant, sleep, timeout};
 
 use self::schedule::{
     AssetKey, ChallengeResults, DueAudit, Members, RENEW_SECONDS, ROUND_ASSETS_MAX, Schedule,
-    WatchedAsset,
+    UnwatchedTimer, WatchedAsset,
 };
 use super::housekeeping::AssetCache;
 use super::{Assets, session};
@@ -43,8 +43,6 @@ const INITIAL_DELAY: Duration = Duration::from_secs(15);
 const ROUND_PAUSE_MIN: Duration = Duration::from_secs(3);
 /// Maximum pause between two audit rounds.
 const ROUND_PAUSE_MAX: Duration = Duration::from_secs(60);
-/// Minimum interval between audits of assets that this node is not responsible for.
-const UNWATCHED_AUDIT_INTERVAL: Duration = Duration::from_secs(5 * 60);
 /// Maximum number of nodes audited concurrently.
 const CONCURRENT_MAX: usize = 8;
 /// Maximum number of an asset's adopters audited per round.
@@ -71,7 +69,7 @@ struct Auditor {
     schedule: Schedule,
     /// Whether the last round replaced a replica holder.
     has_substitutes: bool,
-    unwatched_audited_at: Option<Instant>,
+    unwatched_timer: UnwatchedTimer,
 }
 
 /// Periodically checks which nodes have a copy of each asset. Runs until the node stops.
@@ -139,10 +137,9 @@ impl Auditor {
         if self.has_substitutes {
             assets.substituted.notify_one();
         }
-        let is_unwatched_due =
-            (self.unwatched_audited_at).is_none_or(|at| at.elapsed() >= UNWATCHED_AUDIT_INTERVAL);
-        if is_unwatched_due && !unwatched.is_empty() {
-            self.unwatched_audited_at = Some(Instant::now());
+        let members = assets.store_view.membership().admission.members().count();
+        let random = RandomState::new().hash_one(own);
+        if !unwatched.is_empty() && (self.unwatched_timer).poll(Instant::now(), members, random) {
             unwatched.sort_by_key(|(order, ..)| *order);
             let chosen = unwatched.into_iter().take(ROUND_ASSETS_MAX);
             due.extend(chosen.map(|(_, asset, audit)| DueAudit {

@@ -33,6 +33,10 @@ const RETRY_MAX: Duration = Duration::from_secs(60 * 60);
 const UNREACHABLE_GRACE: Duration = Duration::from_secs(60);
 /// How long a replica holder may lack the files before it is replaced.
 const MISSING_FILES_GRACE: Duration = Duration::from_secs(15 * 60);
+/// Minimum interval between audits of assets that this node is not responsible for.
+const UNWATCHED_INTERVAL: Duration = Duration::from_secs(5 * 60);
+/// Number of nodes that may audit a new asset at the same time.
+const UNWATCHED_BURST: usize = 32;
 
 /// An asset's publisher and manifest digest.
 pub(super) type AssetKey = (PublisherId, Digest);
@@ -62,6 +66,33 @@ pub(super) struct DueAudit {
     /// Whether this audit covers all copies of the asset. The result of a full audit replaces the
     /// saved result. Other results are merged into it.
     pub(super) is_full: bool,
+}
+
+/// Timer for audits of the assets that this node is not responsible for.
+///
+/// All nodes learn of a new asset at once. A random delay of about one second per member keeps them
+/// from all dialling its holders together.
+#[derive(Debug, Default)]
+pub(super) struct UnwatchedTimer {
+    last_audit: Option<Instant>,
+    due: Option<Instant>,
+}
+
+impl UnwatchedTimer {
+    /// Starts the timer if necessary, and returns whether it has expired. Call this only while an
+    /// audit is pending.
+    pub(super) fn poll(&mut self, now: Instant, members: usize, random: u64) -> bool {
+        let due = *self.due.get_or_insert_with(|| {
+            let spread = members.saturating_sub(UNWATCHED_BURST) as u64;
+            let delay = Duration::from_secs(random % (spread + 1));
+            let earliest = self.last_audit.map_or(now, |at| at + UNWATCHED_INTERVAL);
+            earliest.max(now + delay)
+        });
+        if due <= now {
+            (self.last_audit, self.due) = (Some(now), None);
+        }
+        due <= now
+    }
 }
 
 #[derive(Debug, Default)]
@@ -346,6 +377,25 @@ mod tests {
     const DEAD: PublisherId = PublisherId::from_bytes([3; 32]);
     const MINUTE: Duration = Duration::from_secs(60);
     const HOUR: Duration = Duration::from_secs(60 * 60);
+
+    #[test]
+    fn unwatched_audits_are_spread_in_large_networks() {
+        let start = Instant::now();
+        let delay = |members, random| {
+            let mut timer = UnwatchedTimer::default();
+            (0..).find(|at| timer.poll(start + Duration::from_secs(*at), members, random))
+        };
+        assert!((0..400).all(|random| delay(7, random) == Some(0)));
+        let delays = BTreeSet::from_iter((0..400).map(|random| delay(400, random)));
+        assert!(delays.len() > 300 && delays.last() < Some(&Some(400)));
+    }
+
+    #[test]
+    fn unwatched_audits_are_five_minutes_apart() {
+        let (mut timer, start) = (UnwatchedTimer::default(), Instant::now());
+        let audits = (0..12).filter(|at| timer.poll(start + *at * MINUTE, 7, 0));
+        assert_eq!(Vec::from_iter(audits), [0, 5, 10]);
+    }
 
     /// Runs a `Schedule` in simulated time with three members.
     struct Auditor {
