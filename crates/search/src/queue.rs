@@ -27,11 +27,11 @@ impl Queue {
         while Arc::strong_count(&self.0) > QUEUED_MAX && start.elapsed() < WAIT_MAX {
             sleep(POLL_INTERVAL);
         }
-        QueuedDocument {
+        QueuedDocument(Box::new(Contents {
             document,
             texts,
             _slot: Arc::clone(&self.0),
-        }
+        }))
     }
 }
 
@@ -43,11 +43,22 @@ pub(crate) struct Texts {
 }
 
 /// A document that occupies a slot in the [`Queue`] until it is dropped.
+///
+/// It is boxed because tantivy's channel preallocates space for 40,000 values of this type.
 #[derive(Debug)]
-pub(crate) struct QueuedDocument {
+pub(crate) struct QueuedDocument(Box<Contents>);
+
+#[derive(Debug)]
+struct Contents {
     document: TantivyDocument,
-    pub(crate) texts: Texts,
+    texts: Texts,
     _slot: Arc<()>,
+}
+
+impl QueuedDocument {
+    pub(crate) fn texts(&self) -> &Texts {
+        &self.0.texts
+    }
 }
 
 impl Document for QueuedDocument {
@@ -55,6 +66,6 @@ impl Document for QueuedDocument {
     type FieldsValuesIter<'a> = <TantivyDocument as Document>::FieldsValuesIter<'a>;
 
     fn iter_fields_and_values(&self) -> Self::FieldsValuesIter<'_> {
-        self.document.iter_fields_and_values()
+        self.0.document.iter_fields_and_values()
     }
 }

@@ -44,7 +44,7 @@ impl PluginWriter for Builder {
     ) -> tantivy::Result<()> {
         let document: &QueuedDocument = (document.as_any().downcast_ref())
             .ok_or_else(|| TantivyError::InternalError("unexpected document type".to_owned()))?;
-        let Texts { texts, labels } = &document.texts;
+        let Texts { texts, labels } = document.texts();
         self.german.add_document(texts);
         self.english.add_document(texts);
         (self.labels).add_document([labels.as_str()], &mut self.german.cache);
