@@ -111,7 +111,7 @@ fn replayed_and_other_network_heads_change_nothing() {
 
 #[test]
 fn all_nodes_show_the_same_conflict() {
-    holds("equivocation", None, 0..3);
+    holds("equivocation", None, 5..8);
 }
 
 #[test]

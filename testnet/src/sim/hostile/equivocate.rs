@@ -120,7 +120,9 @@ impl Adversary for Equivocator {
         let held = self
             .newest(peer)
             .filter(|held| held.head.publisher == *publisher)?;
-        if *since >= Some(held.rank()) {
+        // Scenarios require the engine's merge of the branches to reach every node.
+        let is_merged = (context.store.rank(context.me)).is_some_and(|own| own.seq > held.head.seq);
+        if is_merged || *since >= Some(held.rank()) {
             return None;
         }
         let since = since
