@@ -61,7 +61,7 @@ pub(crate) struct Assets {
     rounds: Arc<Mutex<housekeeping::State>>,
     /// Whether the node serves web pages.
     serves_pages: tokio::sync::watch::Sender<bool>,
-    /// Set by the picture task, for `status`.
+    /// The picture task's current error, if any. Reported by `status`.
     pub(crate) picture_error: tokio::sync::watch::Sender<Option<String>>,
     /// Start time of the node.
     started: Instant,
@@ -108,7 +108,8 @@ impl Assets {
     }
 }
 
-/// Downloads this node's replicas and checks those of other nodes, until `stop` is cancelled.
+/// Downloads the assets that this node replicates and audits the replicas on other nodes. Runs
+/// until `stop` is cancelled.
 pub(crate) async fn run(assets: Assets, is_steward: bool, stop: CancellationToken) {
     tokio::select! {
         () = copies::run(assets.clone()) => {}

@@ -43,7 +43,7 @@ use schedule::{Hits, Schedule};
 
 /// Maximum interval between two checks for events to report.
 const POLL_INTERVAL: Duration = Duration::from_secs(60);
-/// Ratio of pause to work time. Limits the mail task's CPU use.
+/// The mail task pauses this many times as long as it has worked, to limit its CPU use.
 const PAUSE_FACTOR: u32 = 10;
 const PAUSE_MIN: Duration = Duration::from_millis(500);
 const PAUSE_MAX: Duration = Duration::from_secs(5);
@@ -111,8 +111,8 @@ pub(crate) async fn run(
     }
 }
 
-/// Sends a test message to every configured mailbox. Returns `None` if mail is disabled. It
-/// bypasses the outbox.
+/// Sends a test message to every configured mailbox, bypassing the outbox. Returns `None` if mail
+/// is disabled.
 pub async fn send_test(loaded: &LoadedConfig, now: Timestamp, language: Language) -> Option<Check> {
     let config = &loaded.config;
     if config.mail.relay.is_empty() {
@@ -192,7 +192,8 @@ struct Mailer {
 }
 
 impl Mailer {
-    /// Loads the mail state from disk. An unreadable file is reported by mail and treated as empty.
+    /// Loads the mail state from disk. If the file is unreadable, starts with an empty state and
+    /// queues a mail about the loss.
     fn open(home: &Home, config: &Config, now: Timestamp) -> Self {
         let path = home.mail();
         let schedule = load(&path).unwrap_or_else(|error| {
@@ -282,8 +283,8 @@ impl Mailer {
         self.save_error = result.err().map(|it| MailError::new("storage", it));
     }
 
-    /// Sends the due messages, oldest first. Starts no further delivery once [`POLL_INTERVAL`] has
-    /// passed.
+    /// Sends the messages that are due, oldest first. Stops between messages once it has run for
+    /// [`POLL_INTERVAL`].
     async fn deliver(&mut self, relay: &Relay, config: &Config, stop: &CancellationToken) {
         let (pending, began) = (self.schedule.outbox.pending(config), Instant::now());
         self.refusals.retain(|key, _| pending.contains(key));

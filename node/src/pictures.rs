@@ -209,9 +209,9 @@ fn strip_metadata(jpeg: &[u8]) -> Option<(Vec<u8>, Orientation)> {
     }
 }
 
-/// Whether the JPEG file has a single sequential scan, which needs little memory to decode.
+/// Whether the JPEG file has a single sequential scan. Such a file needs little memory to decode.
 ///
-/// Every byte pair counts as a possible marker, so a malformed file cannot hide a scan.
+/// Markers are searched for at every offset, so a malformed file cannot hide a second scan.
 fn has_single_scan(jpeg: &[u8]) -> bool {
     let only = |is_marker: fn(u8) -> bool| {
         let pairs = jpeg.windows(2).enumerate();

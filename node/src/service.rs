@@ -55,7 +55,8 @@ pub(crate) const BODY_BYTES_MAX: usize = 1024 * 1024;
 const READERS_MAX: usize = 8;
 /// Maximum number of concurrent bundle exports.
 const EXPORTS_MAX: usize = 2;
-/// Maximum number of concurrent bundle imports. Must be 1, because imports are not isolated.
+/// Maximum number of concurrent bundle imports. Must be 1, because concurrent imports would
+/// interfere with each other.
 const IMPORTS_MAX: usize = 1;
 
 /// Age at which our catalog is re-signed to show that the county is active.
@@ -232,7 +233,8 @@ impl Node {
         known.map_err(Failure::internal)
     }
 
-    /// Asks the peers for the identity of an unknown publisher id, and waits briefly.
+    /// If `county` is an unknown publisher id, requests its identity from peers and waits briefly
+    /// for it to arrive.
     async fn look_up(&self, county: &str) {
         let Ok(id) = county.parse::<PublisherId>() else {
             return;

@@ -76,7 +76,8 @@ pub struct Engine<P> {
     knowledge: Knowledge,
     /// Each publisher's newest catalog head that was announced but is not stored yet.
     announced: BTreeMap<PublisherId, Verified<Head>>,
-    /// The last announcement of each non-member, as its sender and catalog version.
+    /// The sender and catalog version of each non-member's last announcement. The catalog is
+    /// fetched if the publisher becomes a member.
     announced_too_early: BTreeMap<PublisherId, (P, Rank)>,
     head_verdicts: VerdictCache,
     relays: Relays<P>,

@@ -41,7 +41,7 @@ struct Want<P> {
     identity_first: bool,
     /// Whether to request the full catalog instead of only the changes.
     full: bool,
-    /// Whether the catalog is excluded from batches.
+    /// Whether the catalog must be requested on its own rather than in a batch.
     alone: bool,
     by_gossip: bool,
     /// Peers that might have the catalog but have not announced it. Each is asked only once.
@@ -147,9 +147,9 @@ impl<P: Ord + Clone> Fetches<P> {
         true
     }
 
-    /// Moves the fetch of a catalog to `members`. Returns the request to cancel, if any.
+    /// Reassigns a catalog fetch to the peers in `members`. Returns the request to cancel, if any.
     ///
-    /// `is_guess` means that these peers may not have the catalog.
+    /// Set `is_guess` if these peers are not known to have the catalog.
     pub(crate) fn reassign(
         &mut self,
         publisher: PublisherId,
@@ -270,8 +270,8 @@ impl<P: Ord + Clone> Fetches<P> {
         None
     }
 
-    /// Requeues a catalog if `peer` has failed before and other sources are untried. Returns
-    /// whether it did so.
+    /// Requeues the fetch of a catalog if it has already failed with `peer` and other peers remain
+    /// to be tried. Returns whether it was requeued.
     ///
     /// This stops hostile peers from using up every attempt.
     fn skip_failed_source(&mut self, publisher: &PublisherId, peer: &P, now: u64) -> bool {
@@ -398,8 +398,10 @@ impl<P: Ord + Clone> Fetches<P> {
         true
     }
 
-    /// Records that a catalog was stored. Returns whether to announce it, and any request to
-    /// cancel.
+    /// Records that a catalog was stored.
+    ///
+    /// Returns whether the catalog should be announced, and the ID of a request that has become
+    /// redundant, if any.
     pub(crate) fn stored(
         &mut self,
         publisher: &PublisherId,
@@ -438,7 +440,8 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Returns the sender of the catalog being stored.
+    /// Returns the peer that sent the catalog of `publisher`, if that catalog is currently being
+    /// stored.
     pub(crate) fn storing_from(&self, publisher: &PublisherId) -> Option<P> {
         match &self.wants.get(publisher)?.phase {
             Phase::Storing { peer, .. } => Some(peer.clone()),
@@ -446,8 +449,8 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Schedules a retry for a rejected catalog. Returns the sender and whether it sent the full
-    /// catalog.
+    /// Schedules a retry after a fetched catalog was rejected. Returns the peer that sent it, and
+    /// whether that peer sent the full catalog.
     pub(crate) fn not_stored(&mut self, publisher: &PublisherId, now: u64) -> Option<(P, bool)> {
         let want = self.wants.get_mut(publisher)?;
         let Phase::Storing {
@@ -511,7 +514,8 @@ impl<P: Ord + Clone> Fetches<P> {
         self.wants.len()
     }
 
-    /// Ends and returns the individual request for a catalog, without scheduling a retry.
+    /// Ends the outstanding single-catalog request for `publisher` and returns it. Does not
+    /// schedule a retry.
     fn end(&mut self, publisher: &PublisherId) -> Option<Sent<P>> {
         let want = self.wants.get_mut(publisher)?;
         let Phase::Requested(sent, reserved) = &want.phase else {

@@ -25,8 +25,8 @@ pub enum Input<P> {
         /// Whether this node dialled the peer. The dialling side starts the handshake.
         outbound: bool,
     },
-    /// The IP address block of a connected peer is now known. The engine uses it to stop one block
-    /// from filling the store with identities.
+    /// The IP address block of a connected peer is now known. The engine needs this to limit how
+    /// many identities it stores from any one block.
     Located {
         peer: P,
         /// Identifier of the address block, or 0 if there is none.
@@ -124,7 +124,7 @@ pub enum Input<P> {
     Sync(SyncCommand),
     /// Pauses or resumes the fetching of catalogs. Pending fetches stay queued.
     Intake {
-        /// Whether pulling is enabled.
+        /// `true` to resume fetching, `false` to pause.
         is_open: bool,
     },
     /// Changes the interval between reconciliation rounds.
@@ -161,8 +161,8 @@ pub enum StoreOutcome {
     RootMismatch,
     /// The catalog does not match its head. The sender is to blame.
     BadCatalog,
-    /// The content of an entry is missing. The sender is not to blame. It may have deleted an entry
-    /// that its charter blocks.
+    /// The content of an entry is missing. The sender is not to blame, because it may have deleted
+    /// an entry that its charter blocks.
     Incomplete,
     /// Storing failed because of a local error, which is reported separately.
     Failed,

@@ -82,7 +82,9 @@ impl Intake {
         self.available_at_unverified(&head.publisher, head.epoch, now)
     }
 
-    /// Returns when the publisher's quota next allows a download. Does not trust `epoch`.
+    /// Returns when the publisher's quota next allows a download.
+    ///
+    /// Does not modify the quota, so `epoch` may come from an unverified source.
     pub(crate) fn available_at_unverified(
         &self,
         publisher: &PublisherId,

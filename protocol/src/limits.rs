@@ -67,7 +67,7 @@ pub const WITNESS_PEERS_MAX: usize = 64;
 pub const STRANGERS_WANTED_MAX: usize = 1_024;
 /// Maximum number of concurrent requests for non-member identities.
 pub const STRANGERS_AT_ONCE: usize = 8;
-/// Maximum number of peers to ask for one non-member identity per round.
+/// Maximum number of peers that are asked for a non-member's identity in one round.
 pub const STRANGER_PEERS_MAX: usize = 8;
 /// Maximum number of queued identity requests for non-members that announced themselves.
 pub const SELF_ANNOUNCED_MAX: usize = 16;
@@ -78,7 +78,7 @@ pub const SELF_ANNOUNCEMENTS_PER_MINUTE: u32 = 4;
 pub const STRANGERS_KNOWN_MAX: usize = 256;
 /// Initial interval at which a non-member announces itself. Doubles each time.
 pub const SELF_ANNOUNCE_MS_MIN: u64 = 30_000;
-/// Maximum interval at which a non-member announces itself.
+/// Maximum interval between a non-member's announcements of itself.
 pub const SELF_ANNOUNCE_MS_MAX: u64 = 60 * 60 * 1_000;
 /// Maximum number of small requests, such as clock queries, that one peer may send in ten seconds.
 pub const INQUIRIES_PER_TEN_SECONDS: u32 = 100;
@@ -90,7 +90,7 @@ pub const FRONTIER_ITEM_BYTES_MAX: usize = 34 * 3 + 9 * 2 + 2;
 pub const LEAVES_PER_FRAME: usize = 1_000;
 /// Maximum size of one leaf.
 pub const LEAF_BYTES_MAX: usize = kreisnetz_catalog::LEAF_BYTES_MAX;
-/// Number of entry bytes that fill a response frame.
+/// Total size of the entries at which a response frame is considered full and is sent.
 pub const ENTRY_BYTES_PER_FRAME: usize = 192 * 1024;
 /// Maximum number of delta requests in flight per peer.
 pub const DELTAS_PER_PEER: usize = 4;
@@ -160,9 +160,10 @@ pub const CAUGHT_UP_MS_MAX: u64 = 60_000;
 pub const QUOTA_RENEWALS_PER_DAY: u32 = 4;
 /// Initial interval between offers of a forked catalog to its publisher. Doubles each time.
 pub const OFFER_MS_MIN: u64 = 5_000;
-/// Number of acknowledged offers after which we stop dialling a forked catalog's publisher.
+/// Number of times that a publisher must acknowledge our offer of its forked catalog before we stop
+/// dialling it.
 pub const OFFER_DIALS_MAX: u32 = 2;
-/// Maximum number of queued downloads of our own forked catalogs, per peer.
+/// Maximum number of forks of our own catalog that are queued for download from one peer.
 pub const LOSERS_QUEUED_PER_PEER: usize = 4;
 /// Default interval between reconciliation rounds.
 pub const RECONCILE_EVERY_MS: u64 = 5 * 60 * 1_000;
@@ -200,7 +201,8 @@ pub const TRANSFER_REQUEST_BYTES_MAX: usize = 4 * 1024;
 pub const GROUPS_PER_REQUEST: u64 = 64;
 /// Maximum number of file requests in flight per peer and download.
 pub const REQUESTS_PER_HOLDER: usize = 8;
-/// Number of pending 16 KiB file pieces at which a peer gets no further requests.
+/// Limit on the number of outstanding 16 KiB chunk groups per peer. A peer that has reached it is
+/// sent no further requests.
 pub const GROUPS_PER_HOLDER: u64 = 4 * GROUPS_PER_REQUEST;
 /// Maximum number of active peers per download.
 pub const HOLDERS_MAX: usize = 16;
@@ -208,8 +210,8 @@ pub const HOLDERS_MAX: usize = 16;
 pub const HAVE_BYTES_MAX: usize = 64 * 1024;
 /// Time without progress after which a download switches to another peer.
 pub const TRANSFER_STALLED_MS: u64 = 5_000;
-/// Initial time after which an idle peer may take over a slow peer's file requests. It doubles with
-/// each takeover.
+/// Time after which a slow peer's file requests may be reassigned to an idle peer. The time doubles
+/// with each reassignment.
 pub const TRANSFER_STEAL_MS: u64 = 2_000;
 /// Initial back-off after a peer has failed during a file download. It doubles with each failure.
 pub const TRANSFER_BACKOFF_MS: u64 = 1_000;

@@ -56,7 +56,8 @@ impl Offers {
             .is_some_and(|offer| offer.acknowledgements < OFFER_DIALS_MAX)
     }
 
-    /// Makes all offers to `publisher` due immediately.
+    /// Resets the back-off for offering forked catalogs to `publisher`, so that the offers are due
+    /// at once.
     pub(crate) fn restart(&mut self, publisher: PublisherId, now: u64) {
         let range = (publisher, Digest::default())..=(publisher, Digest::from_bytes([u8::MAX; 32]));
         for (_, offer) in self.0.range_mut(range) {

@@ -278,8 +278,10 @@ impl<'a> Announcement<'a> {
             .is_none_or(|first| first >> 5 != MAJOR_TYPE_ARRAY)
     }
 
-    /// Decodes a gossip message. A message with a change may have up to
-    /// [`GOSSIP_MESSAGE_BYTES_MAX`] bytes. It may decompress to at most [`CHANGE_BYTES_MAX`] bytes.
+    /// Decodes a gossip message.
+    ///
+    /// A message that carries a change is limited to [`GOSSIP_MESSAGE_BYTES_MAX`] bytes, and to
+    /// [`CHANGE_BYTES_MAX`] bytes after decompression.
     ///
     /// # Errors
     ///

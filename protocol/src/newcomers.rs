@@ -6,7 +6,7 @@ use kreisnetz_identity::PublisherId;
 
 use crate::limits::STRANGERS_KNOWN_MAX;
 
-/// The stored identities of non-members that nobody has asked for.
+/// Tracks the stored identities that nobody vouches for, and evicts old ones to bound their number.
 #[derive(Debug, Default)]
 pub(crate) struct Newcomers {
     known: BTreeMap<PublisherId, Arrival>,

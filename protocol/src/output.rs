@@ -89,7 +89,7 @@ pub enum Output<P> {
     /// [`Input::CharterChanged`](crate::Input::CharterChanged). Any competing version in `chain`
     /// must be stored too.
     StoreCharter {
-        /// The engine's chain, extended by versions from a peer.
+        /// The engine's chain of charter versions, including the new ones received from a peer.
         chain: Arc<Chain>,
     },
     /// Store the proof that a publisher has signed two conflicting catalogs. It replaces any

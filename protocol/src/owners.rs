@@ -38,7 +38,7 @@ impl<P: Clone + Ord> NodeOwners<P> {
         self.0.get(peer).into_iter().flatten()
     }
 
-    /// Returns the peers that a publisher lists.
+    /// Returns the peers that belong to `publisher`.
     pub(crate) fn nodes(&self, publisher: PublisherId) -> impl Iterator<Item = &P> {
         let named = self
             .0
@@ -47,7 +47,8 @@ impl<P: Clone + Ord> NodeOwners<P> {
         named.map(|(peer, _)| peer)
     }
 
-    /// Pairs `peers` one-to-one with their publishers. `counts` selects the eligible publishers.
+    /// Picks at most one of `peers` for each publisher that `counts` accepts. No peer is picked
+    /// twice.
     pub(crate) fn voters<'a>(
         &self,
         peers: impl IntoIterator<Item = &'a P>,

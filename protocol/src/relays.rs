@@ -41,7 +41,7 @@ impl<P> Relays<P> {
         self.0.remove(publisher)
     }
 
-    /// Looks up the head of a waiting change by its digest.
+    /// Returns the head with the given digest, if its change is waiting to be relayed.
     pub(crate) fn head(&self, digest: Digest) -> Option<&Verified<Head>> {
         self.0
             .values()

@@ -53,7 +53,7 @@ pub(crate) enum Purpose {
         /// The part of the catalog received so far. `None` until the first frame arrives.
         pull: Option<Box<Pull>>,
     },
-    /// A request for newer charter versions, from the queue with this index.
+    /// A request for newer charter versions. Holds the index of the queue that issued it.
     Charter(usize),
     Inquiry(Inquiry),
     /// A request for the identity document of a non-member.

@@ -55,9 +55,10 @@ struct Session {
     requests: [Bucket; RATES.len()],
     /// Rate limit on checking this peer's catalog heads for forks.
     examinations: Bucket,
-    /// Rate limit on how many unknown non-members this peer may announce.
+    /// Rate limit on this peer's announcements of unknown non-members.
     self_announcements: Bucket,
-    /// Rate limit on reconciling with this peer when it sends too many handshakes.
+    /// Rate limit on the reconciliations that we start after refusing this peer's handshake or
+    /// failing to read its gossip.
     reverse_syncs: Bucket,
     last_seen: u64,
 }
@@ -150,7 +151,8 @@ impl<P: Ord + Clone> Sessions<P> {
         self.session(peer, now).self_announcements.take(now) == Taken::Yes
     }
 
-    /// Whether we may reconcile with a peer whose handshake we refused because of its rate limit.
+    /// Rate-limits the extra reconciliations that we start with `peer`, e.g. after refusing its
+    /// handshake. Returns whether one is allowed now.
     pub(crate) fn allow_reverse_sync(&mut self, peer: &P, now: u64) -> bool {
         self.session(peer, now).reverse_syncs.take(now) == Taken::Yes
     }

@@ -35,7 +35,7 @@ struct Peer {
     unknown: u64,
     /// Total bytes reserved for the requests in flight.
     reserved: u64,
-    /// Size of the most recent catalog, used as an estimate for the next.
+    /// Size of the last catalog received from this peer, used to estimate the size of the next one.
     estimate: u64,
 }
 
@@ -107,7 +107,7 @@ impl<P: Ord + Clone> Sources<P> {
         known.into_iter().flat_map(BTreeMap::keys)
     }
 
-    /// Returns the sources of a catalog that may be tried at time `by`.
+    /// Returns the peers that may be asked for the catalog of `publisher` at time `by`.
     pub(crate) fn due(&self, publisher: &PublisherId, by: u64) -> impl Iterator<Item = &P> {
         let known = self.publishers.get(publisher).into_iter().flatten();
         known

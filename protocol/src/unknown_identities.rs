@@ -12,7 +12,8 @@ use crate::limits::{
 /// The non-members whose identity documents this node wants to fetch.
 #[derive(Debug)]
 pub(crate) struct UnknownIdentities<P> {
-    /// Publishers that have received a vouch, each with the peers already asked in this round.
+    /// The publishers that someone has vouched for, each with the peers already asked for its
+    /// identity in this round.
     vouched: BTreeMap<PublisherId, BTreeSet<P>>,
     /// Publishers that have to wait for a later round.
     backlog: VecDeque<PublisherId>,
@@ -54,8 +55,8 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
         }
     }
 
-    /// Queues a request for the identity of a non-member that `peer` has announced. Returns `false`
-    /// if the queue is full.
+    /// Queues an identity request for a non-member whose catalog was announced by `peer`. Returns
+    /// `false` if the queue is full.
     pub(crate) fn add_self_announced(&mut self, publisher: PublisherId, peer: &P) -> bool {
         let has_capacity = self.self_announced.len() < SELF_ANNOUNCED_MAX
             || self.self_announced.contains_key(&publisher);

@@ -50,7 +50,7 @@ pub(crate) fn find_or_build(terminal: Terminal) -> Result<PathBuf, BuildError> {
     }
 }
 
-/// Builds a development binary for seeded key generation, which release builds refuse. Returns
+/// Builds a development binary, because release builds refuse to generate keys from a seed. Returns
 /// `None` if `binary` is already a development build.
 ///
 /// # Errors
@@ -267,7 +267,8 @@ fn applies_to_host(condition: &Value) -> bool {
     condition.contains("not(") || !foreign.iter().any(|system| condition.contains(system))
 }
 
-/// Returns a cargo command without inherited package variables, which would trigger rebuilds.
+/// Returns a `cargo` command. It does not inherit Cargo's package environment variables, because
+/// they would trigger rebuilds.
 fn cargo() -> Command {
     let mut cargo = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     for (name, _) in std::env::vars_os() {

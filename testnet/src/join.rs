@@ -96,8 +96,8 @@ pub(crate) fn start(network: &mut Network, index: usize) -> Result<(), Failure> 
     network.start(&[index])
 }
 
-/// Selects running counties whose vouches together admit `newcomer`. The list is too short if too
-/// few counties are running.
+/// Selects enough running counties to admit `newcomer` by vouching. Returns fewer if not enough are
+/// running.
 pub(crate) fn vouchers<'a>(network: &'a Network, newcomer: &Member) -> Vec<&'a Member> {
     let mut others: Vec<&Member> = reachable(network)
         .filter(|member| member.slug != newcomer.slug)

@@ -18,7 +18,7 @@ enum Outcome {
     Time(Option<Duration>, Duration),
     /// Successes and attempts. All attempts must succeed.
     Succeeded(usize, usize),
-    /// Count and limit.
+    /// A count and the limit that it must not exceed.
     AtMost(u64, u64),
     /// Number of actions that the attacker performed. Zero fails the check, because it means that
     /// no attack took place.

@@ -10,7 +10,7 @@ use crate::state::Member;
 use crate::terminal::{Terminal, Tone};
 use crate::wait::{STALL_MAX, retry};
 
-/// Width of the terminal for which the demo is written.
+/// Terminal width that the demo assumes.
 const COLUMNS: usize = 100;
 /// Maximum number of output lines shown per command.
 const LINES_MAX: usize = 18;

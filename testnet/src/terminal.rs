@@ -52,7 +52,8 @@ impl Terminal {
         }
     }
 
-    /// Switches to the language of the locale. Only the demo is translated.
+    /// Sets the output language from the locale environment variables. Only the demo has translated
+    /// output.
     pub(crate) fn localised(self) -> Self {
         let locale = ["LC_ALL", "LC_MESSAGES", "LANG"]
             .iter()

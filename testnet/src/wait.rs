@@ -37,8 +37,8 @@ impl Deadline {
         }
     }
 
-    /// Records an observed state. A state that was never seen before extends the deadline. The very
-    /// first state does not.
+    /// Records an observed state. Each new state after the first counts as progress and extends the
+    /// deadline.
     pub(crate) fn observe(&mut self, state: String, now: Instant) {
         if self.seen.insert(state) && self.seen.len() > 1 {
             self.last_progress = now;
@@ -53,8 +53,8 @@ impl Deadline {
 
 /// Repeats `attempt` as long as it fails with a transient error.
 ///
-/// Each new error message counts as progress. Error messages should therefore say how far the
-/// operation has come.
+/// A change in the error message counts as progress, so the message should include the operation's
+/// current state.
 ///
 /// # Errors
 ///
@@ -84,7 +84,8 @@ pub(crate) fn retry<T, E: Display>(
 mod tests {
     use super::*;
 
-    /// Returns the second at which a wait for `state` times out.
+    /// Simulates a wait that observes `state(second)` once per second. Returns the second at which
+    /// it times out.
     fn fails_after(state: impl Fn(u64) -> u64) -> Option<u64> {
         let start = Instant::now();
         let mut deadline = Deadline::new(Duration::from_secs(10), start);

@@ -195,8 +195,8 @@ impl Network {
     }
 }
 
-/// Guard that removes a new read-only home on drop or Ctrl-C. Call [`keep`](Self::keep) to keep the
-/// home.
+/// Guard that deletes a newly created read-only home on drop or Ctrl-C, unless [`keep`](Self::keep)
+/// is called.
 #[must_use]
 pub struct NewHome {
     home: Option<Home>,
@@ -205,7 +205,8 @@ pub struct NewHome {
 }
 
 impl NewHome {
-    /// Creates a read-only home for `charter`. The guard removes only newly created files.
+    /// Creates a read-only home for `charter`. Dropping the returned guard removes only the files
+    /// that this call created.
     ///
     /// # Errors
     ///

@@ -36,7 +36,7 @@ pub struct Founder {
 }
 
 impl Founder {
-    /// Creates a founder by resolving `hosts` to addresses.
+    /// Resolves `hosts` to the addresses of the founding node.
     ///
     /// # Errors
     ///
@@ -216,8 +216,10 @@ fn sockets(addresses: &[String]) -> impl Iterator<Item = SocketAddr> {
     (addresses.iter()).filter_map(|text| socket_of(&text.parse().ok()?).ok())
 }
 
-/// Returns the address to listen on: the wildcard IP with the port of `public`. A loopback address
-/// is returned unchanged. A machine behind NAT cannot bind its public IP.
+/// Returns the local address to bind for the public address `public`.
+///
+/// The IP is replaced by the wildcard address, because a machine behind NAT cannot bind its public
+/// IP. Loopback addresses are left unchanged.
 fn listen_socket(public: SocketAddr) -> SocketAddr {
     let ip = match public.ip() {
         ip if ip.is_loopback() => ip,

@@ -16,7 +16,7 @@ use zeroize::Zeroizing;
 
 use kreisnetz_home::charter_file::is_founded;
 
-/// Maximum size of a sheet's file.
+/// Maximum file size of a recovery sheet.
 pub const SHEET_BYTES_MAX: u64 = 3 * CHAIN_BYTES_MAX as u64;
 const GROUP_NUMBERS: &str = "1     2     3     4     5     6     7     8";
 const IDENTITY: &str = "KREISNETZ IDENTITY";

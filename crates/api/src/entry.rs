@@ -32,7 +32,8 @@ pub struct Publisher {
 }
 
 impl Publisher {
-    /// Returns the publisher's five-digit county code, or its id if it has no county.
+    /// Returns the publisher's five-digit county code. Falls back to the publisher id if there is
+    /// no county.
     #[must_use]
     pub fn voice(&self) -> &str {
         let county = self.ags.as_ref().and_then(|ags| ags.get(..5));
@@ -164,7 +165,8 @@ pub struct Entry {
     /// Kind-specific state or stage, if the kind has one.
     pub state: Option<String>,
     pub freshness: Freshness,
-    /// Time of the publisher's last signature; `null` if it is at most 30 days old.
+    /// Time at which the publisher last signed its catalog, if that was more than 30 days ago;
+    /// otherwise `null`.
     #[serde(default)]
     pub silent_since: Option<Moment>,
     /// Whether the publisher has recalled this version.
@@ -206,7 +208,7 @@ impl Entry {
         self.product.is_some() || schema::by_name(&self.kind).is_some_and(|schema| schema.adoptable)
     }
 
-    /// Whether this county can currently adopt the entry from another publisher.
+    /// Whether the entry belongs to another publisher and can currently be adopted.
     #[must_use]
     pub fn is_offered(&self) -> bool {
         self.is_adoptable()
@@ -251,8 +253,8 @@ pub struct Mirror {
     /// Whether the public directory no longer lists the software. Delisted entries do not appear in
     /// search results.
     pub delisted: bool,
-    /// Reference to a member's own entry for the same software. Nothing proves that the member is
-    /// the maker, so the mirrored entry stays visible.
+    /// Reference to an entry that a member has published for the same software. The mirrored entry
+    /// stays visible, because there is no proof that this member makes the software.
     pub superseded_by: Option<String>,
 }
 

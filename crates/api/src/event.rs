@@ -11,9 +11,9 @@ use crate::failure::Failure;
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Unit {
-    /// Bytes of files.
+    /// File content, counted in bytes.
     Bytes,
-    /// Publishers, each with its catalog.
+    /// Publishers' catalogs.
     Publishers,
 }
 
@@ -60,13 +60,13 @@ pub enum Event {
         #[serde(flatten)]
         warning: Warning,
     },
-    /// The last line on success.
+    /// The last line of the stream if the command succeeded.
     Summary {
         at: Moment,
         /// Same as `data` in the `--json` output.
         data: Value,
     },
-    /// The last line on failure.
+    /// The last line of the stream if the operation failed.
     Error {
         at: Moment,
         #[serde(flatten)]

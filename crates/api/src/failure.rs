@@ -63,13 +63,13 @@ impl Failure {
 
     /// Selects the message variant `error-<slug>-<detail>`.
     ///
-    /// By default, the context keys select the variant.
+    /// By default, each context key is tried as the variant name.
     #[must_use]
     pub fn detail(self, detail: &str) -> Self {
         self.with(DETAIL, detail)
     }
 
-    /// Selects the hints `hint-<slug>-<hint>` instead of the default ones.
+    /// Replaces the default hints with the localised message `hint-<error code>-<hint>`.
     #[must_use]
     pub fn hint(self, hint: &str) -> Self {
         self.with(HINT, hint)

@@ -155,7 +155,7 @@ pub enum Component {
     Disk,
     /// Reloads the settings.
     Settings,
-    /// Counts repeated log lines.
+    /// The task that counts repeated log lines.
     Log,
     /// Queues and delivers mail.
     Mail,

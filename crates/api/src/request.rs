@@ -441,8 +441,8 @@ pub struct FileRequest {
 pub struct ExportRequest {
     /// Publishers to export. If empty, all searchable catalogs are exported.
     pub publisher: Vec<String>,
-    /// Exports the catalog as it was just before the first erasure of entries on or after this day.
-    /// The `recover` command can read the export.
+    /// A day. If set, the catalog is exported as it was just before entries were first erased on or
+    /// after that day. The `recover` command can read this export.
     ///
     /// Requires exactly one `publisher`.
     pub before_erasure: Option<String>,
@@ -523,8 +523,8 @@ pub struct PublishRequest {
     pub drafts: Vec<DraftText>,
     /// Slugs to publish. If empty, all changed drafts are published.
     pub slugs: Vec<String>,
-    /// A former county or former identity whose entries are republished instead of the drafts.
-    /// `slugs` selects the entries.
+    /// A former county or former identity. If set, its entries are republished and the drafts are
+    /// ignored. `slugs` selects the entries.
     pub from: Option<String>,
     /// The expected version of the local catalog. The request fails if the actual version differs.
     pub expect: Option<ExpectedHead>,
@@ -554,8 +554,8 @@ pub struct DraftText {
     pub text: String,
     /// Whether the draft is unmodified since it was last published.
     ///
-    /// An unmodified draft overwrites later changes by `adopt` or `withdraw` only if the request
-    /// lists it in `slugs`.
+    /// If `adopt` or `withdraw` has changed the entry since then, an unmodified draft overwrites it
+    /// only when listed in `slugs`.
     #[serde(default)]
     pub published: bool,
     /// Digest of the entry last published from this draft, if known. If the entry has changed
@@ -573,7 +573,7 @@ pub struct DraftText {
 pub struct WithdrawRequest {
     /// Slug of a local entry, optionally prefixed with the county.
     pub slug: String,
-    /// A software directory whose mirrored entries are all withdrawn. Use this instead of `slug`.
+    /// Withdraws all entries mirrored from this software directory. An alternative to `slug`.
     pub source: Option<String>,
     /// Reason code.
     #[schemars(transform = one_of(vocabulary::WITHDRAW_REASON.values()))]
@@ -626,8 +626,8 @@ impl WithdrawRequest {
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct AcknowledgeRequest {
-    /// Number of catalog heads from another machine that the operator has reviewed. If the node
-    /// knows a different number, the request has no effect.
+    /// Number of catalog heads that another machine signed, as reviewed by the operator. The
+    /// request has no effect if the node's count differs.
     pub count: Option<u64>,
     /// Whether to only list the catalog heads that another machine signed, without clearing the
     /// alarm.

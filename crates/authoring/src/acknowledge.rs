@@ -11,12 +11,13 @@ use kreisnetz_home::{Home, HomeLock, store};
 use kreisnetz_query::foreign_heads;
 
 impl<N: Announce> Authoring<N> {
-    /// Clears the alarm that another machine has signed with our key. Returns the catalog versions
-    /// that it signed.
+    /// Clears the alarm raised when another machine signs with our key. Returns the catalog
+    /// versions signed by that machine.
     ///
     /// # Errors
     ///
-    /// `expectation_failed` if the machine has signed again since the user saw the list.
+    /// `expectation_failed` if that machine has signed another version since the user reviewed
+    /// them.
     pub async fn acknowledge(
         &self,
         request: AcknowledgeRequest,

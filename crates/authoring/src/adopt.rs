@@ -43,7 +43,8 @@ struct PlannedAdoption {
     adoption_ref: String,
     version: Option<String>,
     version_public: bool,
-    /// The version in use, to be recorded privately: adoption slug, adopted entry and version name.
+    /// Data for the private record of which version is in use: the adoption's slug, the adopted
+    /// entry and the version name.
     record: Option<(Slug, EntryRef, Option<String>)>,
     offered: Option<String>,
     digest: String,
@@ -379,8 +380,8 @@ fn resolve_documents(
     Ok(resolved)
 }
 
-/// Returns the slug of an existing adoption that can be moved to `subject`. It must be about the
-/// same software.
+/// Returns the slug of our adoption of an entry for the same software, if that adoption can be
+/// moved to `subject`.
 fn movable(view: &View, subject: &Subject) -> Option<Slug> {
     let solutions = &view.derived.solutions;
     let entries = solutions.entries(subject).into_iter();

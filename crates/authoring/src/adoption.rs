@@ -46,7 +46,8 @@ pub(super) struct AdoptionTarget {
 }
 
 impl AdoptionTarget {
-    /// Returns the reference to publish in the adoption. A private or inexact version is omitted.
+    /// Returns the reference to publish in the adoption. It includes the version only if that is
+    /// public and exact.
     pub(super) fn signed_reference(&self) -> EntryRef {
         let pin = self.about.pin().filter(|_| self.is_public && self.is_exact);
         self.about.clone().with_pin(pin)
@@ -158,8 +159,8 @@ pub(super) fn reject_personal_data(flag: &str, note: &str) -> Result<(), Failure
     }
 }
 
-/// Fails if `request` would reveal personal data, or a version number that should stay private. The
-/// caller must remove version numbers from the title.
+/// Fails if `request` would reveal personal data or a private version number. The title is not
+/// checked for version numbers, so the caller must remove them.
 fn reject_private_data(request: &AdoptRequest) -> Result<(), Failure> {
     let title = request.title.as_deref().unwrap_or_default();
     if let Some(found) = privacy::personal_data(title) {

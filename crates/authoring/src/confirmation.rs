@@ -11,7 +11,8 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_identity::{Digest, PublisherId};
 
-/// Returns a digest of `changes` to the catalog that consists of `leaves`.
+/// Returns a digest that identifies the planned `changes`. `leaves` is the current content of the
+/// catalog.
 pub(super) fn digest(own: PublisherId, leaves: &[Leaf], changes: &[Change]) -> String {
     let is_node = |kind: &str| kind == Kind::Node.name();
     let lines = changes.iter().filter_map(|change| match change {

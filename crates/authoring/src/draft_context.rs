@@ -114,8 +114,8 @@ impl DraftContext {
         }
     }
 
-    /// Finds the version `pin` among the versions that our published entries refer to. This keeps a
-    /// draft valid after the entry that it refers to is updated.
+    /// Looks up `pin` among the entry versions that we have adopted or reviewed. This keeps a draft
+    /// valid after the referenced entry is updated.
     fn find_referenced_version(
         &self,
         publisher: &PublisherId,

@@ -306,7 +306,8 @@ impl Copier<'_> {
         Ok(())
     }
 
-    /// Returns an unused slug for a copy. Returns `None` if we have withdrawn an earlier copy.
+    /// Picks an unused slug for our copy of the entry `old`. Returns `None` if none is free, or if
+    /// we have withdrawn an earlier copy.
     fn free_slug(&self, old: &Slug) -> Result<Option<Slug>, Failure> {
         let prefixed = format!("{}-{old}", self.old.stable_slug()).parse().ok();
         for slug in std::iter::once(old.clone()).chain(prefixed) {

@@ -122,7 +122,8 @@ impl<N: Announce> Authoring<N> {
         }
     }
 
-    /// Sets the source of the published peer ID and addresses. `None` uses the `node` draft.
+    /// Sets where the published peer ID and addresses come from. With `None`, they are taken from
+    /// the `node` draft.
     #[must_use]
     pub fn with_node(mut self, node: Option<watch::Receiver<LocalNode>>) -> Self {
         self.sources.node = node;
@@ -222,7 +223,8 @@ impl View {
         self.derived.head(&self.own()).map(Ranked::rank)
     }
 
-    /// Whether our catalog was signed at least `age_seconds` before or after `now`.
+    /// Whether our catalog is at least `age_seconds` old, or is dated at least that far in the
+    /// future.
     fn is_renewal_due(&self, now: Timestamp, age_seconds: u64) -> bool {
         self.derived
             .head(&self.own())

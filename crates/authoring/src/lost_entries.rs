@@ -182,8 +182,8 @@ impl Converter<'_> {
         }
     }
 
-    /// Formats the reference `to` for the draft field `key`. Omits an outdated version, except in
-    /// the `about` field.
+    /// Formats the reference `to` for the draft field `key`. If it pins an outdated version, the
+    /// pin is dropped unless `key` is `about`.
     fn reference(&self, key: &str, to: &EntryRef) -> String {
         let publisher = to.publisher();
         let name = match self.reader.identity(&publisher) {

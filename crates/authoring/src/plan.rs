@@ -34,7 +34,7 @@ pub(super) struct Plan {
     pub(super) manifests: Vec<(Slug, Manifest)>,
     /// The publishers that would lose their membership through this plan.
     pub(super) lapsing: Vec<Publisher>,
-    /// Merkle root and leaf count of the resulting catalog.
+    /// Merkle root of the resulting catalog.
     pub(super) root: String,
     pub(super) count: u64,
 }
@@ -149,8 +149,8 @@ pub(super) fn vouches_after(view: &View, changes: &[Change]) -> Vec<Vouch> {
 
 /// Returns the publishers that would lose their membership if `changes` were published.
 ///
-/// Even a new vouch can end a membership. Only a limited number of our vouches count, so it can
-/// displace an existing one.
+/// Only a limited number of our vouches count. Even a new vouch can therefore end a membership, by
+/// displacing an existing one.
 fn lapsing(view: &View, changes: &[Change]) -> Vec<Publisher> {
     let after = vouches_after(view, changes);
     if after == vouches_after(view, &[]) {
@@ -187,8 +187,8 @@ fn select_drafts<'d>(
         .collect())
 }
 
-/// Converts drafts into entries and collects all errors. When all drafts are published, an invalid
-/// draft does not block the valid ones.
+/// Converts drafts into entries and collects all errors. When publishing the whole drafts folder,
+/// an invalid draft does not block the valid ones.
 fn resolve(
     texts: &[&DraftText],
     context: &DraftContext,

@@ -37,7 +37,8 @@ struct Number<'a> {
     /// Position of the number in the text, including a prefix such as `v`.
     range: Range<usize>,
     is_marked: bool,
-    /// Number of dot-separated parts. Dates, amounts and `4.0` count as one part.
+    /// Number of dot-separated components. It is 1 for dotted numbers that are not versions: dates,
+    /// amounts and the `4.0` in `Verwaltung 4.0`.
     parts: usize,
     word_before: &'a str,
 }

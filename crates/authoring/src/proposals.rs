@@ -248,8 +248,8 @@ impl<N: Announce> ProposalDesk<'_, N> {
         Ok((record, target))
     }
 
-    /// Reads a proposal and updates it with its entry's published values. The inner `Result` is the
-    /// entry.
+    /// Reads a proposal and rebases it onto the published version of its entry. Also returns the
+    /// result of looking up that entry.
     fn read(&self, id: &str) -> Result<(Record, Result<Target, Failure>), Failure> {
         let mut record = self.proposals.read(id)?.ok_or_else(not_found)?;
         let (action, created) = (&record.summary.action, record.created.as_deref());

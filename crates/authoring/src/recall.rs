@@ -21,7 +21,7 @@ use super::{Announce, Authoring, PlanSources, View};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{is_version_range, may_cover};
 
-/// Maximum length of an entry's slug within the slug of its recall.
+/// Maximum number of bytes of an entry's slug that are reused in the slug of its recall.
 const STEM_BYTES_MAX: usize = 46;
 /// Link types that identify a product.
 const ADDRESS_LINKS: [&str; 2] = ["repository", "homepage"];
@@ -163,7 +163,7 @@ impl Product {
         Self::new(title, asset.asset_type(), asset.repository(), linked)
     }
 
-    /// Reads the product from the draft `slug`.
+    /// Reads the software's title and URLs from the draft `slug`.
     fn of_draft(sources: &PlanSources, slug: &Slug) -> Option<Self> {
         let file = format!("{slug}.toml");
         let text = read_draft(&sources.drafts.join(&file)).ok()?;
@@ -231,8 +231,8 @@ fn new_recall(about: &EntryRef, versions: &[&str], reason: &str, today: &Tree) -
     .collect()
 }
 
-/// Returns our active recalls of `slug` with the all-clear `text` added. A non-empty `versions`
-/// selects only the recalls that are limited to those versions.
+/// Returns our active recalls of `slug`, each with `text` added as its all-clear message. If
+/// `versions` is not empty, skips the recalls that also cover other versions.
 fn cleared(
     sources: &PlanSources,
     view: &View,

@@ -26,8 +26,8 @@ pub const BEHIND: &str = "draft_behind";
 /// Warning code for a draft that overwrites a newer version of its entry. It applies only to drafts
 /// named on the command line.
 pub const REPLACES: &str = "draft_replaces";
-/// Warning code for a draft that restores a permanently withdrawn entry. It applies only to drafts
-/// named on the command line.
+/// Warning code for a draft that restores a permanently withdrawn entry. The warning is only issued
+/// for drafts named on the command line.
 pub const RECALLED: &str = "draft_recalled";
 
 /// Decides which drafts to skip in one `publish` run.
@@ -137,8 +137,8 @@ impl SkippedDrafts<'_> {
         })
     }
 
-    /// Whether the `published` entry has changed since `draft` was last published. Ignores the
-    /// `node` entry.
+    /// Whether the `published` entry has changed since `draft` was last published. Always `false`
+    /// for the `node` entry.
     fn is_behind(&self, draft: &Draft, published: &Entry) -> bool {
         let base = self.base_digests.get(draft.slug().as_str());
         draft.kind() != Some(Kind::Node)

@@ -220,9 +220,9 @@ fn slug_for(view: &View, vouch: &Vouch) -> Result<Slug, Failure> {
     }
 }
 
-/// Returns the municipality code or shortened ID of the publisher that receives `vouch`.
+/// Returns the municipality code or shortened ID of the publisher being vouched for.
 ///
-/// Names are avoided, because their owners could not erase them from our catalog.
+/// Its name is not used, because that publisher could not erase it from our catalog.
 fn subject(vouch: &Vouch) -> String {
     vouch.ags().map_or_else(
         || (vouch.publisher().to_string().chars().take(SLUG_ID_DIGITS)).collect(),

@@ -13,7 +13,8 @@ pub(crate) struct FileDigests {
     pub(crate) blake3: [u8; 32],
 }
 
-/// Hashes up to `limit + 1` bytes, calling `on_progress` with the length of each read.
+/// Hashes `source`, calling `on_progress` with the length of each read. Stops after `limit + 1`
+/// bytes, so that the caller can detect oversized input.
 pub(crate) fn hash(
     source: impl Read,
     limit: u64,

@@ -15,7 +15,7 @@ use crate::frames::{self, Frame, RunningDigest};
 use crate::record::{self, Trailer, kind};
 use crate::{Refusal, RefusedCatalog};
 
-/// Maximum number of catalogs in a bundle, plus one for the trailer.
+/// Maximum number of parts in a bundle: one per catalog, plus the trailer.
 const PARTS_MAX: usize = PUBLISHERS_MAX + 1;
 
 /// Streaming bundle reader.

@@ -35,7 +35,7 @@ pub enum Refusal {
 /// A refused catalog.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct RefusedCatalog {
-    /// The catalog's unverified publisher, if known.
+    /// The publisher that the catalog claims to be from, if known. The claim is not verified.
     pub publisher: Option<PublisherId>,
     pub refusal: Refusal,
 }

@@ -117,8 +117,8 @@ impl<'de> Reader<'de> {
         form::read_header(self.0).is_ok_and(|(header, _)| predicate(header))
     }
 
-    /// Passes the next item to `visitor`. Fails if `predicate` rejects the item's header. Without
-    /// this check, Serde would silently convert between text, bytes and arrays.
+    /// Passes the next item to `visitor` if `predicate` accepts its header, and fails otherwise.
+    /// The check stops Serde from silently converting between text, bytes and arrays.
     fn expect<V: Visitor<'de>>(
         &mut self,
         visitor: V,

@@ -82,7 +82,7 @@ pub(crate) fn read_header(bytes: &[u8]) -> Result<(Header, &[u8]), FormError> {
     common_header(bytes).map_or_else(|| any_header(bytes), Ok)
 }
 
-/// Parses a common CBOR header (RFC 8949 §3) quickly. Returns `None` for other headers.
+/// Fast path for parsing the most common CBOR headers (RFC 8949 §3). Returns `None` for all others.
 #[inline]
 fn common_header(bytes: &[u8]) -> Option<(Header, &[u8])> {
     let (first, rest) = bytes.split_first()?;

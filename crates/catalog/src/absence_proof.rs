@@ -7,9 +7,10 @@ use serde_bytes::ByteBuf;
 
 use crate::{Head, InclusionPath, LEAF_BYTES_MAX, Leaf};
 
-/// The two Merkle leaves around a missing slug. They prove that the slug is not in the catalog.
+/// Proof that a slug is not in a catalog, consisting of the Merkle leaves just before and after it.
 ///
-/// There are fewer leaves at either end of the catalog. Encoded as CBOR `[[leaf, path], …]`.
+/// If the slug would sort first or last, that neighbour is omitted. Encoded as CBOR `[[leaf, path],
+/// …]`.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(transparent)]
 pub struct Neighbours(Vec<(ByteBuf, InclusionPath)>);

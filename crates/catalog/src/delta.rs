@@ -334,7 +334,8 @@ fn difference(stored: &LeafTree, tree: &LeafTree) -> (Vec<Leaf>, Vec<Slug>) {
 
 /// Checks that `tree` matches the signed head and is within the entry limit.
 ///
-/// A mismatch is reported first, because a fork can push an honest delta over the limit.
+/// The head is checked first, because a valid delta can exceed the limit when applied to a
+/// different fork.
 fn check_summary(head: &Head, tree: &LeafTree) -> Result<(), CatalogError> {
     let summary = (tree.root(), tree.count() as u64, tree.bytes());
     // Stored leaves from another epoch may have a `rev` that peers would reject in a full list.

@@ -91,8 +91,9 @@ impl fmt::Debug for Fingerprint {
     }
 }
 
-/// Returns the fingerprint (truncated SHA-256) of `items`, which must be sorted by publisher. They
-/// must include the item for the node's own catalog.
+/// Returns the fingerprint (truncated SHA-256) of a version vector.
+///
+/// `items` must be sorted by publisher and must include the item for the node's own catalog.
 #[must_use]
 pub fn fingerprint<'a>(items: impl IntoIterator<Item = &'a FrontierItem>) -> Fingerprint {
     let mut bytes = Vec::new();

@@ -141,7 +141,8 @@ impl Leaf {
         matches!(self.content(), Content::Withdrawn { reason } if ERASING_REASONS.contains(&reason.as_str()))
     }
 
-    /// Whether the leaf is a non-permanent tombstone with a revision up to `purge_floor`.
+    /// Whether the leaf is a purged tombstone: one that is not permanent and whose revision is at
+    /// most `purge_floor`.
     #[must_use]
     pub fn is_purged(&self, purge_floor: u64) -> bool {
         self.rev() <= purge_floor && self.entry().is_none() && !self.is_permanent()

@@ -101,8 +101,10 @@ pub enum ProofError {
 }
 
 impl Proof {
-    /// Builds a proof file. Excess witnesses are dropped. Witnesses that contradict the catalog are
-    /// kept first, then the oldest ones.
+    /// Builds a proof file.
+    ///
+    /// If there are too many witnesses, those that contradict the catalog take priority, followed
+    /// by the oldest.
     ///
     /// # Errors
     ///

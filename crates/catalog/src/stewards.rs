@@ -20,9 +20,10 @@ use kreisnetz_identity::{Ags, Digest, PublisherId};
 
 /// Number of counties (stewards) that should store a copy of each asset's files.
 pub const STEWARDS: usize = 5;
-/// Number of counties on the shortlist for storing an asset, including substitutes.
+/// Number of counties shortlisted to store an asset's files: the stewards and their substitutes.
 pub const SHORTLIST_LEN: usize = 3 * STEWARDS;
-/// Maximum disk space, in GiB, that counts towards a county's chance of being chosen.
+/// Cap on the disk space, in GiB, that is used as a county's weight when choosing who stores an
+/// asset.
 pub const STEWARD_WEIGHT_MAX: u64 = 1_024;
 
 /// A member that may be chosen to store copies of an asset's files.

@@ -45,7 +45,7 @@ pub enum WitnessError {
     /// The head of the witnessing county was not signed by the given identity.
     #[error(transparent)]
     Refused(#[from] HeadVerifyError),
-    /// The witness refers to its own catalog.
+    /// The publisher of the head is also its witness.
     #[error("a county cannot witness its own head")]
     SelfWitness,
     /// The Merkle path does not prove that the witnessing county has seen the head.
@@ -53,12 +53,12 @@ pub enum WitnessError {
     Path,
 }
 
-/// How the catalog version that a witness has seen relates to a given version.
+/// Result of comparing the head that a witness has seen with a given head.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum HeadRelation {
     /// The witness has seen the given head.
     Same,
-    /// The witness has seen a later head with the same signing key.
+    /// The witness has seen a later head that is signed with the same key.
     Later,
     /// The witness has seen a different head with the same version number.
     Contradicts,
@@ -87,17 +87,17 @@ impl Witness {
         })
     }
 
-    /// Parses a witness and verifies it against its author's identity.
+    /// Parses a witness statement and verifies it against its author's identity.
     ///
     /// # Errors
     ///
-    /// Fails if the witness is malformed, is about its own author, or has an invalid signature or
+    /// Fails if the statement is malformed, is about its own author, or has an invalid signature or
     /// path.
     pub fn verify(bytes: &[u8], identity: &Identity) -> Result<VerifiedWitness, WitnessError> {
         Self::parse(bytes)?.verify_with(identity)
     }
 
-    /// Returns the county that claims to have signed the witness.
+    /// Returns the publisher that claims to have signed this statement.
     #[must_use]
     pub const fn author(&self) -> PublisherId {
         self.head.claims().publisher

@@ -63,7 +63,7 @@ impl Client {
         UnixStream::connect(&self.read).await.is_ok()
     }
 
-    /// Sends a request and returns its response. A long poll counts towards the timeout.
+    /// Sends a request and returns its response. The timeout also applies to long polling.
     ///
     /// # Errors
     ///

@@ -129,7 +129,8 @@ impl Command {
         Self::custom(move |invocation, args| invocation.run(&run, args))
     }
 
-    /// Creates a command that handles its own startup.
+    /// Creates a command that is itself responsible for loading the settings and dropping root
+    /// privileges.
     fn custom<A: Parser>(
         main: impl Fn(Invocation<'_, '_>, A) -> Result<u8, Failure> + Send + Sync + 'static,
     ) -> Self {

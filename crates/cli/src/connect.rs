@@ -25,7 +25,8 @@ const START_POLL_INTERVAL: Duration = Duration::from_millis(200);
 /// Polling interval while waiting for a sync or a lock.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
-/// A client of a running node. Dropping it stops an in-process node.
+/// A client for a running node. If the node is embedded in this process, dropping the client stops
+/// it.
 pub(super) struct Node {
     client: Client,
     /// The in-process node, if any, and the lock on its home. The lock must be dropped last.
@@ -77,7 +78,8 @@ impl Node {
         }
     }
 
-    /// Returns the error that stopped the in-process node, if any, and otherwise `failure`.
+    /// Returns the root cause of `failure`. If the in-process node has failed, this is the node's
+    /// error. Otherwise it is `failure` itself.
     fn cause_of(&self, failure: Failure) -> Failure {
         use ErrorCode::{NodeNotRunning, NodeStarting, OutcomeUnknown};
         match (&self.embedded, failure.code()) {
@@ -228,7 +230,7 @@ pub(super) fn open_store(loaded: &LoadedConfig) -> Result<StoppedNode, Failure> 
     StoppedNode::open(&home, &loaded.config, Clock::from_env()?.now())
 }
 
-/// Marks the signatures in a proof whose keys have since been replaced.
+/// Flags the signatures in a proof that were made with a key that has since been replaced.
 pub(super) async fn mark_superseded(
     shown: &mut ProofContents,
     backend: &Backend,

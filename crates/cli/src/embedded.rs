@@ -53,7 +53,8 @@ pub(crate) fn stop_all() {
     std::mem::forget(nodes);
 }
 
-/// Runs `work` without letting Ctrl-C interrupt it. After Ctrl-C, `work` is never started.
+/// Runs `work`, deferring Ctrl-C until it returns. If Ctrl-C was already pressed, `work` never
+/// starts.
 ///
 /// `work` must be short, and must not start or stop a node.
 pub(crate) fn uninterrupted<T>(work: impl FnOnce() -> T) -> T {

@@ -11,7 +11,7 @@ use textwrap::{Options, WordSeparator, WordSplitter};
 const GAP: &str = "  ";
 /// Minimum width for placing a description next to its name.
 const COLUMN_MIN: usize = 30;
-/// Minimum length of a help line that may be joined with the next one.
+/// Minimum width at which a line of help text is assumed to continue on the next line.
 const FULL_LINE_MIN: usize = 60;
 
 /// Wraps each line that is wider than `width`.

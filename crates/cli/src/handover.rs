@@ -38,7 +38,7 @@ const DURATION_MAX: Duration = Duration::from_hours(1);
 
 /// Connects to the node in order to publish. Fails if the home has no identity.
 ///
-/// A temporary node syncs with peers first.
+/// If no node is running, starts a temporary one and syncs it with peers.
 pub(crate) async fn connect(session: &mut Session<'_>) -> Result<Node, Failure> {
     if Home::new(session.home()).is_reader() {
         return Err(reader::needs_identity());
@@ -268,7 +268,7 @@ pub(crate) async fn print<T: Document + Serialize>(
     Ok(0)
 }
 
-/// Stops an in-process node. An error does not fail the command.
+/// Stops an embedded node. An error is printed as a note and does not fail the command.
 pub(crate) fn stop(session: &mut Session<'_>, node: Node) {
     if let Err(failure) = node.stop() {
         let language = session.output.language;

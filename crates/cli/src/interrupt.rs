@@ -84,8 +84,8 @@ pub(crate) fn install_handler(
     Ok(())
 }
 
-/// Blocks until the process exits if Ctrl-C was pressed. This keeps the command from reporting
-/// errors that the interruption caused.
+/// If Ctrl-C was pressed, blocks until the process exits. This keeps the command from reporting
+/// errors caused by the interruption.
 pub(crate) fn yield_to_handler() {
     while IS_INTERRUPTED.load(Ordering::SeqCst) {
         std::thread::park();

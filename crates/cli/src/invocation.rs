@@ -106,7 +106,7 @@ impl Invocation<'_, '_> {
         Session::new(loaded, &self.global, screen, self.process, self.grammar)
     }
 
-    /// Returns an output that does not depend on valid settings.
+    /// Returns a fallback output that works even if the settings are invalid.
     pub(crate) fn output(&mut self) -> Output<'_> {
         Output::fallback(self.process, self.grammar)
     }
@@ -121,8 +121,9 @@ pub(crate) fn block_on(command: impl Future<Output = Result<u8, Failure>>) -> Re
         .block_on(command)
 }
 
-/// Tries to re-execute the program as the home's owner, ignoring errors. Root never reads the
-/// home's settings, so the language setting is only available to the owner.
+/// Tries to re-execute the program as the owner of the home directory, ignoring errors.
+///
+/// This lets messages use the configured language, because the settings are never read as root.
 pub(crate) fn try_drop_root(process: &Process<'_>) {
     let sources = process.sources(style::flag_value("--home", process).map(Path::new));
     let _ = Home::new(sources.location.home).become_owner(&[]);

@@ -39,7 +39,7 @@ impl OutputFormat {
     }
 }
 
-/// Age in seconds after which the output mentions that the data in a read-only home is old.
+/// Age in seconds at which the output warns that a read-only home is out of date.
 const OLD_AFTER_SECONDS: i64 = 24 * 60 * 60;
 
 pub(super) struct Output<'a> {
@@ -58,7 +58,7 @@ pub(super) struct Output<'a> {
     pub(super) accessible: bool,
     /// Whether progress bars may be drawn on stderr.
     pub(super) show_progress_bars: bool,
-    /// Whether the home is read-only and cannot publish.
+    /// Whether this is a read-only node, which cannot publish.
     pub(super) is_reader: bool,
     pub(super) now: Moment,
 }
@@ -266,8 +266,10 @@ impl<'a> Output<'a> {
     }
 }
 
-/// Returns the `--home` value to add to suggested commands, if any. A named instance always gets
-/// its name, because `sudo` would drop `KREISNETZ_HOME`.
+/// Returns the `--home` value to add to suggested commands, if any.
+///
+/// For a named instance, always returns the instance name, because `sudo` does not pass on
+/// `KREISNETZ_HOME`.
 pub(super) fn home_flag(flag: Option<&str>, home: &Path) -> Option<String> {
     let instance = Instance::of_home(home).map(|instance| instance.to_string());
     instance.as_deref().or(flag).map(shell_quote)

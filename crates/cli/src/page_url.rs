@@ -28,8 +28,8 @@ pub(crate) fn reference(text: &str) -> Result<Option<String>, Failure> {
 
 /// Returns the URL in `text`, unless it points to a catalog entry.
 ///
-/// A `ref` query parameter marks an entry only in the form `county/slug`. Other websites use `ref`
-/// for tracking.
+/// A `ref` query parameter counts as an entry reference only if it looks like `county/slug`,
+/// because other websites use `ref` for tracking.
 pub(crate) fn outside(text: &str) -> Option<&str> {
     let url = without_brackets(text);
     let is_entry =

@@ -31,7 +31,8 @@ struct Rows {
     refs: Vec<String>,
 }
 
-/// Saves a list's references, so that later commands can use row numbers. Errors are ignored.
+/// Saves the references of a printed list, so that later commands can refer to them by row number.
+/// Errors are ignored.
 pub(super) fn remember(home: &Path, now: Moment, list: String, refs: Vec<String>) {
     let Ok(text) = serde_json::to_string(&Rows {
         at: now,
@@ -48,7 +49,7 @@ pub(super) fn remember(home: &Path, now: Moment, list: String, refs: Vec<String>
 #[derive(Debug, Eq, PartialEq)]
 pub(super) struct Resolved {
     pub(super) reference: String,
-    /// The command that printed the list, if a row number was used.
+    /// If the user gave a row number, the command that printed the numbered list.
     pub(super) list: Option<String>,
 }
 
@@ -66,8 +67,8 @@ pub(super) fn split_references(words: &[String]) -> impl Iterator<Item = &str> {
         .filter(|name| !name.is_empty() && !CONJUNCTIONS.contains(&name.to_lowercase().as_str()))
 }
 
-/// Converts a row number of the last list into a reference. Other text is unchanged. Row numbers
-/// are only allowed on a terminal.
+/// Resolves a row number from the last printed list to that row's reference. Any other `text` is
+/// returned unchanged. Row numbers are only accepted on a terminal.
 pub(super) fn resolve(
     home: &Path,
     now: Moment,

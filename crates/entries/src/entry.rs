@@ -123,7 +123,7 @@ impl Entry {
         Digest::of(&self.bytes)
     }
 
-    /// Checks the entry against its schema, skipping the rules that need a context.
+    /// Checks the entry against its schema, skipping the rules that need a `ValidationContext`.
     #[must_use]
     pub fn conformance(&self) -> Conformance {
         self.conformance_with(ValidationContext::default())
@@ -266,7 +266,7 @@ impl Entry {
             .filter_map(|item| EntryRef::from_map(item.as_map()?))
     }
 
-    /// Returns the former county's entry that this entry continues.
+    /// Returns the entry that this one takes over from a predecessor county.
     #[must_use]
     pub fn continues(&self) -> Option<EntryRef> {
         EntryRef::from_map(self.root.map("continues")?)

@@ -229,7 +229,7 @@ fn terms(shape: &Shape) -> Vec<&'static Term> {
     }
 }
 
-/// Returns an `if`/`then` schema that applies when `condition` equals `outcome`.
+/// Builds an `if`/`then` schema that applies `then` if `condition` evaluates to `outcome`.
 fn conditional(
     fields: &[Field],
     condition: Condition,
@@ -273,9 +273,9 @@ fn term_pattern(shape: &Shape) -> String {
     )
 }
 
-/// Returns a regular expression for `words` that ignores case and punctuation.
+/// Returns a regular expression that matches any one of `words`, ignoring case and punctuation.
 ///
-/// It also matches every non-ASCII string.
+/// It also matches any string that contains a non-ASCII character.
 fn pattern<'a>(words: impl IntoIterator<Item = &'a str>) -> String {
     const SEPARATOR: &str = "[^A-Za-z0-9]";
     let slugs: BTreeSet<String> = words.into_iter().map(slugify).collect();

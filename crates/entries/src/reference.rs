@@ -35,7 +35,7 @@ impl Pin {
         self.0.as_str()
     }
 
-    /// Returns the pin as a sequence number. A matching version name should take precedence.
+    /// Parses the pin as a sequence number. Callers should first try it as a version name.
     #[must_use]
     pub fn seq(&self) -> Option<u64> {
         let digits = self.0.as_str();

@@ -97,7 +97,7 @@ kinds! {
     Feedback => feedback::FEEDBACK,
     /// A trial with measurements before and after.
     Pilot => pilot::PILOT,
-    /// Findings about one or more entries.
+    /// The results of evaluating one or more entries.
     Evaluation => evaluation::EVALUATION,
     /// A publisher's statement that it uses another publisher's entry or a third-party product.
     Adoption => adoption::ADOPTION,
@@ -151,7 +151,8 @@ pub struct Schema {
 
     /// Whether entries of this kind have a `title` field.
     pub has_title: bool,
-    /// Whether entries of this kind can continue a former county's entry.
+    /// Whether entries of this kind have a `continues` field, which refers to the entry of a former
+    /// county that they succeed.
     pub continuable: bool,
     /// Whether the `summary` field is required.
     pub summary: Presence,
@@ -172,7 +173,8 @@ pub struct Schema {
     pub adoptable: bool,
     /// Whether entries of this kind are reusable solutions.
     pub solution: bool,
-    /// Whether entries of this kind describe something owned by a third party.
+    /// Whether entries of this kind describe something that the publisher does not own, such as a
+    /// funding programme.
     pub third_party: bool,
     /// Whether entries of this kind need a yearly confirmation.
     pub can_go_stale: bool,
@@ -290,7 +292,8 @@ pub enum Listing {
 /// The rule for when an entry expires from search results.
 #[derive(Clone, Copy, Debug)]
 pub struct Expiry {
-    /// Dotted path of the expiry date in the entry's body. The latest matching date counts.
+    /// Dotted path of the expiry date in the entry's body. If the path matches several dates, the
+    /// latest is used.
     pub path: &'static str,
     /// Whether the entry expires only while its state is `open`.
     pub only_if_open: bool,
@@ -321,7 +324,7 @@ impl<'a> ValidationContext<'a> {
         }
     }
 
-    /// Sets the five-digit codes of former counties.
+    /// Sets the five-digit codes of former counties that are still accepted as valid.
     #[must_use]
     pub const fn with_predecessors(self, predecessors: &'a BTreeSet<Ags>) -> Self {
         Self {

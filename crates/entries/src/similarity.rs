@@ -31,7 +31,8 @@ pub struct Distance {
     pub density: f64,
     /// 0.25 if the counties are in different federal states, and 0 otherwise.
     pub land: f64,
-    /// 0.5 for different types of rural area, and 0 for the same type. `None` if not comparable.
+    /// 0.5 if the counties have different types of rural area, and 0 otherwise. `None` if the types
+    /// cannot be compared.
     pub rural_type: Option<f64>,
 }
 

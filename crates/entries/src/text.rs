@@ -6,7 +6,8 @@ use unicode_normalization::{UnicodeNormalization, is_nfc};
 use unicode_security::mixed_script::AugmentedScriptSet;
 use unicode_segmentation::UnicodeSegmentation;
 
-/// Average number of bytes allowed per grapheme cluster.
+/// Byte budget per grapheme cluster. A text limited to `n` clusters may use at most `n` times this
+/// many bytes.
 pub const BYTES_PER_CLUSTER: usize = 4;
 
 /// Whether a text is one line or has paragraphs and lists.

@@ -90,7 +90,7 @@ impl Vocabulary {
             })
     }
 
-    /// Iterates over every wording that [`Self::by_label`] may accept for `term`.
+    /// Iterates over the labels and synonyms that [`Self::by_label`] may accept for `term`.
     pub(crate) fn aliases(&self, term: &Term) -> impl Iterator<Item = &'static str> {
         let synonyms = SYNONYMS
             .iter()

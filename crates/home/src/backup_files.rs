@@ -64,7 +64,8 @@ fn matches_pattern(c: char, pattern: char) -> bool {
     }
 }
 
-/// Lists the files in `folder` that are named like backups. Each county's newest comes first.
+/// Lists the backups in `folder`, recognising them by file name. Each county's backups are ordered
+/// newest first.
 ///
 /// # Errors
 ///

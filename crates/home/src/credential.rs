@@ -30,7 +30,7 @@ impl Home {
         self
     }
 
-    /// Whether the node's signing key was a systemd credential when the node last started.
+    /// Whether the signing key was supplied as a systemd credential when the node last started.
     #[must_use]
     pub fn uses_credential(&self) -> bool {
         self.credential_marker().exists()

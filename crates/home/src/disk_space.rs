@@ -18,8 +18,8 @@ use crate::{Home, SECRET_MODE};
 const OTHERS_FREE_PERCENT: u64 = 5;
 /// Upper bound on the free bytes required to accept other counties' catalogs.
 const OTHERS_FREE_MAX: u64 = 256 << 20;
-/// Number of free bytes to provide before publishing a change. Reserved space is released in steps
-/// of this size.
+/// Target for the free disk space before publishing, in bytes. Reserved space is released in steps
+/// of this size to reach it.
 const RESERVE_STEP: u64 = 8 << 20;
 /// Minimum number of free bytes for starting a write. If the disk fills up during a transaction,
 /// the store must be reopened.
@@ -36,7 +36,8 @@ pub enum SpaceLevel {
     Full,
 }
 
-/// Monitors the free disk space, and keeps a reserve for emergencies.
+/// Monitors free disk space, and reserves some so that this county can still publish when the disk
+/// is full.
 #[derive(Clone, Debug)]
 pub struct DiskSpace {
     reserve: PathBuf,

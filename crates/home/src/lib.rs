@@ -117,8 +117,7 @@ impl Home {
         self.root.join(VERSIONS_FILE)
     }
 
-    /// Path of the file that contains the unsent emails and lists the events that were already
-    /// reported.
+    /// Path of the mail state file, which holds the unsent emails and the events already reported.
     #[must_use]
     pub fn mail(&self) -> PathBuf {
         self.root.join("mail.json")

@@ -99,15 +99,15 @@ impl HomeLock {
     }
 }
 
-/// Marks the [`HomeLock`] as held by a short-lived command. A starting service then waits for the
-/// lock.
+/// Signals that a short-lived command holds the [`HomeLock`], so that a starting service waits for
+/// the lock instead of failing.
 #[derive(Debug)]
 pub struct EmbeddedMark {
     _file: LockFile,
 }
 
 impl EmbeddedMark {
-    /// Sets the mark until the returned value is dropped.
+    /// Marks the home lock as held by a short-lived command, until the returned guard is dropped.
     ///
     /// # Errors
     ///

@@ -55,7 +55,8 @@ pub fn create(home: &Home, charter: &Chain) -> Result<(), Failure> {
     sync_parent(&path)
 }
 
-/// Returns the paths of a read-only home that do not exist yet, in deletion order.
+/// Returns the paths that a read-only home needs but that do not exist yet. They are listed in the
+/// order in which they can be deleted.
 #[must_use]
 pub fn absent_paths(home: &Home) -> Vec<PathBuf> {
     let mut paths = vec![

@@ -13,11 +13,12 @@ use crate::{Home, HomeLock};
 
 /// Opens the store for writing. The caller must hold the home lock.
 ///
-/// An outdated store is backed up and migrated.
+/// A store in an older format is backed up and then migrated.
 ///
 /// # Errors
 ///
-/// `disk_full` if the copy does not fit, `store_damaged`, `store_newer`, `permission_denied`.
+/// `disk_full` if there is no space for the backup, `store_damaged`, `store_newer`,
+/// `permission_denied`.
 pub fn open(home: &Home) -> Result<Store, Failure> {
     let path = home.store();
     let failed = |error| open_failure(&path, &error);

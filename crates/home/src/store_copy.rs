@@ -69,7 +69,8 @@ impl StoreCopy {
         }
     }
 
-    /// Records another hour of uptime, and deletes the copy after `RETENTION_HOURS`.
+    /// Counts another hour of node uptime. Deletes the store copy once the count reaches
+    /// `RETENTION_HOURS`.
     pub fn count_hour(&self) -> Result<(), Failure> {
         if !self.path.exists() {
             return Ok(());

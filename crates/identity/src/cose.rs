@@ -261,7 +261,8 @@ pub fn sign_payload(bytes: &[u8], limit: usize) -> Result<Vec<u8>, CoseError> {
     }
 }
 
-/// Verifies the Ed25519 signatures of a `COSE_Sign`. `is_authorised` must accept the signers' keys.
+/// Verifies the Ed25519 signatures of a `COSE_Sign`. Also fails if `is_authorised` rejects the
+/// signers' keys.
 pub(crate) fn verify_sign<T: Payload>(
     signed: &Signed<T>,
     is_authorised: impl FnOnce(&[PublicKey]) -> bool,

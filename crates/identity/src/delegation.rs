@@ -91,7 +91,7 @@ impl Signed<Delegation> {
     }
 }
 
-/// Inside a head, a delegation is a byte string.
+/// Serializes the delegation as a byte string, for embedding in a catalog head.
 impl Serialize for Signed<Delegation> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_bytes(self.bytes())

@@ -37,7 +37,7 @@ pub enum Format {
 /// Selects the entries and vocabularies to export.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub enum Profile {
-    /// Datasets for data portals, DCAT-AP.de 3.0 and DCAT-AP 3.0.
+    /// Datasets for data portals, following DCAT-AP.de 3.0 and DCAT-AP 3.0.
     #[default]
     De3,
     /// Public services, CPSV-AP 3.2.

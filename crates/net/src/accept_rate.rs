@@ -12,14 +12,15 @@ use super::translate::Carrier;
 /// Average interval allowed between new connections from one IP block.
 const ARRIVAL_EVERY: Duration = Duration::from_secs(3);
 
-/// Average interval allowed between new connections from a member's IP block. It is short because
-/// counties share data centres.
+/// Average interval allowed between new connections from a member's IP block. The limit is looser
+/// than for other blocks, because several counties may share a data centre.
 const ARRIVAL_EVERY_NEAR_MEMBER: Duration = Duration::from_millis(500);
 
-/// Burst size of the rate limiter, expressed as time at the steady rate.
+/// Burst size of the rate limiter. A burst may contain as many connections as the steady rate
+/// allows in this time.
 const ARRIVAL_BURST: Duration = Duration::from_secs(120);
 
-/// How long an IP block counts as a member's after the member connected.
+/// How long an IP block is remembered after a member has connected from it.
 const MEMBER_REMEMBERED: Duration = Duration::from_secs(24 * 3600);
 
 /// Maximum number of tracked IP blocks. While the table is full, connections from other blocks are
@@ -70,7 +71,7 @@ impl AcceptRate {
         }
     }
 
-    /// Whether a member was connected from this block recently.
+    /// Whether a member has recently been connected from an address in `block`.
     pub(super) fn is_near_member(&self, now: Duration, block: IpBlock) -> bool {
         let state = self.blocks.get(&block);
         state.is_some_and(|state| now < state.near_member_until)

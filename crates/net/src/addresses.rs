@@ -12,14 +12,13 @@ use serde::{Deserialize, Serialize};
 use super::dial_rules::DialRules;
 use super::limits::ADDRESSES_PER_DIAL_MAX;
 
-/// The source of an address, most preferred first.
+/// Where an address came from. Variants are ordered from most to least preferred.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum AddressSource {
     /// Our last successful dial to the peer used this address.
     Reached,
-    /// The operator entered the address at runtime. Such addresses accumulate instead of replacing
-    /// each other.
+    /// The operator entered the address at runtime. It does not replace addresses entered earlier.
     ByHand,
     /// The setting `network.bootstrap`.
     Settings,
@@ -27,7 +26,7 @@ pub enum AddressSource {
     Entry,
     /// The network's charter lists the address.
     Charter,
-    /// The peer answered a dial that was meant for another peer.
+    /// We dialled the address expecting another peer, but this peer answered.
     Answered,
 }
 

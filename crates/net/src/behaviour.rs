@@ -69,8 +69,10 @@ pub enum Event {
     Ping(ping::Event),
 }
 
-/// Outcome of publishing a gossip message. Failures need no retry. Peers also compare their
-/// catalogs periodically.
+/// Outcome of publishing a gossip message.
+///
+/// There is no need to retry after a failure, because peers also compare their catalogs
+/// periodically.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Announced {
     /// Queued for at least one peer.

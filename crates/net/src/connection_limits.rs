@@ -451,7 +451,8 @@ impl NetworkBehaviour for ConnectionLimits {
         match event {}
     }
 
-    /// Returns the next queued event. No waker is needed, because the swarm polls after each call.
+    /// Returns the next queued event. No waker is needed, because the swarm polls again after every
+    /// callback.
     fn poll(&mut self, _: &mut Context<'_>) -> Poll<ToSwarm<Self::ToSwarm, THandlerInEvent<Self>>> {
         self.events.pop_front().map_or(Poll::Pending, Poll::Ready)
     }

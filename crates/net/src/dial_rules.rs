@@ -103,8 +103,8 @@ impl DialRules {
         Self { proxy, ..self }
     }
 
-    /// Returns the rules with the allowed private ranges narrowed to the single address `ip`. If
-    /// the original rules forbid `ip`, it stays forbidden.
+    /// Returns a copy of the rules that allows no private address except `ip`. If the original
+    /// rules forbid `ip`, it stays forbidden.
     #[must_use]
     pub(super) fn narrowed_to(&self, ip: Option<IpAddr>) -> Self {
         let allowed = ip.filter(|ip| self.is_private_range(*ip));

@@ -58,7 +58,8 @@ const DIAL_EVERY: Duration = Duration::from_secs(1);
 /// Dial interval while the node has no connections.
 const ALONE_DIAL_EVERY: Duration = Duration::from_secs(5);
 
-/// Maximum back-off for long-term peers and full peers, in milliseconds.
+/// Maximum back-off in milliseconds for long-term peers, and for peers that rejected us because
+/// they had no free slot.
 const ANCHOR_PAUSE_MS_MAX: u64 = 60_000;
 
 /// A connection that lasts this long resets the peer's back-off.
@@ -107,8 +108,7 @@ struct Known {
     is_anchor: bool,
     /// Time of the last dial.
     tried: Option<Duration>,
-    /// Time until which the peer is avoided. The peer is still dialled if the node has too few
-    /// connections.
+    /// Until this time, the peer is dialled only if we have too few outbound connections.
     avoid_until: Duration,
     /// Per-address failures of the last dial.
     failures: Vec<(Multiaddr, DialFailure)>,
@@ -317,7 +317,8 @@ impl Dialler {
         }
     }
 
-    /// Records the first connection to a peer.
+    /// Records that a peer is now connected. Only called for the first of its concurrent
+    /// connections.
     pub fn connected(&mut self, now: Duration, peer: PeerId, outbound: Option<&Multiaddr>) {
         if self.is_alone() {
             // We had no connections at all, so the earlier failures may have been caused by our own
@@ -595,7 +596,7 @@ impl Dialler {
         }
     }
 
-    /// Returns the IP blocks that already have their share of outbound connections.
+    /// Returns the IP blocks that have reached the per-block limit on outbound connections.
     fn full_blocks(&self) -> Vec<IpAddr> {
         let mut blocks: BTreeMap<IpAddr, usize> = BTreeMap::new();
         for link in self.links.values() {
@@ -719,7 +720,8 @@ mod tests {
         DialOutcome::Failed(vec![(address(number), DialFailure::Refused)])
     }
 
-    /// Fails every dial during `seconds`, and returns the time and peer of each.
+    /// Runs the dialler for the time range `seconds` and makes every dial fail. Returns the time
+    /// and peer of each dial.
     fn failed_dials(dialler: &mut Dialler, seconds: std::ops::Range<u64>) -> Vec<(u64, PeerId)> {
         let mut dialled = Vec::new();
         for second in seconds {

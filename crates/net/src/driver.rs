@@ -153,7 +153,7 @@ pub struct Driver {
     task_events: (mpsc::Sender<TaskEvent>, mpsc::Receiver<TaskEvent>),
     /// Requests whose stream is being opened.
     opening: BTreeMap<OpenId, (RequestId, Vec<u8>)>,
-    /// Callers waiting for a stream to send a direct request.
+    /// Callers waiting for a sync stream to open, so that they can send their own request.
     opening_direct: BTreeMap<OpenId, files::Waiting>,
     /// Outbound requests in flight.
     in_flight: BTreeMap<RequestId, AbortHandle>,

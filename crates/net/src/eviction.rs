@@ -10,8 +10,8 @@ use std::time::Duration;
 
 use libp2p::PeerId;
 
-/// The time window after a refusal in which a new connection counts as a retry. It starts after one
-/// second, because one dial can arrive over both TCP and QUIC.
+/// A connection counts as a retry if it arrives within this window after a refusal. The first
+/// second is excluded, because a single dial can arrive over both TCP and QUIC.
 const RETRY_WINDOW: std::ops::Range<Duration> = Duration::from_secs(1)..Duration::from_secs(300);
 
 /// How long a member is protected from eviction after winning a slot. During this time, it cannot
@@ -38,7 +38,8 @@ enum Outcome {
 }
 
 impl Eviction {
-    /// Returns the connection to close for `peer`, or `None` to refuse the peer.
+    /// Picks a connection to close in order to make room for `peer`. Returns `None` if `peer`
+    /// should be refused instead.
     pub fn evict_for<C>(
         &mut self,
         now: Duration,

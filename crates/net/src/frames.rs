@@ -11,7 +11,7 @@ use tokio::time::{Instant, timeout_at};
 /// Size of the length prefix.
 pub const LENGTH_BYTES: usize = 4;
 
-/// Initial size of the read buffer, which doubles as a frame arrives.
+/// Initial size of the read buffer. The buffer doubles each time it fills up, until the frame fits.
 const READ_STEP: usize = 16 * 1024;
 
 /// Error reading or writing a frame.

@@ -29,8 +29,8 @@ const RPC_BYTES_MAX: usize = MESSAGE_BYTES_MAX + 16 * 1024;
 /// Maximum size of the control messages in one RPC.
 const CONTROL_BYTES_MAX: usize = 16 * 1024;
 
-/// Maximum number of message IDs in one IHAVE message. The default of 5,000 would make the message
-/// too large for our own nodes.
+/// Maximum number of message IDs in one IHAVE message. With the default of 5,000, the message would
+/// exceed the size limit that our nodes enforce.
 const IDS_SENT_MAX: usize = 600;
 
 const ID_BYTES: usize = 20;

@@ -173,7 +173,7 @@ pub struct NetworkStatus {
 pub struct Connectivity {
     connected: usize,
     running: Duration,
-    /// Time since the number of connected nodes last dropped to each value.
+    /// Maps a number of connected nodes to the time since the count last dropped to that number.
     dropped_to: BTreeMap<usize, Duration>,
 }
 
@@ -196,7 +196,8 @@ impl Connectivity {
         self.connected
     }
 
-    /// Returns for how long fewer than `wanted` nodes have been connected, if that is the case now.
+    /// Returns how long the number of connected nodes has been below `wanted`, or `None` if it is
+    /// not below.
     pub fn fewer_than(&self, wanted: usize) -> Option<Duration> {
         let too_few = wanted
             .checked_sub(1)
@@ -248,7 +249,8 @@ pub struct PeerReport {
     pub version: Option<String>,
     /// Round-trip time of the last ping.
     pub round_trip: Option<Duration>,
-    /// Number of catalogs in which we were `(behind, ahead)` at the last comparison.
+    /// Result of the last comparison: the number of catalogs for which the peer had a newer
+    /// version, and the number for which we did.
     pub compared: Option<(usize, usize)>,
     /// When we last compared catalogs with the peer.
     pub reconciled_at: Option<Timestamp>,
@@ -274,7 +276,7 @@ pub enum NetworkEvent {
         peer: PeerId,
         /// Number of catalogs of which the peer had a newer version.
         behind: usize,
-        /// Number of catalogs of which we had a newer version.
+        /// Number of catalogs for which our version was newer than the peer's.
         ahead: usize,
         /// Whether the peer has the latest version of our own catalog.
         holds_own: bool,
@@ -315,15 +317,16 @@ impl NetworkHandle {
         *self.is_caught_up.borrow()
     }
 
-    /// Waits until the node has checked a peer for a newer version of its own catalog, and fetched
-    /// it.
+    /// Waits until the node has compared its own catalog with a peer's copy and has fetched any
+    /// newer version.
     pub async fn caught_up(&self) -> Result<(), NetworkStopped> {
         let mut is_caught_up = self.is_caught_up.clone();
         let waited = is_caught_up.wait_for(|is_caught_up| *is_caught_up).await;
         waited.map(drop).map_err(|_| NetworkStopped)
     }
 
-    /// Collects the peers' unverified attestations of `publisher`'s catalog.
+    /// Asks peers for signed statements that they have seen `publisher`'s catalog. The statements
+    /// are not verified.
     pub async fn witnesses(&self, publisher: PublisherId) -> Result<Vec<Vec<u8>>, NetworkStopped> {
         self.call(|reply| Command::Witnesses { publisher, reply })
             .await
@@ -391,7 +394,8 @@ impl NetworkHandle {
         self.call(|done| Command::SetSilent { peers, done }).await
     }
 
-    /// Sets the publishers to always ask for updates, with their peer IDs.
+    /// Sets the publishers to follow, with their peer IDs. Their nodes are regularly asked for
+    /// updates.
     pub async fn follow(
         &self,
         nodes: BTreeMap<PublisherId, BTreeSet<PeerId>>,

@@ -59,13 +59,14 @@ const FORM_MAX: usize = BODY_MAX + PIPE_BYTES + 1024;
 /// Size of the read buffer of an HTTP connection. It also limits the size of the headers.
 const HTTP_BUFFER_BYTES: usize = 32 * 1024;
 
-/// Maximum duration of a long poll. Proxies and web servers time out after 60 s, some after 30 s.
+/// Maximum duration of a long poll. It stays below the timeouts of proxies and web servers,
+/// typically 30 or 60 s.
 const HELD: Duration = Duration::from_secs(25);
 
 /// How long to wait for further data before sending a body.
 const GATHERED: Duration = Duration::from_millis(3);
 
-/// Maximum time for which data is collected before it is sent in one HTTP body.
+/// Maximum time spent buffering data for one HTTP body.
 const FILLED: Duration = Duration::from_millis(30);
 
 /// Appends up to about [`BODY_MAX`] bytes from `pipe` to `kept`. Cancel-safe.

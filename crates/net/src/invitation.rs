@@ -35,7 +35,7 @@ const DIGEST_CHARS: usize = 64;
 /// Maximum number of pages of charter versions to read from one node.
 const PAGES_MAX: usize = 32;
 const FETCH_TIMEOUT: Duration = Duration::from_secs(45);
-/// How long to wait for the other nodes after the first has sent the charter.
+/// How long to wait for further responses once one node has sent the charter.
 const GRACE: Duration = Duration::from_millis(300);
 
 #[derive(Clone, Debug, Eq, PartialEq)]

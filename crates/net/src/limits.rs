@@ -142,8 +142,8 @@ pub const MEMORY_BYTES_MAX: usize = 256 * 1024 * 1024;
 /// Maximum number of concurrent handshakes per IP block and transport.
 pub const PENDING_PER_BLOCK_MAX: usize = GUESTS_PER_BLOCK_MAX;
 
-/// Maximum number of inbound connections from non-members in one IP block. It allows for a data
-/// centre with twenty counties that are not admitted yet.
+/// Maximum number of inbound connections from non-members in one IP block. The limit leaves room
+/// for twenty counties that share a data centre and are not members yet.
 pub const GUESTS_PER_BLOCK_MAX: usize = 24;
 
 /// Maximum number of inbound connections from peers that do not belong to a member.
@@ -173,9 +173,9 @@ impl Rate {
     }
 }
 
-/// Rate limits for inbound gossip, counted in messages.
+/// Rate limits for inbound gossip, in messages.
 ///
-/// Large messages count once per 3,584 bytes.
+/// A large message counts as one message per 3,584 bytes.
 pub struct GossipRate;
 
 impl GossipRate {
@@ -189,7 +189,7 @@ impl GossipRate {
         burst: 400,
         per_second: 25,
     };
-    /// The limit for each non-member in a configured private IP range.
+    /// Rate limit per non-member peer, for peers in a configured private IP range.
     pub const PRIVATE_GUEST: Rate = Rate {
         burst: 1_000,
         per_second: 50,

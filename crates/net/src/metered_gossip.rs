@@ -75,7 +75,7 @@ pub struct MeteredGossip {
     members: Arc<BTreeSet<PeerId>>,
     /// The IP block of each connected peer. Bounded by the connection limits.
     blocks: BTreeMap<PeerId, IpBlock>,
-    /// Number of free control packets that each peer has left.
+    /// Number of control packets that each peer may still send before rate limiting applies.
     free: BTreeMap<PeerId, u32>,
     /// The token bucket of each connected member.
     of_members: BTreeMap<PeerId, Bucket>,

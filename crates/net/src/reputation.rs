@@ -98,7 +98,8 @@ impl Score {
         self.banned_until
     }
 
-    /// Returns the record's weight. A full table drops the lightest record first.
+    /// Returns the key that orders records for eviction. When the table is full, the record with
+    /// the lowest key is dropped first.
     fn weight(&self, now: Duration) -> (Duration, u32, f64) {
         (
             self.banned_until.saturating_sub(now),

@@ -15,8 +15,8 @@ type Holders = Vec<(IpBlock, Arc<Notify>)>;
 
 /// A concurrency limit whose slots are shared fairly between IP blocks.
 ///
-/// When the pool is full, the block with the most slots loses its oldest one. If no block has more
-/// than [`GUARANTEED`] slots, the oldest slot overall is taken.
+/// When all slots are in use, the oldest slot of the block with the most slots is evicted. If no
+/// block has more than [`GUARANTEED`] slots, the oldest slot overall is evicted.
 #[derive(Debug)]
 pub(super) struct Slots {
     total_max: usize,
@@ -40,7 +40,8 @@ impl Slots {
         })
     }
 
-    /// Acquires a slot for `block`. Returns `None` if the block already has its share.
+    /// Acquires a slot for the IP block. Returns `None` if the block already holds its fair share
+    /// of slots.
     pub(super) fn acquire(self: &Arc<Self>, block: IpBlock) -> Option<Slot> {
         let mut holders = self.lock();
         let held_by = |block: IpBlock| holders.iter().filter(|(of, _)| *of == block).count();

@@ -31,7 +31,8 @@ use super::web_address::PORT_HTTPS;
 /// Delay between attempts: the Connection Attempt Delay of RFC 8305 §5.
 const ATTEMPT_DELAY: Duration = Duration::from_millis(250);
 
-/// Extra delay for other transports after a dial succeeded through the proxy or HTTPS.
+/// Extra delay before dialling other transports, if the last successful dial used the proxy or
+/// HTTPS.
 const BEHIND_PROXY: Duration = Duration::from_secs(1);
 
 /// Capacity of the channel that reports inbound connections.
@@ -109,7 +110,8 @@ impl Handshakes {
         }
     }
 
-    /// Waits until any TCP handshake in progress has failed or timed out.
+    /// Waits for a pending TCP handshake with `peer` to fail or time out. Returns immediately if
+    /// there is none.
     async fn wait_for(&self, peer: &PeerId) {
         let mut begun = self.begun.subscribe();
         let since = begun.borrow().get(peer).copied();

@@ -23,8 +23,8 @@ use super::proxy::Proxy;
 use super::reputation::Reputation;
 use super::transport::{self, TransportError};
 
-/// The concurrency factor that dials all addresses of a peer at once. Our transport then delays the
-/// less preferred ones.
+/// Dial concurrency factor that makes libp2p try all of a peer's addresses at once. Our transport
+/// then delays the dials to less preferred addresses.
 const ALL_AT_ONCE: NonZeroU8 = NonZeroU8::MAX;
 
 /// Network settings, already validated by the configuration layer.
@@ -53,7 +53,7 @@ pub struct NetworkSettings {
     pub topic: Topic,
 }
 
-/// The listener behind the county's web server.
+/// Settings for the listener to which the county's web server forwards requests.
 #[derive(Clone, Debug)]
 pub struct HttpsSettings {
     pub listen: SocketAddr,

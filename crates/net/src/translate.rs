@@ -13,7 +13,7 @@ use super::streams::OpenError;
 /// The direction of a connection.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Direction {
-    /// The peer dialled.
+    /// The peer dialled us.
     Inbound,
     /// We dialled.
     Outbound,

@@ -39,8 +39,8 @@ const READ_BYTES: usize = 32 * 1024;
 #[error("cannot generate a certificate from the transport key: {0}")]
 pub struct TransportError(#[from] tls::certificate::GenError);
 
-/// A wrapper that exposes an I/O error as its `source`. libp2p's upgrade errors pass on only the
-/// source of an error.
+/// A wrapper that exposes an I/O error as its `source`. This is needed because libp2p's upgrade
+/// errors skip the error that they wrap and expose only its source.
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
 struct NotOpened(#[source] io::Error);

@@ -10,7 +10,8 @@ pub(super) const PORT_HTTPS: u16 = 443;
 /// Maximum number of web addresses accepted from a peer's published entry.
 pub(super) const PUBLISHED_NAMES_MAX: usize = 2;
 
-/// Non-public domains in the public suffix list (RFC 8375, RFC 7686, and home routers).
+/// Domains that are in the public suffix list but are not used for public hosts (RFC 8375, RFC
+/// 7686, and home routers).
 const LOCAL_DOMAINS: [&str; 3] = [".arpa", ".onion", ".box"];
 
 /// Host name and port of a web server that forwards requests to a node.
@@ -42,8 +43,8 @@ impl WebAddress {
         })
     }
 
-    /// Returns whether the address is public, and thus safe to dial through a proxy. Any other name
-    /// could reach a host on the county's intranet.
+    /// Returns whether this is a public domain name with the HTTPS port. Other addresses are unsafe
+    /// to dial through a proxy, because they could lead to the county's intranet.
     pub(super) fn is_public(&self) -> bool {
         let name = self.name.to_ascii_lowercase();
         // This also excludes names that a resolver would parse as an IP address, such as

@@ -262,7 +262,7 @@ impl<'a> Report<'a> {
         )
     }
 
-    /// Returns the report as a paper for a word processor.
+    /// Converts the report to a document that can be opened in a word processor.
     #[must_use]
     pub fn paper(&self) -> Paper {
         let language = self.language;

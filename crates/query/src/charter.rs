@@ -22,7 +22,7 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::address_book::{AddressBook, NODE_SLUG};
 use report::NameResolver;
 
-/// Recommended number of trustees. Five trustees keep a majority if two lose their keys.
+/// Recommended number of trustees. With five, a majority remains even if two lose their keys.
 const TRUSTEES_ADVISED: usize = 5;
 const LAENDER_ADVISED: usize = 3;
 
@@ -108,8 +108,8 @@ impl QueryView {
         Ok(chain)
     }
 
-    /// Checks that the entries to be blocked exist. A block cannot be undone. References that name
-    /// the publisher by id are not checked.
+    /// Checks that the entries to be blocked exist, since a block cannot be undone. Skips
+    /// references that specify the publisher by id.
     fn require_entries(&self, request: &CharterProposal) -> Result<(), Failure> {
         for reference in &request.block {
             let Some((name, slug)) = reference.split_once('/') else {

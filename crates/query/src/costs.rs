@@ -12,9 +12,9 @@ use kreisnetz_replica::derived::{Effort, KnownPublisher};
 
 /// Ratio above which a figure counts as an outlier.
 const OUTLIER_FACTOR: u64 = 3;
-/// Largest cost difference that is always tolerated, in cents.
+/// A cost that differs from another by at most this many cents never counts as an outlier.
 pub(super) const TOLERANCE_CENTS: u64 = 50_000;
-/// Largest effort difference that is always tolerated, in person-days.
+/// An effort within this many person-days of the median is never an outlier.
 pub(super) const TOLERANCE_DAYS: u64 = 5;
 const MEDIAN_SOURCES: usize = CostRange::MEDIAN_SOURCES as usize;
 const UNIT_BASES: [&str; 3] = ["per-inhabitant-year", "per-user-year", "per-site-year"];
@@ -45,7 +45,7 @@ struct Sources<'a> {
     publisher: Option<Source<'a>>,
     /// Number of adopters that state any price.
     priced_adopters: usize,
-    /// Whether the publisher counts as a source.
+    /// Whether the publisher's own figures are counted alongside those of the adopters.
     counts_publisher: bool,
     is_free: bool,
 }

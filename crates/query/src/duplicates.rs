@@ -30,7 +30,7 @@ struct Duplicates {
     declared_by: BTreeSet<Subject>,
     /// Other publishers' entries with the same repository.
     source: BTreeSet<Subject>,
-    /// Declared duplicate URLs that match no known entry.
+    /// URLs that this entry names as duplicates, but that match no known entry.
     urls: Vec<String>,
 }
 

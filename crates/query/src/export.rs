@@ -58,8 +58,8 @@ impl QueryView {
         })
     }
 
-    /// Returns the digest of the head that the catalog had just before an erasure. Uses the first
-    /// erasure received on or after `day`.
+    /// Finds the first erasure received on or after `day`, and returns the digest of the catalog
+    /// head just before it.
     fn snapshot(&self, request: &ExportRequest, day: &str) -> Result<Digest, Failure> {
         let start = day
             .parse::<Date>()

@@ -14,7 +14,8 @@ const MESSAGES_MAX: usize = 5;
 
 /// Selects the reviews to show, with a limit per county.
 ///
-/// Each county's first review comes with the number of omitted reviews.
+/// The third tuple element is the number of reviews omitted for that county. It is set only on the
+/// county's first review.
 pub(super) fn judgements<'a>(
     all: impl IntoIterator<Item = (&'a KnownPublisher, &'a Judgement)>,
 ) -> Vec<(&'a KnownPublisher, &'a Judgement, u64)> {

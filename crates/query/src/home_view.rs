@@ -40,7 +40,7 @@ pub struct Thresholds {
     pub peers_min: u64,
     /// How long the node may stay below `peers_min` before a warning.
     pub no_peers_after_seconds: u64,
-    /// Maximum time since the last sync with a peer.
+    /// How long the node may go without syncing with a peer before a warning.
     pub lag_max_seconds: u64,
     /// Minimum free disk space.
     pub disk_free_min: Size,

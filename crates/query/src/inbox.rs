@@ -33,8 +33,8 @@ const ID_DIGITS: usize = 16;
 /// Number of months after which the inbox asks the county to reconfirm an adoption. The
 /// confirmation expires one month later.
 const REMIND_MONTHS: i32 = 11;
-/// Maximum number of reminders to reconfirm third-party products. Products that were imported
-/// together all become due on the same day.
+/// Maximum number of reminders to reconfirm third-party products. Without a limit, products that
+/// were imported together would flood the inbox on the same day.
 const PRODUCT_REMINDERS_MAX: usize = 5;
 /// Wildcard id that matches every message.
 const ALL: &str = "all";
@@ -77,7 +77,8 @@ impl QueryView {
             .count() as u64)
     }
 
-    /// Returns the ids of the read messages, with `id` added. The id `all` adds every message.
+    /// Returns the ids of all messages that count as read once message `id` is marked as read. Pass
+    /// `all` to mark every message.
     ///
     /// # Errors
     ///
@@ -100,7 +101,7 @@ impl QueryView {
             .collect())
     }
 
-    /// Returns the messages to show, sorted by urgency, and the number of read messages.
+    /// Returns the messages to show, sorted by urgency, and the number of messages marked as read.
     pub(super) fn messages(&self, lang: &str) -> Result<(Vec<InboxItem>, u64), Failure> {
         let all = self.all_messages(lang)?;
         let read_count = all.iter().filter(|item| item.read).count() as u64;

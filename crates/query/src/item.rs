@@ -212,9 +212,8 @@ impl QueryView {
         }
     }
 
-    /// Adds a warning if this node's data is stale.
-    ///
-    /// `reports_silence` says whether the response marks a publisher as inactive.
+    /// Adds a warning if the response marks a publisher as inactive (`reports_silence`) but this
+    /// node's own data is stale.
     pub(super) fn warn_if_out_of_touch<T: Document>(
         &self,
         response: ApiResponse<T>,
@@ -232,7 +231,7 @@ impl QueryView {
         count_classes(counted.into_iter().map(|(.., class)| class))
     }
 
-    /// Returns the version in use, as published by the adopter.
+    /// Returns the version that the adopter publicly states it uses.
     pub(super) fn version_in_use(
         &self,
         adoption: &Adoption,

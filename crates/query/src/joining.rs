@@ -135,8 +135,8 @@ impl QueryView {
     }
 }
 
-/// Selects the counties that should vouch for `newcomer`, nearest first. The first [`QUORUM`]
-/// counties come from enough different federal states to admit it.
+/// Selects the counties that should vouch for `newcomer`, nearest first. The first [`QUORUM`] of
+/// them cover as many federal states as admission requires.
 fn select(newcomer: &Identity, candidates: &[Candidate]) -> Vec<Candidate> {
     let (id, ags) = (newcomer.publisher(), newcomer.ags());
     let mut rest = candidates.to_vec();

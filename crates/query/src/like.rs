@@ -89,8 +89,8 @@ impl QueryView {
         }
     }
 
-    /// Returns a publisher's profile. For a county, it uses official figures only. This keeps a
-    /// county from making itself look similar to another one.
+    /// Returns a publisher's profile. Counties are profiled from official figures only, so that a
+    /// county cannot make itself look similar to another.
     fn trusted_profile(&self, known: &KnownPublisher) -> Result<Option<Profile>, Failure> {
         let is_county = known.identity.class() == Class::County;
         match known.county().filter(|_| is_county) {
@@ -99,7 +99,7 @@ impl QueryView {
         }
     }
 
-    /// Returns each solution that `peers` use, weighted by its number of users.
+    /// Returns the solutions that `peers` use. Each is weighted by the number of peers that use it.
     pub(super) fn peer_weights(&self, peers: &Peers<'_>) -> Vec<(PublisherKey, String, u32)> {
         let mut users: BTreeMap<&Subject, Vec<PublisherId>> = BTreeMap::new();
         for (known, _) in &peers.members {

@@ -103,8 +103,9 @@ impl QueryView {
         Ok(matches)
     }
 
-    /// Compares two entries and returns a match if they fit. `terms` are the key terms of `found`.
-    /// `about` are the entries that `found` refers to.
+    /// Returns a match if `other` is relevant to `found`.
+    ///
+    /// `terms` are the key terms of `found`, and `about` are the entries that it refers to.
     fn compare_with<'a>(
         &self,
         found: &ResolvedEntry<'_>,

@@ -76,7 +76,7 @@ impl QueryView {
         })
     }
 
-    /// Returns the requests of the other counties that have joined `request`.
+    /// Returns the support requests by which other counties have joined `request`, one per county.
     pub(super) fn joiners(
         &self,
         request: &ResolvedEntry<'_>,
@@ -96,8 +96,8 @@ impl QueryView {
         Ok(joiners)
     }
 
-    /// Returns the open request that `request` has joined, if any. Returns `None` if other counties
-    /// have in turn joined `request`.
+    /// Returns the open request that `request` has joined, if any. Returns `None` if `request`
+    /// itself has been joined by other counties.
     fn original(&self, request: &ResolvedEntry<'_>) -> Result<Option<ResolvedEntry<'_>>, Failure> {
         match self.joined(request)? {
             Some(joined) if self.joiners(request)?.is_empty() => Ok(Some(joined)),
@@ -121,7 +121,10 @@ impl QueryView {
         self.current_pool(found) == Some(needs::REQUESTS)
     }
 
-    /// Returns the entry's category for matching, or `None` if the entry is not current.
+    /// Returns the search index key of the entry's category, such as open requests.
+    ///
+    /// Returns `None` if the entry has no category, or is expired, recalled, unreadable or
+    /// superseded.
     pub(super) fn current_pool(&self, found: &ResolvedEntry<'_>) -> Option<&'static str> {
         needs::pool(&found.entry).filter(|_| {
             (found.entry.expiry_date()).is_none_or(|last| last >= self.today())
@@ -168,7 +171,7 @@ pub(super) const fn unfiltered(link: String, limit: usize) -> Pool {
     }
 }
 
-/// Whether the request `original` has kept its subject since `joiner` joined it.
+/// Whether the support request `original` still asks for the same thing as when `joiner` joined it.
 fn agrees(joiner: &ResolvedEntry<'_>, to: &EntryRef, original: &ResolvedEntry<'_>) -> bool {
     let (title, current) = (german_title(joiner), german_title(original));
     // As keywords, the joiner's title must contain every term. The author cannot add any.

@@ -151,7 +151,8 @@ impl QueryView {
         }))
     }
 
-    /// Returns the reasons why an entry is losing support, such as the end of its maintenance.
+    /// Returns the signs that an entry is or will soon be unsupported, such as the end of its
+    /// maintenance.
     fn support_losses(
         &self,
         live: &ResolvedEntry<'_>,

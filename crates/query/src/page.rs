@@ -211,7 +211,8 @@ fn parse_time(name: &str, value: &str) -> Result<Moment, Failure> {
 mod tests {
     use super::*;
 
-    /// Returns one page of the letters `a` to `e`, without `d`.
+    /// Paginates the letters `a`, `b`, `c` and `e`. Returns the page and the links to the previous
+    /// and next page.
     fn letters(query: &str) -> (String, Option<String>, Option<String>) {
         let render = |letter: &&'static str| (*letter != "d").then_some(*letter);
         let page = PageRequest::parse(Some(query)).unwrap().paginate(

@@ -15,14 +15,14 @@ use super::{Context, Query, QueryView};
 
 /// Allowed number of solutions in one council paper.
 const ENTRY_COUNT: std::ops::RangeInclusive<usize> = 1..=4;
-/// Number of months before the end of maintenance at which a paper advises renegotiating.
+/// A council paper flags a solution if its maintenance ends within this many months.
 const MAINTAINED_MONTHS: i32 = 24;
 
 impl QueryView {
     /// Collects the data for a council paper on 1 to 4 solutions.
     ///
-    /// A reference to an adoption or a review selects the solution that it is about. A service
-    /// without adopters selects the software that it runs on.
+    /// A reference to an adoption or a review resolves to the solution that it is about. A
+    /// reference to a service without adopters resolves to the underlying software.
     ///
     /// # Errors
     ///
@@ -88,7 +88,8 @@ impl QueryView {
         Some(self.target_name(&about))
     }
 
-    /// Returns the software that a service runs on, if the service has no adopters.
+    /// Returns the software that the service `found` runs on. Returns `None` if the service itself
+    /// has adopters.
     fn underlying_software(&self, found: &ResolvedEntry<'_>) -> Option<EntryRef> {
         let [used] = <[EntryRef; 1]>::try_from(found.entry.service()?.uses()).ok()?;
         let asset = self.find(&self.target_name(&used)).ok()?;

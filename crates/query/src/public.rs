@@ -43,7 +43,8 @@ type State = (Arc<Derived>, Arc<MembershipView>);
 /// Creates and caches public views.
 #[derive(Debug, Default)]
 pub struct PublicViews {
-    /// The cached local state, public state and number of listed entries.
+    /// The local state from the last call, the public state derived from it, and the number of
+    /// listed entries.
     latest: Mutex<Option<(State, State, u64)>>,
 }
 
@@ -125,7 +126,8 @@ fn public_state(derived: &Derived, local: &MembershipView) -> State {
 }
 
 impl PublicView {
-    /// Returns the operator's name, if it is a member.
+    /// Returns the name of the publisher that operates the page, or `None` if that publisher is
+    /// unknown.
     #[must_use]
     pub fn operator(&self) -> Option<String> {
         Some(self.view.derived.publisher(&self.operator)?.full_name())
@@ -149,8 +151,8 @@ impl PublicView {
 
     /// Returns the path of an entry's picture. See [`QueryView::picture`].
     ///
-    /// The node stores the pictures of all members, so this does not reveal what the staff have
-    /// viewed.
+    /// The node downloads the pictures of all members, so a picture's presence does not reveal what
+    /// the staff have viewed.
     #[must_use]
     pub fn picture(&self, publisher: &str, slug: &str, name: &str) -> Option<std::path::PathBuf> {
         self.view.picture(publisher, slug, name)

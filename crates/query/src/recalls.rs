@@ -47,7 +47,8 @@ impl QueryView {
         found.is_recalled() || recalls.any(|recall| recall.affects(found.entry.content_version()))
     }
 
-    /// Whether `version` of an entry is recalled. `None` matches a recall of any version.
+    /// Whether `version` of an entry is recalled. If `version` is `None`, a recall of any version
+    /// counts.
     pub(super) fn is_version_recalled(
         &self,
         subject: &Subject,
@@ -234,7 +235,7 @@ impl QueryView {
         adoptions.filter(|(_, adoption)| adoption.stage != "ended")
     }
 
-    /// Whether we neither publish nor use `subject`.
+    /// Whether `subject` is another publisher's entry that we do not use.
     fn needs_indirect_message(&self, subject: &Subject) -> bool {
         let own = self.membership.own;
         subject.0 != own && in_use(&self.derived, own, subject).is_none()
@@ -269,8 +270,8 @@ impl QueryView {
         Ok(items)
     }
 
-    /// Returns the unverified recalls of entries that claim to be the same product as `subject`.
-    /// Anybody can make that claim. At most one recall per county is returned.
+    /// Returns the recalls of entries that claim to be the same product as `subject`, at most one
+    /// per county. They are marked as unverified, because anybody can make that claim.
     fn claimed_recalls(
         &self,
         subject: &Subject,

@@ -79,7 +79,8 @@ impl QueryView {
         }))
     }
 
-    /// Returns a message if an adopted entry has changed in more than its wording.
+    /// Returns an inbox item if an adopted entry has a new version, changed files or changed facts.
+    /// Changes to the wording are ignored.
     pub(super) fn release_message(
         &self,
         live: &ResolvedEntry<'_>,
@@ -131,7 +132,7 @@ impl QueryView {
     }
 }
 
-/// Returns the fields of `entry` that are not in [`WORDING`].
+/// Returns all fields of `entry` except the descriptive ones listed in [`WORDING`].
 fn facts(entry: &Entry) -> TreeMap {
     let fields = entry
         .root()

@@ -138,7 +138,7 @@ impl QueryView {
         })
     }
 
-    /// Resolves a signed reference to `county/slug`.
+    /// Resolves a reference from a signed entry and formats it as `county/slug`.
     pub(super) fn target_name(&self, reference: &EntryRef) -> String {
         let (publisher, slug) = self.derived.resolve(reference);
         self.qualified_name(&publisher, &slug)
@@ -155,7 +155,7 @@ impl QueryView {
 
     /// Resolves a reference to a publisher and a slug. The entry need not exist.
     ///
-    /// Fails if `text` names no county and only other counties have the slug.
+    /// Fails if `text` is a bare slug that exists only in other counties' catalogs.
     pub(super) fn subject(&self, text: &str) -> Result<Subject, Failure> {
         let (known, reference) = self.parse_reference(text)?;
         let subject = (known.identity.publisher(), reference.slug().clone());
@@ -183,8 +183,11 @@ impl QueryView {
         Ok(subject)
     }
 
-    /// Whether local copies of an entry's text must be deleted, because it is erased or blocked.
-    /// Our own withdrawals do not count while a foreign head is unacknowledged.
+    /// Whether the entry that `text` refers to is erased or blocked, so that local copies must be
+    /// deleted.
+    ///
+    /// Erasures in our own catalog are ignored while a head signed by another machine is
+    /// unacknowledged.
     ///
     /// # Errors
     ///

@@ -31,7 +31,8 @@ pub fn name_key(name: &str) -> String {
     .collect()
 }
 
-/// Returns the hashes that identify a product by its URL and by its vendor.
+/// Returns a product's lookup keys: one hash based on its URL and one based on its vendor, where
+/// present.
 #[must_use]
 pub fn keys(product: &KnownRequest) -> Vec<u64> {
     keys_as(&product.name, product)

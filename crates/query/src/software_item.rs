@@ -33,7 +33,7 @@ pub struct SoftwareItem {
     pub updated_at: Moment,
 }
 
-/// A publisher with software.
+/// A publisher that has software in its catalog.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct PublisherItem {
@@ -67,7 +67,7 @@ pub struct CodeHosting {
     pub updated_at: Moment,
 }
 
-/// Derives a software UUID from publisher and slug.
+/// Derives the UUID of a software entry from its publisher and slug.
 #[must_use]
 pub fn software_id(publisher: &PublisherId, slug: &str) -> String {
     uuid(&format!("{publisher}/{slug}"))

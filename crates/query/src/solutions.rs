@@ -20,8 +20,8 @@ const KNOWN_MAX: usize = 3;
 /// Maximum number of replacement entries suggested for one adoption.
 const OFFERS_MAX: usize = 3;
 
-/// Clears the fields of a product adoption that are specific to one county. The summary is cleared
-/// too, so that no single county can describe the product for everybody.
+/// Clears the county-specific fields of a product adoption. This includes the summary, so that one
+/// county cannot dictate how the product is described to everyone.
 pub(super) fn generalise(entry: &mut Entry) {
     if let Some(product) = &mut entry.product {
         product.keywords.clear();

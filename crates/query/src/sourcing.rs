@@ -19,7 +19,7 @@ use kreisnetz_replica::derived::{Subject, Voice, links};
 
 /// Maximum number of document assets that are listed per county.
 const PAPERS_MAX: usize = 4;
-/// Maximum number of entries per county that are considered in one step.
+/// Maximum number of entries per county to consider in each lookup.
 const CANDIDATES_MAX: usize = 8;
 /// Maximum number of results per index lookup.
 const LINKED_MAX: usize = 200;
@@ -172,8 +172,8 @@ impl QueryView {
         })
     }
 
-    /// Describes an asset's reusable documents, if it has any. Unless `is_document` is set, a file
-    /// must have a document role such as "contract".
+    /// Describes an asset as a source of reusable documents. Returns `None` unless `is_document` is
+    /// set or one of its files has a role such as "contract".
     fn paper_source(
         &self,
         found: &ResolvedEntry<'_>,

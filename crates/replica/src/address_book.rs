@@ -83,8 +83,8 @@ impl AddressBook {
 
     /// Returns the addresses of all trustees in the charter, for dialling.
     ///
-    /// Trustees that have replaced their keys are included. This is safe, because a peer with a
-    /// stolen key is treated as a non-member.
+    /// This includes trustees that have since replaced their keys. Dialling them is safe even if
+    /// the old key was stolen, because the thief is treated as a non-member.
     pub fn charter_contacts(charter: &Chain) -> Vec<Contact> {
         charter.trustees.iter().flat_map(contacts_of).collect()
     }

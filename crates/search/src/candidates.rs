@@ -26,8 +26,8 @@ pub struct Pool {
     pub limit: usize,
 }
 
-/// The texts in which a candidate must contain the search terms. The first term alone or most of
-/// the terms are enough.
+/// Selects which of a candidate's texts must match the search terms. A match requires either the
+/// first term or a majority of the terms.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum PoolFilter {
     /// No filter. The newest documents come first.
@@ -133,7 +133,8 @@ impl Snapshot {
         Ok(TermExpr::Any(exprs))
     }
 
-    /// Pairs each document with its publisher. Drops deleted and unadmitted documents.
+    /// Pairs each document with its publisher. Skips deleted documents and those whose publisher
+    /// fails `is_admitted`.
     fn with_publishers(
         &self,
         documents: &[(usize, f32)],

@@ -19,8 +19,8 @@ pub(crate) struct Compounds {
     pub(crate) words: Vec<String>,
     /// Number of live documents containing any of the compounds.
     pub(crate) live_documents: u64,
-    /// Snapshot-wide numbers of the documents that contain any of the compounds, including deleted
-    /// documents.
+    /// The documents that contain any of the compounds, including deleted ones. IDs are relative to
+    /// the snapshot, not to a segment.
     pub(crate) documents: Vec<DocId>,
     /// For each document, the text fields that contain a compound.
     pub(crate) classes: Vec<ClassMask>,

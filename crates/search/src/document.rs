@@ -31,12 +31,12 @@ pub struct Document {
     pub expires: Option<i64>,
     /// Number of counties with confirmed use. Boosts the score.
     pub adopters_confirmed: u64,
-    /// Whether the entry's author is among the confirmed adopters. The author does not boost the
+    /// Whether `adopters_confirmed` includes the entry's author, whose own use does not boost the
     /// score.
     pub is_author_counted: bool,
     /// Whether the entry has an independent evaluation. Boosts the score slightly.
     pub is_evaluated: bool,
-    /// Whether some county's use has been unconfirmed for a year.
+    /// Whether a county uses the entry but has not confirmed this for a year.
     pub has_unconfirmed_use: bool,
 }
 
@@ -48,11 +48,11 @@ pub struct Document {
 pub struct Family {
     /// IDs by which other documents link to this one.
     pub anchors: Vec<u64>,
-    /// Anchors of possible parent documents. The first parent in the index replaces this document
-    /// in the results.
+    /// Anchors of possible parent documents. The first of these that exists in the index is
+    /// returned as the hit instead of this document.
     pub part_of: Vec<u64>,
-    /// Anchors of the documents that this document reports on. If this document matches, the first
-    /// of them in the index becomes a hit too.
+    /// Anchors of the documents that this document reports on. When this document matches a query,
+    /// the first of them that exists in the index is returned as a hit too.
     pub report_on: Vec<u64>,
 }
 

@@ -61,8 +61,8 @@ pub(crate) fn visibilities(
     Ok(states.collect())
 }
 
-/// Returns, for each document, whether it is unused and its publisher is inactive. Both facts come
-/// from `query`.
+/// Returns a flag for each document that says whether it is abandoned. A document is abandoned if
+/// `query` lists its publisher as inactive and does not list the document as still in use.
 pub(crate) fn abandoned(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<bool>> {
     let mut abandoned = Vec::with_capacity(snapshot.len());
     for (_, segment) in snapshot.segments() {

@@ -12,7 +12,8 @@ use crate::schema::{self, FACET_SEPARATOR, Fields};
 /// Name of the facet that every document has.
 const KIND: &str = "kind";
 
-/// Converts everything except the searchable words, which go into the text index.
+/// Converts `document` to a Tantivy document. Omits the searchable words, which the text index
+/// stores separately.
 pub(crate) fn to_tantivy(document: &Document, fields: &Fields) -> TantivyDocument {
     let mut doc = TantivyDocument::with_capacity(2048);
     doc.add_text(fields.key, schema::key(&document.publisher, &document.slug));

@@ -15,12 +15,12 @@ const DEPTH_MAX: usize = 3;
 pub(crate) struct Member {
     pub(crate) document: usize,
     pub(crate) solution: usize,
-    /// Whether the root document replaces this document in the results.
+    /// Whether search results show the root document in place of this one.
     pub(crate) is_folded: bool,
 }
 
-/// Finds the root document of each linked document. `segments` pairs each segment with the number
-/// of its first document.
+/// Follows each document's links to its root document. Each item of `segments` is the number of a
+/// segment's first document and that segment's reader.
 pub(crate) fn members(segments: &[(usize, &SegmentReader)]) -> tantivy::Result<Vec<Member>> {
     let anchors: HashMap<u64, usize> = values(segments, column::ANCHOR)?.into_iter().collect();
     let mut links = BTreeMap::new();
@@ -49,8 +49,8 @@ pub(crate) fn members(segments: &[(usize, &SegmentReader)]) -> tantivy::Result<V
     Ok(members.collect())
 }
 
-/// Converts groups of anchors (see [`crate::Family`]) to groups of document numbers. Drops groups
-/// of fewer than two.
+/// Resolves the anchors (see [`crate::Family`]) in each group to document numbers. Groups with
+/// fewer than two documents are dropped.
 pub(crate) fn solutions(
     segments: &[(usize, &SegmentReader)],
     groups: &[Vec<u64>],
@@ -70,7 +70,8 @@ pub(crate) fn solutions(
     Ok(resolved.filter(|group| group.len() > 1).collect())
 }
 
-/// Merges the documents that pass `filter` into one hit per group. Returns the hidden documents.
+/// Collapses each group into its first document that passes `filter`. Returns the other documents
+/// that pass, which are hidden from the results.
 pub(crate) fn fold(groups: &[Vec<usize>], filter: impl Fn(usize) -> bool) -> Vec<Member> {
     let mut members = Vec::new();
     for group in groups {

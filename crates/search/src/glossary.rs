@@ -80,7 +80,8 @@ impl Glossary {
         }
     }
 
-    /// Returns the translations of `word`, or of a known prefix longer than `skip` bytes.
+    /// Returns the translations of `word`. If the word is unknown, falls back to its longest known
+    /// prefix of more than `skip` bytes.
     fn get(&self, word: &str, skip: usize) -> &[&'static str] {
         let singular = || self.words.get(word.strip_suffix('s')?);
         let prefix = || {

@@ -77,7 +77,7 @@ impl Index {
         Self::open_read_only(dir)
     }
 
-    /// Opens an existing index for searching. Another process may be writing to it.
+    /// Opens an existing index for searching.
     ///
     /// Another process may be writing to the index. Call [`Searcher::reload`] to see later commits.
     ///

@@ -324,8 +324,10 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Extends `word` to also match the thesaurus words in `similar`. Their compounds are expensive
-    /// to find and are searched only if nothing else matches.
+    /// Extends `word` to also match the thesaurus words in `similar`.
+    ///
+    /// Looking up compounds of these words is expensive, so it is done only if nothing else
+    /// matches.
     fn add_similar(&self, word: &mut QueryWord, similar: &[&str]) -> tantivy::Result<()> {
         let similar = similar
             .iter()
@@ -398,7 +400,8 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Tries to correct `typed` to a known everyday word, and extends `word` with the result.
+    /// Treats `typed` as a possible typo of an everyday word in the thesaurus. If one matches, adds
+    /// it and its synonyms to `word` as alternatives.
     fn correct_to_everyday_word(&self, word: &mut QueryWord, typed: &Word) -> tantivy::Result<()> {
         let Some(prefix) = typed
             .stem
@@ -480,10 +483,10 @@ impl Interpreter<'_> {
 
     /// Extends the compound `word` to also match its `parts`.
     ///
-    /// A single part matches with lower certainty, and never in a description. It can mislead:
-    /// *Winterreifen* is not about *Winter*.
+    /// A part on its own can be misleading: *Winterreifen* is not about *Winter*. Such a match
+    /// therefore has lower certainty, and descriptions are not searched for it.
     ///
-    /// `is_listed` says whether the thesaurus knows the compound.
+    /// `is_listed` is true if the compound is in the thesaurus.
     fn add_parts(
         &self,
         word: &mut QueryWord,

@@ -17,7 +17,8 @@ use crate::thesaurus;
 pub(crate) const TERMS_MAX: usize = 16;
 /// Minimum number of letters for a term to count as specific.
 const SPECIFIC_LETTERS_MIN: usize = 8;
-/// Generic compound endings that do not change the subject, such as *antrag* (application).
+/// Generic endings of compound words, such as *antrag* (application). They do not affect what the
+/// word is about.
 const CARRIERS: [&str; 12] = [
     "app",
     "software",
@@ -32,7 +33,8 @@ const CARRIERS: [&str; 12] = [
     "antrag",
     "online",
 ];
-/// Minimum length of a compound without its generic ending.
+/// Minimum length that must remain when a generic ending such as "verfahren" is stripped from a
+/// compound.
 const CORE_LETTERS_MIN: usize = 4;
 
 static SYNONYMS: LazyLock<Synonyms> = LazyLock::new(Synonyms::built_in);
@@ -68,7 +70,8 @@ pub struct Headline<'a> {
 pub enum Fit {
     /// All key terms of one title occur in the other entry.
     Complete,
-    /// Only the main terms of the title occur in the entry. A match needs further evidence.
+    /// Most of the key terms occur in the entry, or the main one does. This alone is not enough for
+    /// a match.
     Partial,
 }
 
@@ -113,7 +116,8 @@ impl KeyTerms {
             .then_some(Fit::Partial)
     }
 
-    /// Whether these terms describe a special case of `title`.
+    /// Whether these terms are a refinement of `title`. They must include all of its key terms, and
+    /// begin with one of them.
     fn is_special_case_of(&self, title: &str) -> bool {
         let Self(others) = Self::new(title);
         let is_in = |term: &KeyTerm, list: &[KeyTerm]| list.iter().any(|one| one.is_same(term));
@@ -190,7 +194,8 @@ fn contains(text: &[Word], word: &Word) -> bool {
     })
 }
 
-/// Returns a predicate that accepts the known words that may be parts of `compound`.
+/// Returns a predicate that tests whether a string is a known word that could be part of
+/// `compound`.
 fn lexicon(compound: &str) -> impl Fn(&str) -> bool + use<> {
     let (listed, letters) = (thesaurus::words_in(compound), compound.len());
     // The first condition excludes inflections of the compound itself.

@@ -28,7 +28,7 @@ pub const FACET_VALUES_MAX: usize = 512;
 /// Maximum word length in bytes. Longer tokens are not real words and are not indexed.
 pub const WORD_BYTES_MAX: usize = 80;
 
-/// Maximum number of parts for a hyphenated word to also count as one word.
+/// A hyphenated word with at most this many parts is also treated as a single word.
 pub const HYPHENATED_PARTS_MAX: usize = 5;
 
 /// Minimum length of a query word for correction by edit distance, in letters.

@@ -20,21 +20,24 @@ const WIDEN_BELOW_HITS: usize = 3;
 /// Score multiplier for generic words.
 const GENERIC_FACTOR: f32 = 0.4;
 
-/// Score multiplier for lowercase words in a query that has nouns.
+/// Score multiplier for lowercase query words. It only applies if the query also has nouns
+/// (capitalised words).
 const NON_NOUN_FACTOR: f32 = 0.6;
 
 /// Minimum score of a weak match, as a fraction of the best score.
 const WEAK_MATCH_SHARE: f32 = 0.4;
-/// Minimum relative score of a weak match when a complete match exists.
+/// Minimum score of a weak match, as a fraction of the best score, if there is also a complete
+/// match.
 const WEAK_MATCH_SHARE_BESIDE_COMPLETE: f32 = 0.6;
 
-/// Fraction of a word's best score at which the word counts as prominent.
+/// A word is prominent in a document if it scores at least this fraction of its best score in any
+/// document.
 const PROMINENT_SHARE: f32 = 0.4;
 
 /// Score multiplier for a document whose title consists of exactly the query words.
 const EXACT_TITLE_FACTOR: f32 = 2.0;
 
-/// Score multiplier for a match that a parent document inherits.
+/// Score multiplier for a match that a parent document inherits from a child.
 const INHERITED_FACTOR: f32 = 0.9;
 
 /// How well a document matches a query.
@@ -44,8 +47,8 @@ pub(crate) struct Match {
     /// Whether a significant query word is missing or matches only vaguely.
     pub(crate) is_partial: bool,
     pub(crate) score: f32,
-    /// Number of the document that contains the query words. It is the hit itself or a document
-    /// grouped under the hit.
+    /// ID of the document that contains the query words: either the hit itself or a document
+    /// grouped under it.
     pub(crate) source: u32,
 }
 
@@ -56,7 +59,7 @@ pub(crate) enum Tier {
     Approximate,
     /// All words match literally or through a synonym.
     Literal,
-    /// The query is exactly the document's name: its publisher plus its slug or title.
+    /// The query consists of exactly the document's publisher and its slug or title.
     Named,
 }
 
@@ -97,7 +100,8 @@ impl Matches {
         Ok(matches)
     }
 
-    /// Lets root documents inherit the matches of the documents grouped under them.
+    /// Propagates the match of each grouped document to the root document of its group, with a
+    /// reduced score.
     pub(crate) fn inherit(&mut self, members: &[Member], admitted: &[bool]) {
         for member in members.iter().filter(|member| admitted[member.solution]) {
             let Some(found) = self.by_document[member.document] else {
@@ -191,7 +195,8 @@ impl Matches {
         confident
     }
 
-    /// Whether every significant query word is prominent in `document`.
+    /// Whether every non-generic query word reaches `PROMINENT_SHARE` of its best score in
+    /// `document`.
     fn is_prominent(&self, document: usize) -> bool {
         let mut words = self.words.iter().filter(|word| !word.is_generic);
         words.all(|word| word.scores[document] >= PROMINENT_SHARE * word.best_score)
@@ -304,7 +309,8 @@ impl Matches {
         Ok(())
     }
 
-    /// Returns the documents that match at least `min_words` of the counted words.
+    /// Returns the documents that match at least `min_words` query words. Only the words that
+    /// `is_counted` accepts are considered.
     fn candidates(&self, is_counted: impl Fn(&QueryWord) -> bool, min_words: usize) -> Vec<usize> {
         let mut present = filled(0_u8, self.by_document.len());
         for word in self.words.iter().filter(|word| is_counted(word)) {

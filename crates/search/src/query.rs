@@ -53,8 +53,8 @@ pub struct Query {
     pub offset: usize,
     /// Inactive publishers. Their documents rank lower.
     pub silent_publishers: BTreeSet<PublisherKey>,
-    /// Entries of inactive publishers that are still in use, as `(publisher, slug)`. They keep
-    /// their rank.
+    /// Entries that are still in use although their publisher is inactive, as `(publisher, slug)`.
+    /// They are not ranked lower.
     pub still_used: Vec<(PublisherKey, String)>,
     /// Whether to omit expired documents and count them in [`SearchResults::hidden_expired`].
     pub hide_expired: bool,
@@ -79,7 +79,7 @@ pub struct SearchResults {
     pub terms: Vec<String>,
     /// The query words that were searched, as typed, plus their synonyms.
     pub words: Vec<String>,
-    /// Normalized words that were searched instead of unmatched query words. See
+    /// Replacements for query words that had no match, in normalized spelling. See
     /// [`crate::original_spelling`].
     pub substituted_words: Vec<String>,
     /// Query words that match no entry in any form, regardless of filters.
@@ -123,7 +123,8 @@ pub struct Hit {
 pub struct Substitute {
     /// The original query word.
     pub original: String,
-    /// The words that matched instead, possibly normalized. See [`crate::original_spelling`].
+    /// The words that matched in place of `original`. They may be normalized, which
+    /// [`crate::original_spelling`] can undo.
     pub found: Vec<String>,
     pub relation: Relation,
 }
@@ -135,7 +136,7 @@ pub enum Relation {
     Synonym,
     /// A spelling correction.
     Correction,
-    /// A part of the compound in the query.
+    /// A component of a compound word in the query.
     Part,
     /// A word with a similar meaning.
     Related,

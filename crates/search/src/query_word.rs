@@ -24,7 +24,7 @@ pub(crate) enum Certainty {
     Vague,
     /// A probable equivalent, such as the administrative term for an everyday word.
     Likely,
-    /// A synonym, a correction, or all parts of a compound.
+    /// A synonym, a spelling correction, or a compound word split into all its parts.
     Close,
     Literal,
 }

@@ -21,7 +21,7 @@ const WAIT_MAX: Duration = Duration::from_secs(2);
 pub(crate) struct Queue(Arc<()>);
 
 impl Queue {
-    /// Blocks while the queue is full.
+    /// Reserves a queue slot for a document. Blocks for up to `WAIT_MAX` if the queue is full.
     pub(crate) fn admit(&self, document: TantivyDocument, texts: Texts) -> QueuedDocument {
         let start = Instant::now();
         while Arc::strong_count(&self.0) > QUEUED_MAX && start.elapsed() < WAIT_MAX {

@@ -29,14 +29,14 @@ const RECENCY_WINDOW_SECONDS: f64 = 365.0 * 86_400.0;
 /// Score multiplier for an unused entry whose publisher is inactive.
 const ABANDONED_FACTOR: f64 = 0.8;
 
-/// Number of rounding steps per score point. Rounding hides floating-point noise.
+/// Scores are rounded to multiples of `1 / SCORE_STEPS` to hide floating-point noise.
 const SCORE_STEPS: f64 = 1_000.0;
 
 /// Sort key of a hit. Greater is better.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 struct SortKey {
     weight: u32,
-    /// The requested sort field, or 0 when sorting by relevance.
+    /// The value of the requested sort field, or 0 when sorting by relevance.
     sort_value: i64,
     tier: Tier,
     score: i64,
@@ -48,9 +48,9 @@ type Ranked<R> = (Reverse<SortKey>, R, usize);
 /// Reorders the hits of a query so that no publisher takes too large a share of a page.
 struct Dealer<'a> {
     rows: &'a [Row],
-    /// Maps each publisher to its group of allied publishers.
+    /// Maps each publisher number to the one that it counts as. Allied publishers all count as one.
     counted_as: Vec<u32>,
-    /// Number of hits up to the end of the page.
+    /// Number of top hits to keep: the query's offset plus its limit.
     keep: usize,
 }
 
@@ -87,11 +87,11 @@ impl<'a> Dealer<'a> {
     }
 }
 
-/// Collects the hits of one segment that may reach the requested page.
+/// Collects hits from one segment, skipping those that rank too low for the requested page.
 struct Collector<'a> {
     dealer: &'a Dealer<'a>,
     hits: Vec<Ranked<u32>>,
-    /// The rank below which hits cannot reach the page.
+    /// Hits that rank below this one cannot appear on the result page.
     cutoff: Option<Ranked<u32>>,
     /// For each publisher, the rank below which its hits cannot reach the page.
     publisher_cutoffs: Vec<Option<Ranked<u32>>>,
@@ -212,7 +212,8 @@ fn weights(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<u32>> {
     Ok(weights)
 }
 
-/// Returns the score multiplier for adoption, evaluation and recency.
+/// Returns the factor by which an entry's score is boosted for being adopted, evaluated or recently
+/// updated.
 #[allow(clippy::cast_precision_loss)]
 fn boost_factor(row: &Row, now: Option<i64>) -> f64 {
     let others = row.adopters.saturating_sub(row.is_author_counted.into());

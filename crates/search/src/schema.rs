@@ -77,8 +77,8 @@ pub(crate) struct Fields {
     pub(crate) reference: Field,
     /// The facet values. Each is one term of the form `name U+001F value`.
     pub(crate) facet: Field,
-    /// The document's link keys, for exact lookups. As a facet, their many unique values would slow
-    /// down every search.
+    /// The document's link keys, for exact lookups. They are not stored as a facet, because so many
+    /// unique values would slow down every search.
     pub(crate) link: Field,
     pub(crate) updated: Field,
     pub(crate) expires: Field,
@@ -86,14 +86,14 @@ pub(crate) struct Fields {
     pub(crate) evaluated: Field,
     pub(crate) was_in_use: Field,
     pub(crate) author_counted: Field,
-    /// Publisher plus slug or title, as a single term.
+    /// Hashes for looking up a document by publisher and slug, or by publisher and title.
     pub(crate) name: Field,
     pub(crate) anchor: Field,
     pub(crate) part_of: Field,
     pub(crate) report_on: Field,
     /// Source text for snippets, one `language\ntext` value per passage.
     pub(crate) passage: Field,
-    /// Title, other, summary, description.
+    /// Scoring parameters for each class of text, in the order title, other, summary, description.
     pub(crate) classes: [TextClass; CLASSES],
 }
 

@@ -161,9 +161,10 @@ impl Snapshot {
         Ok(frequency)
     }
 
-    /// Calls `on_match` for each document that contains one of `compounds`, scoring them as one
-    /// term. Scored separately, each compound would be rarer than the query word and would outrank
-    /// it.
+    /// Calls `on_match` for each document that contains one of `compounds`.
+    ///
+    /// All compounds are scored as a single term. Otherwise each would count as rarer than the
+    /// query word and outrank it.
     fn compound_matches(
         &self,
         compounds: &Compounds,

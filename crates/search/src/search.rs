@@ -177,7 +177,8 @@ impl Search<'_> {
         Ok(facets)
     }
 
-    /// Returns empty results that list the searched, substituted and unknown words.
+    /// Creates a `SearchResults` without hits, filling in only the searched, substituted and
+    /// unknown words.
     fn describe_words(&self) -> SearchResults {
         let mut results = SearchResults::default();
         for word in &self.matches.words {

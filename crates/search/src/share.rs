@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 use crate::limits::{BLOCK_HITS, PUBLISHER_HITS_PER_BLOCK};
 
-/// Hits in display order, with a limited share per publisher.
+/// Hits in display order, rearranged so that no publisher dominates a page.
 pub(crate) struct Dealt<T> {
     /// The hits up to the end of the requested page, rounded up to a whole block.
     pub(crate) kept: Vec<T>,
@@ -17,9 +17,10 @@ pub(crate) struct Dealt<T> {
     pub(crate) is_full: bool,
 }
 
-/// Reorders `ranked` to limit each publisher's hits per block. Keeps enough blocks for `keep` hits.
+/// Distributes `ranked` into blocks, each with a limited number of hits per publisher. The result
+/// is split after the blocks that hold the first `keep` hits.
 ///
-/// Hits for which `publisher` returns `None` are exempt and must come first.
+/// Hits for which `publisher` returns `None` are exempt from the limit and must come first.
 pub(crate) fn deal<T>(
     ranked: Vec<T>,
     keep: usize,

@@ -30,7 +30,8 @@ pub(crate) struct Snapshot {
     /// The text index of each segment.
     pub(crate) texts: Vec<TextIndex>,
     words: OnceLock<WordsBySegment>,
-    /// Endings of all indexed words and listed compound parts.
+    /// Filter built from the last letters of all indexed words and built-in compound parts. Used to
+    /// reject unknown words quickly.
     endings: OnceLock<EndingFilter>,
     previous_words: WordsBySegment,
     members: OnceLock<Vec<Member>>,
@@ -205,8 +206,10 @@ impl Snapshot {
         .map(Vec::as_slice)
     }
 
-    /// Converts groups of anchors (see [`crate::Family`]) to groups of document numbers. The last
-    /// two results are cached, because the staff pages and the public page use different groups.
+    /// Resolves the anchors (see [`crate::Family`]) in each group to document numbers.
+    ///
+    /// The cache holds two results, because the staff pages and the public page use different
+    /// groups.
     pub(crate) fn solutions(&self, groups: &Groups<u64>) -> tantivy::Result<Groups<usize>> {
         if groups.is_empty() {
             return Ok(Arc::default());

@@ -9,7 +9,7 @@ use crate::analysis::{self, QueryForm};
 
 /// Maximum size of a synonym file in bytes.
 pub const SYNONYMS_BYTES_MAX: usize = 256 * 1024;
-/// Maximum number of words per group, since each one is searched.
+/// Maximum number of words in a synonym group. Each one adds to the cost of a search.
 const GROUP_WORDS_MAX: usize = 12;
 /// Marks a synonym that must not be matched inside compounds.
 const NO_COMPOUNDS_PREFIX: char = '=';
@@ -25,7 +25,7 @@ pub struct Synonyms {
 #[derive(Clone, Debug)]
 pub(crate) struct Synonym {
     pub(crate) form: QueryForm,
-    /// Whether to exclude compounds that contain this word.
+    /// Whether this synonym matches only as a whole word, not as part of a compound.
     pub(crate) excludes_compounds: bool,
 }
 

@@ -15,7 +15,7 @@ pub(crate) struct Expansion {
     pub(crate) compounds: Option<Arc<Compounds>>,
 }
 
-/// A boolean expression over word expansions.
+/// A boolean search expression. Each leaf is a word with its stems and compounds.
 #[derive(Clone, Debug)]
 pub(crate) enum TermExpr {
     Word(Expansion),

@@ -76,7 +76,7 @@ pub(crate) fn official_words(word: &Word) -> &'static [&'static str] {
     found.map_or(&[], Vec::as_slice)
 }
 
-/// Returns the stems of the listed everyday words that start with `prefix`.
+/// Returns the stems of the known everyday words that start with `prefix`.
 pub(crate) fn everyday_with_prefix(prefix: &str) -> impl Iterator<Item = &'static str> {
     let from = OFFICIAL.range(prefix.to_owned()..);
     from.map(|(stem, _)| stem.as_str())

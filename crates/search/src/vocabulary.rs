@@ -38,7 +38,8 @@ impl Snapshot {
         Ok(distinct_stems(best.collect(), Language::German))
     }
 
-    /// Returns the shortest indexed German words that extend `stem` by at least three bytes.
+    /// Returns the shortest German words in the index that start with `stem` and are at least three
+    /// bytes longer.
     pub(crate) fn words_with_prefix(&self, stem: &str) -> tantivy::Result<Vec<Word>> {
         let mut found = BTreeSet::new();
         for words in self.words()?.values() {
@@ -92,7 +93,8 @@ impl Snapshot {
         ))
     }
 
-    /// Corrects a typo by comparing the word with the beginnings of indexed compounds.
+    /// Corrects a typo by finding a prefix of an indexed compound word that is one edit away from
+    /// `typed`.
     fn corrected_first_part(&self, typed: &str) -> tantivy::Result<Option<String>> {
         let is_long = typed.len() >= 2 * PREFIX_LETTERS;
         let Some(prefix) = typed.get(..PREFIX_LETTERS).filter(|_| is_long) else {
@@ -108,8 +110,8 @@ impl Snapshot {
         Ok(close.min().map(str::to_owned))
     }
 
-    /// Whether the selected word set of any segment contains `hash`. Read errors are ignored,
-    /// because the search itself reports them.
+    /// Whether any segment contains `hash` in the word set returned by `select`. Read errors are
+    /// ignored, because the search itself reports them.
     fn any_segment_has(&self, hash: u64, select: impl Fn(&SegmentWords) -> &WordHashes) -> bool {
         self.words()
             .is_ok_and(|words| words.values().any(|words| select(words).contains(&hash)))

@@ -30,7 +30,7 @@ const ALARM_BYTES_MAX: usize = LISTED_MAX * (2 * SLUGS_MAX * 66 + 256) + 64;
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 pub struct ForeignHeads {
     /// Number of heads that another machine signed, or 0 if there is no alarm. Once `listed` is
-    /// full, a further head counts only when its catalog is merged.
+    /// full, only heads whose catalog has been merged are added to the count.
     pub count: u64,
     /// The first 16 and the last 16 heads, oldest first.
     pub listed: Vec<ForeignHead>,
@@ -52,7 +52,8 @@ pub struct ForeignHead {
     pub skipped: u64,
     /// Whether this head's changes have been merged into the local catalog.
     pub is_merged: bool,
-    /// Number of changes that the merge discarded. An alarm counts at most 1,000 of them.
+    /// Number of changes that the merge discarded. The total across all heads of an alarm is capped
+    /// at 1,000.
     pub lost_count: u64,
     /// Number of slugs that the merge changed.
     pub changed_count: u64,
@@ -236,9 +237,10 @@ fn add_trusted(
     entries::release(transaction, &replaced)
 }
 
-/// Omits the given entries from the recovery copy, and returns their leaves.
+/// Marks the given entries as no longer retained in the recovery copy of our catalog, and returns
+/// their leaves.
 ///
-/// The caller must decrement their reference counts.
+/// The caller must decrement the entries' reference counts.
 pub(crate) fn omit_trusted(
     transaction: &WriteTransaction,
     slugs: &BTreeSet<Slug>,
@@ -262,7 +264,8 @@ pub(crate) fn drop_lost(
     release_lost(transaction, &lost)
 }
 
-/// Returns the leaves of the recovery copy, each with whether its entry is retained.
+/// Reads the leaves of the recovery copy of our catalog. The `bool` is `true` if the leaf's entry
+/// is kept in the store.
 fn trusted_rows(
     table: &impl ReadableTable<&'static str, (&'static [u8], bool)>,
 ) -> Result<Vec<(Leaf, bool)>, StorageError> {
@@ -295,7 +298,8 @@ fn lost_leaves(table: &impl ReadableTable<Id, &'static [u8]>) -> Result<Vec<Leaf
         .collect()
 }
 
-/// Returns the leaves whose entries the alarm keeps stored.
+/// Returns the leaves whose entries must not be deleted: those in the recovery copy of the catalog,
+/// and those that a merge discarded.
 pub(crate) fn retained(transaction: &ReadTransaction) -> Result<Vec<Leaf>, StorageError> {
     let trusted = retained_leaves(trusted_rows(&transaction.open_table(TRUSTED)?)?);
     Ok([trusted, lost_leaves(&transaction.open_table(LOST)?)?].concat())
@@ -311,10 +315,11 @@ impl Reader {
         Ok(read(&self.begin()?.open_table(META)?)?.heads)
     }
 
-    /// Returns the local catalog without the changes that another machine signed.
+    /// Returns the leaves of the local catalog, excluding changes that another machine signed.
+    /// Returns `None` if no alarm is active.
     ///
-    /// Returns `None` if no alarm is active. The leaves are sorted by slug. Their entries remain
-    /// stored, but erased ones only until their [quarantine](Self::quarantined) ends.
+    /// The leaves are sorted by slug, and their entries are kept in the store. An erased entry is
+    /// kept only until its [quarantine](Self::quarantined) ends.
     ///
     /// # Errors
     ///

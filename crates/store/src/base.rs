@@ -3,9 +3,10 @@
 use kreisnetz_catalog::{Leaf, LeafTree};
 use kreisnetz_identity::Digest;
 
-/// The stored catalog version that an update was verified against.
+/// The stored catalog version that an update was verified against. If that version is still
+/// current, the store can skip a full comparison.
 ///
-/// Obtain it from [`StoredCatalog`]. A current base lets the store skip a full comparison.
+/// Obtain a `Base` from [`StoredCatalog`].
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Base(State);
 
@@ -22,7 +23,7 @@ impl Base {
     /// The base of an update for a publisher that had no stored catalog.
     pub(crate) const EMPTY: Self = Self(State::Empty);
 
-    /// Creates the base for an encoded catalog `head`.
+    /// Returns the base that identifies the catalog version with the given encoded `head`.
     pub(crate) fn from_head(head: &[u8]) -> Self {
         Self(State::Head(Digest::of(head)))
     }

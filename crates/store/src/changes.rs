@@ -138,7 +138,7 @@ pub(crate) fn since(
     Ok(Changes::Since(changes))
 }
 
-/// Returns the sequence number of the first change in a row.
+/// Returns the first sequence number of a table row that holds `count` changes and ends at `last`.
 const fn first_sequence(last: u64, count: usize) -> u64 {
     last.saturating_sub(count as u64) + 1
 }

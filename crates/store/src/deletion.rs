@@ -165,7 +165,8 @@ impl Reader {
         Ok(table.get((publisher.as_bytes(), slug.as_str()))?.is_some())
     }
 
-    /// Returns the publishers with inherited blocks, each with its head digest at the time.
+    /// Returns the former identities whose entries were blocked by `Store::inherit_blocks`. Each
+    /// comes with the digest of its catalog head at the time of the block.
     ///
     /// # Errors
     ///

@@ -12,7 +12,7 @@ use crate::{StorageError, record};
 
 /// Updates the reference counts of entries, inserting and deleting entries as needed.
 ///
-/// New entries come from `received` and are written in `leaf_order`.
+/// New entries are taken from `received` and written in the order given by `leaf_order`.
 pub(crate) fn update_refcounts<'a>(
     transaction: &WriteTransaction,
     leaf_order: impl IntoIterator<Item = &'a Leaf>,
@@ -95,7 +95,8 @@ pub(crate) fn total_references(
     }
 }
 
-/// Increments the reference counts of the entries in `leaves`. New entries come from `received`.
+/// Increments the reference counts of the entries in `leaves`. Entries that are not stored yet are
+/// inserted from `received`.
 pub(crate) fn retain(
     transaction: &WriteTransaction,
     leaves: &[Leaf],
@@ -109,7 +110,8 @@ pub(crate) fn release(transaction: &WriteTransaction, leaves: &[Leaf]) -> Result
     update_refcounts(transaction, [], &BTreeMap::new(), &references(leaves, -1))
 }
 
-/// Returns the change in each entry's reference count, at `delta` per leaf.
+/// Returns the changes to the entries' reference counts. Each leaf adds `delta` to the count of its
+/// entry.
 fn references(leaves: &[Leaf], delta: i64) -> BTreeMap<Digest, i64> {
     let mut references = BTreeMap::new();
     for (digest, _) in leaves.iter().filter_map(Leaf::entry) {

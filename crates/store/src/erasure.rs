@@ -231,7 +231,8 @@ impl Reader {
         read_quarantined(&self.begin()?.open_table(QUARANTINE)?, publisher, leaf)
     }
 
-    /// Returns the time and head digest of a publisher's pre-erasure snapshots, oldest first.
+    /// Lists the snapshots taken of a publisher's catalog before erasures, oldest first. Each item
+    /// is the snapshot's time and head digest.
     ///
     /// # Errors
     ///

@@ -13,9 +13,10 @@ pub const LOSER_RETENTION_SECONDS: u64 = 30 * 24 * 60 * 60;
 /// Maximum number of losing fork versions kept per publisher.
 pub const LOSERS_MAX: usize = 4;
 
-/// Deletes the expired catalog versions that lost a fork.
+/// Deletes catalog versions that lost a fork once their retention period is over. Starts that
+/// period for new ones.
 ///
-/// Returns the number of retention periods started and of versions deleted.
+/// Returns the number of periods started and the number of versions deleted.
 pub(crate) fn expire(
     transaction: &WriteTransaction,
     now: Timestamp,

@@ -20,7 +20,8 @@ const ITEM_BYTES_MAX: usize = 128;
 /// Lowest and highest possible publisher IDs.
 const BOUNDS: [[u8; 32]; 2] = [[0; 32], [0xff; 32]];
 
-/// One publisher's catalog heads, each with our own `(epoch, seq)` when we saw it.
+/// The heads that we have seen of one publisher's catalog. Each is paired with the `(epoch, seq)`
+/// of our own catalog at that time.
 type ItemHistory = Vec<((u64, u64), FrontierItem)>;
 
 /// A version vector: the newest known catalog head of each publisher.
@@ -173,8 +174,8 @@ impl Reader {
         self.witness_at(&transaction, newest, publisher)
     }
 
-    /// Returns this node's earliest statement that it has seen `head` or a later version. A later
-    /// version counts only if it has the same signing key.
+    /// Returns this node's earliest witness statement for `head`, or for a later version signed
+    /// with the same key.
     ///
     /// # Errors
     ///

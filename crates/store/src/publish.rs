@@ -197,7 +197,8 @@ fn mark_own(batch: &mut WriteBatch<'_>, signer: &Signer) -> Result<(), StorageEr
 
 /// Returns the revision up to which old tombstones are purged.
 ///
-/// The value is kept as low as possible. A later merge may drop live entries up to this revision.
+/// The value is kept as low as possible, because a later merge may drop live entries at or below
+/// this revision.
 fn purge_floor(
     reader: &Reader,
     prev: &Head,

@@ -215,8 +215,8 @@ impl Reader {
 
     /// Returns the sequence number of the last catalog head that is at least `age` seconds old.
     ///
-    /// Only the heads between `from` and `newest` are searched. The search stays within the epoch
-    /// of `newest` and stops at the first head that is too young.
+    /// Scans the heads in the epoch of `newest`, from sequence number `from` up to `newest`. Stops
+    /// at the first head that is too recent.
     pub(crate) fn last_issued_before(
         &self,
         newest: &Head,

@@ -32,7 +32,8 @@ pub enum RepairOutcome {
 pub struct HeadInspection {
     /// The conflict with a stored head, if any. The caller must store it.
     pub conflict: Option<Conflict>,
-    /// Whether the head is an unmerged version of our own catalog from another machine.
+    /// Whether the head belongs to a version of our own catalog that another machine signed and
+    /// that we have not merged yet.
     pub is_unmerged: bool,
 }
 
@@ -170,9 +171,9 @@ fn delegation_changed(stored: Option<&Verified<Head>>, signer: &Signer) -> bool 
     })
 }
 
-/// Stores a version of this node's catalog that has a new key, and clears the alarm.
+/// Stores a version of this node's catalog that is signed with a new key, and clears the alarm.
 ///
-/// Clearing it is safe, because only the owner of the root keys can authorise a new key.
+/// Clearing the alarm is safe, because only the owner of the root keys can authorise a new key.
 fn adopt_new_delegation(
     store: &mut Store,
     update: VerifiedUpdate,

@@ -111,7 +111,7 @@ impl Store {
         })
     }
 
-    /// Sets the current time, from which the quarantine of newly erased entries is counted.
+    /// Sets the current time. The quarantine of entries erased after this call starts at `now`.
     ///
     /// If no time is set, the quarantine starts at the next call to
     /// [`expire_erasures`](Self::expire_erasures).
@@ -147,7 +147,8 @@ impl Store {
         self.put_with_base(update, Base::UNKNOWN)
     }
 
-    /// Stores a catalog like [`put`](Self::put), but faster if `base` is current.
+    /// Like [`put`](Self::put), but skips the full comparison if `base` is still the stored catalog
+    /// version.
     ///
     /// # Errors
     ///
@@ -311,7 +312,8 @@ impl Store {
         Ok(is_cleared)
     }
 
-    /// Releases [discarded entries](Reader::lost_entries) after they have been saved as drafts.
+    /// Stops retaining [entries that a merge discarded](Reader::lost_entries). Call this after
+    /// saving them as drafts.
     ///
     /// # Errors
     ///

@@ -39,7 +39,8 @@ struct Scan {
     misses: u32,
 }
 
-/// Number of consecutive misses after which the scan moves to a new position.
+/// Number of consecutive entries that the scan may fail to find before it restarts at a new
+/// position.
 const MISSES_MAX: u32 = 2;
 
 impl Scan {

@@ -72,8 +72,8 @@ pub(crate) fn read(
         .transpose()
 }
 
-/// Saves a replaced catalog version in `table` and retains its entries. The entries must still be
-/// stored.
+/// Saves a superseded catalog version in `table` and protects its entries from deletion. Must be
+/// called while those entries are still in the store.
 pub(crate) fn insert(
     transaction: &WriteTransaction,
     table: SupersededTable,
@@ -91,7 +91,7 @@ pub(crate) fn insert(
     catalog.write(transaction, table, key)
 }
 
-/// Returns the key and retention start of each saved catalog version.
+/// Returns the key of each retained catalog version, and the start of its retention period.
 pub(crate) fn list(
     table: &impl ReadableTable<(Id, Id), SupersededRow<'static>>,
     publisher: Option<&PublisherId>,
@@ -126,7 +126,8 @@ pub(crate) fn set_since(
     catalog.write(transaction, table, key)
 }
 
-/// Omits the given entries from a publisher's saved catalogs, and returns their leaves.
+/// Marks the given entries as omitted in a publisher's superseded catalogs, and returns their
+/// leaves.
 ///
 /// The caller must decrement their reference counts.
 pub(crate) fn omit(
@@ -185,7 +186,7 @@ pub(crate) fn trim(
         .try_for_each(|(key, _)| remove(transaction, table, *key))
 }
 
-/// Returns the leaves whose entries this table keeps stored.
+/// Returns the leaves of all entries that `table` protects from deletion.
 pub(crate) fn retained(
     transaction: &ReadTransaction,
     table: SupersededTable,

@@ -44,7 +44,8 @@ pub(crate) const KEPT: TableDefinition<'_, Version, ()> = TableDefinition::new("
 pub(crate) const BLOCKED: TableDefinition<'_, (Id, &str), ()> =
     TableDefinition::new("blocked_entries_1");
 
-/// The blocks inherited from another identity of the same county.
+/// Entries that are blocked because a later identity of the same county erased them or had them
+/// blocked.
 ///
 /// Maps (publisher, slug) to the digest of the catalog head at the time of the block.
 pub(crate) const INHERITED: TableDefinition<'_, (Id, &str), Id> =
@@ -52,7 +53,7 @@ pub(crate) const INHERITED: TableDefinition<'_, (Id, &str), Id> =
 
 /// Maps an erased entry version to the Unix time of its erasure.
 ///
-/// Rows with an empty slug only schedule a file rewrite.
+/// A row with an empty slug refers to no entry. It only schedules a rewrite of the database file.
 pub(crate) const ERASURES: TableDefinition<'_, Version, u64> = TableDefinition::new("erasures_1");
 
 /// Maps an erased entry version to its bytes, kept temporarily for recovery. An entry is kept only
@@ -87,13 +88,15 @@ pub(crate) const LOSERS: TableDefinition<'_, (Id, Id), SupersededRow<'_>> =
 /// The retention start is a Unix time, or `None` if the period has not started.
 pub(crate) type SupersededRow<'a> = (Option<u64>, &'a [u8], Vec<&'a [u8]>, Vec<&'a str>);
 
-/// Maps the digest of one of our own catalog heads to whether it is merged locally.
+/// The known heads signed with our key, by digest. The value is `true` if this machine has signed
+/// or merged the head.
 pub(crate) const OWN_HEADS: TableDefinition<'_, Id, bool> = TableDefinition::new("own_heads_1");
 
-/// The recovery copy of this node's catalog, without another machine's changes.
+/// A copy of this node's catalog without the changes that another machine signed, kept for
+/// recovery.
 ///
-/// Maps a slug to its encoded leaf and whether its entry is retained. The table is filled only
-/// while the alarm is active.
+/// Maps each slug to its encoded leaf and whether the entry is retained. Empty unless the key
+/// misuse alarm is active.
 pub(crate) const TRUSTED: TableDefinition<'_, &str, (&[u8], bool)> =
     TableDefinition::new("trusted_1");
 
@@ -117,7 +120,8 @@ pub(crate) const CHANGES: TableDefinition<'_, u64, (Id, u64, Vec<LoggedChange<'_
 /// - The reason, if the change is a withdrawal.
 pub(crate) type LoggedChange<'a> = (&'a str, u64, bool, Option<&'a str>);
 
-/// Maps (epoch, sequence number) to this machine's last [`OWN_FRONTIERS_MAX`] catalog heads.
+/// The last [`OWN_FRONTIERS_MAX`] catalog heads that this machine signed, keyed by (epoch, sequence
+/// number).
 pub(crate) const OWN_FRONTIERS: TableDefinition<'_, (u64, u64), &[u8]> =
     TableDefinition::new("own_frontiers_1");
 
@@ -125,13 +129,14 @@ pub(crate) const OWN_FRONTIERS: TableDefinition<'_, (u64, u64), &[u8]> =
 pub(crate) const OWN_FRONTIER_BASE: TableDefinition<'_, Id, &[u8]> =
     TableDefinition::new("own_frontier_base_1");
 
-/// The version vector changes on top of [`OWN_FRONTIER_BASE`].
+/// Changes to the version vector in [`OWN_FRONTIER_BASE`].
 ///
 /// Maps (epoch, sequence number, publisher) to the new item. An empty value marks a removal.
 pub(crate) const OWN_FRONTIER_CHANGES: TableDefinition<'_, (u64, u64, Id), &[u8]> =
     TableDefinition::new("own_frontier_changes_1");
 
-/// Maps (publisher, witnessing county) to the county's signed statement.
+/// Maps (publisher, county) to the county's signed statement that it has seen the publisher's
+/// catalog.
 pub(crate) const WITNESSES: TableDefinition<'_, (Id, Id), &[u8]> =
     TableDefinition::new("witnesses_1");
 
@@ -145,8 +150,8 @@ pub(crate) const META_REWRITE: &str = "rewrite";
 pub(crate) const META_NETWORK: &str = "network";
 /// Metadata key for the 32-byte ID of this node's publisher.
 pub(crate) const META_OWN: &str = "own";
-/// Metadata key for the sum of the reference counts in [`ENTRY_PLACES`], a `u64`. The key may be
-/// absent until the sum next changes.
+/// Metadata key for the sum of the reference counts in [`ENTRY_PLACES`], a `u64`. If the key is
+/// missing, it is written the next time the sum changes.
 pub(crate) const META_REFERENCES: &str = "references";
 /// Metadata key for the sequence number of the last change, a `u64` that starts at 0.
 pub(crate) const META_SEQUENCE: &str = "sequence";

@@ -15,9 +15,9 @@ const BOUNDS: [[u8; 32]; 2] = [[0; 32], [0xff; 32]];
 /// Outcome of storing a witness statement.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum WitnessOutcome {
-    /// The witness was stored, replacing any previous one from the same county.
+    /// The statement was stored, replacing any previous one from the same county.
     Stored,
-    /// The store already has a better statement from the same county.
+    /// The store already has a statement from the same county that takes precedence.
     NotPreferred,
     /// The publisher already has the maximum number of statements.
     Full,
@@ -60,10 +60,10 @@ pub(crate) fn insert(
     Ok(WitnessOutcome::Stored)
 }
 
-/// Whether the statement `new` should replace `existing`.
+/// Whether `new` should replace `existing`.
 ///
-/// A newer key wins, then a newer catalog head, then an earlier signature. The key comes first,
-/// because an older key may have been stolen.
+/// Prefers the newer signing key, then the newer catalog head, then the earlier signature. The key
+/// takes priority because an older key may have been stolen.
 fn is_better(new: &VerifiedWitness, existing: &Witness) -> bool {
     (new.head().epoch, new.item().rank, Reverse(new.issued()))
         > (
@@ -73,7 +73,8 @@ fn is_better(new: &VerifiedWitness, existing: &Witness) -> bool {
         )
 }
 
-/// Evicts an older statement if the table is full. Returns whether `witness` fits.
+/// Makes room for `witness`, evicting an older statement about the same publisher if necessary.
+/// Returns `false` if there is no room.
 fn evict_if_full(
     table: &mut Table<'_, (Id, Id), &'static [u8]>,
     witness: &VerifiedWitness,

@@ -27,8 +27,7 @@ pub fn charter(name: &str, founders: &[Arc<Identity>], trustees: usize) -> Chain
     Chain::found(founders[0].network(), terms).expect("valid charter")
 }
 
-/// Returns a new first charter with an edited copy of the terms of `chain`. The charter is
-/// unsigned.
+/// Founds a new, unsigned charter. Its terms are those of `chain`, modified by `edit`.
 #[must_use]
 pub fn refounded(chain: &Chain, edit: impl FnOnce(&mut Terms)) -> Chain {
     let mut terms = chain.terms().clone();

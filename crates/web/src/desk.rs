@@ -56,7 +56,7 @@ pub trait Desk {
     fn set_search(&self, words: &str, is_saved: bool) -> Result<(), Failure>;
 }
 
-/// The owner's name in proposals and in the log.
+/// The user name under which the node's owner appears in proposals and in the log.
 pub const OWNER: &str = "kreisnetz web --edit";
 
 /// A signed-in editor or approver.
@@ -146,8 +146,8 @@ pub struct Proposal {
     pub seen: String,
     /// The uploaded and the already published files.
     pub files: Vec<ProposalFile>,
-    /// The fields that two people changed in different ways. Saving a form that showed a conflict
-    /// resolves that conflict.
+    /// The fields that two people changed in different ways. A conflict counts as resolved once a
+    /// user has seen it in the form and saved.
     pub conflicts: Vec<Conflict>,
 }
 
@@ -191,14 +191,14 @@ pub struct Submission {
 
 #[derive(Clone, Debug)]
 pub struct Upload {
-    /// Name of the file input.
+    /// Name of the form's `<input type="file">` element.
     pub input: String,
-    /// A safe file name without folders. It replaces a published file of that name, or the user's
-    /// own earlier upload.
+    /// Sanitised file name, without a directory part. The upload replaces any published file of the
+    /// same name, or the same user's earlier upload.
     pub name: String,
-    /// The original name, if another upload already had it.
+    /// The file's original name, if it was renamed to avoid a name collision.
     pub renamed_from: Option<String>,
-    /// The reason if the file was not stored. The other fields are unaffected.
+    /// Why the file was rejected, or `None` if it was stored.
     pub refusal: Option<Failure>,
 }
 
@@ -207,12 +207,13 @@ pub struct Upload {
 pub struct Preview {
     /// Validation errors and warnings. [`Problem::key`] is an input name or a prefix of one.
     pub problems: Vec<Problem>,
-    /// An error unrelated to validation, with the name of the responsible input if known.
+    /// An error other than a validation error, with the name of the form input that caused it, if
+    /// known.
     pub failure: Option<(Option<String>, Failure)>,
     pub warnings: Vec<Warning>,
     /// The changes to entries. Empty if the proposal changes nothing.
     pub changes: Vec<EntryChange>,
-    /// The adopted version to record privately.
+    /// The version of the adopted software. It is recorded locally and not published.
     pub version_in_use: Option<String>,
     /// Members that would lose their membership.
     pub lapsing: Vec<Publisher>,
@@ -255,7 +256,7 @@ pub enum LogEvent {
     Returned,
     /// The proposal was approved. This event is logged before the proposal is signed.
     Approved,
-    /// Signing failed after [`Approved`](Self::Approved).
+    /// The proposal was approved, but signing it failed.
     Failed,
     Discarded,
     /// The node deleted the proposal, because its entry was erased or blocked.
@@ -288,7 +289,7 @@ pub enum Rejection {
     Link,
     /// The host name is not configured.
     Host,
-    /// The request may be cross-site.
+    /// The request could not be verified as same-origin.
     Origin,
     /// The body is not a form or is incomplete.
     Body,

@@ -80,8 +80,7 @@ pub trait Source {
     fn search(&self, request: &SearchRequest) -> Result<ApiResponse<SearchData>, Failure>;
     /// Equivalent to `kreisnetz show`.
     fn show(&self, request: &ShowRequest) -> Result<ApiResponse<ShowData>, Failure>;
-    /// Returns an entry's details without suggesting an alternative or verifying witness
-    /// signatures.
+    /// Like `show`, but does not suggest an alternative entry or verify witness signatures.
     fn show_brief(&self, request: &ShowRequest) -> Result<ApiResponse<ShowData>, Failure>;
     /// Equivalent to `kreisnetz compare`.
     fn compare(&self, request: &CompareRequest) -> Result<ApiResponse<CompareData>, Failure>;

@@ -31,7 +31,7 @@ impl Image {
     }
 }
 
-/// The logo of an entry. It may be empty.
+/// Template for an entry's logo. Without an image, it shows the entry's initial or nothing.
 #[derive(Template)]
 #[template(path = "pictures/logo.html")]
 pub(crate) struct Logo {

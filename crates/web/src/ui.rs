@@ -18,7 +18,8 @@ use crate::exchange::{PublicSettings, Request, Settings, Source};
 use crate::links::{Link, encode_segments};
 use crate::table::Cell;
 
-/// Maximum number of query parameters. They are limited because links repeat them.
+/// Maximum number of query parameters. The limit is needed because they are copied into the page's
+/// links.
 const PARAMETERS_MAX: usize = 32;
 const PARAMETER_BYTES_MAX: usize = 600;
 
@@ -32,8 +33,8 @@ pub(crate) struct Ui<'a> {
     pub(crate) overview: OverviewData,
     pub(crate) now: Moment,
     pub(crate) path: String,
-    /// Whether the URL specifies the language. If so, links must repeat it, because no cookie
-    /// stores it.
+    /// Whether the URL specifies the language. There is no language cookie, so links must carry the
+    /// choice forward.
     pub(crate) is_language_chosen: bool,
     /// Non-empty query parameters, excluding `lang`.
     pub(crate) parameters: Vec<(String, String)>,
@@ -81,7 +82,8 @@ impl<'a> Ui<'a> {
         self.text(key, &Args::default())
     }
 
-    /// Returns the localised message `key`, or `neutral` if this node has no county.
+    /// Returns the localised message `key`. A node without a county uses the message `neutral`
+    /// instead.
     pub(crate) fn say_ours(&self, key: &str, neutral: &str) -> String {
         self.say(if self.has_county() { key } else { neutral })
     }
@@ -232,7 +234,8 @@ impl<'a> Ui<'a> {
             .map(|_| Link::new(self.say("web-need-join"), href))
     }
 
-    /// Returns the name of a download without its extension: the message `key`, then `subject`.
+    /// Builds the file name of a download, without extension, from the translation of `key` and
+    /// `subject`.
     pub(crate) fn file_name(&self, key: &str, subject: &str) -> String {
         const CHARS_MAX: usize = 80;
         let mut name = slugify(&format!("{} {subject}", self.say(key)));

@@ -145,8 +145,8 @@ impl Assets {
             .map_err(Failure::internal)?
     }
 
-    /// Opens a file after verifying its checksums. A SHA-256 mismatch marks `manifest` as invalid.
-    /// Blocking.
+    /// Verifies a file's checksums and opens it. If the SHA-256 does not match, marks `manifest` as
+    /// invalid. This call blocks.
     pub(super) fn read_verified(
         &self,
         manifest: &Manifest,

@@ -112,7 +112,7 @@ fn portable_path(path: &str) -> String {
     parts.collect::<Vec<_>>().join("/")
 }
 
-/// Returns the keys of all folders in the archive. No file may have the name of one.
+/// Returns the keys of all folders in the archive, so that file names do not collide with them.
 fn folders<'a>(paths: impl Iterator<Item = &'a str>) -> BTreeSet<Digest> {
     let mut folders = BTreeSet::new();
     for path in paths.map(portable_path) {
@@ -121,7 +121,8 @@ fn folders<'a>(paths: impl Iterator<Item = &'a str>) -> BTreeSet<Digest> {
     folders
 }
 
-/// Identifies a name regardless of case. The digest keeps long paths from filling the memory.
+/// Returns a case-insensitive key for `name`. The key is a digest, which bounds the memory used by
+/// long paths.
 fn key(name: &str) -> Digest {
     Digest::of(name.to_lowercase().as_bytes())
 }

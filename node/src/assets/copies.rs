@@ -49,7 +49,7 @@ const CONCURRENT_MAX: usize = 8;
 const ADOPTERS_MAX: usize = 8;
 /// Timeout for auditing one peer or fetching one manifest.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(30);
-/// Age in seconds at which a low-priority audit is repeated.
+/// Age in seconds after which an asset that this node is not responsible for is audited again.
 const UNWATCHED_RENEW_SECONDS: u64 = 21 * RENEW_SECONDS;
 
 /// The assets to audit in one round. The two vectors are parallel.
@@ -301,7 +301,7 @@ impl Assets {
         Sample::new(asset.summary.digest, manifest.as_ref())
     }
 
-    /// Returns whether this node has all files of the asset, and the sampled chunk is intact.
+    /// Returns whether all files of the asset are stored locally and the sampled chunk is intact.
     async fn verify_local_copy(&self, sample: &Sample) -> bool {
         let (assets, sample) = (self.clone(), sample.clone());
         let check = move || {

@@ -75,8 +75,8 @@ impl Assets {
         }
     }
 
-    /// Returns whether the manifest's entry has been erased, and saves any erasure in the store.
-    /// The record is needed because a new entry may later reuse the slug.
+    /// Returns whether the manifest's entry has been erased. If so, marks the manifest as erased in
+    /// the store, because a new entry may later reuse the slug.
     fn record_erasure(&self, digest: &Digest, record: &RetainedAsset) -> bool {
         if record.is_erased {
             return true;
@@ -90,11 +90,11 @@ impl Assets {
         is_erased
     }
 
-    /// Deletes the unneeded manifests in `kept`, now or later. Returns whether garbage collection
-    /// is needed. Blocking.
+    /// Deletes the manifests in `kept` that are no longer needed, or schedules their deletion.
+    /// Returns whether garbage collection should run. This call blocks.
     ///
-    /// `referenced` contains the assets that are published or that this county uses. `needed`
-    /// contains all manifests that must be kept, even if no entry references them.
+    /// `referenced` yields the assets that are published or that this county uses. `needed` lists
+    /// the manifests to keep even if no entry references them.
     pub(super) fn reconcile<'a>(
         &self,
         kept: &BTreeMap<Digest, RetainedAsset>,

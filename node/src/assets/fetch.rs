@@ -193,8 +193,8 @@ impl Assets {
 
 /// Returns the size and the missing chunk groups of each file in the manifest.
 ///
-/// `mark_complete` also marks fully stored files as complete. Duplicates and files outside
-/// `selection` never count as missing.
+/// Duplicates and files outside `selection` never count as missing. If `mark_complete` is set,
+/// fully stored files are marked as complete.
 fn missing(
     store: &BlobStore,
     manifest: &Manifest,

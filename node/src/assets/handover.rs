@@ -21,8 +21,8 @@ use tokio::time::timeout;
 use super::copies::{Sample, challenge};
 use super::{Assets, session};
 
-/// Maximum number of uploads checked per round. This keeps the requests within the rate limit of
-/// peers.
+/// Maximum number of assets whose upload progress is queried per round. The limit keeps us within
+/// the peers' rate limits.
 const ROUND_ASSETS_MAX: usize = 16;
 /// Timeout for one node's progress report.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(10);

@@ -19,8 +19,8 @@ use kreisnetz_replica::files::AssetFiles;
 /// Default storage space that a member offers for replicas, in GiB.
 const DEFAULT_PLEDGE_GIB: u64 = 1;
 
-/// Time after startup during which a member counts as able to keep replicas, even if its catalog
-/// has not arrived yet.
+/// Grace period after startup. During it, members whose catalogs have not arrived yet are assumed
+/// to be able to keep replicas.
 const WARM_UP: Duration = Duration::from_secs(600);
 
 /// A node that may hold files.
@@ -113,7 +113,7 @@ impl Assets {
         self.stewardship().set_candidates(candidates);
     }
 
-    /// Returns the candidates for keeping replicas, sorted by publisher ID.
+    /// Returns the members that may be chosen to store replicas, sorted by publisher ID.
     fn candidates(&self) -> Vec<Candidate> {
         let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
         let (nodes, now) = (self.nodes(), self.clock.now());

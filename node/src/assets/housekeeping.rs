@@ -43,7 +43,7 @@ const ROUND_INTERVAL_MIN: Duration = Duration::from_secs(3);
 const ROUND_INTERVAL_MAX: Duration = Duration::from_secs(120);
 /// Maximum number of failed downloads retried in an idle round.
 const IDLE_RETRIES_MAX: usize = 12;
-/// Maximum number of idle rounds between two retries.
+/// Maximum backoff for retrying failed downloads, in idle rounds.
 const IDLE_BACKOFF_MAX: u64 = 8;
 /// Maximum number of rounds between two garbage collections.
 const GC_EVERY_ROUNDS: u64 = 30;
@@ -65,7 +65,7 @@ pub(super) struct State {
     rejected: BTreeSet<Digest>,
 }
 
-/// Limits the retries of failed fetches while nothing changes.
+/// Backoff state for retrying failed asset downloads.
 #[derive(Debug, Default)]
 struct Retries {
     /// Whether nothing has changed since the previous round.
@@ -340,8 +340,9 @@ impl Assets {
         missing
     }
 
-    /// Returns the manifests of our last trusted catalog if another machine has signed with our
-    /// key. Returns `None` if that has not happened or the operator has acknowledged it.
+    /// Returns the manifest digests in our catalog, ignoring changes that another machine signed
+    /// with our key. Returns `None` if there are no such changes, or the operator has acknowledged
+    /// them.
     fn trusted_manifests(&self) -> Result<Option<BTreeSet<Digest>>, Failure> {
         let reader = &self.store_view.reader;
         let Some(leaves) = reader.trusted_leaves().map_err(read_failure)? else {
@@ -355,9 +356,9 @@ impl Assets {
         Ok(Some(manifests.collect()))
     }
 
-    /// Records the publisher's key epoch for each manifest that we use. Blocking.
+    /// Records, for each manifest that we use, the epoch of its publisher's signing key. Blocking.
     ///
-    /// If a key turns out to be stolen, this record identifies the suspect files.
+    /// If a key turns out to be stolen, these records show which files are suspect.
     fn record_sightings(
         &self,
         known: &AssetCache,
@@ -447,7 +448,8 @@ impl Assets {
         Some(assets.collect())
     }
 
-    /// Returns our adopted assets. The flag says whether the adopted version is public.
+    /// Returns the assets that we have adopted, each with whether our adoption publicly names the
+    /// version.
     fn adopted_assets(&self) -> Vec<(AssetFiles, bool)> {
         let (derived, own) = (self.store_view.derived(), self.store_view.membership().own);
         let live = derived
@@ -463,8 +465,8 @@ impl Assets {
         files.collect()
     }
 
-    /// Updates each manifest's retention reasons to match `wanted`. Returns whether any was
-    /// removed. Reasons that come from a user's request are not affected.
+    /// Updates each manifest's retention reasons to match `wanted`, leaving user-requested reasons
+    /// unchanged. Returns whether any reason was removed.
     fn update_reasons(&self, wanted: &BTreeMap<Digest, BTreeSet<RetentionReason>>) -> bool {
         let mut is_released = false;
         for (digest, kept) in self.store.retained() {

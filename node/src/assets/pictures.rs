@@ -36,8 +36,8 @@ const SKIPPED_MAX: usize = 3;
 /// Approximate disk quota for the pictures of each other publisher.
 const PUBLISHER_BYTES_MAX: u64 = 32 << 20;
 const TOTAL_BYTES_MAX: u64 = 1 << 30;
-/// Minimum size that an entry's pictures count for in the quotas. This bounds the number of entries
-/// and download attempts.
+/// Minimum number of bytes charged to the quotas for an entry's pictures. This bounds the number of
+/// entries and download attempts.
 const CHARGE_BYTES_MIN: u64 = 64 << 10;
 /// Maximum average download rate for one publisher's pictures.
 ///
@@ -58,8 +58,8 @@ const SCAN_INTERVAL_MIN: Duration = Duration::from_millis(200);
 /// Delay before a failed scan is repeated.
 const SCAN_RETRY: Duration = Duration::from_secs(60);
 
-/// Keeps the stored pictures in sync with the catalogs. Downloads start after
-/// [`Assets::fetch_pictures`].
+/// Keeps the stored pictures in sync with the catalogs. Nothing is downloaded until
+/// [`Assets::fetch_pictures`] is called.
 pub(crate) async fn run(assets: Assets) {
     let keeper = Keeper {
         assets,
@@ -83,7 +83,7 @@ struct State {
     /// The size of each stored picture folder. `None` until the disk has been read.
     stored: Option<BTreeMap<Digest, u64>>,
     queues: BTreeMap<PublisherId, Queue>,
-    /// An error of the last scan.
+    /// The most recent error during the last scan, if any.
     scan_error: Option<Failure>,
 }
 
@@ -98,9 +98,11 @@ struct Queue {
     failures: u32,
     /// The error of the last attempt to write pictures to disk.
     write_error: Option<Failure>,
-    /// Rotates through the missing entries, so that a failing one does not block the others.
+    /// Round-robin index into the missing entries. It advances after a failure, so that one entry
+    /// cannot block the others.
     turn: usize,
-    /// The time up to which past downloads have used up the rate limit.
+    /// Rate limiter state: the time at which all past downloads would have finished at the
+    /// permitted rate.
     paid_until: Instant,
 }
 
@@ -228,7 +230,8 @@ impl Queue {
 }
 
 impl State {
-    /// Returns a local error. Invalid and unavailable pictures are not errors of this node.
+    /// Returns a scan or write error, if any. Invalid or unavailable pictures do not count as
+    /// errors.
     fn error(&self) -> Option<&Failure> {
         let mut writes = (self.queues.values()).filter_map(|queue| queue.write_error.as_ref());
         self.scan_error.as_ref().or_else(|| writes.next())

@@ -56,8 +56,8 @@ impl FileServer {
         }
     }
 
-    /// Returns the channel for the set of files not to serve. Nothing is served before the first
-    /// value.
+    /// Returns the sender used to update the set of files that must not be served. No file is
+    /// served until the first set has been sent.
     pub(crate) fn withheld(&self) -> withheld::WithheldSender {
         self.withheld.clone()
     }

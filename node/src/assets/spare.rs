@@ -13,8 +13,8 @@ use kreisnetz_identity::{Digest, PublisherId};
 pub(super) struct SpareCopies(Arc<Mutex<Vec<Digest>>>);
 
 impl SpareCopies {
-    /// Sets the replicas that may be deleted. The flag is `true` if the replica's publisher is
-    /// inactive. Such replicas are deleted last.
+    /// Sets the replicas that may be deleted, as `(publisher_is_inactive, digest)` pairs. Replicas
+    /// from inactive publishers are deleted last.
     pub(super) fn set(&self, mut copies: Vec<(bool, Digest)>) {
         copies.sort_unstable();
         *self.lock() = copies.into_iter().map(|(_, digest)| digest).collect();

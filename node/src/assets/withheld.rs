@@ -19,7 +19,8 @@ pub(crate) struct Withheld {
 }
 
 impl Withheld {
-    /// Collects the files of `manifests`, except those shared with a servable manifest.
+    /// Withholds `manifests` and their files. Files that also belong to another retained manifest
+    /// are still served.
     pub(super) fn new(store: &BlobStore, manifests: BTreeSet<Digest>) -> Self {
         let files_of = |digest: &Digest| -> Vec<Blob> {
             let manifest = store.manifest(digest).ok().flatten();

@@ -23,7 +23,8 @@ const POLL_INTERVAL: Duration = Duration::from_secs(5);
 /// Minimum interval between two publications of this node's addresses. This keeps a flapping
 /// address from flooding the network.
 const SIGN_INTERVAL_MIN: Duration = Duration::from_secs(10 * 60);
-/// Interval for checking the published addresses while another machine uses our key.
+/// Interval between checks of the published addresses while another machine is using our key. It is
+/// long so that the two machines do not keep overwriting each other's addresses.
 const RECHECK_INTERVAL: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 
 /// The configured addresses at which others can reach this node.
@@ -132,8 +133,8 @@ struct Schedule {
 impl Schedule {
     /// Whether the published addresses should be checked now.
     ///
-    /// `has_alarm` means that another machine uses our key, which makes checks rare. The two
-    /// machines would otherwise keep overwriting each other's addresses.
+    /// `has_alarm` is set if another machine uses our key. Checks then run less often, so that the
+    /// two machines do not keep overwriting each other's addresses.
     fn is_due(&self, now: Instant, has_alarm: bool) -> bool {
         let has_passed = |at: Option<Instant>, span| at.is_none_or(|at| now - at >= span);
         has_passed(self.signed, SIGN_INTERVAL_MIN)

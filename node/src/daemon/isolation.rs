@@ -36,7 +36,8 @@ pub(super) struct IsolationMonitor {
 }
 
 impl IsolationMonitor {
-    /// Checks for misuse of our signing key while no member is connected. Never returns.
+    /// Whenever no member is connected, polls peers for our own catalog head to detect misuse of
+    /// our signing key. Never returns.
     pub(super) async fn run(self) {
         let mut interval = INITIAL_DELAY;
         loop {

@@ -17,7 +17,8 @@ use kreisnetz_home::system::threads::main_cpu_time;
 const SEND_TIMEOUT: Duration = Duration::from_secs(5);
 /// Interval for extending the startup timeout.
 const EXTEND_INTERVAL: Duration = Duration::from_secs(1);
-/// Startup times out after this long without progress.
+/// How far each notification extends systemd's startup timeout. Notifications are sent only while
+/// startup makes progress.
 const EXTEND_BY: Duration = Duration::from_secs(90);
 /// Maximum length of the status line in characters. systemd drops messages over 4096 bytes.
 const STATUS_CHARS_MAX: usize = 500;

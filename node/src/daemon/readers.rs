@@ -27,7 +27,8 @@ pub(super) fn retry_while_in_use<T>(open: impl Fn() -> Result<T, Failure>) -> Re
     }
 }
 
-/// Locks the home folder, waiting for any temporary node to stop. The wait has no timeout.
+/// Locks the home folder. If a CLI command is running an embedded node there, waits without a
+/// timeout for it to stop.
 pub(super) fn lock_after_commands(home: &Home) -> Result<HomeLock, Failure> {
     let mut is_logged = false;
     loop {
@@ -47,9 +48,10 @@ pub(super) fn lock_after_commands(home: &Home) -> Result<HomeLock, Failure> {
     }
 }
 
-/// Opens the store once all readers have closed it. Returns `None` on shutdown.
+/// Waits for all readers to close the store, then opens it. There is no timeout. Returns `None` on
+/// shutdown.
 ///
-/// The caller must hold the home lock. The lock keeps new readers out. The wait has no timeout.
+/// The caller must hold the home lock, which keeps new readers out.
 pub(super) fn open_after_readers<T>(
     home: &Home,
     stop: &CancellationToken,

@@ -14,13 +14,15 @@ const CHECK_INTERVAL: Duration = Duration::from_secs(60);
 
 /// Tracks how long ago our catalog was last signed.
 ///
-/// After startup, only the local clock is used. Two copies of a node could otherwise keep
-/// re-signing each other's version.
+/// A version that appears after startup is aged from when it was first seen, not from its
+/// timestamp. Otherwise two copies of a node with different clocks could keep re-signing each
+/// other's version.
 #[derive(Debug, Default)]
 struct HeadAge(Option<(Rank, Timestamp)>);
 
 impl HeadAge {
-    /// Returns the age of a catalog version in seconds. A future date counts as old.
+    /// Returns the age of the current head in seconds. If its timestamp is in the future, returns
+    /// the absolute difference.
     fn observe(&mut self, rank: Rank, issued: Timestamp, now: Timestamp) -> u64 {
         let since = match self.0 {
             None => issued,

@@ -29,7 +29,7 @@ const FRAMES_AHEAD: usize = 1;
 /// Maximum number of store jobs in flight. The engine limits their total size.
 const JOBS_IN_FLIGHT_MAX: usize = 64;
 
-/// Delay before storing an identity is retried after a full disk.
+/// Delay before retrying to store an identity when the disk is full.
 const IDENTITY_RETRY_DELAY: Duration = Duration::from_secs(5);
 
 /// Forwards jobs from the network to the storage thread until the channel closes.
@@ -127,7 +127,8 @@ fn is_small_write(job: &StoreJob) -> bool {
     }
 }
 
-/// Waits until `identity` is stored. Returns it for a retry if the disk was full.
+/// Waits until `identity` is stored. If the disk was full, returns the identity so that the caller
+/// can retry.
 async fn store_identity(
     identity: Arc<Identity>,
     response: oneshot::Receiver<Result<bool, Failure>>,

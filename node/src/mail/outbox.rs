@@ -116,8 +116,10 @@ impl Outbox {
             .retain(|it| !it.audience.mailboxes(config).is_subset(&it.delivered_to));
     }
 
-    /// Replaces the details of each section by those that `current` returns for it, or by `note` if
-    /// its origin is gone. This keeps erased and blocked text out of delayed messages.
+    /// Refreshes the details of all queued messages, so that erased or blocked text is never sent.
+    ///
+    /// `current` returns the up-to-date details of a section. If it returns `None`, they are
+    /// replaced by `note`.
     pub(super) fn redact(
         &mut self,
         note: &str,

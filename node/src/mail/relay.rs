@@ -38,7 +38,8 @@ const EXIT_POLL_INTERVAL: Duration = Duration::from_millis(20);
 /// Limits the number of threads that send mail. Threads whose delivery has timed out count too.
 static THREADS: Semaphore = Semaphore::const_new(8);
 
-/// Whether the relay refused only this message or recipient.
+/// Whether `error` is the relay's refusal of one message or recipient, rather than a general
+/// failure.
 pub(super) fn is_refusal(error: &MailError) -> bool {
     error.cause == "refused"
 }
@@ -150,15 +151,17 @@ impl Relay {
     }
 }
 
-/// Forwards one loopback connection to the relay. TLS passes through it unchanged. Dropping it
-/// closes both sockets, which ends the thread of the delivery.
+/// Forwards one loopback connection to the SMTP relay, without terminating TLS.
+///
+/// Dropping the tunnel closes both sockets, which stops the thread that is sending the mail.
 struct Tunnel {
     address: SocketAddr,
     finished: oneshot::Sender<()>,
 }
 
 impl Tunnel {
-    /// `limit` applies to each address of `host`.
+    /// Connects to the relay and starts listening on a loopback port. `limit` is the connect
+    /// timeout for each address of `host`.
     async fn open(host: &str, port: u16, limit: Duration) -> io::Result<Self> {
         let mut relay = Err(io::Error::from(ErrorKind::NotFound));
         for address in lookup_host((host, port)).await? {

@@ -16,18 +16,19 @@ const HOUR: u64 = 60 * 60;
 const DAY: u64 = 24 * HOUR;
 /// Time of day for the summary mail, in seconds after midnight UTC.
 const DIGEST_TIME: u64 = 5 * HOUR;
-/// Number of urgent messages per county and day that are sent without delay.
+/// Number of urgent messages about one county that may be sent per day before throttling starts.
 pub(super) const ALERT_BURST: usize = 5;
-/// Minimum interval between throttled urgent messages about one county, in seconds.
+/// Minimum number of seconds between urgent messages about a county, once it has used up
+/// `ALERT_BURST`.
 const ALERT_INTERVAL: u64 = 6 * HOUR;
 /// Maximum number of inbox items in one message.
 const ITEMS_MAX: usize = 60;
 /// Maximum number of inbox items per county in a digest.
 const ITEMS_PER_VOICE: usize = 10;
-/// Maximum number of hits per saved search in a digest.
+/// Maximum number of hits per saved search in the summary mail.
 const HITS_MAX: usize = 10;
 const HITS_PER_VOICE: usize = 3;
-/// Time after which a health check's result counts as stable, in seconds.
+/// Number of seconds for which a health check's result must stay the same to count as stable.
 const SETTLE_TIME: u64 = 15 * 60;
 /// Health checks that may fail briefly in normal operation.
 const TRANSIENT: [CheckId; 7] = [
@@ -39,7 +40,7 @@ const TRANSIENT: [CheckId; 7] = [
     CheckId::Lag,
     CheckId::Mail,
 ];
-/// Health checks whose failures other messages already report.
+/// Health checks whose failures are already reported by other messages.
 const COVERED: [CheckId; 4] = [
     CheckId::ForeignHead,
     CheckId::Recalled,
@@ -75,7 +76,7 @@ struct CheckState {
     mailed_at: Option<u64>,
     /// Whether the current failure has been reported.
     is_reported: bool,
-    /// Whether the check is failing, and since when. Not persisted.
+    /// Whether the check is currently failing, and when it entered that state. Not persisted.
     #[serde(skip)]
     observed: Option<(bool, u64)>,
 }
@@ -93,7 +94,7 @@ pub(super) struct Schedule {
     /// Times of the urgent messages in the last 24 hours, by county.
     alert_times: BTreeMap<String, Vec<u64>>,
     checks: BTreeMap<String, CheckState>,
-    /// Identifies the last reported misuse of our signing key.
+    /// ID of the last reported alarm about misuse of our signing key.
     alarm: Option<String>,
     searches: BTreeMap<String, KnownHits>,
 }
@@ -148,8 +149,8 @@ impl Schedule {
         }
     }
 
-    /// Queues one message per county about new urgent inbox items. On the very first call, only
-    /// recalls count as new.
+    /// Queues alerts for new urgent inbox items, one message per county. The very first call only
+    /// alerts about recalls.
     pub(super) fn alert(&mut self, composer: &Composer, items: &[InboxItem]) {
         let now = composer.now;
         if self.last_digest.is_none() {

@@ -23,7 +23,7 @@ const HEADS_MAX: usize = 64;
 /// Delay before the first check of which peers have received an update.
 const CHECK_DELAY_MIN: Duration = Duration::from_secs(5);
 /// Maximum delay between two checks of which peers have received an update. The delay doubles after
-/// each check. The checks stop when it exceeds this value.
+/// each check, and checking stops once it would exceed this limit.
 const CHECK_DELAY_MAX: Duration = Duration::from_secs(80);
 /// Interval for polling peers while a caller waits for an update to spread.
 const RECONCILE_INTERVAL: Duration = Duration::from_secs(1);

@@ -21,10 +21,11 @@ const RENDERING_MAX: usize = 1;
 pub(super) struct Editing {
     proposals: Proposals,
     slots: Semaphore,
-    /// Imports have their own queue, because planning a large one takes seconds.
+    /// Limits concurrent table imports. Separate from `slots`, because planning a large import
+    /// takes seconds.
     table_slots: Semaphore,
     has_erasure_failed: AtomicBool,
-    /// Ends the owner's current session.
+    /// Cancellation token of the current `web --edit` session.
     session: Mutex<CancellationToken>,
 }
 
@@ -49,7 +50,8 @@ impl Node {
         &self.editing.proposals
     }
 
-    /// Renders a page or handles a form. A client disconnect does not cancel the form.
+    /// Renders a page or processes a submitted form. Processing continues even if the client
+    /// disconnects.
     pub(crate) async fn edit(
         &self,
         request: Request,
@@ -91,7 +93,10 @@ impl Node {
         handled.await.map_err(Failure::internal)?
     }
 
-    /// Waits in the queue that the proposal belongs to. Also returns its action, if it is stored.
+    /// Acquires a permit to work on the proposal `id`. Spreadsheet imports use a separate
+    /// semaphore.
+    ///
+    /// Also returns the proposal's action, or `None` if the proposal is not stored.
     async fn wait_for_slot(
         &self,
         id: &str,
@@ -114,7 +119,8 @@ impl Node {
         }
     }
 
-    /// Runs [`Proposals::erase`]. A failure shows in `status`.
+    /// Deletes or redacts the proposals that concern an erased or blocked entry. If that fails,
+    /// `status` reports it.
     pub(crate) async fn erase_proposals(&self) {
         let (node, now) = (self.clone(), moment_of(self.now()));
         let erased = self.read(move |view| node.proposals().erase(view, now));
@@ -165,7 +171,7 @@ fn proposal_id(path: &str) -> &str {
     rest.split(['/', '\\']).next().unwrap_or_default()
 }
 
-/// Renames the files that would replace other uploads, and records that in the form.
+/// Renames uploaded files that would overwrite other uploads, and records the new names in `form`.
 fn assign_names(
     proposals: &Proposals,
     (id, user): (&str, &str),

@@ -92,7 +92,7 @@ impl Node {
         self.assets.open_stored(&asset.await?, path).await
     }
 
-    /// Opens all files of an asset that the public page offers.
+    /// Opens an asset's files as an archive, for download from the public page.
     pub(crate) async fn public_archive(
         &self,
         views: &Arc<PublicViews>,

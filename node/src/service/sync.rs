@@ -36,7 +36,8 @@ const PATIENCE_MAX: Duration = Duration::from_secs(1);
 const STALL_TIMEOUT: Duration = Duration::from_secs(30);
 /// Maximum duration, so that peers cannot prolong a sync forever.
 const TOTAL_TIMEOUT: Duration = Duration::from_mins(30);
-/// Number of peers with nothing new that are needed to ignore a failing peer.
+/// Minimum number of peers that must report nothing new before a sync can complete despite a failed
+/// download.
 const QUORUM: usize = 2;
 /// Interval between syncs on a long-running read-only node.
 const READER_INTERVAL: Duration = Duration::from_mins(15);
@@ -52,7 +53,7 @@ pub(super) struct SyncState {
 struct Progress {
     /// The version of each stored catalog before the sync started.
     baseline: BTreeMap<PublisherId, Rank>,
-    /// Whether the next sync must keep the baseline recorded at startup.
+    /// Whether `baseline` was recorded at startup, in which case the next sync must not reset it.
     has_preset_baseline: bool,
     is_embedded: bool,
     peers: usize,
@@ -90,7 +91,7 @@ struct Tally {
 }
 
 impl Tally {
-    /// Summarises `offers`. `is_awaited` selects the non-members whose catalogs count.
+    /// Summarises `offers`. A non-member's catalog is counted only if `is_awaited` returns `true`.
     fn new(offers: &[PeerOffer], is_awaited: impl Fn(&PublisherId) -> bool) -> Self {
         let (mut tally, mut missing) = (Self::default(), BTreeSet::<&PublisherId>::new());
         for offer in offers {
@@ -109,8 +110,10 @@ impl Tally {
         tally
     }
 
-    /// Whether the sync is complete. Failed downloads are ignored if most peers have nothing new. A
-    /// peer may offer a catalog that does not exist.
+    /// Whether the sync is complete.
+    ///
+    /// A peer may offer a catalog that does not exist. Failed downloads are therefore ignored if
+    /// most peers have nothing new.
     fn is_complete(&self) -> bool {
         let needed = match self.failed {
             0 => 1,
@@ -136,10 +139,10 @@ impl Handler for SyncProgressRequest {
 }
 
 impl Node {
-    /// Marks the node as running for only one command.
+    /// Marks the node as embedded, meaning that it runs only for the duration of one command.
     ///
-    /// The first sync then also counts the catalogs that arrived before it was requested. Every
-    /// sync also deletes the files that are no longer needed.
+    /// An embedded node deletes unneeded files on every sync. Its first sync reports all catalogs
+    /// received since startup.
     pub(crate) fn mark_embedded(&self) {
         *self.progress() = Progress {
             baseline: ranks(&self.store_view.derived()),

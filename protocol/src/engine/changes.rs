@@ -16,7 +16,8 @@ use crate::relays::Relay;
 use crate::{Announcement, Output, Reason, SmallDelta, StoreOutcome, Verdict};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Validates a gossiped catalog change. Returns `None` if the store must verify it first.
+    /// Validates a gossiped catalog change. Returns `None` if the verdict is deferred until the
+    /// store has verified the change.
     pub(super) fn change_gossip(
         &mut self,
         peer: &P,

@@ -28,8 +28,8 @@ pub(super) struct Charters<P> {
     queues: [Queue<P>; 2],
 }
 
-/// A queue of peers to ask for newer charter versions, one at a time. Verifying a response is
-/// expensive.
+/// A queue of peers to ask for newer charter versions. They are asked one at a time, because
+/// verifying a response is expensive.
 #[derive(Debug)]
 struct Queue<P> {
     waiting: VecDeque<P>,
@@ -177,8 +177,8 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Adds a peer's charter versions to our chain. Returns `false` if they were unusable.
     ///
-    /// A version that lacks signatures does not count against the peer. Its operator may have
-    /// installed it manually.
+    /// The peer is not penalised for a version that lacks signatures, because the peer's operator
+    /// may have installed that version manually.
     fn extend_charter(&mut self, peer: &P, mut versions: Vec<Vec<u8>>) -> bool {
         let Some(mut chain) = self.charters.chain().cloned() else {
             return false;

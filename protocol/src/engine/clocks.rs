@@ -8,7 +8,8 @@ use crate::requests::{Purpose, Sent};
 use crate::{NodeOwners, Reason, Request, Response};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Updates the mapping from peers to publishers, and schedules missing clock requests.
+    /// Updates the mapping from peers to publishers. Schedules a clock request for each peer that
+    /// has not been queried yet.
     pub(super) fn owners_changed(&mut self, owners: NodeOwners<P>) {
         self.owners = owners;
         for peer in self.sessions.peers() {

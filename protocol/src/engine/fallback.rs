@@ -13,7 +13,8 @@ use crate::limits::{
 };
 use crate::reconcile::ReconcileStep;
 
-/// A timer after which an overdue catalog is requested from members.
+/// A timer for a catalog download that may stall. When it expires, the catalog is requested from
+/// members instead.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Fallback {
     due: u64,
@@ -39,10 +40,11 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Starts a timer after which a catalog is requested from members.
+    /// Starts a timer after which a catalog is requested from members, in case an untrusted source
+    /// stalls.
     ///
-    /// The timer guards against untrusted sources that stall. After a publisher's key change, no
-    /// source is trusted. A thief with the old key could pose as a member.
+    /// After a publisher's key change, all sources count as untrusted, because a thief with the old
+    /// key could pose as a member.
     pub(super) fn plan_fallback(&mut self, publisher: PublisherId, peer: &P, not_before: u64) {
         let has_guest = self
             .fetches
@@ -102,7 +104,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Reconciles with all non-member peers. A member that has changed its keys may be among them.
+    /// Reconciles with all non-member peers, because one of them may be a member that has changed
+    /// its keys.
     fn compare_with_guests(&mut self) {
         let guests = self
             .sessions
@@ -132,7 +135,8 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Requests a catalog from its publisher and from random members.
     ///
-    /// Unverified announcements are ignored, because they may be forged.
+    /// Does nothing without a verified announcement of the catalog, since an unverified one may be
+    /// forged.
     pub(super) fn fetch_from_members(&mut self, publisher: PublisherId, except: Option<&P>) {
         if !self.announced.contains_key(&publisher) || self.catch_up.is_active() {
             return;

@@ -147,7 +147,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Handles one frame of a response with a fork of our own catalog.
+    /// Handles one response frame while downloading `loser`, a fork of our own catalog.
     pub(super) fn loser_response(
         &mut self,
         sent: &Sent<P>,

@@ -18,7 +18,8 @@ use crate::reconcile::ReconcileStep;
 pub(super) struct Unreadable {
     heads: Recent<Digest>,
     inceptions: Recent<PublisherId>,
-    /// Members whose newest catalog has an unsupported format, each with the version that we have.
+    /// Members whose newest catalog has an unsupported format. The value is the older version that
+    /// we have stored, if any.
     catalogs: BTreeMap<PublisherId, Option<Rank>>,
     has_charter: bool,
 }
@@ -113,7 +114,8 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Stops fetching a publisher's identity because its format is unsupported.
     ///
-    /// A peer cannot fake this, because a publisher's ID is the digest of its identity document.
+    /// A peer cannot trigger this with a forged identity, because the identity's digest must match
+    /// the publisher's ID.
     pub(super) fn unreadable_inception(&mut self, publisher: PublisherId) {
         self.unreadable.inceptions.insert(publisher);
         self.unknown_identities.known(&publisher);

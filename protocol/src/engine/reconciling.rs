@@ -119,8 +119,10 @@ impl<P: Clone + Ord> Engine<P> {
             .is_some_and(|own| self.knowledge.frontier.position(&own).is_some())
     }
 
-    /// Whether a peer's version vector shows that the peer has our latest catalog. If the peer sent
-    /// only part of its vector, `of` lists the buckets that it sent.
+    /// Whether a peer has our latest catalog, according to its version vector `theirs`.
+    ///
+    /// For a partial vector, `of` lists the buckets that it covers. All other buckets are assumed
+    /// to match ours.
     fn holds_own(&self, theirs: &[FrontierItem], of: Option<Buckets>) -> bool {
         let Some(own) = self.own().filter(|_| self.is_own_listed()) else {
             return false;

@@ -143,10 +143,10 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Serves a request for catalog changes. The response may wait for a catalog that we are still
-    /// fetching.
+    /// Serves a request for catalog changes.
     ///
-    /// The peer that we are fetching from is answered at once, to avoid a deadlock.
+    /// If we are still fetching that catalog, the response may be delayed until it arrives. To
+    /// avoid a deadlock, the peer that we are fetching it from is answered at once.
     fn handle_delta_request(
         &mut self,
         peer: &P,

@@ -64,11 +64,10 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Handles a catalog that failed verification, and penalises the sender if it is clearly at
-    /// fault.
+    /// Handles a catalog that failed verification.
     ///
-    /// The sender is at fault if `is_certain` is set or if it sent the full catalog. An incremental
-    /// update can also fail because our copy has forked.
+    /// Penalises the sender only if `is_certain` is set or it sent the full catalog. An incremental
+    /// update may fail through no fault of the sender, because our copy may have forked.
     fn verification_failed(&mut self, publisher: PublisherId, is_certain: bool) {
         if let Some((peer, was_full)) = self.fetches.not_stored(&publisher, self.now.millis)
             && (was_full || is_certain)

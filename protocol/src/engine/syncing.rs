@@ -22,7 +22,7 @@ pub struct SyncStatus {
     pub peers: Vec<PeerOffer>,
     /// Number of connected peers that we have not reconciled with yet.
     pub awaited: usize,
-    /// Whether a catalog is being received from a healthy peer.
+    /// Whether a catalog is being received from a peer that has not failed during this sync.
     pub is_receiving: bool,
     /// The network's membership at the time of this snapshot.
     pub admission: Arc<Admission>,
@@ -54,7 +54,8 @@ pub(super) struct Syncing<P> {
 #[derive(Debug, Default)]
 struct Peer {
     is_greeted: bool,
-    /// Digest prefix of the peer's charter. `None` if that charter is of no use to us.
+    /// Digest prefix of the peer's charter. `None` if the peer has no charter version that we can
+    /// use.
     charter: Option<u64>,
     /// The peer's catalog versions that are newer than ours.
     heads: Option<Vec<(PublisherId, Rank)>>,
@@ -76,7 +77,8 @@ impl<P: Ord> Syncing<P> {
         }
     }
 
-    /// Marks `peer` as failed if it has offered a catalog but lacks the publisher's identity.
+    /// Handles a peer's reply that it lacks the identity of `publisher`. Marks the peer as failed
+    /// if it offered that publisher's catalog.
     pub(super) fn lacks(&mut self, peer: &P, publisher: PublisherId) {
         if let Some(state) = self.get_mut(peer) {
             state.has_failed |= state.heads.iter().flatten().any(|(id, _)| *id == publisher);

@@ -32,7 +32,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.unknown_identities.want(unknown);
     }
 
-    /// Marks the stored identities of non-members as evictable at startup.
+    /// Called at startup to mark the stored identities of non-members as evictable.
     pub(super) fn restore_newcomers(&mut self) {
         let strangers: Vec<_> = self.knowledge.identities.keys().copied().collect();
         for publisher in strangers {
@@ -96,8 +96,8 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Fetches the catalogs that were announced before their publishers became members.
     ///
-    /// Reconciliation would miss a publisher that only our allowlist admits. Such a publisher omits
-    /// itself from its version vector.
+    /// Reconciliation alone would miss a publisher that is admitted only by our allowlist, because
+    /// such a publisher omits itself from its own version vector.
     pub(super) fn want_announced_too_early(&mut self) {
         let announced = self.announced_too_early.iter();
         let admitted: Vec<_> = announced

@@ -88,8 +88,8 @@ impl<P: Ord + Clone> Fetches<P> {
 
     /// Reschedules the catalogs that did not fit in a batch response.
     ///
-    /// After a slow response, they are requested individually. One slow peer then cannot stall them
-    /// all.
+    /// If the response was slow, each catalog is requested separately, so that one slow peer cannot
+    /// stall them all.
     pub(crate) fn batch_truncated(&mut self, sent: &Sent<P>, omitted: &[PublisherId], now: u64) {
         for publisher in omitted {
             self.sources.defer(publisher, now + 1, Some(&sent.peer));
@@ -99,7 +99,7 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Excludes a catalog from further batches.
+    /// Marks the catalog of `publisher` to be fetched individually instead of in a batch.
     pub(crate) fn pull_alone(&mut self, publisher: &PublisherId) {
         if let Some(want) = self.wants.get_mut(publisher) {
             want.alone = true;

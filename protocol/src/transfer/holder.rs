@@ -37,7 +37,7 @@ pub(super) struct Holder {
     pub(super) last_progress: u64,
     /// Number of failures since the peer last delivered data.
     pub(super) failures: u32,
-    /// Start of the current rate measurement and the bytes received since.
+    /// Start time and byte count of the current transfer rate measurement.
     measured: (u64, u64),
 }
 

@@ -14,7 +14,7 @@ const MEMBER: usize = 50;
 const OTHER_MEMBER: usize = 51;
 const GUEST: usize = 0;
 
-/// Returns an engine with two peers, and a catalog head that it lacks.
+/// Returns an engine connected to two peers, and the head of a catalog that it does not have yet.
 fn engine(knows_identity: bool) -> (Engine<usize>, Verified<Head>) {
     let mut county = County::new(0);
     let identities = knows_identity.then(|| Arc::clone(county.signer.identity()));

@@ -69,7 +69,7 @@ impl Published {
     }
 }
 
-/// Returns a kilobyte that compresses about as well as prose.
+/// Returns 1 KiB of text that compresses about as well as prose.
 fn varied_text() -> String {
     (0..16)
         .map(|number| hex::encode(Digest::of(&[number]).as_bytes()))

@@ -11,7 +11,8 @@ use crate::behaviour::{admission, moment};
 /// Number of publishing counties, each announced by a separate peer.
 const COUNTIES: usize = 60;
 
-/// Returns an engine that lacks every county's catalog, and the requests that it has sent.
+/// Creates an engine that still has to fetch every county's catalog. Also returns the requests that
+/// the engine has sent.
 fn behind() -> (Engine<usize>, Vec<RequestId>) {
     let identities: Vec<_> = (0..=COUNTIES)
         .map(|number| County::new(number).identity().clone())

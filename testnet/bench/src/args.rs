@@ -70,7 +70,7 @@ pub(crate) struct Sync {
 
 /// Number of single-entry changes measured after the initial sync. The median is reported.
 pub(crate) const CHANGES: u64 = 9;
-/// Maximum number of changes per run that stays within the rate limit.
+/// Maximum number of changes that a run can make without hitting the rate limit.
 const CHANGES_MAX: u64 = HEADS_BURST as u64 - 1 - CHANGES_BEFORE;
 /// Number of changes made while the search index is still being built.
 pub(crate) const CHANGES_BEFORE: u64 = 2;
@@ -78,7 +78,7 @@ pub(crate) const CHANGES_BEFORE: u64 = 2;
 /// Options for `growth`.
 #[derive(Args, Debug)]
 pub(crate) struct Growth {
-    /// Comma-separated numbers of stored entries to benchmark.
+    /// Store sizes to benchmark, as a comma-separated list of entry counts.
     #[arg(long, value_delimiter = ',', default_values_t = [1_000, 10_000, 100_000, 1_000_000])]
     pub(crate) held: Vec<usize>,
     /// Number of consecutive single-entry changes to measure.

@@ -20,7 +20,7 @@ impl Sizes {
         Ok(Self((0..catalogs).map(size).collect()))
     }
 
-    /// Distributes `held` entries over catalogs. The first catalog gets `own` entries.
+    /// Splits a total of `held` entries into catalogs, with `own` of them in the first catalog.
     pub(crate) fn beside(own: usize, held: usize) -> anyhow::Result<Self> {
         let rest = held.saturating_sub(own);
         let others = if rest == 0 {

@@ -39,7 +39,7 @@ pub(crate) struct Connect {
     common: Common,
 }
 
-/// One run of both implementations.
+/// Measurements from one run of `kreisnetz connect` and one run of the Git and SQLite baseline.
 #[derive(Debug, Serialize)]
 struct Row {
     connect_seconds: f64,

@@ -36,7 +36,7 @@ use crate::args::Transport;
 /// Timeout for events and search results.
 const PATIENCE: Duration = Duration::from_secs(600);
 
-/// Handle of the network task. Must be awaited on shutdown. Otherwise leftover connections count
+/// Handle of the network task. It must be awaited on shutdown, so that no stale connections count
 /// against the peer's connection limit.
 type JoinDriver = tokio::task::JoinHandle<Result<NetworkMemory, driver::DriverError>>;
 
@@ -251,7 +251,8 @@ impl County {
             .context("nothing came within ten minutes")?
     }
 
-    /// Searches for `words` until `slug` is found, and returns that time.
+    /// Repeats a search for `words` until `slug` is among the hits. Returns the time at which it
+    /// appeared.
     pub(crate) fn found(&self, words: &str, slug: &str) -> anyhow::Result<Instant> {
         let query = Query {
             text: words.to_owned(),

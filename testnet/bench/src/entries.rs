@@ -5,8 +5,8 @@ use serde::Serialize;
 
 /// Encoded size of each entry.
 pub(crate) const ENTRY_BYTES: usize = 1_200;
-/// Number of distinct words in the generated texts. The size is realistic, because it affects the
-/// cost of indexing.
+/// Number of distinct words in the generated texts. It is chosen to be realistic, because
+/// vocabulary size affects the cost of indexing.
 const VOCABULARY: u64 = 20_000;
 const SENTENCE_WORDS: u64 = 12;
 

@@ -320,8 +320,9 @@ fn key(catalog: usize, number: usize) -> String {
     format!("{catalog:04}/{}", entries::slug(number))
 }
 
-/// Records the time at which a node reports that a blob has arrived. A separate task consumes the
-/// events, so the benchmark never blocks the node.
+/// Records when a node reports the arrival of a blob.
+///
+/// The node's events are consumed on a separate task, so that the benchmark never blocks the node.
 struct Heard(Arc<Mutex<Word>>, Arc<Notify>);
 
 struct Word {
@@ -362,7 +363,7 @@ impl Heard {
         (word.wanted, word.came) = (Some(hash), None);
     }
 
-    /// Waits until the awaited blob has arrived.
+    /// Waits until the expected blob has arrived.
     async fn arrival(&self) {
         while self.came().is_none() {
             self.1.notified().await;

@@ -14,7 +14,7 @@ use crate::entries;
 
 const TABLE: TableDefinition<'_, &[u8; 32], &[u8]> = TableDefinition::new("entries");
 
-/// Baseline rates, in entries per second.
+/// Baseline throughput of plain redb and SHA-256, in entries per second.
 #[derive(Clone, Copy, Debug, Deserialize, Serialize)]
 pub(crate) struct Line {
     /// Rate of inserting into redb in one transaction, with keys in random order.

@@ -51,7 +51,8 @@ impl Mark {
         self.cost_at(Instant::now())
     }
 
-    /// Returns the resources used since this snapshot. `end` only affects the elapsed time.
+    /// Returns the resources used since this snapshot. Elapsed time is measured up to `end`, CPU
+    /// time and traffic up to now.
     pub(crate) fn cost_at(&self, end: Instant) -> anyhow::Result<Cost> {
         let now = Self::now()?;
         let wire = Wire {

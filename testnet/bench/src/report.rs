@@ -202,7 +202,7 @@ pub(crate) struct IrohDocs {
     pub(crate) one_change_iroh_docs_wire_bytes: u64,
 }
 
-/// Results for one number of stored entries, averaged over the changes.
+/// Benchmark results for one store size. Per-change figures are averages.
 #[derive(Clone, Debug, Serialize)]
 pub(crate) struct GrowthRow {
     pub(crate) held: usize,

@@ -27,7 +27,7 @@ const COMMIT_EVERY: usize = 20_000;
 /// Options for `search`.
 #[derive(Args, Debug)]
 pub(crate) struct Search {
-    /// Number of entries, about 1 kB each, for measuring latency. 0 skips that measurement.
+    /// Number of entries (about 1 kB each) in the latency benchmark. 0 skips the benchmark.
     #[arg(long, default_value_t = 100_000)]
     entries: usize,
     /// File of queries that replaces the built-in set. Each line has three tab-separated columns:

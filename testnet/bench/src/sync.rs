@@ -101,8 +101,7 @@ fn iroh(folder: &Path, sizes: &Sizes, runs: usize) -> anyhow::Result<Vec<iroh_do
 pub(crate) struct Runs {
     /// Runs with indexing enabled.
     pub(crate) indexed: Vec<Outcome>,
-    /// Runs with indexing paused. Each one directly followed the run at the same position in
-    /// `indexed`.
+    /// Runs with indexing paused. `unindexed[i]` was run directly after `indexed[i]`.
     pub(crate) unindexed: Vec<Outcome>,
     /// The redb and SHA-256 baselines, measured just before each run.
     pub(crate) lines: Vec<Line>,
@@ -243,8 +242,8 @@ fn one_change(
 }
 
 impl Pair {
-    /// Computes the receiving node's traffic between two snapshots. The receiving node must be the
-    /// second element of both arrays.
+    /// Returns the receiving node's traffic between two snapshots. That node is at index 1 in both
+    /// arrays.
     pub(crate) fn between(before: &[NetworkStatus; 2], after: &[NetworkStatus; 2]) -> Self {
         let of =
             |read: fn(&TrafficStats) -> u64| read(&after[1].traffic) - read(&before[1].traffic);

@@ -16,7 +16,7 @@ use super::victims::{Victims, network_id};
 use crate::failure::Failure;
 use crate::measurement::Measurement;
 
-/// An intranet IP address that looks like a host name.
+/// An intranet IP address, written so that it passes for a host name.
 const DISGUISED_IP: &str = "10.9.0.0x6";
 /// Timeout for the first dial-back result.
 const TIMEOUT: Duration = Duration::from_secs(60);

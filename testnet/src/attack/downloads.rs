@@ -38,7 +38,7 @@ pub(super) struct Downloads<'a> {
 }
 
 impl<'a> Downloads<'a> {
-    /// Starts the nodes and the attacker. Waits until the first node has a copy of the last of the
+    /// Starts the nodes and the attacker, then waits until node 0 has fetched the last asset in
     /// `assets`.
     pub(super) fn start(stage: &'a Stage, assets: &[Asset]) -> Result<Self, Failure> {
         let member = Publisher::new(network_id(), "files");
@@ -103,8 +103,8 @@ impl<'a> Downloads<'a> {
         })
     }
 
-    /// Waits until exactly `expected` download methods work. Returns the last count, even on
-    /// timeout.
+    /// Waits until exactly `expected` download methods work. Returns the number that worked in the
+    /// last attempt, even on timeout.
     pub(super) fn settle(&self, asset: &Asset, expected: u64) -> Result<u64, Failure> {
         let deadline = Instant::now() + GRACE;
         loop {

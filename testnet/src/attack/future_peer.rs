@@ -108,7 +108,8 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     ])
 }
 
-/// Builds three entries from a future version that current nodes must still read.
+/// Builds three entries as a future version might write them. Current nodes must be able to read
+/// all three.
 fn readable_entries([plan, table, template]: &[Asset; 3]) -> [Entry; 3] {
     let kind = "time-table";
     let link = cbor::map([("rel", "portal".into()), ("url", "javascript:x".into())]);

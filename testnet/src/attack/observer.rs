@@ -147,7 +147,8 @@ fn publish_in_turn(
     Ok((Some(publishing), Some(spreading)))
 }
 
-/// Prints `failure` and returns `figures`, unless the launcher was interrupted.
+/// Prints `failure` and returns `Ok(figures)`. If the launcher was interrupted, fails without
+/// printing anything.
 fn report_failure<T>(stage: &Stage, failure: Failure, figures: T) -> Result<T, Failure> {
     if interrupt::is_pending() {
         return Err(Failure::Interrupted);

@@ -23,7 +23,7 @@ const FILE: &str = "foerderprogramme.csv";
 /// A response that takes longer than this is assumed to be a long poll.
 const LONG_POLL_THRESHOLD: Duration = Duration::from_secs(2);
 const FILE_BYTES: usize = 4 << 20;
-/// Timeout for the first request to occupy a slot.
+/// Maximum time to wait until the node has accepted the first request.
 const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Starts 700 downloads and reads only the first bytes of each.

@@ -15,7 +15,7 @@ use super::victims::{Victims, network_id};
 use crate::failure::Failure;
 use crate::measurement::Measurement;
 
-/// Number of times that the attack is repeated. It is low enough to avoid the publisher's rate
+/// Number of times the attack is repeated. Kept low so that the publisher stays within its rate
 /// limit.
 const ROUNDS: u16 = 8;
 const TIMEOUT: Duration = Duration::from_secs(30);

@@ -57,7 +57,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     ])
 }
 
-/// Writes the archive, leaving the name as a hole in the file.
+/// Writes the archive as a sparse file, so that the huge file name takes up no disk space.
 fn write(path: &Path) -> io::Result<()> {
     let mut header = tar::Header::new_gnu();
     header.set_entry_type(tar::EntryType::GNULongName);

@@ -38,8 +38,8 @@ pub(super) fn on_foreign_topic(stage: &Stage) -> Result<Vec<Measurement>, Failur
     attack(stage, &trusting_loopback(stage)?, Flood::ForeignTopic)
 }
 
-/// Runs the flood with large messages in a future format. Nodes accept such messages up to 64 KiB
-/// without penalising the sender.
+/// Floods a node with large messages in an unknown, newer format. Nodes tolerate such messages up
+/// to 64 KiB and do not penalise the sender.
 pub(super) fn with_large_messages(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     attack(stage, &trusting_loopback(stage)?, Flood::Large)
 }

@@ -136,7 +136,7 @@ impl Requests {
     }
 }
 
-/// Firewall rules that reset HTTPS connections on 1% of outbound packets.
+/// Firewall rules that answer 1% of outbound HTTPS packets with a TCP reset.
 pub(super) const RESET_RULES: &str = "
 table inet cut {
     chain out {

@@ -35,7 +35,7 @@ pub(super) struct Site {
     pub(super) address: Ipv4Addr,
 }
 
-/// Returns the seven counties.
+/// Returns the scenario's seven counties, each with its firewall policy and IP address.
 pub(super) fn all() -> Vec<Site> {
     let policies = [
         Access::WebServer,

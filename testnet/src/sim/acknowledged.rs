@@ -43,7 +43,7 @@ impl Acknowledged {
         }));
     }
 
-    /// Records that `county` was told that a merge discarded the changes in `lost`.
+    /// Records that `county` was notified of the changes in `lost`, which a merge discarded.
     pub(crate) fn reported(&mut self, county: NodeId, lost: &[Leaf]) {
         self.reported
             .extend(lost.iter().map(|leaf| (county, leaf.clone())));
@@ -56,8 +56,8 @@ impl Acknowledged {
 
     /// Returns the first confirmed change that was silently lost from the final catalog `last`.
     ///
-    /// A change is not lost if it was reported as discarded or replaced by a later change. Only an
-    /// author who knew about a recall can replace it.
+    /// A change does not count as lost if it was reported as discarded, or if a later change
+    /// replaced it. A recall counts as replaced only if the later author knew about it.
     pub(crate) fn first_lost(&self, county: NodeId, last: &[Leaf]) -> Option<(Invariant, &Leaf)> {
         let changes: Vec<&Change> = self
             .changes

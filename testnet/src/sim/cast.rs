@@ -21,8 +21,8 @@ const NODE_BITS: u32 = 20;
 /// The epoch number that is reserved for deriving root keys.
 const ROOT: u64 = 0;
 
-/// The index of a simulated node, also used as its peer ID. In a peer ID, the high bits count the
-/// changes of the transport key.
+/// The index of a simulated node, which also serves as its peer ID. In a peer ID, the high bits
+/// count how often the transport key has changed.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) struct NodeId(pub(crate) u32);
 
@@ -72,8 +72,8 @@ pub(crate) struct Cast {
     pub(crate) network: NetworkId,
     /// The network's first charter, if the scenario uses one.
     pub(crate) charter: Option<Arc<Chain>>,
-    /// The initial members. If the scenario simulates vouching, these are the founders. Otherwise
-    /// they are all real publishers.
+    /// The initial members: the founders if the scenario simulates vouching, and every real
+    /// publisher otherwise.
     pub(crate) admission: Arc<Admission>,
     /// The publisher that each peer belongs to. All nodes know this mapping from the start.
     pub(crate) owners: NodeOwners<NodeId>,
@@ -222,7 +222,7 @@ impl Cast {
             .collect()
     }
 
-    /// Returns the number of real identities.
+    /// Returns the number of genuine publishers, excluding fake identities and guests.
     pub(crate) const fn real(&self) -> usize {
         self.real
     }
@@ -248,7 +248,7 @@ impl Cast {
             .unwrap_or(node)
     }
 
-    /// Returns `(copy, original)` pairs.
+    /// Returns each cloned node as a `(copy, original)` pair.
     pub(crate) fn copies(&self) -> impl Iterator<Item = (NodeId, NodeId)> + '_ {
         (self.parts.len()..)
             .map(NodeId::of)

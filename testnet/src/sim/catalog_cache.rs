@@ -140,7 +140,7 @@ fn response(held: &SignedCatalog, since: Since) -> DeltaResponse {
     }
 }
 
-/// Converts frames to their shareable form.
+/// Wraps each frame in an `Arc`.
 pub(crate) fn shared(frames: Vec<Vec<u8>>) -> Frames {
     frames.into_iter().map(Arc::from).collect()
 }

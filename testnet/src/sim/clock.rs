@@ -25,7 +25,7 @@ pub(crate) fn moment(now: Micros, skew_seconds: i64) -> Moment {
     }
 }
 
-/// Returns the UTC date, without skew.
+/// Returns the UTC date at the simulated time `now`, ignoring clock skew.
 pub(crate) fn day(now: Micros) -> Date {
     let days = START.plus(now / SECOND).as_seconds() / 86_400;
     Date::constant(1970, 1, 1).saturating_add(i64::try_from(days).unwrap_or(i64::MAX).days())

@@ -48,7 +48,7 @@ fn contradicts(world: &World, publisher: NodeId) -> bool {
         .any(|hostile| hostile.node == name && hostile.mode.equivocates())
 }
 
-/// Whether `ours` matches the `honest` catalog, apart from later changes.
+/// Whether every leaf of `ours` is also in `honest`, ignoring leaves that are newer than `honest`.
 fn undisputed_leaves_match(ours: &SignedCatalog, honest: &SignedCatalog) -> bool {
     ours.leaves
         .iter()

@@ -21,8 +21,8 @@ pub(crate) struct Convergence {
 }
 
 impl Convergence {
-    /// Creates a tracker for the catalogs of the first `counted` publishers. They must reach all
-    /// `honest` nodes.
+    /// Creates a tracker that checks whether the catalogs of the first `counted` publishers have
+    /// reached all `honest` nodes.
     ///
     /// `initial_state` lists the catalog versions that all nodes start with. It may be empty.
     pub(crate) fn new(

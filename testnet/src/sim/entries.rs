@@ -11,7 +11,7 @@ use kreisnetz_protocol::limits::GOSSIP_MESSAGE_BYTES_MAX;
 use super::rng::SimRng;
 
 pub(crate) const KIND: &str = "asset";
-/// Chance, in eighths, that a change withdraws an entry.
+/// Probability that a change withdraws an entry, as a number out of 8.
 const WITHDRAWAL_ODDS: u64 = 1;
 
 /// A live entry with one file, whose digest is derived from the title.
@@ -34,7 +34,7 @@ impl Asset {
     }
 }
 
-/// Returns the file digest for an entry title.
+/// Returns the digest of the simulated file that belongs to the entry with this title.
 pub(crate) fn file(title: &str) -> Digest {
     Digest::of(title.as_bytes())
 }

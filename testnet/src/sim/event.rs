@@ -50,7 +50,7 @@ pub(crate) enum Event {
         run: u32,
         delta: Box<Delta>,
     },
-    /// A store finishes merging a fork of the node's own catalog.
+    /// A node's store finishes merging a fork of its own catalog.
     Merge {
         node: NodeId,
         run: u32,
@@ -69,7 +69,7 @@ pub(crate) enum Event {
         number: u64,
         measured: bool,
     },
-    /// A store finishes signing and committing a publication.
+    /// A node's store has signed and committed a new catalog version.
     Published {
         node: NodeId,
         run: u32,
@@ -88,7 +88,7 @@ pub(crate) enum Event {
     },
     /// A node stops, and will restart from an older snapshot.
     StopForRestore { node: NodeId, away: u64 },
-    /// A node's changes reach only one peer before the node is restored from a snapshot.
+    /// A node publishes changes to a single peer and is then restored from a snapshot.
     Strand { node: NodeId, away: u64 },
     /// A county replaces its signing key with the `recover` command.
     Recover { node: NodeId },

@@ -34,8 +34,8 @@ pub(crate) enum Invariant {
     Bounded,
     /// Only hostile peers are banned (I9).
     NoHonestBans,
-    /// A fake county or partner is a member only while it has three vouches from at least two
-    /// federal states.
+    /// A fake county or partner cannot be a member without three vouches from at least two federal
+    /// states.
     FalseMembers,
     /// An honest county stays a member, except temporarily after a key theft.
     StaysMember,
@@ -80,7 +80,8 @@ impl std::fmt::Display for Invariant {
     }
 }
 
-/// Returns the sort key of a catalog version, independently of the code under test.
+/// Returns the sort key of a catalog version. This duplicates the ordering of `Rank`, so that the
+/// checks do not rely on the code under test.
 pub(crate) const fn order(rank: Rank) -> (u64, u64, Digest) {
     (rank.epoch, rank.seq, rank.digest)
 }

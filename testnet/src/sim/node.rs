@@ -60,9 +60,10 @@ pub(crate) struct Node {
     pub(crate) adversary: Option<Box<dyn Adversary>>,
     /// The node's view of who is a member, if the scenario simulates vouching.
     pub(crate) trust: Option<Trust>,
-    /// The changes of a publication that is about to be signed.
+    /// Changes that are waiting to be signed and published.
     pub(crate) drafts: Option<Vec<Change>>,
-    /// Whether the node is down long enough for its peers to replace it.
+    /// Whether the node is offline for the long term, so that its peers connect to other nodes
+    /// instead.
     pub(crate) is_absent: bool,
     /// Whether the scenario lists the node as hostile. This stays `true` in the control run, where
     /// the node behaves honestly.

@@ -59,10 +59,11 @@ impl Recall {
         self.had.len()
     }
 
-    /// Returns the first adopter that did not receive the recall within `at_most` of its signing.
+    /// Returns the first adopter that did not receive the recall within `at_most` after it was
+    /// signed.
     ///
-    /// With `since_query`, the time instead starts when the adopter first asks an honest node that
-    /// has the recall. Adopters that never ask one are ignored.
+    /// If `since_query` is set, the time is instead measured from the adopter's first query to an
+    /// honest node that has the recall. Adopters that made no such query are ignored.
     pub(crate) fn late(&self, at_most: Micros, since_query: bool) -> Option<Late> {
         let (signed, _) = self.signed?;
         let begun = |adopter: &NodeId| {

@@ -134,7 +134,8 @@ pub(crate) enum Mode {
     Foreign,
     /// Signs two heads with the same sequence number and sends each to half of its peers.
     Equivocate,
-    /// Shows each half of the network a different branch of several heads.
+    /// Forks its catalog into two branches, each several heads long. Each half of the network sees
+    /// only one branch.
     SplitView,
     /// Withholds all updates from one victim.
     Freeze,
@@ -191,7 +192,7 @@ pub(crate) struct RecallPlan {
     pub(crate) away_after_s: Option<u64>,
 }
 
-/// The cloning of a running node, after which two processes sign with the same key.
+/// Settings for cloning a running node, so that two processes sign with the same key.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Copied {
@@ -215,7 +216,7 @@ pub(crate) struct Theft {
     pub(crate) recover_s: (u64, u64),
 }
 
-/// An attack in which all but the `honest` nodes withhold updates.
+/// An attack in which every node that is not listed in `honest` withholds updates.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Suppress {
@@ -334,12 +335,12 @@ pub(crate) struct Hostile {
     pub(crate) cut_off: bool,
 }
 
-/// A group of hostile nodes that covers every kind of attack. They are the nodes with the highest
+/// A group of hostile nodes that together run every kind of attack. These nodes have the highest
 /// indices.
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Crowd {
-    /// One in this many nodes runs each kind of attack.
+    /// Each kind of attack is run by one node out of this many.
     pub(crate) one_each_among: usize,
     pub(crate) from_s: u64,
 }
@@ -529,7 +530,8 @@ impl Scenario {
         self.sybil.is_some() || self.decade.is_some()
     }
 
-    /// Whether honest machines are restored from snapshots or copied.
+    /// Whether the scenario can fork an honest node's catalog, by cloning the node or restoring it
+    /// from a snapshot.
     pub(crate) fn forks(&self) -> bool {
         self.outages.iter().any(|outage| outage.restored) || !self.copies.is_empty()
     }

@@ -9,7 +9,8 @@ use std::thread;
 use super::report::Report;
 use super::run::{Failed, Setup};
 
-/// Largest number of publishers for which seeds still run in parallel. The limit bounds memory use.
+/// Maximum number of publishers for running several seeds in parallel. Larger simulations run one
+/// at a time to save memory.
 const PARALLEL_PUBLISHERS_MAX: usize = 2_000;
 
 /// Combined result of all seeds.
@@ -38,7 +39,7 @@ pub(crate) struct Worst {
 
 /// Message from a worker thread.
 enum WorkerMessage {
-    /// Progress of the run with this seed.
+    /// The run with this seed has made progress.
     Part(u64),
     Ended(Box<Result<Report, Box<Failed>>>),
 }

@@ -175,7 +175,8 @@ impl SignedCatalog {
             .collect()
     }
 
-    /// Returns a digest of the catalog's version and content that is independent of timing.
+    /// Returns a digest of the catalog's epoch, sequence number and leaves. Unlike the head's
+    /// digest, it does not depend on the signing time.
     pub(crate) fn seen(&self) -> Digest {
         let position = [self.head.epoch.to_be_bytes(), self.head.seq.to_be_bytes()].concat();
         let leaves = self.leaves.iter().flat_map(Leaf::encode);

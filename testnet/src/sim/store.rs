@@ -38,8 +38,8 @@ pub(crate) struct Store {
     catalogs: BTreeMap<NodeId, VecDeque<Arc<SignedCatalog>>>,
     identities: BTreeSet<NodeId>,
     conflicts: BTreeMap<NodeId, Conflict>,
-    /// The catalogs that lost a fork, per publisher, oldest first. They never expire, because no
-    /// run lasts long enough.
+    /// The losing catalogs of forks, by publisher and oldest first. Expiry is not simulated,
+    /// because runs are too short to reach it.
     losers: BTreeMap<NodeId, VecDeque<Arc<SignedCatalog>>>,
     /// Digests of the catalog versions that this machine has signed or merged.
     merged: BTreeSet<Digest>,

@@ -28,14 +28,14 @@ pub(crate) enum Kind {
     Frames,
 }
 
-/// Messages and bytes.
+/// A count of messages and their total size.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq, Serialize)]
 pub(crate) struct Sum {
     pub(crate) messages: u64,
     pub(crate) bytes: u64,
 }
 
-/// Sums by kind.
+/// Traffic totals for each kind of message.
 #[derive(Clone, Copy, Debug, Default, Serialize)]
 pub(crate) struct Sums {
     pub(crate) gossip: Sum,
@@ -99,7 +99,7 @@ pub(crate) fn gossip_bytes(length: usize) -> u64 {
     length as u64 + GOSSIP_FIELDS + TOPIC
 }
 
-/// Returns the bytes on the wire of a request or a frame of this length.
+/// Returns the size on the wire of a request or frame with a payload of `length` bytes.
 pub(crate) fn frame_bytes(length: usize) -> u64 {
     length as u64 + FRAME_LENGTH
 }

@@ -13,7 +13,7 @@ const GROWN_VOUCHERS_MAX: u64 = 5;
 /// Maximum number of vouches per author in a [`grown`] network.
 const GROWN_GIVEN_MAX: usize = 16;
 
-/// The day on which each newcomer arrives, and the vouchers that it has so far.
+/// Tracks the day on which each newcomer arrives, and who has vouched for it so far.
 #[derive(Debug)]
 pub(crate) struct VouchSchedule {
     arrivals: Vec<(u64, NodeId)>,
@@ -76,7 +76,8 @@ fn is_useful(cast: &Cast, given: &BTreeSet<NodeId>, author: NodeId) -> bool {
     given.len() < VOUCHERS && !given.contains(&author) && !is_of_one_land_too_many
 }
 
-/// Generates the vouches of a mature network. Returns the counties that each county vouches for.
+/// Generates the vouch graph of an established network. Returns, for each county, the counties that
+/// it vouches for.
 pub(crate) fn grown(cast: &Cast, founders: usize, rng: &mut SimRng) -> Vec<Vec<NodeId>> {
     let all: Vec<NodeId> = cast.initial().collect();
     let (founders, others) = all.split_at(founders.min(all.len()));

@@ -119,7 +119,7 @@ pub(crate) struct Counts {
 #[cfg(test)]
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum InjectedBug {
-    /// A store loses its own newest catalog on restart.
+    /// After a restart, a store has lost the newest version of its own catalog.
     ForgetsAcknowledged,
     /// A store discards catalogs that lost a fork instead of keeping them.
     KeepsNoLosers,
@@ -129,7 +129,7 @@ pub(crate) enum InjectedBug {
     AdmitsFalseIdentity,
     /// Vouches from counties that have stopped publishing are ignored.
     IgnoresSilentVouchers,
-    /// Offline counties are never replaced as keepers of file copies.
+    /// Replica holders that go offline are never replaced.
     ReplacesNoSteward,
     /// Nodes do not store the charters that peers send.
     DropsCharters,

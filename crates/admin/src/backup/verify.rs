@@ -99,7 +99,8 @@ impl VerifiedBackup {
         Ok((update, charter))
     }
 
-    /// Returns the text of the backup's `config.toml`, or `None` if it is missing or unsigned.
+    /// Returns the text of the backup's `config.toml`, or `None` if the file is missing or the
+    /// backup is unsigned.
     pub(crate) fn config(&self) -> Result<Option<String>, Failure> {
         let mut config = None;
         self.walk(|name, member| {

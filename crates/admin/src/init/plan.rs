@@ -23,7 +23,8 @@ pub(super) struct Plan {
     pub(super) charter: Chain,
     /// Whether the home already has a charter.
     pub(super) has_charter: bool,
-    /// Whether a charter version in the `--network` file is being ignored.
+    /// Whether the `--network` file is ignored although it has a charter version that the home
+    /// lacks.
     pub(super) is_file_unused: bool,
 }
 

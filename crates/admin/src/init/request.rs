@@ -36,9 +36,9 @@ pub struct InitRequest {
     pub dry_run: bool,
 }
 
-/// Total and required number of recovery keys. For example, `2/3` requires two of three keys.
+/// An m-of-n threshold for the recovery keys. For example, `2/3` requires two of three keys.
 ///
-/// The required keys must be a majority.
+/// The threshold must be a majority of the keys.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct RootKeys {
     pub(super) threshold: usize,

@@ -27,7 +27,8 @@ use kreisnetz_replica::derived::{Derived, derive};
 pub(super) struct LocalState {
     pub(super) identity: Option<Identity>,
     pub(super) catalog: Option<Catalog>,
-    /// Our catalog without the changes signed by another machine. `None` if none were detected.
+    /// Our catalog without the changes that another machine signed. `None` if no such changes were
+    /// detected.
     pub(super) trusted: Option<Catalog>,
     /// Generation number of the home's signing key, if there is a key.
     pub(super) epoch: Option<u64>,
@@ -257,10 +258,9 @@ pub(super) fn settings(
 
 /// Returns the charter to use for the recovery.
 ///
-/// The `--network` file takes precedence over stored charters. Newer versions are applied if a
-/// majority of the trustees signed them. Without that file, the first charter that has trustees is
-/// used. The search order is the home, the backup, the system-wide settings and the recovery
-/// sheets.
+/// Starts from the `--network` file, if given. Otherwise, starts from the first charter with
+/// trustees found in the home, the backup, the system-wide settings or the recovery sheets. Then
+/// applies any newer versions that a majority of the trustees have signed.
 pub(super) fn charter(
     loaded: &LoadedConfig,
     request: &RecoverRequest,

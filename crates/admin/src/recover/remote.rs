@@ -45,7 +45,7 @@ pub(super) struct Fetched {
     pub(super) responded: usize,
     /// The newest valid catalog that a peer sent.
     pub(super) catalog: Option<Catalog>,
-    /// Highest signing key generation among the responses that had no catalog.
+    /// Highest signing key generation among the heads whose catalog could not be downloaded.
     pub(super) epoch: Option<u64>,
     /// A private address that the settings did not allow us to dial.
     pub(super) private_address: Option<IpAddr>,
@@ -258,8 +258,10 @@ async fn receive(
     }
 }
 
-/// Returns the error to report when no peer can be reached. It suggests `--offline` only if the
-/// home has a catalog. An offline recovery would otherwise publish an empty catalog.
+/// Returns the error to report when no peer can be reached.
+///
+/// The error suggests `--offline` only if the home has a catalog. Without one, an offline recovery
+/// would publish an empty catalog.
 pub(super) fn unreachable(
     queried: usize,
     private_address: Option<IpAddr>,

@@ -35,11 +35,12 @@ pub(super) struct Selection<'a> {
 impl<'a> Selection<'a> {
     /// Selects the entries of `base` to publish.
     ///
-    /// - Blocked entries and entries that match `drop` are left out. - Entries that match `keep`
-    ///   are taken from the newest known catalog. - The most specific pattern wins.
+    /// - Blocked entries and entries that match `drop` are left out.
+    /// - Entries that match `keep` are taken from the newest known catalog.
+    /// - If several patterns match, the most specific one wins.
     ///
-    /// Fails if the content of a selected entry is missing. Otherwise any peer could remove an
-    /// entry by withholding it.
+    /// Fails if the content of a selected entry is missing. Skipping the entry instead would let
+    /// any peer remove it by withholding the content.
     pub(super) fn new(
         base: Option<&'a Catalog>,
         known: &[&'a Catalog],
@@ -111,8 +112,10 @@ impl<'a> Selection<'a> {
             ))
     }
 
-    /// Returns the slugs that match `pattern`. Fails if there are none, because a typo could leave
-    /// an attacker's entry in the catalog.
+    /// Returns the slugs that match `pattern`.
+    ///
+    /// Fails if there are none, because a mistyped pattern could otherwise leave an attacker's
+    /// entry in the catalog.
     fn matching(&self, pattern: &str) -> Result<BTreeSet<&'a Slug>, Failure> {
         let slugs = self
             .catalogs

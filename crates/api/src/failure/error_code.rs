@@ -152,7 +152,7 @@ error_codes! {
     Terminated "terminated" 143 NO_HTTP;
 }
 
-/// Error parsing an unknown error code.
+/// Error returned when parsing a string that is not a known error code.
 #[derive(Clone, Copy, Debug, Eq, Error, PartialEq)]
 #[error("unknown error code")]
 pub struct UnknownErrorCode;

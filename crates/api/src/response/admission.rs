@@ -34,8 +34,8 @@ pub struct IssuedVouch {
     pub reference: String,
     /// How the operator verified the check digits: any of `meeting`, `phone` and `letter`.
     pub methods: Vec<String>,
-    /// Id of the publisher whose vouch this one revokes, if any. That publisher is another identity
-    /// with the same municipality code.
+    /// Id of another identity with the same municipality code, if this vouch revokes an earlier
+    /// vouch for that identity.
     pub replaces: Option<String>,
     /// Members that lose their membership because of this change.
     pub lapsing: Vec<Publisher>,
@@ -72,7 +72,7 @@ pub enum VouchValidity {
     /// The author has another vouch for the same county, municipality or partner. Only the first
     /// vouch in slug order counts.
     Duplicate,
-    /// The author has issued too many vouches. The last ones in slug order do not count.
+    /// The author has exceeded its limit on vouches. Only the vouches whose slugs sort first count.
     OverLimit,
     /// This node does not know the identity of the publisher being vouched for.
     Unknown,
@@ -155,7 +155,7 @@ pub enum AdmissionCondition {
     Capacity,
 }
 
-/// The local policy for a publisher, and the check digits to compare.
+/// The local policy for a publisher, with the check digits for verifying its identity.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct TrustData {
     pub dry_run: bool,

@@ -16,7 +16,7 @@ pub struct AdoptData {
     pub product: Option<UntrustedText>,
     /// The version in use, if known.
     pub version: Option<UntrustedText>,
-    /// Whether the version in use is published.
+    /// Whether the adoption publicly states which version is in use.
     #[serde(default)]
     pub version_public: bool,
     /// Whether the request leaves the published adoption unchanged.
@@ -26,7 +26,8 @@ pub struct AdoptData {
     pub offered: Option<UntrustedText>,
     /// SHA-256 of the adopted entry; empty if it is not known.
     pub digest: String,
-    /// Digest that identifies this adoption. Pass it as `shown` to confirm a dry run.
+    /// Digest that identifies this adoption. After a dry run, pass it as `shown` to confirm the
+    /// adoption.
     pub entry: String,
     /// Stage of the adoption, such as `operation`.
     pub stage: String,

@@ -20,7 +20,7 @@ pub struct AdoptersData {
     pub reference: String,
     /// One item per county.
     pub items: Vec<AdopterItem>,
-    /// Number of counties in each state of adoption. Counties that `items` omits are counted too.
+    /// Number of counties in each state of adoption, including those not listed in `items`.
     pub counts: AdopterCounts,
     /// Cost and effort reported by adopters, if any.
     #[serde(default)]

@@ -54,7 +54,8 @@ pub struct AdoptionItem {
     /// - `not_admitted`: the publisher is no longer a member.
     /// - `blocked`: the charter or the local policy blocks the entry.
     pub provider_state: Option<String>,
-    /// Time of the publisher's last signature; `null` if it is at most 30 days old.
+    /// When the publisher last signed its catalog, if that was more than 30 days ago; otherwise
+    /// `null`.
     #[serde(default)]
     pub silent_since: Option<Moment>,
     /// Read and unread notices about the entry's end of support or its successor.

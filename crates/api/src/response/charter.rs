@@ -59,8 +59,8 @@ pub struct CharterProposal {
 pub struct ApplyCharter {
     /// The file, in hexadecimal.
     pub contents: String,
-    /// Digest of the current charter, to confirm that it should be replaced. See
-    /// [`CharterEffect::held`].
+    /// Confirms that the node's current charter should be replaced. Must be that charter's digest,
+    /// see [`CharterEffect::held`].
     pub replaces: Option<String>,
     /// Whether to accept the file even if it is not signed by a majority of the trustees.
     pub without_majority: bool,
@@ -142,7 +142,7 @@ pub struct CharterPredecessor {
     pub charter: CharterVersion,
     /// Changes relative to the predecessor.
     pub changes: Vec<CharterChange>,
-    /// Trustees of the predecessor that have signed.
+    /// Trustees of the previous charter version that have signed.
     pub signed: Vec<CharterParty>,
     /// Trustees of the predecessor that have not signed.
     pub unsigned: Vec<CharterParty>,

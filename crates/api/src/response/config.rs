@@ -34,7 +34,7 @@ pub struct ConfigKey {
 pub struct ConfigOrigin {
     /// `default`, `system`, `home` or `environment`.
     pub layer: String,
-    /// File path or name of the environment variable.
+    /// Path of the config file, or name of the environment variable, that set the value.
     pub file: Option<String>,
     /// Line number, starting at 1.
     pub line: Option<u32>,

@@ -36,7 +36,7 @@ impl CostConfidence {
     }
 }
 
-/// The parts of the costs that a sum does not include.
+/// Indicates which kinds of cost are missing from a total.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct MissingCosts {
     /// Whether the one-off costs are missing.
@@ -111,7 +111,7 @@ pub struct CostRange {
     pub sureness: CostConfidence,
     /// Whether the amounts are only lower bounds.
     pub at_least: bool,
-    /// The costs that are missing from the amounts.
+    /// Which types of cost are not included in the amounts.
     #[serde(default)]
     pub missing: MissingCosts,
     /// Number of amounts, including outliers. At least 1.
@@ -120,10 +120,9 @@ pub struct CostRange {
     pub outliers: u64,
     /// The only source of the amount; `null` if there are several sources.
     pub only: Option<CostSource>,
-    /// Whether the range is a total of one-off and yearly costs.
+    /// Whether the range is the sum of one-off and yearly costs.
     ///
-    /// For a total, `sources` is the smaller of the two source counts. It is 1 if one type of cost
-    /// is missing.
+    /// If so, `sources` is the smaller of the two parts' source counts, or 1 if a part is missing.
     #[serde(default)]
     pub is_total: bool,
 }
@@ -172,7 +171,7 @@ pub enum CostDoubt {
     /// The figure differs from the median by more than a factor of three. It is excluded from cost
     /// ranges.
     Outlier,
-    /// The only two figures differ by more than a factor of three.
+    /// There are only two figures, and they differ by more than a factor of three.
     Disputed,
     /// Only one adopter reports this type of cost. The figure is excluded from cost ranges.
     Unconfirmed,
@@ -211,8 +210,8 @@ pub struct CostSummary {
     pub once: Option<CostRange>,
     /// Yearly cost.
     pub year: Option<CostRange>,
-    /// Total cost over five years: `once` plus five times `year`. Each of the two contributes its
-    /// median if it has at least three sources.
+    /// Total cost over five years: `once` plus five times `year`. Where `once` or `year` has at
+    /// least three sources, its median is used.
     pub five_years: Option<CostRange>,
     /// The median price for each kind of unit.
     pub unit_prices: Vec<UnitPrice>,

@@ -10,8 +10,8 @@ use crate::Check;
 pub struct DoctorData {
     /// Version of the program.
     pub version: String,
-    /// The results of the connection tests, followed by the failed health checks. A blocked route
-    /// is reported as `ok` with a hint if the node does not need it.
+    /// The results of the connection tests, followed by the failed health checks. If a route is
+    /// blocked but the node does not need it, it is reported as `ok` with a hint.
     pub checks: Vec<Check>,
 }
 

@@ -34,13 +34,14 @@ pub enum FactValue {
     Evidence(String),
     Amount(Amount),
     CostRange(CostRange),
-    /// Doubtful cost figures.
+    /// Reported cost figures that the other sources do not confirm.
     CostRemarks(Vec<CostRemark>),
     UnitPrice(UnitPrice),
     /// A range of person-days.
     Effort(ReportedRange),
     Adoptions(AdoptionCounts),
-    /// A labelled count of a strategy's goals or measures, such as `goals:3` in JSON.
+    /// A label and the number of a strategy's goals or measures. In JSON, it is written like
+    /// `goals:3`.
     Tally(String, u64),
     /// A reference to an equivalent entry, with the [reason](crate::Equivalence::why). In JSON, it
     /// is written as `why:county/slug`.

@@ -56,7 +56,8 @@ pub struct InboxItem {
     /// - the source of a block, `charter` or `policy`
     /// - the check digits of an applicant
     pub reason: Option<String>,
-    /// Email addresses of the entry's other adopters, if the entry is losing support.
+    /// Email addresses of the entry's other adopters. Set if the entry is losing support, blocked
+    /// or unavailable.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub other_users: Vec<UntrustedText>,
     /// Validation errors of a local entry.
@@ -99,7 +100,7 @@ pub enum InboxKind {
     MaintenanceEnding,
     /// The publisher of an adopted entry has signed nothing for 30 days.
     PublisherSilent,
-    /// An adopted entry has moved to the successor of its county.
+    /// An adopted entry has moved to the county that succeeded its publisher.
     Continued,
     /// The county that publishes an adopted entry has a new identity.
     NewIdentity,

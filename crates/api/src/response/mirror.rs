@@ -65,7 +65,7 @@ pub enum MirrorOutcome {
     /// The file is unchanged or was rejected.
     #[default]
     Unchanged,
-    /// The imported directory no longer lists the software.
+    /// The source directory no longer lists the software.
     Delisted,
 }
 

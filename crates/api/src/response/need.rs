@@ -64,6 +64,6 @@ pub enum MatchKind {
     Product,
     Offer,
     Request,
-    /// A planned or running measure of a strategy.
+    /// A planned or ongoing measure listed in a strategy.
     Measure,
 }

@@ -6,7 +6,8 @@ use serde::{Deserialize, Serialize};
 use super::Document;
 use crate::{InboxItem, Moment, Publisher};
 
-/// Members, data freshness and news for this county.
+/// An overview of the network: its members, how current the local data is, and news for this
+/// county.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct OverviewData {
     /// This node's publisher; `null` on a read-only node.
@@ -22,8 +23,8 @@ pub struct OverviewData {
     pub is_starting: bool,
     /// Number of stored entries, excluding `node` and `vouch` entries.
     pub entries: u64,
-    /// Time of the last sync with a peer. Until the first sync after startup, it is the time of the
-    /// newest remote catalog.
+    /// Time of the last sync with a peer. If the node has not synced since startup, the time of the
+    /// newest remote catalog is used instead.
     pub compared_at: Option<Moment>,
     /// Pending decisions and the messages of the last 90 days, most urgent first. Messages that
     /// were already read are included.

@@ -41,8 +41,8 @@ pub struct OwnUse {
     pub title: UntrustedText,
     /// Maker of the product, if the adoption names one.
     pub vendor: Option<UntrustedText>,
-    /// The county's adoption of the solution. Its `version` is set only if the county has published
-    /// it.
+    /// The county's adoption of the solution. Its `version` is set only if the county has made the
+    /// version public.
     pub adoption: AdoptionItem,
     /// Whether the yearly confirmation of use is due.
     pub is_due: bool,

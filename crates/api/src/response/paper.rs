@@ -42,7 +42,7 @@ pub enum OpenPoint {
     Silent(Day),
     /// The entry's end date has passed.
     Expired,
-    /// The entry has not changed since this day, more than a year ago.
+    /// The entry was last changed on the given day, which is more than a year ago.
     Unchanged(Day),
     /// The solution is still being planned or developed.
     Unfinished,

@@ -24,7 +24,8 @@ pub struct VerifyData {
     pub valid: u64,
     /// Number of invalid files.
     pub invalid: u64,
-    /// Number of proof files that another county contradicts.
+    /// Number of proof files for which another county saw a conflicting catalog version. They are
+    /// not counted in `valid`.
     pub contradicted: u64,
 }
 
@@ -51,7 +52,7 @@ pub enum ProofState {
     Invalid,
 }
 
-/// Whether the publisher of a proof matches the check digits that were given.
+/// Whether the given check digits match those of the proof's publisher.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum CheckDigitsMatch {
@@ -64,7 +65,7 @@ pub enum CheckDigitsMatch {
 /// The reason why a proof file is invalid.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct ProofRejection {
-    /// Error code, as in error documents.
+    /// Error code, with the same values as in error responses.
     pub slug: String,
     /// The invalid part of the proof file. The localised message has the Fluent key
     /// `proof-fault-<part>`.
@@ -118,8 +119,8 @@ pub enum Claim {
     Absent,
 }
 
-/// The self-declared details of the publisher named in a proof. Compare the check digits to
-/// authenticate them.
+/// The details that the publisher in a proof claims about itself. To authenticate the publisher,
+/// compare its check digits.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct ProofPublisher {
     /// The `PublisherId`, 64 hex digits.
@@ -146,8 +147,8 @@ pub struct ProofHead {
     pub root: String,
     /// Signing time.
     pub issued: Moment,
-    /// Whether the signing key is known to have been replaced since. Always false if the proof is
-    /// verified without a node.
+    /// Whether the signing key is known to have been replaced since it signed this head. Always
+    /// false if the proof is verified without a node.
     pub superseded: bool,
 }
 
@@ -160,7 +161,7 @@ pub struct ProofWitness {
     pub issued: Moment,
     /// Epoch of the key that signed the statement.
     pub key_epoch: u64,
-    /// Whether the witness's signing key is known to have been replaced since.
+    /// Whether the key that signed the statement is known to have been replaced.
     pub superseded: bool,
     /// Epoch of the catalog that the witness saw.
     pub epoch: u64,

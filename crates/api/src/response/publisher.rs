@@ -10,7 +10,7 @@ use crate::{Moment, PendingStatus, Publisher, UnmetCondition};
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PublisherData {
     pub publisher: Publisher,
-    /// Time of the publisher's last signature; `null` if it is at most 30 days old.
+    /// When the publisher last signed its catalog; `null` if that was within the last 30 days.
     #[serde(default)]
     pub silent_since: Option<crate::Moment>,
     /// Check digits to compare by telephone.

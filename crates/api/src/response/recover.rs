@@ -9,8 +9,8 @@ use crate::{Moment, UntrustedText};
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct RecoverData {
     pub dry_run: bool,
-    /// Whether the county retires, signing its catalog for the last time. If so, the new key is
-    /// discarded afterwards.
+    /// Whether the county is retiring. If so, it signs its catalog one last time and then discards
+    /// the new key.
     pub retire: bool,
     /// The publisher's id, 64 hex digits.
     pub publisher: String,
@@ -55,11 +55,11 @@ impl Document for RecoverData {
 pub enum CatalogSource {
     /// The local store.
     Home,
-    /// The local copy of the catalog without the changes that another machine signed.
+    /// The local copy of the catalog, excluding changes signed by another machine.
     Trusted,
     /// A backup or bundle.
     File,
-    /// Other nodes.
+    /// The catalog comes from other nodes.
     Network,
     /// The catalog starts empty.
     None,
@@ -71,7 +71,7 @@ pub struct RecoveredEntry {
     pub slug: String,
     /// Entry kind, such as `service`.
     pub kind: String,
-    /// Title of a live entry.
+    /// Title of the entry, unless it is withdrawn.
     pub title: Option<UntrustedText>,
     /// Reason code of the withdrawal; `null` if the entry is not withdrawn.
     pub withdrawn: Option<String>,

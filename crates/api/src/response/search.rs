@@ -88,7 +88,7 @@ pub struct SearchHit {
     pub peer_uses: Vec<PeerUse>,
 }
 
-/// How a hit relates to the words of the query.
+/// Explains why an entry matched the query.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct HitReason {
     /// UTF-8 byte ranges of the matches in the snippet, in ascending order.

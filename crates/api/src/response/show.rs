@@ -61,8 +61,8 @@ pub struct ShowData {
     pub measures_list: Vec<MeasureInfo>,
     /// The matches for an open support request or offer.
     pub matches_list: Vec<crate::MatchInfo>,
-    /// The counties that share an open support request. If the request joins another one, this
-    /// describes the joined request.
+    /// For an open support request, the counties that have made or joined it. If the request itself
+    /// joins another request, this field describes that other request.
     pub need: Option<crate::Need>,
     /// Entries and URLs that describe the same asset.
     ///
@@ -370,8 +370,8 @@ pub struct JudgementInfo {
     pub digest: String,
     /// Replies by the publisher of the assessed entry.
     pub replies: Vec<ReplyInfo>,
-    /// Number of further assessments from the same county that are not listed. Only one listed
-    /// assessment per county carries this number.
+    /// Number of this county's assessments that were omitted from the list. It is set on only one
+    /// of the county's listed assessments.
     #[serde(default)]
     pub more: u64,
 }
@@ -409,7 +409,7 @@ pub struct CountySize {
     pub density: f64,
     /// Population as a percentage of the other county's.
     pub population_percent: u64,
-    /// Density as a percentage of the other county's.
+    /// Population density as a percentage of the other county's density.
     pub density_percent: u64,
 }
 

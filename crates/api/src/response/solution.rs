@@ -33,7 +33,8 @@ pub struct SolutionEntry {
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SolutionRole {
-    /// A member's own entry for the software. Nothing proves that the member is the maker.
+    /// A member's own entry for the software. This does not prove that the member made the
+    /// software.
     Asset,
     /// Software that was copied from a public directory.
     Mirror,
@@ -64,7 +65,8 @@ pub struct PeerGroup {
     pub county: UntrustedText,
     /// Names of the counties, the most similar first.
     pub peers: Vec<UntrustedText>,
-    /// Whether the counties are really similar, rather than just the closest available.
+    /// Whether the counties meet the similarity threshold. If none does, the group contains the
+    /// closest counties instead.
     pub is_similar: bool,
 }
 

@@ -120,8 +120,8 @@ pub(crate) fn find(
     }))
 }
 
-/// Returns the requested product without version numbers and access tokens. Also returns a warning
-/// for each shortened value.
+/// Returns the product that `request` describes, with version numbers and access tokens stripped.
+/// Also returns a warning for each value that was changed.
 pub(crate) fn public_product(
     request: &AdoptRequest,
     url: Option<&str>,

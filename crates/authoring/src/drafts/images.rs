@@ -9,8 +9,7 @@ use std::path::Path;
 
 use file_format::FileFormat;
 
-/// Maximum size of an imported image. This only bounds memory use. `draft lint` applies a lower
-/// limit.
+/// Maximum size of an imported image, to bound memory use. `draft lint` enforces a stricter limit.
 const BYTES_MAX: u64 = 16 * 1024 * 1024;
 /// Image formats that browsers can display.
 const FORMATS: [FileFormat; 6] = [

@@ -14,8 +14,8 @@ use kreisnetz_home::system::clock::moment_of;
 
 /// Lists the drafts and compares each with its published entry.
 ///
-/// A running node locks the store. In that case, all valid drafts are reported as new. The caller
-/// must then ask the node for their actual state.
+/// If a running node has locked the store, all valid drafts are reported as new. The caller must
+/// then ask the node for their actual state.
 ///
 /// # Errors
 ///

@@ -159,8 +159,8 @@ pub fn import(
 
 /// Deletes the drafts that were mirrored from `source`. Call this after withdrawing their entries.
 ///
-/// `before` is our catalog before the withdrawal. Drafts of previously withdrawn entries are kept.
-/// This stops a later import from bringing those entries back.
+/// `before` is our catalog before the withdrawal. If an entry was already withdrawn in `before`,
+/// its draft is kept so that a later import does not bring the entry back.
 ///
 /// # Errors
 ///
@@ -250,7 +250,8 @@ fn without_duplicates(
     chosen
 }
 
-/// Signs that a file is the original rather than a fork, strongest first.
+/// Evidence that a file is the original rather than a fork. The fields are ordered from strongest
+/// to weakest.
 #[derive(Clone, Copy, Eq, Ord, PartialEq, PartialOrd)]
 struct Evidence {
     path_names_repository: bool,

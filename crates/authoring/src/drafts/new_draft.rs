@@ -147,8 +147,8 @@ fn fill_template(kind: Kind, request: &DraftNewRequest, today: Date) -> Result<T
         ))
 }
 
-/// Parses an entry kind. Rejects `vouch`, because only `kreisnetz vouch` shows the check digits
-/// before it creates a vouch.
+/// Parses an entry kind other than `vouch`. Vouches must be created with `kreisnetz vouch`, which
+/// shows the check digits first.
 fn parse_kind(text: &str) -> Result<Kind, Failure> {
     let parsed = choice::kind("KIND", text)?;
     if parsed == Kind::Vouch {

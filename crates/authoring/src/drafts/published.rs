@@ -93,8 +93,8 @@ impl PublishedDrafts {
         }
     }
 
-    /// Returns the digest of the entry that `draft` is based on, if known. It is empty for an
-    /// unpublished draft.
+    /// Returns the digest of the entry that `draft` is based on, or `None` if it is unknown.
+    /// Returns an empty string if the draft has never been published.
     fn base_entry(&self, draft: &DraftText) -> Option<String> {
         match self.entries.get(&draft.slug) {
             Some(digest) => (digest != UNKNOWN).then(|| digest.clone()),
@@ -171,8 +171,8 @@ impl PublishedDrafts {
         }
     }
 
-    /// Marks the entry digests of the drafts in `named` as unknown. An empty `named` means all
-    /// edited drafts.
+    /// Forgets which published entries the `named` drafts are based on, in case publishing is
+    /// interrupted. If `named` is empty, this applies to all edited drafts.
     ///
     /// # Errors
     ///

@@ -344,7 +344,8 @@ impl Plan<'_> {
         Ok(())
     }
 
-    /// Returns the year for undated costs, which is the year of their first import.
+    /// Returns the year to use for costs without a date: the year in which they were first
+    /// imported.
     fn cost_year(&self, row: &Row, before: &Stamp) -> Result<i16, Failure> {
         let this_year = self.today.year();
         if let Some(sum) = before.fields.get("costs") {

@@ -71,7 +71,7 @@ pub(super) fn skip_edited_rows(
     }
 }
 
-/// Writes the drafts of a published import.
+/// Writes the drafts of an import after its entries have been published.
 pub(super) fn write_import(sources: &PlanSources, import: &PlannedImport) -> Result<(), Failure> {
     import.write(&sources.drafts)?;
     let mut published = PublishedDrafts::load(&sources.drafts);

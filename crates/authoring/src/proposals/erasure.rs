@@ -10,9 +10,10 @@ use kreisnetz_web::desk::{Action, LogEvent, LogRecord, Summary};
 use super::store::Proposals;
 
 impl Proposals {
-    /// Deletes the proposals that contain a copy of an erased or blocked entry. In the log and in
-    /// other proposals about that entry, its slug replaces the title, and comments are removed.
-    /// Blocking.
+    /// Removes erased and blocked entries from the proposals. This call blocks.
+    ///
+    /// Proposals that contain a copy of such an entry are deleted. Log records and proposals that
+    /// only refer to it lose their comments, and show its slug instead of its title.
     ///
     /// # Errors
     ///

@@ -13,11 +13,11 @@ use super::store::Record;
 
 /// Number of hexadecimal digits in the fingerprint of a field.
 const HASH_DIGITS: usize = 12;
-/// Key of the form's random ID in its fingerprint.
+/// Key under which a form's fingerprint stores the random form ID.
 const FORM: &str = "!form";
-/// Key of the displayed conflicts in a form's fingerprint.
+/// Fingerprint key for a conflict that the form showed.
 const CONFLICT: &str = "!conflict";
-/// Fingerprint key for an upload that the form showed.
+/// Key that marks each displayed upload in a form's fingerprint.
 const UPLOAD: &str = "!upload";
 /// The field that lists an entry's files.
 const FILES: &str = "files";
@@ -40,7 +40,8 @@ fn changed_fields(one: &Values, other: &Values) -> BTreeSet<String> {
     changed.map(|name| field_of(name).to_owned()).collect()
 }
 
-/// Merges the currently published values into a proposal.
+/// Rebases a proposal onto the currently `published` values. Records a conflict for each field that
+/// the two sides changed differently.
 pub(super) fn rebase(record: &mut Record, published: &Values) {
     let ours = changed_fields(&record.base, &record.values);
     for field in changed_fields(&record.base, published) {
@@ -54,7 +55,7 @@ pub(super) fn rebase(record: &mut Record, published: &Values) {
     record.base = published.clone();
 }
 
-/// Adds a conflict if an upload would replace a file that was published after it.
+/// Records a conflict if an upload would overwrite a file that has been published in the meantime.
 pub(super) fn rebase_uploads(record: &mut Record, published: &[ManifestFile]) {
     let mut is_overtaken = false;
     for (name, origin) in &mut record.uploads {
@@ -72,8 +73,8 @@ pub(super) fn checksum(files: &[ManifestFile], name: &str) -> Option<[u8; 32]> {
     Some(*file.sha256())
 }
 
-/// Appends the rows of the stored uploads that a form did not show. Its user cannot have meant to
-/// remove them.
+/// Adds the uploads that the submitted form did not show to `files`. The user never saw them, so
+/// their absence does not mean removal.
 fn keep_unseen_uploads(record: &Record, rendered: &[(&str, &str)], files: &mut Values) {
     let stored = select(&record.values, FILES);
     for (input, name) in &stored {

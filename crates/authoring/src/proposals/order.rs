@@ -36,7 +36,7 @@ use crate::files::ProposalFiles;
 use crate::plan::Plan;
 use crate::{Announce, Authoring, DraftContext, PlanSources, problems, recall, vouch, withdraw};
 
-/// Maximum length of a new slug before a number is appended.
+/// Maximum length of a generated slug, excluding any numeric suffix.
 const STEM_MAX: usize = 48;
 /// Error context key that names the invalid form input.
 const INPUT: &str = "form_input";

@@ -56,7 +56,7 @@ pub(super) struct Record {
 pub(super) struct UploadOrigin {
     /// Login name of the uploader.
     pub(super) user: String,
-    /// SHA-256 of the published file that had the same name at the last merge.
+    /// SHA-256 of the published file that this upload replaces, as of the last merge.
     pub(super) replaces: Option<[u8; 32]>,
 }
 
@@ -168,8 +168,10 @@ impl Proposals {
         ReceivedFile::create(&folder, name, earlier, quota)
     }
 
-    /// Renames each file that would replace another user's upload, or an earlier one of `files`.
-    /// New names avoid those for which `is_taken` is true. Blocking.
+    /// Renames files whose name is already used by another user's upload or by an earlier item of
+    /// `files`.
+    ///
+    /// `is_taken` rules out further names. This call blocks.
     pub fn assign_names(
         &self,
         (id, user): (&str, &str),
@@ -241,7 +243,8 @@ impl Proposals {
         proposals::read(&self.home, id)
     }
 
-    /// Lists the readable proposals. `status` reports the others.
+    /// Returns the summaries of all proposals. Unreadable proposals are skipped, since the `status`
+    /// command reports them.
     pub(super) fn summaries(&self) -> Result<Vec<Summary>, Failure> {
         let ids = proposals::ids(&self.home)?;
         let records = ids.iter().filter_map(|id| self.read(id).ok().flatten());

@@ -37,7 +37,7 @@ pub(super) struct Target {
     pub(super) defaults: Values,
     /// Reference to the catalog entry being adopted, if any.
     pub(super) adopted: Option<String>,
-    /// The fallback title.
+    /// The proposal's title if the form does not provide one.
     name: String,
 }
 

@@ -72,7 +72,7 @@ pub struct GcStats {
 }
 
 impl BlobStore {
-    /// Adds a reason to keep an asset, which protects its files from garbage collection.
+    /// Protects an asset's files from garbage collection, and records the `reason`.
     ///
     /// # Errors
     ///

@@ -20,7 +20,7 @@ pub(super) struct Node {
     pub(super) id: PublisherId,
     /// The publisher's class and municipality code. `None` if its identity document is unknown.
     pub(super) profile: Option<Profile>,
-    /// The publisher's status if it is independent of vouches, e.g. for a blocked publisher.
+    /// A status that applies regardless of vouches, such as being blocked.
     pub(super) fixed_status: Option<MembershipReason>,
     pub(super) vouches_for: Vec<usize>,
 }

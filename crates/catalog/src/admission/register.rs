@@ -147,8 +147,8 @@ impl Register {
 
     /// Returns each vouch of `author` with its status.
     ///
-    /// A vouch for an unknown identity counts against the author's limit. Learning that identity
-    /// later thus cannot push another vouch over the limit.
+    /// A vouch counts against the author's limit even if its subject is unknown. Otherwise,
+    /// learning the subject's identity later could push another vouch over the limit.
     fn evaluate_vouches(&self, author: &PublisherId) -> impl Iterator<Item = (Vouch, VouchStatus)> {
         let county = self.identity(author).and_then(Profile::county);
         let mut subjects: BTreeSet<Result<Ags, PublisherId>> = BTreeSet::new();
@@ -223,7 +223,7 @@ impl Admission {
         Register::new(charter).admit()
     }
 
-    /// Returns an admission in which `publishers` are the only members.
+    /// Returns a membership state in which `publishers` are the only members.
     #[must_use]
     pub fn starting_from(publishers: impl IntoIterator<Item = PublisherId>) -> Self {
         Register::starting_from(publishers).admit()

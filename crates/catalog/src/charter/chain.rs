@@ -13,7 +13,7 @@ use super::version::{Charter, CharterError};
 
 /// Maximum size of an encoded charter history. The oldest versions are dropped to stay within it.
 pub const CHAIN_BYTES_MAX: usize = 16 * 1024 * 1024;
-/// Maximum lead of a competing charter's version number over the current one.
+/// Maximum amount by which a competing charter's version number may exceed the current one.
 ///
 /// The limit stops former trustees from using up all version numbers.
 const RIVAL_LEAD_MAX: u64 = 1 << 20;
@@ -181,10 +181,10 @@ impl Chain {
         descendants.into_iter().chain(others)
     }
 
-    /// Returns a copy of the chain with a new, unsigned charter version that has `terms`.
+    /// Returns a copy of the chain, extended by an unsigned charter version with `terms`.
     ///
-    /// To merge two charters, pass the second one as `merged`. The new version also succeeds any
-    /// competing version.
+    /// The new version is the successor of the current version and of any competing one. To merge
+    /// two charters, pass the second one as `merged`.
     ///
     /// # Errors
     ///
@@ -239,7 +239,8 @@ impl Chain {
         Ok(())
     }
 
-    /// Returns the trustees' approvals of the current version, one per preceding version.
+    /// Returns one approval for each direct predecessor of the current version. It lists the
+    /// predecessor's trustees who signed the current version.
     #[must_use]
     pub fn approvals(&self) -> Vec<Approval<'_>> {
         self.known_predecessors(&self.current)

@@ -129,7 +129,8 @@ impl ProofFile {
     }
 }
 
-/// Selects up to [`PROOF_WITNESSES_MAX`] witnesses, preferring contradicting and then older ones.
+/// Selects up to [`PROOF_WITNESSES_MAX`] witnesses. Those that contradict the head are preferred,
+/// followed by the oldest.
 fn select_witnesses(
     mut candidates: Vec<(HeadRelation, VerifiedWitness, Identity)>,
 ) -> Vec<WitnessRecord> {

@@ -84,7 +84,8 @@ fn repair(own: &County, foreign: &County, clock: u64) -> County {
     next
 }
 
-/// Merges two forks. Returns the test entry's leaf in the result and in each fork.
+/// Merges two forks. Returns the leaf of entry "a" in the merged catalog, the first fork and the
+/// second fork.
 fn winner_of(first: &[Step], second: &[Step]) -> [Option<Leaf>; 3] {
     let (first, second) = (after(&start(), first), after(&start(), second));
     [

@@ -357,7 +357,7 @@ fn confirm(session: &mut Session<'_>, data: &CharterData, prompt_key: &str) -> R
     session.confirm_plan(&render_details(data, session.screen), prompt_key)
 }
 
-/// The command whose result is shown.
+/// The `charter` subcommand whose result is being rendered.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 enum Action {
     Show,
@@ -519,8 +519,8 @@ fn name(party: &CharterParty) -> String {
     (party.publisher.as_ref()).map_or_else(|| party.id.clone(), labels::publisher)
 }
 
-/// Formats a publisher's name together with the check digits of its ID. Several identities can
-/// claim the same county.
+/// Formats a publisher's name with the check digits of its ID. The digits distinguish identities
+/// that claim the same county.
 fn name_with_digits(party: &CharterParty) -> String {
     format!("{} · {}", name(party), party.check_digits)
 }

@@ -91,8 +91,10 @@ pub(super) async fn run(session: &mut Session<'_>, args: ExportArgs) -> Result<u
     }
 }
 
-/// Exports catalogs as DCAT (RDF). Only our own catalog is exported by default. A data portal would
-/// attribute all exported entries to this county.
+/// Exports catalogs as DCAT (RDF).
+///
+/// By default only our own catalog is exported, because a data portal would attribute other
+/// publishers' entries to this county.
 async fn dcat(session: &mut Session<'_>, args: DcatArgs) -> Result<u8, Failure> {
     let file = args.file;
     let programme = args

@@ -191,8 +191,8 @@ fn offers(mut query: Query) -> Query {
     query
 }
 
-/// Restricts `query` to what counties offer and the third-party products that they use. Products
-/// are left out if `query` filters by publisher.
+/// Restricts `query` to the entries that counties offer, plus third-party products. Products are
+/// not included if `query` filters by publisher.
 fn offers_and_products(query: Query) -> Query {
     let adds_products = query.kind.is_empty() && query.publisher.is_empty();
     let mut query = offers(query);

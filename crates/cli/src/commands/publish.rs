@@ -43,7 +43,7 @@ const FILES_SHOWN_MAX: usize = 20;
 /// Maximum number of slugs in a suggested command.
 const SLUGS_SHOWN_MAX: usize = 50;
 
-/// Folder depth at which a long file list is summarised.
+/// Number of folder levels by which files are grouped when a long file list is summarised.
 const FOLDER_DEPTH: usize = 2;
 
 #[derive(clap::Parser, Debug)]

@@ -55,7 +55,8 @@ pub(crate) struct Query {
     pub(super) publisher: Vec<String>,
     #[arg(long)]
     pub(super) adopted_by: Option<String>,
-    /// Restricts the search to what counties similar to this one use. Only `list similar` sets it.
+    /// Restricts the search to entries used by counties that resemble the given county. Set only by
+    /// `list similar`.
     #[arg(skip)]
     pub(super) like: Option<String>,
     #[arg(long, value_name = "N", value_parser = parse_number)]
@@ -340,7 +341,7 @@ fn hidden_note(data: &SearchData, screen: &Screen) -> String {
     }
 }
 
-/// Renders the hits for pipes and screen readers.
+/// Renders the hits as a table, for piped output and screen readers.
 pub(super) fn table(hits: &[SearchHit], screen: &Screen) -> String {
     let columns = vec![
         Column::reference(screen, "column-entry"),

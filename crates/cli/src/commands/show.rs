@@ -25,7 +25,7 @@ use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
 use crate::shell::shell_quote;
 
-/// Minimum terminal height that the overview assumes.
+/// Minimum number of rows that the overview is laid out for, even on a smaller terminal.
 const ROWS_MIN: usize = 24;
 
 /// Maximum number of lines that the overview reserves for warnings.
@@ -37,7 +37,8 @@ const COLUMNS_MIN: usize = 80;
 /// Maximum number of items per list in an entry's overview.
 const ITEMS_MAX: usize = 6;
 
-/// Range of lengths to which a value may be truncated, in characters.
+/// Bounds on the length, in characters, to which values are truncated so that the overview fits the
+/// screen.
 const FACT_CHARS: std::ops::RangeInclusive<usize> = 50..=600;
 
 #[derive(clap::Parser, Debug)]
@@ -143,7 +144,8 @@ fn explicit_county(text: &str) -> Option<&str> {
     before_slash.or_else(|| page_url::publisher(text))
 }
 
-/// Shows the publisher or list called `name` after the entry lookup has failed.
+/// Shows the publisher or list called `name`. This is the fallback when `name` does not resolve to
+/// an entry.
 async fn show_other(
     session: &mut Session<'_>,
     backend: Backend,

@@ -14,7 +14,7 @@ use Meaning::{Hint, Run, Use};
 enum Meaning {
     /// Runs the given command instead.
     Run(&'static str),
-    /// Fails and suggests the given command.
+    /// Fails with a hint to use the given command instead.
     Use(&'static str),
     /// Fails and shows the message `hint-unknown_command-NAME`, where `NAME` is the given string.
     Hint(&'static str),

@@ -90,7 +90,8 @@ async fn check_epochs(session: &Session<'_>, items: &mut [VerifiedFile]) -> Resu
     Ok(())
 }
 
-/// Conflicts take precedence. A mix of valid and invalid files is a partial success.
+/// Returns the exit code for the verification results. A conflict takes precedence. A mix of valid
+/// and invalid files is a partial success.
 fn exit_code(data: &VerifyData) -> u8 {
     match (data.contradicted, data.invalid, data.valid) {
         (1.., _, _) => ErrorCode::Conflict.exit(),

@@ -11,7 +11,7 @@ use super::screen::{Layout, Screen};
 
 /// Number of spaces between cells.
 const GAP: usize = 2;
-/// Maximum width of a text cell. Wide terminals allow more.
+/// Maximum width of a text cell, unless half the terminal width is larger.
 const TEXT_MAX: usize = 48;
 /// Minimum width to which a text column is shrunk.
 const TEXT_MIN: usize = 8;
@@ -135,7 +135,7 @@ impl<'a> Table<'a> {
         self.rows.push(cells);
     }
 
-    /// Adds a row with a `title` and `details`, which a terminal shows below the row.
+    /// Adds a row. On a terminal, `title` and `details` are shown below it.
     pub(crate) fn row_with_details(&mut self, cells: Vec<Cell>, title: &str, details: &[String]) {
         self.rows.push(cells);
         self.below.push((

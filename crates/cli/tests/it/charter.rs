@@ -66,8 +66,8 @@ fn address(node: &Node) -> String {
     format!("/ip4/127.0.0.1/tcp/{}/p2p/{peer}", node.port)
 }
 
-/// Founds a network as the manual describes. Returns each founder's command count, and the
-/// invitations.
+/// Founds a network by following the manual. Returns the number of commands that each founder ran,
+/// and the invitations.
 fn found(recipe: &Recipe, town: &mut Town) -> (Vec<usize>, Vec<String>) {
     let folder = town.folder().to_owned();
     let (mut commands, mut invitations) = (BTreeMap::new(), Vec::new());

@@ -42,8 +42,8 @@ enum KillPoint {
     Start,
 }
 
-/// The points at which nodes are killed, in order. The length must be coprime to `NODES`. Every
-/// node is then killed at every kind of point.
+/// The points at which nodes are killed, in order. The length must be coprime to `NODES`, so that
+/// every node is killed at every kind of point.
 const KILL_SCHEDULE: [KillPoint; 11] = {
     use KillPoint::{Anytime, IndexCommit, Publication, Replication, Start};
     [

@@ -185,7 +185,8 @@ fn root_runs_commands_as_owner_but_not_node() {
     assert_eq!(foreign, []);
 }
 
-/// Runs in a mount namespace that has systemd's default paths.
+/// Checks that the group has read-only access. The test recreates systemd's default paths in a
+/// mount namespace.
 #[test]
 #[ignore = "needs root and namespaces"]
 fn group_has_read_only_access_under_systemd() {

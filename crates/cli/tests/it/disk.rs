@@ -101,7 +101,7 @@ fn full_disk_allows_withdrawal_and_recovers() {
     assert_eq!(town.nodes[0].stop(), 0);
 }
 
-/// The store is on a separate disk, so it fills up without warning.
+/// Puts the store on a separate disk, so that the node gets no warning before that disk is full.
 #[test]
 #[ignore = "needs user namespaces"]
 fn exits_when_store_is_full_and_recovers() {

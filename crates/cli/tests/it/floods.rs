@@ -6,9 +6,10 @@ use std::time::Duration;
 
 use crate::town::Town;
 
-/// Two QUIC Initial packets of 1200 bytes each. The second triggers a log message.
+/// Two QUIC Initial packets of 1200 bytes each. The second is invalid and causes a log message.
 ///
-/// Both can be replayed (RFC 9001, section 5.2).
+/// Both can be reused across runs, because Initial packets need no secret keys (RFC 9001, section
+/// 5.2).
 const PACKETS: &[u8; 2400] = include_bytes!("../data/quic-flood.bin");
 
 #[test]

@@ -79,7 +79,8 @@ fn check_level(checks: &Value, id: &str) -> u64 {
     })
 }
 
-/// Waits until the health check `id` has the given `level` in all outputs.
+/// Waits until both the `status` command and the HTTP endpoints report `level` for the health check
+/// `id`.
 pub(crate) fn wait_check_level(node: &Node, port: u16, id: &str, level: u64) {
     wait_for(&format!("{id} to have the level {level}"), || {
         let status = node.run(&["status", "--json"]).json();

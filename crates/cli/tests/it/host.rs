@@ -184,7 +184,8 @@ fn damaged_files_are_reported_by_name_without_panic() {
     }
 }
 
-/// Creates a tampered copy of `backup` with valid checksums. `signed` keeps the original signature.
+/// Creates a tampered copy of `backup` with valid checksums. The copy keeps the original signature
+/// if `signed` is set.
 fn forge_backup(folder: &Path, backup: &str, signed: bool) -> PathBuf {
     let inside = folder.join(if signed { "signed" } else { "unsigned" });
     fs::create_dir(&inside).unwrap();

@@ -13,7 +13,8 @@ use crate::town::{CommandOutput, Node, PROGRAM, Town, wait_for};
 const AGS: &str = "03360002";
 /// Maximum size of a GitHub Actions secret.
 const SECRET_BYTES_MAX: usize = 48_000;
-/// Keeps a command from going on offline, or ending its handover, because a peer is slow.
+/// A generous timeout, so that a slow peer does not make a command fall back to offline mode or
+/// abort its handover.
 const PATIENT: &str = "--timeout=400s";
 
 /// Returns a shell command that runs `script` in `folder`, with `kreisnetz` in its `PATH`.

@@ -278,7 +278,8 @@ fn unchanged_mirror_gets_a_new_date_quarterly() {
     assert_ne!(second, third);
 }
 
-/// `TEST_MIRRORED` sets the number of drafts.
+/// Mirrors an archive with many entries. The environment variable `TEST_MIRRORED` overrides their
+/// number.
 #[test]
 fn mirrors_large_archive() {
     let count = std::env::var("TEST_MIRRORED").map_or(120, |count| count.parse().unwrap());

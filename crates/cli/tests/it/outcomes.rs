@@ -12,7 +12,8 @@ fn run(node: &Node, words: &[&str], more: &[&str]) -> CommandOutput {
     node.run(&[words, more, &["--yes", "--json"]].concat())
 }
 
-/// Asserts that write commands report an unknown outcome when `serve` handles their connections.
+/// Asserts that write commands fail with `outcome_unknown` against a fake node. `serve` handles
+/// each connection to that node.
 fn assert_outcomes_unknown(timeout: &str, serve: fn(UnixStream)) {
     let mut town = Town::started(2);
     let bundle = town.folder().join("own.bundle");

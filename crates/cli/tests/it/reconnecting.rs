@@ -83,7 +83,7 @@ fn founders_reconnect_after_outage() {
     }
 }
 
-/// Simulates a power loss by suspending the peers, whose connections stay open.
+/// Suspends the peers to simulate a power loss, which leaves their connections open.
 #[test]
 fn unresponsive_peer_is_dropped_and_redialled() {
     let mut town = Town::unfounded(3);

@@ -101,7 +101,7 @@ fn head_is_renewed_after_a_week() {
     wait_for("the renewal", || node.log().contains("head_renewed"));
 }
 
-/// Connects from a non-loopback address, because loopback is always trusted.
+/// The test connects from a non-loopback address, because loopback is always trusted.
 #[test]
 #[ignore = "needs user namespaces"]
 fn trusts_forwarded_for_only_from_https_proxies() {

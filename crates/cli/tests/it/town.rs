@@ -180,7 +180,7 @@ impl Town {
         }
     }
 
-    /// Founds a network in which `address` supplies each node's multiaddress.
+    /// Founds a network of all nodes. `address` is called to get each node's multiaddress.
     pub(crate) fn found(&mut self, address: impl Fn(usize, &Node) -> String) {
         let file = self.folder.path().join("charter.cbor");
         std::fs::write(

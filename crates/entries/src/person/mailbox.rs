@@ -47,7 +47,7 @@ pub enum Owner {
     Role,
     /// A person, recognised by the form `first.last`.
     Person,
-    /// A person, recognised by a consumer email provider.
+    /// A person, because the domain belongs to a consumer email provider.
     Consumer,
     /// The owner cannot be determined, as with `muster@kreis.example`.
     Unknown,

@@ -55,7 +55,7 @@ pub enum SetBy {
 
 /// The type of a field's value.
 ///
-/// The variants give their notation from the format specification in parentheses.
+/// The code in parentheses on a variant is the type's notation in the format specification.
 #[derive(Clone, Copy, Debug)]
 pub enum Shape {
     /// One line of text (`s(max)`).

@@ -42,8 +42,8 @@ pub(crate) fn is_mirrored(root: &TreeMap) -> bool {
     root.map("body").is_some_and(|body| body.map(KEY).is_some())
 }
 
-/// Adjusts `issues` to the rules for mirrored assets. Some rules are dropped, but a repository is
-/// required.
+/// Applies the validation rules for mirrored assets to `issues`. Removes the issues that do not
+/// apply to mirrors, and adds one if the repository is missing.
 pub(super) fn adjust(body: &TreeMap, issues: &mut Vec<Issue>) {
     let is_optional = |path: &Path| {
         OPTIONAL

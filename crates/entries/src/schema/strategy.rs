@@ -13,7 +13,7 @@ use crate::lifecycle;
 use crate::tree::TreeMap;
 use crate::vocabulary::{MEASURE_STATE, TOPIC};
 
-/// States that require a formal approval.
+/// States in which a strategy must have the `approval` and `document` fields.
 const APPROVED: &[&str] = &["approved", "updated"];
 
 pub(super) const STRATEGY: Schema = Schema {

@@ -133,7 +133,8 @@ fn deadline_month(body: &TreeMap) -> Vec<String> {
 /// Checks that the expiry date in the field `key` is at most a year after the entry's modification
 /// date.
 ///
-/// In the `active` states, it must not be before the modification date.
+/// If the entry's state is one of `active`, the expiry date also must not precede the modification
+/// date.
 fn check_expiry_date(check: &mut Check<'_>, key: &'static str, active: &[&str]) {
     let Some((end, today)) = check
         .body()

@@ -24,8 +24,8 @@ pub(crate) const ANY_KIND: Schema = Schema {
     ..Schema::DEFAULT
 };
 
-/// Problems that prevent publishing but are ignored in received entries. Their rules may change
-/// between versions of the program.
+/// Problems that block publishing but are ignored in received entries, because these checks may
+/// differ between program versions.
 const AUTHORS_ONLY: &[&str] = &[
     slug::PERSON_MAILBOX,
     slug::PERSON_DOMAIN,
@@ -68,7 +68,7 @@ pub(crate) fn understands_critical_fields(schema: &Schema, root: &TreeMap) -> bo
 
 /// Removes unknown and invalid values from an entry, and returns the problems found.
 ///
-/// The result is `Err` if the entry is still invalid.
+/// The problems are returned as `Err` if the entry is still invalid afterwards.
 pub(crate) fn prune(
     schema: &Schema,
     root: &mut TreeMap,

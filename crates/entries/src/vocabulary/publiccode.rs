@@ -8,7 +8,7 @@ use super::Term;
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct FieldOfUse {
     pub term: Term,
-    /// Further German search words, separated by spaces.
+    /// Additional German search terms, separated by spaces.
     pub synonyms: &'static str,
 }
 

@@ -494,7 +494,7 @@ pub const FUNDER_LEVEL: Vocabulary = Vocabulary {
     ],
 };
 
-/// How strictly a funding programme imposes a duty.
+/// Whether a funding programme requires or recommends something, such as open-source licensing.
 pub const DUTY: Vocabulary = Vocabulary {
     name: "duty",
     terms: &[

@@ -22,8 +22,7 @@ fn set(toml: &str, key: &str, value: &str) -> String {
     }
 }
 
-/// Stores the draft as the author's previously published entry, with the field `key` set to
-/// `state`.
+/// Adds the draft to the author's published entries, overriding the field `key` with `state`.
 fn published_as(author: &mut Author, slug: &str, toml: &str, key: &str, state: &str) {
     let entry = author.publish(slug, toml).entry().clone();
     let mut root: TreeMap = entry.root().clone();

@@ -158,7 +158,8 @@ pub(super) const LISTEN_ADDRESS: Format = Format::new("config_wrong_address", |t
 pub(super) const PEER: Format =
     Format::new("config_wrong_peer", |text| Contact::parse(text).is_ok());
 
-/// Accepts a CIDR range without host bits. A range such as `10.1.0.0/8` is probably a typo.
+/// Accepts a CIDR range whose host bits are zero. Other ranges, such as `10.1.0.0/8`, are rejected
+/// as likely typos.
 pub(super) const RANGE: Format = Format::new("config_wrong_range", |text| {
     text.parse().is_ok_and(|net: IpNet| net == net.trunc())
 });

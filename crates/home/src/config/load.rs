@@ -48,7 +48,8 @@ impl Sources {
         }
     }
 
-    /// Returns the settings folder of this systemd instance, if the node is one.
+    /// Returns the settings folder of the node's systemd instance, or `None` if it does not run as
+    /// an instance.
     pub(super) fn instance_folder(&self) -> Option<PathBuf> {
         Instance::of_home(&self.location.home).map(|it| it.settings_folder(&self.system))
     }
@@ -193,7 +194,8 @@ impl LoadedConfig {
         })
     }
 
-    /// Loads the settings with the `config.toml` in `folder`. Fails like [`load`].
+    /// Loads the settings, taking the home's `config.toml` from `folder`. Returns the same errors
+    /// as [`load`].
     pub fn config_for_home(&self, folder: &Path) -> Result<Config, Failure> {
         let layers = layers_with_home(&self.sources, folder)?;
         Ok(finish(layers, self.sources.clone())?.config)

@@ -12,8 +12,8 @@ use crate::{Home, Instance, SYSTEM_HOME};
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct HomeLocation {
     pub home: PathBuf,
-    /// Whether the user chose the folder with `--home` or `KREISNETZ_HOME`. If so, system-wide
-    /// settings are ignored. Choosing an [`Instance`] does not count.
+    /// Whether the folder was set with `--home` or `KREISNETZ_HOME`, in which case system-wide
+    /// settings are ignored. `false` if the user only selected an [`Instance`].
     pub explicit: bool,
 }
 

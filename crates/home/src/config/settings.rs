@@ -19,7 +19,7 @@ use super::units::{Rate, Size, Span};
 use crate::Home;
 
 settings! {
-    /// The publisher and its files. `kreisnetz init` sets the first two keys.
+    /// The publisher and its files. `kreisnetz init` sets `county` and `contact`.
     node: Node {
         /// Official municipality code (AGS) of the county or municipality. A partner organisation
         /// enters its slug instead.
@@ -169,7 +169,8 @@ settings! {
         /// Team mailboxes that are told about failing health checks, and about catalog versions
         /// that another machine signed in this county's name. If empty, `to` is used.
         admins: Vec<String> = [], List(ROLE_MAILBOX), Reload;
-        /// Frequency of the digest. It is sent at 05:00 UTC; the weekly one on Mondays.
+        /// How often the summary mail is sent. It goes out at 05:00 UTC, either daily or on
+        /// Mondays.
         digest: String = "daily", Choice(&["daily", "weekly"]), Reload;
         /// Language of the messages.
         lang: String = "de", Choice(&["de", "en"]), Reload;
@@ -182,7 +183,8 @@ settings! {
     metrics: Metrics {
         /// Serve `/metrics` (OpenMetrics), `/health/live` and `/health/ready`.
         enabled: bool = false, Bool, Restart;
-        /// Address and port to listen on. Accepts the same host names as the pages.
+        /// Address and port to listen on. Requests may use the same host names as for the staff
+        /// pages (`web.allowed_hosts`).
         listen: String = "127.0.0.1:8481", Text(HOST_PORT), Restart;
         /// File that contains the bearer token. If empty, no token is required.
         token_file: PathBuf = "", Text(ANY), Restart;
@@ -221,7 +223,7 @@ settings! {
         keep: u32 = 7, Count(1, 1000), Reload;
     }
 
-    /// The command line.
+    /// Settings for the command-line interface.
     ui: Ui {
         /// Language; "auto" follows the locale.
         lang: String = "auto", Choice(&["auto", "de", "en"]), Restart;

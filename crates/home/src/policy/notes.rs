@@ -35,8 +35,8 @@ impl Notes {
             .map(Into::into);
     }
 
-    /// Removes the hidden membership requests from `data`, and counts them. Our `own` request
-    /// always stays.
+    /// Removes ignored and postponed membership requests from `data` and records their number in
+    /// `data.hidden`. Our `own` request is never removed.
     pub fn filter_hidden(&self, data: &mut PendingData, own: &str, today: Date) {
         let before = data.items.len();
         data.items

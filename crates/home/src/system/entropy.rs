@@ -60,7 +60,7 @@ impl Entropy {
         }
     }
 
-    /// Returns the system source after checking that it works.
+    /// Returns the operating system's random number generator, after checking that it works.
     ///
     /// # Errors
     ///

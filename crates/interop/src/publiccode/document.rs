@@ -133,7 +133,7 @@ fn mark(line: usize, column: usize) -> Mark {
     }
 }
 
-/// The parser counts columns from 0.
+/// Converts a parser position to a `Mark`, changing the column from 0-based to 1-based.
 fn mark_from_marker(marker: &Marker) -> Mark {
     mark(marker.line(), marker.col() + 1)
 }

@@ -36,7 +36,7 @@ pub struct ExportContext<'a> {
     pub contact: Option<Contact<'a>>,
     /// Names of the organisations that confirmed using the software.
     pub used_by: &'a [String],
-    /// Name of the maintenance contractor, if the asset only has a reference to it.
+    /// Name of the maintenance contractor. Used if the asset itself does not give the name.
     pub contractor: Option<&'a str>,
 }
 
@@ -301,7 +301,8 @@ fn files_with_role<'a>(
         .filter(|path| formats::has_extension(path, extensions))
 }
 
-/// Returns the complete `description` sections, by language.
+/// Builds a `description` section for each language that has a summary and a long enough
+/// description.
 fn descriptions<'a>(entry: &'a Entry, name: &'a str) -> BTreeMap<&'a str, Description<'a>> {
     let (summary, description) = (entry.summary(), entry.description());
     let links = |rel: &'static str| {

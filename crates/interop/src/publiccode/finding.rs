@@ -6,7 +6,8 @@ use kreisnetz_entries::text::clean_line;
 
 use super::error::Mark;
 
-/// Maximum number of diagnostics per file. A single `findings_more` diagnostic counts the rest.
+/// Maximum number of diagnostics per file. Any further ones are summarised in one `findings_more`
+/// diagnostic.
 pub const FINDINGS_MAX: usize = 500;
 
 /// Severity of a finding.
@@ -172,7 +173,7 @@ slugs! {
     LEIKA_PREFIX = "leika_prefix",
     /// Warning: personal data was redacted in the published copy of the file.
     COPY_REDACTED = "copy_redacted",
-    /// Warning: no copy of the file is published.
+    /// Warning: the copy of the imported file is withheld from publication.
     COPY_WITHHELD = "copy_withheld",
     /// Error: a required key is missing or empty.
     MANDATORY_MISSING = "mandatory_missing",

@@ -72,7 +72,8 @@ impl Key {
         self.required_until.is_some_and(|last| minor <= last)
     }
 
-    /// Returns the version that deprecated the key, unless it is later than `minor`.
+    /// Returns the minor version in which the key was deprecated, or `None` if it is not deprecated
+    /// as of `minor`.
     pub(super) fn deprecated_in(&self, minor: u32) -> Option<u32> {
         self.deprecated_since.filter(|since| minor >= *since)
     }

@@ -30,7 +30,8 @@ pub(crate) type Translations = BTreeMap<Language, String>;
 /// Result of parsing a language tag.
 #[derive(Debug, Eq, PartialEq)]
 pub(crate) enum Tag {
-    /// A supported language. The flag is false for a regional variant such as `de-CH`.
+    /// A supported language. The flag is `false` if only the primary subtag matched, as with
+    /// `de-CH`.
     Known(Language, bool),
     /// A well-formed tag for an unsupported language.
     Unsupported,

@@ -31,7 +31,7 @@ const PEOPLE_KEYS: &[&str] = &[
 /// The YAML key that lists contractors.
 const CONTRACTORS: &str = "contractors";
 
-/// Maximum number of words in a name when searching texts.
+/// Maximum number of words that are compared when searching a text for a person's name.
 const NAME_WORDS_MAX: usize = 5;
 
 /// Personal data found in one file.
@@ -178,8 +178,8 @@ impl PersonalData {
         }
     }
 
-    /// Marks the owner's name for redaction if it may be personal. The name is not redacted
-    /// elsewhere in the file, because it could be an organisation's.
+    /// Marks the owner's name for redaction if it looks like a person's name. It may still be an
+    /// organisation's, so other occurrences in the file are kept.
     fn collect_owner(&mut self, node: &Node) {
         if node
             .text()
@@ -245,7 +245,8 @@ pub(crate) fn strip_persons(name: &str) -> Option<String> {
     (!organisation_name.is_empty()).then(|| organisation_name.join(", "))
 }
 
-/// Returns the personal names in `name`. `include_full` adds the whole string.
+/// Extracts the personal names from `name`. If `include_full` is set, the whole string counts as a
+/// name too.
 fn names_in(name: &str, include_full: bool) -> Vec<String> {
     let parts = parts(name).filter(|part| person::is_person_name(part));
     parts

@@ -24,7 +24,7 @@ const REDACTION_MARKER: &str = "[…]";
 pub(crate) struct Entry<'a> {
     pub(crate) path: String,
     pub(crate) name: &'a str,
-    /// Position of the key, or of the value for a list item.
+    /// Position of the key. A list item has no key and uses the position of its value.
     pub(crate) key_at: Mark,
     pub(crate) node: &'a Node,
 }
@@ -243,8 +243,8 @@ impl Reader<'_> {
 
     /// Removes personal data from `text`. Returns the result and the number of removals.
     ///
-    /// Redaction and `reclean` repeat until the text stops changing. Cleaning can join fragments
-    /// into new personal data.
+    /// Alternates between redacting and `reclean` until the text stops changing, because cleaning
+    /// can join fragments into new personal data.
     fn redact(&self, mut text: String, reclean: fn(&str) -> text::Cleaned) -> (String, usize) {
         let mut removed = 0;
         for _ in 0..PASSES_MAX {

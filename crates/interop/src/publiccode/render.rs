@@ -14,7 +14,7 @@ use super::language::{Language, Translations};
 pub struct Missing {
     /// Path of the field, such as `privacy` or `software.type`.
     pub key: &'static str,
-    /// The language of the missing translation, if only a translation is missing.
+    /// The language in which the field is missing. `None` if the whole field is missing.
     pub language: Option<&'static str>,
 }
 

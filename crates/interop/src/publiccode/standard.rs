@@ -26,7 +26,8 @@ pub(super) fn long_min(minor: u32) -> usize {
     if minor == 2 { 500 } else { 150 }
 }
 
-/// Maximum length of a feature, in grapheme clusters. Version 0.3 removed the limit.
+/// Returns the maximum length of a `features` item in grapheme clusters. There is no limit since
+/// publiccode.yml 0.3.
 pub(super) fn feature_max(minor: u32) -> Option<usize> {
     (minor == 2).then_some(100)
 }
@@ -42,7 +43,8 @@ const LATER_CATEGORIES: &[(&str, u32)] = &[
     ("other", 5),
 ];
 
-/// Returns the version that introduced a known category.
+/// Returns the version of the publiccode.yml standard that introduced `category`, which must be a
+/// known category.
 pub(super) fn category_since(category: &str) -> u32 {
     LATER_CATEGORIES
         .iter()

@@ -195,7 +195,7 @@ fn findings_have_known_slug_and_position() {
     }
 }
 
-/// Lints the standard's own examples. Any finding must be a defect in the example.
+/// Checks that the examples from the publiccode.yml standard have no lint errors.
 #[test]
 #[ignore = "needs test data"]
 fn spec_examples_pass_lint() {

@@ -235,7 +235,8 @@ fn full_description_is_required_in_one_language() {
 /// Table of test cases: versions, a YAML line and the expected findings.
 const RULES: &str = include_str!("../data/standard.txt");
 
-/// Returns a valid file for version `0.minor` with the YAML line `key` substituted.
+/// Returns an otherwise valid file for version `0.minor` in which the YAML line `key` is added or
+/// replaced.
 fn with_key(minor: u32, key: &str) -> String {
     let generic = if minor == 2 {
         "genericName: Portal, "

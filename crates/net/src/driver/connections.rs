@@ -16,7 +16,7 @@ use libp2p::swarm::ConnectionId;
 
 use crate::limits::HANDSHAKE_OUT_MAX;
 
-/// Maximum gap between the two connections of a simultaneous dial.
+/// Maximum time between two connections for them to count as both peers dialling simultaneously.
 const CROSSED_WITHIN: Duration = Duration::from_secs(2);
 /// Maximum gap between the TCP and QUIC connections of a single dial.
 const ONE_DIAL_WITHIN: Duration = HANDSHAKE_OUT_MAX;
@@ -39,7 +39,8 @@ struct Held {
 }
 
 impl Held {
-    /// Returns whether a reconnect at `now` implies that this connection is dead.
+    /// Returns whether this connection should be presumed dead, given that a new connection to the
+    /// same peer was established at `now`.
     fn is_dead(&self, now: Duration) -> bool {
         let together = if self.is_inbound {
             ONE_DIAL_WITHIN

@@ -141,8 +141,10 @@ impl Driver {
         }
     }
 
-    /// Handles the failed dial of `connection`. The peer ID in libp2p's event is not used, because
-    /// it may name another peer that responded.
+    /// Handles a failed dial.
+    ///
+    /// The peer is looked up by `connection`. If the wrong peer answered, libp2p's event may carry
+    /// that peer's ID instead.
     fn dial_error(&mut self, connection: ConnectionId, error: &DialError) {
         let Some(peer) = self.dials.remove(&connection) else {
             return;

@@ -11,11 +11,11 @@ use libp2p::PeerId;
 
 use super::deadlines::Deadlines;
 
-/// Timeout for a peer's gossip subscription.
+/// How long to wait for a newly connected peer to subscribe to gossip.
 const SUBSCRIBED_WITHIN: Duration = Duration::from_secs(2);
 
-/// Minimum interval between catalog comparisons with all peers. A peer accepts ten such requests
-/// per minute.
+/// Minimum interval between two rounds of comparing catalogs with all peers. Peers allow only ten
+/// comparisons per minute.
 const GREET_ALL_INTERVAL: Duration = Duration::from_secs(10);
 
 /// Schedules catalog comparisons with peers.
@@ -46,7 +46,8 @@ impl Greetings {
         self.is_pending = true;
     }
 
-    /// Returns whether a catalog comparison with all peers is due, and marks it as done.
+    /// Returns whether it is time to compare catalogs with all peers. If so, clears the pending
+    /// request.
     pub(super) fn take_greet_all(&mut self, now: Duration) -> bool {
         let is_due = self.is_pending
             && self.last_greet_all.is_none_or(|last_greet_all| {

@@ -22,8 +22,8 @@ struct PeerState {
     version: Option<String>,
     round_trip: Option<Duration>,
     compared: Option<(usize, usize, Timestamp)>,
-    /// Whether the peer has sent any response since the handshake. Even a peer that has banned us
-    /// completes the handshake.
+    /// Whether the peer has sent a response since the handshake. The handshake alone is not enough,
+    /// because it succeeds even if the peer has banned us.
     has_responded: bool,
 }
 
@@ -36,7 +36,7 @@ pub(super) struct PeerTable {
     members: BTreeSet<PeerId>,
     /// When we last compared catalogs with another member's node.
     reconciled_at: Option<Timestamp>,
-    /// When the number of connected members last dropped to each value.
+    /// Maps each count of connected members to the last time that the count dropped to that value.
     dropped_to: BTreeMap<usize, Duration>,
 }
 

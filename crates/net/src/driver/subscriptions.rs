@@ -17,7 +17,8 @@ use super::deadlines::Deadlines;
 /// How long a dialled peer may take to subscribe to gossip before we disconnect it.
 const SUBSCRIBED_WITHIN: Duration = Duration::from_secs(15);
 
-/// Dialled peers that have not subscribed yet. Bounded by the connection limits.
+/// Deadlines by which dialled peers must subscribe to gossip. The connection limits bound their
+/// number.
 #[derive(Debug, Default)]
 pub(super) struct SubscriptionTimeouts(Deadlines);
 

@@ -20,7 +20,7 @@ use crate::translate;
 /// which gossipsub caches the message.
 const HELD_MAX: Duration = Duration::from_secs(VERDICT_HEARTBEATS as u64 - 3);
 
-/// Maximum number of gossip messages that are tracked in each state.
+/// Maximum number of tracked gossip messages in each state: awaited, held or lapsed.
 const MESSAGES_MAX: usize = 1_024;
 
 /// The result of validating a gossip message.
@@ -41,7 +41,8 @@ struct Held {
 /// Tracks the gossip messages that await validation.
 #[derive(Debug, Default)]
 pub(super) struct Verdicts {
-    /// Messages under validation, by token. The flag marks bare catalog heads.
+    /// Messages awaiting validation, by token. The flag is `true` if the message contains only a
+    /// catalog head.
     awaited: BTreeMap<u64, (MessageId, bool)>,
     held: VecDeque<Held>,
     /// Messages whose postponed validation timed out. gossipsub rejects them as duplicates if we
@@ -85,8 +86,10 @@ impl Verdicts {
         })
     }
 
-    /// Accepts `message` if its validation was postponed. The caller must pass the returned report
-    /// to gossipsub instead of publishing the message.
+    /// Completes the postponed validation of `message` by accepting it. Returns `None` if it was
+    /// not postponed.
+    ///
+    /// The caller must report the result to gossipsub instead of publishing the message.
     pub(super) fn announced(&mut self, message: &MessageId) -> Option<Validation> {
         let index = self.held.iter().position(|held| held.message == *message)?;
         let Held {

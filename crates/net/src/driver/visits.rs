@@ -14,8 +14,10 @@ use super::Driver;
 /// Minimum time for which a temporary connection stays open.
 const VISIT: Duration = Duration::from_secs(60);
 
-/// The time window after a dial in which a failed connection is retried. A peer without a free slot
-/// makes room for a prompt retry (see [`crate::eviction`]).
+/// When to retry a failed dial, measured from the first attempt.
+///
+/// A peer at its connection limit accepts a prompt retry by evicting another connection (see
+/// [`crate::eviction`]).
 const RETRY_WINDOW: std::ops::Range<Duration> = Duration::from_secs(2)..Duration::from_secs(10);
 
 #[derive(Debug, Default)]
@@ -47,7 +49,7 @@ impl Visits {
             .collect()
     }
 
-    /// Returns the peers whose failed connection is due for its one retry.
+    /// Returns the peers whose failed connection should be retried now. Each is retried only once.
     fn repeated(&mut self, now: Duration, is_connected: impl Fn(&PeerId) -> bool) -> Vec<PeerId> {
         let is_due = |peer: &PeerId, visit: &Visit| {
             !visit.is_repeated
@@ -102,7 +104,7 @@ impl Driver {
         }
     }
 
-    /// Closes expired temporary connections if the node has enough others.
+    /// Closes expired temporary connections, provided that the node has enough other connections.
     pub(super) fn end_visits(&mut self) {
         let files = &self.swarm.behaviour().files;
         let now = self.clocks.waiting.now();

@@ -7,7 +7,7 @@ use std::time::Duration;
 use kreisnetz_identity::PublisherId;
 use tokio::sync::oneshot;
 
-/// Maximum number of concurrent queries, one per publisher.
+/// Maximum number of publishers for which witnesses can be gathered at the same time.
 const PUBLISHERS_MAX: usize = 16;
 
 #[derive(Debug, Default)]
@@ -73,7 +73,7 @@ impl Witnesses {
         over.iter().for_each(|publisher| self.gathered(publisher));
     }
 
-    /// Completes the query for `publisher` and replies to its callers.
+    /// Finishes collecting witnesses for `publisher` and sends them to the waiting callers.
     pub(super) fn gathered(&mut self, publisher: &PublisherId) {
         let Some(Gathering {
             received, waiting, ..

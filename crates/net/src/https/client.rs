@@ -289,8 +289,8 @@ pub(super) fn request(
 
 /// Encodes `bytes` as a multipart form, so that web application firewalls accept them.
 ///
-/// The data is XORed with a random first byte. A retry thus avoids accidental matches with firewall
-/// rules.
+/// The data is XORed with a random mask, which is sent as the first byte. If the data happens to
+/// match a firewall rule, a retry is thus unlikely to match again.
 pub(super) fn form(boundary: &str, bytes: &[u8]) -> Bytes {
     let mask = masks()
         .find(|mask| !looks_like_boundary(bytes, *mask))
@@ -306,7 +306,7 @@ pub(super) fn form(boundary: &str, bytes: &[u8]) -> Bytes {
     form.into()
 }
 
-/// Iterates over all 256 byte values, starting at a random one.
+/// Returns all 256 possible XOR masks, starting at a random one.
 fn masks() -> impl Iterator<Item = u8> {
     let first = getrandom::u32().unwrap_or_default().to_be_bytes()[0];
     (0..=u8::MAX).map(move |step| first.wrapping_add(step))

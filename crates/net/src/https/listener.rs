@@ -43,7 +43,8 @@ const CONNECTIONS_MAX: usize = 2 * CONNECTIONS_IN_MAX as usize + ANONYMOUS_MAX +
 /// Timeout for reading request headers and for writing a response.
 const HEAD_WITHIN: Duration = Duration::from_secs(10);
 
-/// Timeout for reading a body. Web servers buffer the entire body before forwarding it.
+/// Timeout for reading a request body. It can be short, because the web server in front of the node
+/// buffers the whole body before forwarding it.
 const BODY_WITHIN: Duration = Duration::from_secs(15);
 
 /// Overall request timeout, including the long poll.
@@ -247,7 +248,7 @@ async fn handle(
     }
 }
 
-/// Completes only if `slot` is lost before the session's handshake ends.
+/// Completes if `slot` is evicted before the session's handshake ends. Otherwise never completes.
 async fn evicted_during_handshake(slot: Option<Slot>, session: &Session) {
     if let Some(slot) = slot {
         tokio::select! {

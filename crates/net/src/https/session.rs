@@ -102,7 +102,8 @@ pub(super) struct Session {
     closed: CancellationToken,
 }
 
-/// The upload or download direction of a session. A new request cancels the previous one.
+/// State of one direction of a session (upload or download). A new request cancels the previous
+/// one.
 #[derive(Debug)]
 struct Direction<T> {
     state: tokio::sync::Mutex<T>,
@@ -216,8 +217,9 @@ impl Session {
         received.unwrap_or(Err(Refused::Ended))
     }
 
-    /// Waits for the outgoing bytes from offset `at`. Earlier bytes are discarded. The wait is
-    /// limited, so the result may be empty.
+    /// Returns the outgoing bytes from offset `at` onwards, and discards the earlier ones.
+    ///
+    /// Waits a limited time for new bytes, so the result may be empty.
     pub(super) async fn send(&self, at: u64) -> Result<Bytes, Refused> {
         self.touch();
         let sent = self.down.work(async |down| {
@@ -272,9 +274,10 @@ impl Session {
 }
 
 impl Sessions {
-    /// Returns the session `number`, creating it if the offset `at` is 0.
+    /// Returns the session with this `number`. A missing session is created if the offset `at` is
+    /// 0.
     ///
-    /// A new session comes with its stream.
+    /// The stream is returned only for a newly created session.
     pub(super) fn get(
         &self,
         number: u128,

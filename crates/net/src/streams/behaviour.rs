@@ -195,7 +195,8 @@ impl NetworkBehaviour for Streams {
         self.emit(event);
     }
 
-    /// Returns the next queued action. No waker is needed, because the swarm polls after each call.
+    /// Returns the next queued action. No waker is needed, because the swarm polls again after
+    /// every call into the behaviour.
     fn poll(&mut self, _: &mut Context<'_>) -> Poll<ToSwarm<Self::ToSwarm, THandlerInEvent<Self>>> {
         self.actions.pop_front().map_or(Poll::Pending, Poll::Ready)
     }

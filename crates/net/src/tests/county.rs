@@ -269,7 +269,7 @@ impl County {
         update
     }
 
-    /// Waits for an event.
+    /// Waits for the first event for which `closure` returns `Some`, and returns that value.
     pub(super) async fn until<T>(
         &mut self,
         mut closure: impl FnMut(NetworkEvent) -> Option<T>,

@@ -143,7 +143,7 @@ async fn gossip_resumes_after_peer_crashes_and_restarts() {
     drop(before);
 }
 
-/// Two swarms with the same key simulate a simultaneous dial.
+/// Simulates a simultaneous dial by using two swarms with the same key.
 #[tokio::test]
 async fn sync_starts_after_both_sides_dial() {
     let mut dialled = Node::tcp("Uelzen");

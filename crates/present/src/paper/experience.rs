@@ -9,7 +9,7 @@ use kreisnetz_api::{Admission, Adopter, Contract, Costs, Moment, ShowData};
 
 /// Maximum number of quotations in a paper, across all solutions.
 const QUOTES_MAX: usize = 4;
-/// Number of quotations that each solution is always allowed.
+/// Lower bound on the number of quotations allowed per solution.
 const QUOTES_MIN: usize = 2;
 /// Maximum length of a quotation, in characters.
 const QUOTE_CHARS_MAX: usize = 200;
@@ -123,7 +123,7 @@ impl Quotations {
         points
     }
 
-    /// Cites up to `max` adoptions of `solution` as sources for its figures.
+    /// Adds up to `max` adoptions of `solution` to the paper's list of sources.
     fn cite_figures(&mut self, language: Language, name: &str, solution: &ShowData, max: usize) {
         let mut reports: Vec<_> = solution.all_adopters().map(|it| &it.experience).collect();
         reports.retain(|it| {

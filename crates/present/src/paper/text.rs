@@ -42,7 +42,7 @@ pub enum Block {
 
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct TableCell {
-    /// A name or figure; may be empty.
+    /// The cell's main text, such as a name or a number. May be empty.
     pub text: String,
     /// Small print below the text. May be empty.
     pub note: String,

@@ -231,7 +231,8 @@ pub fn figure(language: Language, basis: &str, value: u64) -> String {
     }
 }
 
-/// Groups pairs of name and figure by name, such as "Lörrach (7.200 € im Jahr, 900 € einmalig)".
+/// Formats `(name, figure)` pairs, grouped by name. For example: "Lörrach (7.200 € im Jahr, 900 €
+/// einmalig)".
 pub fn by_source(
     language: Language,
     figures: impl IntoIterator<Item = (String, String)>,
@@ -247,7 +248,7 @@ pub fn by_source(
     format_list(language, names, NAMES_MAX)
 }
 
-/// Returns the lines of a cost summary for a single publisher or adopter.
+/// Formats the costs reported by a single publisher or adopter as lines of text.
 #[must_use]
 pub fn single_source(language: Language, costs: &Costs) -> Vec<String> {
     let amounts =

@@ -338,7 +338,7 @@ fn results(language: Language, data: &ShowData, max: Option<usize>) -> Vec<Fact>
     facts
 }
 
-/// Returns the number and size of the files, and their confirmed copies.
+/// Describes an entry's files: their number, their total size and how many copies are confirmed.
 #[must_use]
 pub fn files(language: Language, data: &ShowData) -> Option<Fact> {
     let files = data.entry.files.filter(|files| files.count > 0)?;

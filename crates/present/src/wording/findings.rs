@@ -39,8 +39,8 @@ pub fn finding(language: Language, note: &JudgementInfo, max: usize) -> String {
     )
 }
 
-/// Describes the scope of a result, such as its limitations or its number of responses. Limitations
-/// are cut to `max` characters.
+/// Describes the scope of a finding: its limitations, its number of responses or the period it
+/// covers. The limitations are truncated to `max` characters.
 #[must_use]
 pub fn scope(language: Language, note: &JudgementInfo, max: usize) -> Option<String> {
     if let Some(limitations) = &note.limits {
@@ -67,7 +67,8 @@ pub fn replies(language: Language, note: &JudgementInfo) -> impl Iterator<Item =
     })
 }
 
-/// Says how many further reviews by the same county were omitted, if any.
+/// Formats a note on how many more reviews by the same county were omitted. Returns `None` if there
+/// are none.
 #[must_use]
 pub fn omitted(language: Language, note: &JudgementInfo) -> Option<String> {
     let args = args!["count" => note.more, "name" => &note.publisher.name];

@@ -53,7 +53,7 @@ pub fn foreign(language: Language, head: &ForeignHead, unsaved: u64) -> (String,
     (language.text("foreign-title", &title), lines)
 }
 
-/// Says how many catalog versions from other machines are not listed, if any.
+/// Returns a note with the number of heads that the list omits, or `None` if the list is complete.
 #[must_use]
 pub fn unlisted(language: Language, heads: &ForeignHeads) -> Option<String> {
     let count = heads.count.saturating_sub(heads.listed.len() as u64);

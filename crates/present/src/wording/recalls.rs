@@ -24,7 +24,8 @@ pub fn of_entry(language: Language, data: &ShowData) -> impl Iterator<Item = (St
     })
 }
 
-/// Describes an entry's recalls, without repeating that the entry was withdrawn.
+/// Describes an entry's recalls for display next to the entry. Omits a recall that would only
+/// repeat that the entry is withdrawn.
 pub fn beside_entry(language: Language, data: &ShowData) -> impl Iterator<Item = (String, bool)> {
     let is_repeated = data.entry.freshness == Freshness::Withdrawn
         && data.recalls.first().is_some_and(|it| it.reason.is_none());
@@ -40,7 +41,7 @@ pub fn marked(language: Language, name: String, is_recalled: bool) -> String {
     }
 }
 
-/// Returns a warning if a recall may affect an adopter.
+/// Returns a warning for an adopter that may be using a recalled version.
 #[must_use]
 pub fn of_adopter(language: Language, item: &AdopterItem) -> Option<String> {
     let key = match item.version {

@@ -10,7 +10,8 @@ use kreisnetz_api::{CountySize, Freshness, MatchKind, Need, ShowData, UntrustedT
 /// Maximum number of counties named in one line.
 const NAMES_MAX: usize = 4;
 
-/// Formats the measures of a strategy. `refs` adds the entries that implement them.
+/// Formats the measures of a strategy. If `refs` is set, also lists the entries that implement
+/// them.
 #[must_use]
 pub fn measures(language: Language, data: &ShowData, refs: bool) -> Vec<Fact> {
     let fact = |text| Fact::new(language, "heading-measures", text);

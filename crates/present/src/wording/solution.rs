@@ -44,7 +44,7 @@ pub(crate) fn addresses(language: Language, entry: &Entry) -> Option<String> {
     (!list.is_empty()).then(|| language.text("solution-addresses", &args!["addresses" => list]))
 }
 
-/// Returns the purpose and the unconfirmed addresses of a product. Empty for other entries.
+/// Returns a product's keywords and unconfirmed URLs. Empty if the entry is not a product.
 #[must_use]
 pub fn product_facts(language: Language, entry: &Entry) -> Vec<Fact> {
     let keywords = entry.product.iter().flat_map(|it| &it.keywords);
@@ -99,10 +99,11 @@ fn other_assets<'a>(
     entries.filter(|it| it.role != SolutionRole::Use && it.reference != shown.reference)
 }
 
-/// Returns a sentence that names the counties using `solution`, and a reference to one adoption.
+/// Returns a sentence that lists the counties that use `solution`, and a reference to one of their
+/// adoptions.
 ///
-/// Returns `None` if `shown` is a product adoption, because its figures already count those
-/// counties.
+/// Returns `None` if `shown` is itself the adoption of a product, because its statistics already
+/// include those counties.
 fn uses<'a>(
     language: Language,
     solution: &'a Solution,

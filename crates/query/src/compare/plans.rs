@@ -96,7 +96,7 @@ impl QueryView {
     }
 }
 
-/// Counts the goals for `topic`, and their measures by state.
+/// Counts the goals for `topic`, and how many of their measures are in each state.
 fn topic_tallies(topic: &str, goals: &[&TreeMap], measures: &[&TreeMap]) -> Option<FactValue> {
     let goals: Vec<&str> = goals
         .iter()

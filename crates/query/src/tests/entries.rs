@@ -287,7 +287,8 @@ pub(super) fn strategy_with(
     put_tree(slug, root)
 }
 
-/// Returns a pilot of a strategy's measure.
+/// Returns a change that publishes a pilot project for `measure`, which is part of the strategy
+/// `about`.
 pub(super) fn pilot_of(slug: &str, root: &Value, about: &EntryRef, measure: &EntryRef) -> Change {
     let Tree::Map(mut root) = tree(root) else {
         unreachable!()

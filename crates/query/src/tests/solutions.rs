@@ -233,7 +233,8 @@ fn impostor_does_not_hide_an_unadopted_entry() {
     }
 }
 
-/// Creates a network in which an attacker disguises an adopted entry as another county's software.
+/// Creates a network with a bait-and-switch attack. The attacker waits until its entry is adopted,
+/// then changes it to imitate another county's software.
 fn with_switched_bait(stage: &str) -> World {
     let mut world = world();
     world.publish(UELZEN, vec![software("bus", "Rufbus")]);

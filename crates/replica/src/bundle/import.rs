@@ -45,7 +45,7 @@ pub struct Importer<'a> {
     derived: &'a Derived,
     membership: &'a MembershipView,
     store_batch: Option<&'a mut StoreBatch<'a>>,
-    /// The charter that a dry run would have installed.
+    /// The imported charter in a dry run, where it is not installed.
     charter: Option<Chain>,
     batch: Vec<(ImportPart, Pending)>,
     batch_bytes: u64,

@@ -41,7 +41,7 @@ pub struct Adoption {
     pub stage: String,
     /// Start date of the current stage.
     pub since: Option<Date>,
-    /// Date on which operation was last confirmed.
+    /// Date on which the adopter last confirmed that the solution is in operation.
     pub confirmed_on: Option<Date>,
     pub effort: Effort,
 }

@@ -103,9 +103,9 @@ impl Effort {
         }
     }
 
-    /// Returns the rounded total cost over five years.
+    /// Returns the rounded total cost over five years: `once` plus five times `year`.
     ///
-    /// `missing_units` means that `year` lacks some per-unit prices.
+    /// Set `missing_units` if the yearly cost omits some per-unit prices.
     #[must_use]
     pub fn five_years(
         once: Option<Amount>,

@@ -19,7 +19,7 @@ pub fn is_erasure(reason: &str) -> bool {
     matches!(reason, "personal-data" | "legal")
 }
 
-/// Whether a change with this reason deletes the entry's bytes.
+/// Whether withdrawing an entry for this `reason` also deletes its stored content.
 pub fn is_deletion(reason: &str) -> bool {
     is_erasure(reason) || reason == BLOCKED_REASON
 }
@@ -34,8 +34,8 @@ pub fn is_erased(reader: &Reader, (publisher, slug): &Subject) -> Result<bool, F
 }
 
 impl MembershipView {
-    /// Returns the member that has replaced `publisher` as its county's identity, if any. A
-    /// non-member is replaced if exactly one member has the same municipality code.
+    /// Returns the member that has replaced `publisher`, if any. A non-member counts as replaced if
+    /// exactly one member has the same municipality code.
     pub fn replacement(&self, publisher: &PublisherId) -> Option<PublisherId> {
         if self.is_member_or_own(publisher) {
             return None;

@@ -33,7 +33,8 @@ impl Client {
     }
 }
 
-/// An evaluation, a pilot, feedback, or a service that runs on an asset.
+/// An entry that reports experience with another entry: an evaluation, a pilot, feedback, or a
+/// service built on an asset.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Judgement {
     pub author: PublisherId,
@@ -94,7 +95,8 @@ impl Judgement {
     }
 }
 
-/// Returns the author's own assets that an operating service runs on, if any.
+/// Returns the assets of `author` that a service entry uses. Returns `None` if there are none or
+/// the service is not in operation.
 fn own_assets(author: PublisherId, entry: &Entry) -> Option<Vec<EntryRef>> {
     let mut assets = entry
         .service()
@@ -173,7 +175,8 @@ impl Judgements {
         judged
     }
 
-    /// Returns the judgement contained in `entry`.
+    /// Returns the judgement (evaluation, pilot, feedback or service) that was published as
+    /// `entry`.
     #[must_use]
     pub fn by_entry(&self, entry: &Subject) -> Option<&Judgement> {
         self.by_entry.get(entry)

@@ -86,8 +86,8 @@ impl KnownPublisher {
         }
     }
 
-    /// Sets the publisher's latest catalog head. A new signing key discards the recorded signing
-    /// times and the recorded conflict.
+    /// Sets the publisher's latest catalog head. If the signing key has changed, the stored signing
+    /// times and any conflict are cleared.
     pub fn set_head(&mut self, head: Verified<Head>, received_unix_ms: u64) {
         if self.epoch() != Some(head.epoch) {
             (self.issued, self.conflict) = (Arc::default(), None);
@@ -115,7 +115,8 @@ impl KnownPublisher {
         self.head.as_ref().map(|head| head.epoch)
     }
 
-    /// Returns when the catalog was last signed. A future date is replaced with the arrival time.
+    /// Returns when the catalog was last signed. If the signing time was in the future, returns the
+    /// arrival time instead.
     #[must_use]
     pub fn last_signed(&self) -> Option<Timestamp> {
         self.head
@@ -166,8 +167,8 @@ impl KnownPublisher {
         }
     }
 
-    /// Returns the publisher's slug, which stays the same during a dispute. Use it for the index,
-    /// file names and signed text.
+    /// Returns the publisher's slug, without the suffix that marks a disputed identity. Use this
+    /// form in the index, in file names and in signed text.
     #[must_use]
     pub fn stable_slug(&self) -> String {
         self.claim().slug(&self.identity.publisher())
@@ -231,10 +232,9 @@ impl KnownPublisher {
             .any(|own| own == input || bare == Some(own.as_str()))
     }
 
-    /// Returns when an entry last changed. `rev` is the sequence number of the head that changed
-    /// it.
+    /// Returns when an entry last changed, which is the signing time of catalog version `rev`.
     ///
-    /// The date in `entry` is used if that head is unknown, or if a key replacement has reset
+    /// Falls back to the date in `entry` if that time is unknown, or if a key replacement has reset
     /// `rev`.
     #[must_use]
     pub fn updated_at(&self, rev: u64, entry: Option<&Entry>) -> Timestamp {

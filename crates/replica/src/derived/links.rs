@@ -9,7 +9,8 @@ use kreisnetz_interop::publiccode::normalise_url;
 
 use super::Subject;
 
-/// The role of a referenced document in the search index.
+/// The role in which one entry refers to another. An entry has a separate search index id for each
+/// role.
 #[derive(Clone, Copy)]
 pub(crate) enum AnchorRole {
     Entry,
@@ -19,7 +20,8 @@ pub(crate) enum AnchorRole {
     Material,
 }
 
-/// Returns an entry's numeric id in the search index for the given `role`.
+/// Returns the numeric id by which other documents in the search index refer to an entry. Each
+/// `role` has its own id.
 pub(crate) fn anchor(role: AnchorRole, publisher: PublisherId, slug: &Slug) -> u64 {
     let parts = [
         &[role as u8][..],

@@ -14,8 +14,8 @@ pub fn originals<'a>(subject: &'a Subject, derived: &'a Derived) -> Vec<&'a Subj
     entries
 }
 
-/// Whether `entry` is an unused mirror that was removed from its source directory. Such mirrors are
-/// left out of searches and exports.
+/// Whether `entry` mirrors software that its public directory no longer lists and that nobody uses.
+/// Such entries are left out of searches and exports.
 #[must_use]
 pub fn is_retired(subject: &Subject, entry: &Entry, derived: &Derived) -> bool {
     entry.mirror().is_some_and(|mirror| mirror.is_delisted())

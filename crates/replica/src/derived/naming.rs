@@ -23,7 +23,8 @@ pub enum NamingError {
     /// Several publishers match.
     #[error("several publishers have this name")]
     Ambiguous {
-        /// The names of the matching publishers.
+        /// The slugs of the matching publishers. If the slugs are not unique, ids are used to tell
+        /// them apart.
         slugs: Vec<String>,
     },
 }

@@ -31,8 +31,8 @@ pub fn accepted_key(slug: &Slug) -> String {
     format!("accepted {slug}")
 }
 
-/// Returns the search index key of the entry's category, such as open requests. Returns `None` if
-/// the entry cannot be matched.
+/// Returns the search index key of the pool in which the entry is matched, such as open requests or
+/// open offers. Returns `None` if the entry takes no part in matching.
 #[must_use]
 pub fn pool(entry: &Entry) -> Option<&'static str> {
     let is_open = entry.state() == Some("open");

@@ -37,8 +37,10 @@ impl Postdated {
         format!("postdated/{publisher}")
     }
 
-    /// Returns the signing time `claimed`, or the arrival time if `claimed` was in the future. Only
-    /// the recorded head and earlier heads of the same epoch are corrected.
+    /// Corrects a signing time that was in the future, by replacing it with the arrival time.
+    ///
+    /// Applies only to the recorded head and earlier heads of the same epoch. Otherwise returns
+    /// `claimed` unchanged.
     pub(super) fn correct(self, epoch: u64, seq: u64, claimed: Timestamp) -> Timestamp {
         let applies = epoch == self.epoch && seq <= self.seq;
         if applies && claimed > self.received.plus(TOLERANCE_SECONDS) {

@@ -48,7 +48,7 @@ impl Recall {
     }
 }
 
-/// All live recalls, regardless of their publishers.
+/// An index of the live recalls from all publishers.
 #[derive(Clone, Debug, Default)]
 pub struct Recalls {
     by_entry: BTreeMap<Subject, Arc<Recall>>,

@@ -26,8 +26,8 @@ pub fn in_use<'d>(
         .find(|adoption| adoption.adopter == own && adoption.stage != ENDED)
 }
 
-/// Returns the withdrawal record and our adopted version of a recalled entry that we still use.
-/// Returns `None` unless the entry was withdrawn with a recall.
+/// Returns the withdrawal record of `subject` and the version that we adopted. Returns `None`
+/// unless we still use the entry and it was withdrawn with a recall.
 pub fn recalled(
     reader: &Reader,
     derived: &Derived,

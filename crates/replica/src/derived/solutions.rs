@@ -151,18 +151,20 @@ impl Solutions {
         (self.solution(subject)).map_or_else(|| vec![subject], |it| it.entries.iter().collect())
     }
 
-    /// Returns the entry that represents the solution of `subject`.
+    /// Returns the main entry of the solution that `subject` belongs to, or `subject` itself if
+    /// there is none.
     #[must_use]
     pub fn lead<'a>(&'a self, subject: &'a Subject) -> &'a Subject {
         let lead = self.solution(subject).and_then(|it| it.entries.first());
         lead.unwrap_or(subject)
     }
 
-    /// Returns the entries whose adoptions and reviews count towards `subject`.
-    ///
-    /// A product adoption gets all entries of its solution. A solution's main entry also gets the
-    /// mirrors and product adoptions if another county operates it. Any other entry gets only
+    /// Returns the entries whose adoptions and reviews count towards `subject`, including `subject`
     /// itself.
+    ///
+    /// For a product adoption, these are all entries of its solution. For a solution's main entry,
+    /// they are the mirrors and product adoptions, provided that several counties publish or use
+    /// the entry. Other entries are not pooled.
     #[must_use]
     pub fn pooled<'a>(&'a self, subject: &'a Subject) -> Vec<&'a Subject> {
         if self.role(subject) == Some(SolutionRole::Use) {
@@ -219,8 +221,8 @@ impl Solutions {
         Arc::clone(&self.grouping.hits)
     }
 
-    /// Returns the entries whose product has the given name or URL. The flag says whether the maker
-    /// matches too. This scans all entries.
+    /// Scans all entries for products with the given name or URL. Each result is paired with `true`
+    /// if the maker also matches.
     #[must_use]
     pub fn resembling(
         &self,
@@ -312,10 +314,11 @@ impl Solutions {
     }
 }
 
-/// Moves the solution's main entry to the front of `ranked`. Returns `false` if no entry qualifies.
+/// Moves the entry that represents the solution to the front of `ranked`. Returns `false` if no
+/// entry qualifies.
 ///
-/// A recalled entry never qualifies. An asset needs the backing of more counties than any other
-/// publisher's asset.
+/// A recalled entry never qualifies. An asset qualifies only if more counties publish or use it
+/// than any asset of another publisher.
 fn choose_lead(ranked: &mut [Ranked<'_>]) -> bool {
     let is_asset = |it: &Ranked<'_>| it.entry.claim.role == SolutionRole::Asset;
     let is_rivalled = |asset: &Ranked<'_>| {
@@ -366,8 +369,8 @@ fn may_fold(shown: &Ranked<'_>, other: &Ranked<'_>, inherits: bool) -> bool {
     }
 }
 
-/// Returns the hash of the product's domain, if the entries agree on one. Without unanimity, a
-/// domain needs at least two counties and more than any other domain.
+/// Returns the hash of the domain that the entries give for the product. If they disagree, the
+/// domain named by the most counties wins. It needs at least two counties, and a tie yields `None`.
 fn agreed_origin(members: &[Candidate<'_>]) -> Option<u64> {
     let origin = |it: &Candidate<'_>| it.claim.wording.origin;
     let first = origin(members.first()?);

@@ -30,8 +30,8 @@ pub struct Derived {
     /// All live judgements.
     pub judgements: Judgements,
     pub recalls: Recalls,
-    /// Our private record of the versions that we use. It is loaded from a file, not derived from
-    /// the store.
+    /// Private record of which software versions this county uses. It is loaded from a file rather
+    /// than derived from the store.
     pub versions: Arc<PrivateVersions>,
     /// All live vouches.
     pub vouches: Vouches,
@@ -57,8 +57,10 @@ impl Derived {
         self.publishers.get(id)?.head.as_ref()
     }
 
-    /// Returns the date of the newest catalog from another member, if even that catalog is stale.
-    /// This node has then probably been offline and cannot tell which members are inactive.
+    /// Returns the date of the newest catalog from another member if all such catalogs are stale.
+    ///
+    /// In that case, this node has probably been offline and cannot tell which members are
+    /// inactive.
     #[must_use]
     pub fn stale_since(&self, membership: &MembershipView, now: Timestamp) -> Option<Timestamp> {
         self.publishers
@@ -121,7 +123,7 @@ impl Derived {
         (publisher, slug.clone())
     }
 
-    /// Whether a successor has taken over the entry.
+    /// Whether a successor of the publishing county has taken over the entry.
     #[must_use]
     pub fn is_continued(&self, subject: &Subject) -> bool {
         self.continued.contains(subject)
@@ -132,8 +134,8 @@ impl Derived {
         self.resolver().successors(county)
     }
 
-    /// Returns the entries that other entries claim to continue. The original publisher need not
-    /// have agreed.
+    /// Returns the entries that another entry names as its predecessor, with or without their
+    /// publisher's consent.
     pub(crate) fn continuation_targets(&self) -> impl Iterator<Item = Subject> {
         self.succession.continuation_targets().map(|named| {
             let publisher = (self.resolver()).current_identity(named.publisher(), named.ags());
@@ -288,8 +290,10 @@ impl Derived {
         Some(self.publisher(publisher)?.identity.ags()?.county())
     }
 
-    /// Returns the reviews that count towards `subject`, each with its author. Only reviews by
-    /// members and by our own county count. Services and superseded reviews do not.
+    /// Returns the reviews that count towards `subject`, each with its author.
+    ///
+    /// The author must be a member or our own county. Service entries and superseded reviews are
+    /// skipped.
     #[must_use]
     pub fn counted_judgements(
         &self,
@@ -328,8 +332,8 @@ impl Derived {
         })
     }
 
-    /// Returns the recalled entries that claim to be the same product as `subject`. The entries may
-    /// be withdrawn, and the recalls may be lifted.
+    /// Returns the recalled entries that claim to be the same product as `subject`. This includes
+    /// withdrawn entries and those whose recall has been lifted.
     #[must_use]
     pub fn recall_candidates<'a>(&'a self, subject: &'a Subject) -> Vec<&'a Subject> {
         let mut found = self.solutions.entries(subject);
@@ -341,7 +345,7 @@ impl Derived {
         found
     }
 
-    /// Whether an asset's publisher operates a service based on it.
+    /// Whether the publisher of the asset `subject` also runs a service that is based on it.
     #[must_use]
     pub fn is_operated(&self, subject: &Subject) -> bool {
         self.judgements
@@ -350,8 +354,10 @@ impl Derived {
             .any(|judgement| judgement.kind == Kind::Service && judgement.author == subject.0)
     }
 
-    /// Whether an evaluation's author and client are independent of the evaluated publishers.
-    /// Neither may be one of those publishers. The author must also be in a different county.
+    /// Whether an evaluation is independent.
+    ///
+    /// Neither its author nor the client who commissioned it may be an evaluated publisher. The
+    /// author also must not be in the same county as one.
     #[must_use]
     pub fn is_independent(&self, judgement: &Judgement) -> bool {
         let area = |id: &PublisherId| self.publisher(id)?.identity.ags().map(|ags| ags.county());

@@ -141,8 +141,8 @@ impl<'a> Resolver<'a> {
         current
     }
 
-    /// Returns the current identity of `publisher`. A non-member is replaced if exactly one member
-    /// has its municipality code.
+    /// Returns the current identity of `publisher`. For a non-member, this is the member with the
+    /// same municipality code, if there is exactly one.
     ///
     /// `ags` supplies the municipality code if the publisher's identity is not stored.
     pub(super) fn current_identity(self, publisher: PublisherId, ags: Option<Ags>) -> PublisherId {
@@ -173,7 +173,7 @@ impl<'a> Resolver<'a> {
         })
     }
 
-    /// Returns the successor's entry that continues `current`.
+    /// Returns the entry that replaces `current` in a successor's catalog, if any.
     fn continuation(self, current: (PublisherId, &Slug)) -> Option<(PublisherId, &'a Slug)> {
         self.successors(current.0).find_map(|successor| {
             let entries = self.succession.by_target_slug.get(current.1)?.iter();

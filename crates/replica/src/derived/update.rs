@@ -67,8 +67,8 @@ pub fn derive(reader: &Reader) -> Result<Derived, Failure> {
 /// The leaves that affect the derived state, sorted by publisher.
 type RelevantLeaves = Vec<(PublisherId, Vec<Leaf>)>;
 
-/// Scans all publishers. Runs in parallel, because it delays every command while the node is
-/// stopped.
+/// Scans all publishers in parallel. Speed matters, because every command waits for this scan when
+/// the node is not running.
 fn scan_in_parallel(reader: &Reader) -> Result<(Vec<KnownPublisher>, RelevantLeaves), Failure> {
     let publishers = reader.publishers().map_err(read_failure)?;
     let next = AtomicUsize::new(0);
@@ -236,7 +236,7 @@ pub(crate) fn update_statements(
     Ok(BTreeSet::from_iter(affected).into_iter().cloned().collect())
 }
 
-/// Records which entry `subject` claims to continue.
+/// Records the predecessor that the entry `subject` names in its `continues` field.
 fn update_continues(
     known: &KnownPublisher,
     subject: &Subject,
@@ -252,10 +252,10 @@ fn update_continues(
     Ok(())
 }
 
-/// Updates an entry's product description in `derived`. Also records whether the entry needs a
-/// program upgrade.
+/// Updates an entry's product description in `derived`, and records whether reading the entry
+/// requires a newer program version.
 ///
-/// The entry is not validated, because invalid entries are never shown.
+/// Validation is unnecessary here, because invalid entries are never shown.
 pub(crate) fn update_claim(
     subject: &Subject,
     leaf: Option<&Leaf>,

@@ -26,13 +26,13 @@ pub struct VersionInUse {
     pub name: Option<String>,
 }
 
-/// Our unpublished record of the version that we use for each adoption.
+/// The version that we use of each adopted solution. This record is never published.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct PrivateVersions(BTreeMap<Subject, (Subject, VersionInUse)>);
 
 impl PrivateVersions {
-    /// Loads the versions from `path`. An unreadable file is logged and treated as empty. The node
-    /// can then still start and receive recalls.
+    /// Loads the versions from `path`. An unreadable file is logged and treated as empty, so that
+    /// the node can still start and receive recalls.
     #[must_use]
     pub fn load(path: &Path) -> Self {
         let rows: Result<Vec<(Subject, _)>, String> = match read_file(path, FILE_BYTES_MAX as u64) {
@@ -69,8 +69,8 @@ impl PrivateVersions {
         self.0.remove(adoption);
     }
 
-    /// Returns the version in use for `adoption`, preferring a published version to the private
-    /// record.
+    /// Returns the version in use for `adoption`. A version stated in the adoption itself takes
+    /// precedence over the private record.
     #[must_use]
     pub fn of(&self, adoption: &Adoption) -> VersionInUse {
         let key = (adoption.adopter, adoption.slug.clone());

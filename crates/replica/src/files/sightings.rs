@@ -24,7 +24,8 @@ use kreisnetz_home::store::read_failure;
 /// Store key for the list of sightings.
 const STORE_KEY: &str = "file_sightings_1";
 
-/// A record of an asset's files that this county has published, adopted or fetched.
+/// Records the latest key epoch in which an asset's files were seen. Kept for assets that this
+/// county has published, adopted or fetched.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Sighting {
     pub slug: Slug,
@@ -34,8 +35,8 @@ pub struct Sighting {
     pub version: Option<String>,
     pub manifest: Digest,
     pub publisher: PublisherId,
-    /// Whether a user has fetched the files. Such a record is kept forever, so that the user can
-    /// still be warned after the files are deleted.
+    /// Whether a user has downloaded the files. If so, the record never expires, so that the user
+    /// can be warned even after the files are deleted.
     pub is_fetched: bool,
 }
 

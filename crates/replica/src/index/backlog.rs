@@ -28,10 +28,11 @@ const SMALL_BATCH_MAX: u64 = 128;
 const SMALL_BATCH_DELAY_MAX: Duration = Duration::from_secs(120);
 /// Maximum time that a search waits for pending changes to be indexed.
 const CATCH_UP_MAX: Duration = Duration::from_secs(1);
-/// Minimum pause before indexing, as a multiple of the last commit's duration.
+/// Minimum time without changes before indexing starts, as a multiple of the last commit's
+/// duration.
 const QUIET_COMMITS: u32 = 9;
 const DELAY_COMMITS: u32 = 20;
-/// Upper limit for the measured duration of a commit.
+/// Cap on the recorded commit duration, so that one slow commit cannot delay indexing for too long.
 const COMMIT_DURATION_MAX: Duration = Duration::from_secs(15);
 /// Maximum time spent indexing during shutdown. Remaining changes are indexed at the next start.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
@@ -78,8 +79,8 @@ struct State {
 
 /// Next task for the index thread.
 pub(crate) enum Work {
-    /// Reindex the `touched` entries and notify the `waiters`. `recount` also updates all adopter
-    /// counts.
+    /// Reindex the `touched` entries and notify the `waiters`. If `recount` is set, also update all
+    /// adopter counts.
     Flush {
         touched: BTreeSet<Subject>,
         recount: bool,
@@ -354,8 +355,8 @@ impl State {
         }
     }
 
-    /// Returns the next task during shutdown. Pending entries outside the change log are indexed
-    /// first, because they would otherwise be lost.
+    /// Returns the next task during shutdown. Flushes the entries in `touched` first, because they
+    /// are not in the change log and would be lost.
     fn shutdown_work(&mut self) -> Work {
         if self.touched.is_empty() {
             Work::Shutdown

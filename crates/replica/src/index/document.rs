@@ -25,8 +25,8 @@ pub const MIN_ADOPTERS_MAX: u64 = 100;
 
 /// Facets that are used for filtering but never displayed.
 pub mod hidden {
-    /// Maps filter names to their hidden facets. The facets are separate so that the filters
-    /// combine with AND.
+    /// Maps the name of each filter to its hidden facet. Each filter has its own facet, so that a
+    /// hit must match all selected filters.
     pub const HAS: [(&str, &str); 3] = [
         ("files", "has_files"),
         ("cost", "has_cost"),
@@ -48,7 +48,7 @@ pub mod hidden {
 pub(crate) struct AdoptionSummary {
     /// Number of counties with a confirmed adoption.
     pub confirmed: u64,
-    /// Whether some county's use has been unconfirmed for a year.
+    /// Whether some county has not confirmed its adoption for over a year.
     pub has_unconfirmed: bool,
     /// Slugs of all adopters whose adoption has not ended.
     pub slugs: Vec<String>,
@@ -309,7 +309,8 @@ fn texts(publisher: &KnownPublisher, entry: &Entry) -> Vec<LocalText> {
         .collect()
 }
 
-/// Returns the German names and synonyms of the categories and scopes of software.
+/// Returns German search terms for a software entry: the names and synonyms of its categories and
+/// scopes.
 fn fields_of_use(entry: &Entry) -> Option<LocalText> {
     let software = entry.asset()?.software()?;
     let categories = software

@@ -33,7 +33,7 @@ use kreisnetz_home::{decode, is_absent, read_file};
 /// Batch size for reading changes from the store.
 const BATCH_SIZE: usize = 256;
 
-/// Maximum number of funded entries to reindex when their programme changes.
+/// Maximum number of entries to reindex when the programme that funds them changes.
 const FUNDED_MAX: usize = 4_096;
 
 /// Error updating the index.
@@ -110,7 +110,7 @@ pub(crate) struct IndexUpdater {
 #[derive(Debug)]
 struct RebuildProgress {
     sequence: u64,
-    /// Publishers whose catalogs have not been started yet.
+    /// Publishers whose catalogs are still waiting to be indexed.
     publishers: Vec<PublisherId>,
     /// Remaining entries of the current catalog.
     entries: Vec<Subject>,
@@ -550,8 +550,8 @@ pub fn index_in_memory(
     Ok(updater.searcher())
 }
 
-/// Returns the version of an entry that should be indexed, if any. If we use a recalled entry, the
-/// adopted version stays indexed so that our users can find the recall.
+/// Returns the version of an entry to index, if any. For a recalled entry that we still use, this
+/// is the version that we adopted, so that our users can find the recall.
 fn indexable_entry(
     known: &KnownPublisher,
     subject: &Subject,
@@ -577,7 +577,7 @@ fn indexable_entry(
     }
 }
 
-/// Whether `subject` is a product adoption that is merged into another search hit.
+/// Whether `subject` is a product adoption that another entry represents in search results.
 fn is_represented_use(subject: &Subject, derived: &Derived) -> bool {
     derived.solutions.lead(subject) != subject && derived.is_product_use(subject)
 }

@@ -122,7 +122,8 @@ impl IndexView {
         self.backlog.as_ref().map(Backlog::visible)
     }
 
-    /// Waits for a small backlog to be indexed, at most once per view.
+    /// Waits for pending changes to be indexed, if there are only a few. Only the first call on a
+    /// view waits.
     pub fn catch_up(&self) {
         if let Some(backlog) = &self.backlog {
             self.caught_up.get_or_init(|| backlog.catch_up());
@@ -143,7 +144,8 @@ impl IndexView {
         self.with_searcher(|searcher| searcher.search(query))
     }
 
-    /// Returns up to `limit` entries that have `link`, one per publisher that passes `filter`.
+    /// Returns up to `limit` entries that contain `link`, at most one per publisher. Only
+    /// publishers that pass `filter` are included.
     ///
     /// # Errors
     ///
@@ -183,7 +185,8 @@ impl IndexView {
             .collect())
     }
 
-    /// Returns the entries that may fit `terms`, from the publishers that pass `filter`.
+    /// Returns the entries that may match `terms`. Only publishers accepted by `filter` are
+    /// considered.
     ///
     /// # Errors
     ///

@@ -107,7 +107,7 @@ impl Storage {
         self.commit_batch(batch)
     }
 
-    /// Handles one command. Writes are added to `batch`, and other commands commit it first.
+    /// Handles one command. Writes are added to `batch`. Any other command first commits the batch.
     fn dispatch(&mut self, command: Command, batch: &mut Batch) -> Step {
         match command {
             Command::Group(commands) => {

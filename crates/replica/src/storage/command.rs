@@ -31,7 +31,9 @@ pub(crate) struct PutIdentity {
     pub reply: oneshot::Sender<Result<bool, Failure>>,
 }
 
-/// A command of the storage thread. Catalogs and identities are stored in batches.
+/// A command sent to the storage thread.
+///
+/// The thread stores catalogs and identities in batches.
 #[derive(Debug)]
 pub(crate) enum Command {
     Put(Put),
@@ -40,7 +42,7 @@ pub(crate) enum Command {
         delta: Box<Delta>,
         reply: oneshot::Sender<StoreOutcome>,
     },
-    /// Commands to add to the same batch.
+    /// Several commands that are processed in the same batch.
     Group(Vec<Command>),
     PutIdentity(PutIdentity),
     Exclusive(Exclusive),

@@ -75,8 +75,8 @@ impl Storage {
         Ok(!entries.is_empty() || !catalogs.is_empty())
     }
 
-    /// Applies members' erasures and blocks to their former identities. Returns `false` if the disk
-    /// is full.
+    /// Deletes members' erased and blocked entries from the catalogs of their former identities.
+    /// Returns `false` if the disk is full.
     pub(super) fn inherit_blocks(&mut self) -> Result<bool, Failure> {
         let (derived, membership) = (
             self.derived.borrow().clone(),
@@ -118,7 +118,7 @@ impl Storage {
         Ok(true)
     }
 
-    /// Returns the slugs of a publisher's entries whose content may still be stored.
+    /// Returns the slugs of a publisher's listed or pinned entries that are not blocked.
     fn unblocked_slugs(&self, publisher: &PublisherId) -> Result<BTreeSet<Slug>, Failure> {
         let reader = self.store.reader();
         let pinned = pinned_versions(&self.derived.borrow(), self.own()).into_iter();
@@ -135,8 +135,8 @@ impl Storage {
 
     /// Deletes the incomplete catalogs of readmitted publishers, so that they are fetched again.
     ///
-    /// It first waits for the publisher to sign a new head. That shows that the publisher's node
-    /// can serve the catalog.
+    /// A catalog is deleted only after its publisher has signed a new head, which shows that the
+    /// publisher's node can serve it.
     fn refetch_readmitted(&mut self, is_settled: bool) -> Result<(), Failure> {
         if !is_settled {
             return Ok(());

@@ -17,9 +17,9 @@ use kreisnetz_home::store::read_failure;
 #[derive(Debug)]
 pub(crate) struct ErasureState {
     pub(super) home: Home,
-    /// Digest of the charter whose entry blocks were last applied.
+    /// Digest of the last charter whose list of blocked entries was applied.
     pub(super) charter: Option<Digest>,
-    /// The inputs of the last deletion check for each replaced identity.
+    /// For each replaced identity, the inputs last used to decide which of its entries to delete.
     pub(super) inherited: BTreeMap<PublisherId, Inheritance>,
     /// A time range in which no erased entry is due for final deletion. It is reset when the store
     /// changes.
@@ -34,7 +34,7 @@ pub(crate) struct ErasureState {
     pub(super) is_overdue: Arc<AtomicBool>,
 }
 
-/// The inputs that decide what to delete from a replaced identity's catalog.
+/// The state at the time a member's erasures and blocks were last applied to its former identity.
 #[derive(Debug, Eq, PartialEq)]
 pub(super) struct Inheritance {
     pub(super) member: PublisherId,

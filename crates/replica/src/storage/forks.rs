@@ -117,8 +117,8 @@ impl Storage {
         Ok(())
     }
 
-    /// Deletes the expired catalog versions that lost a conflict. Also starts the retention period
-    /// for versions that have newly lost one.
+    /// Deletes the catalog versions that lost a fork and whose retention period has ended. Starts
+    /// that period for versions that lost since the last call.
     pub(super) fn expire_losers(&mut self) -> Result<(), Failure> {
         if self.disk_space.can_write() {
             self.store
@@ -156,9 +156,9 @@ impl Storage {
         }
     }
 
-    /// Warns if another machine signed `head`, and returns whether it did.
+    /// Logs a warning if `head` was recorded as signed by another machine. Returns whether it was.
     ///
-    /// `known` is the previous number of heads from other machines.
+    /// `known` is the number of such heads before `head` was processed.
     fn warn_if_foreign(&self, head: &Verified<Head>, known: u64) -> Result<bool, Failure> {
         let is_new = self.foreign_count()? > known;
         if is_new {

@@ -41,7 +41,8 @@ impl From<StorageStopped> for Failure {
 pub struct WriteGroup(Vec<Command>);
 
 impl WriteGroup {
-    /// Adds an identity to the write group. The receiver reports whether it was new.
+    /// Adds an identity to the write group. The returned channel reports whether the identity was
+    /// new.
     pub fn identity(
         &mut self,
         identity: Arc<Identity>,
@@ -256,7 +257,8 @@ impl StorageHandle {
             .is_ok()
     }
 
-    /// Waits until the thread exits. While a handle exists, this only happens on a disk failure.
+    /// Waits until the storage thread exits. As long as a handle exists, the thread only exits on a
+    /// disk failure.
     pub async fn stopped(&self) {
         self.commands.closed().await;
     }
@@ -272,7 +274,8 @@ impl StorageHandle {
             .await?
     }
 
-    /// Privately records which version we use for our adoption `slug`.
+    /// Records which version of an adopted entry we use, without publishing it. `slug` identifies
+    /// our adoption.
     ///
     /// # Errors
     ///
@@ -337,7 +340,8 @@ impl StorageHandle {
     /// Runs all due deletions. Returns the publishers whose catalogs were deleted since the last
     /// call.
     ///
-    /// Former members' catalogs are deleted only if `is_settled` is `true`.
+    /// The catalogs of former members are only deleted once membership is stable, as indicated by
+    /// `is_settled`.
     ///
     /// # Errors
     ///

@@ -165,7 +165,8 @@ fn open_store_and_index(home: &Home) -> Result<(Store, Option<Index>), Failure> 
     })
 }
 
-/// Opens the index and applies a small backlog. A larger one is left to the index thread.
+/// Opens the index and catches up with the store if it is at most `lag_max` changes behind. A
+/// larger backlog is left to the index thread.
 fn open_index(
     index: Option<Index>,
     folder: &Path,

@@ -31,8 +31,8 @@ impl OpenFiles {
         lost.map(|(path, _)| path.clone()).collect()
     }
 
-    /// Runs `replace` and then records the files again. Replaced files are therefore not reported as
-    /// lost.
+    /// Runs `replace`, then refreshes the recorded file IDs so that the replaced files are not
+    /// reported as lost.
     pub(super) fn replace<T>(&self, replace: impl FnOnce() -> T) -> T {
         let mut files = self.lock();
         let result = replace();

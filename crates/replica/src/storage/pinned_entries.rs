@@ -86,8 +86,8 @@ impl Storage {
             .map_err(|error| store::storage_failure(&error))
     }
 
-    /// Records the version in use for an adoption. Returns the entry version that the store must
-    /// keep.
+    /// Records which version of the adopted entry is in use. Returns the version that the store
+    /// must keep.
     fn track_adoption(
         &self,
         key: Subject,
@@ -130,7 +130,8 @@ impl Storage {
         Ok(pinned)
     }
 
-    /// Privately records which version we use for our adoption `slug`.
+    /// Records which version of an adopted entry we use, without publishing it. `slug` identifies
+    /// our adoption.
     pub(super) fn record_version(
         &mut self,
         slug: Slug,

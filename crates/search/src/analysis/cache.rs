@@ -58,11 +58,12 @@ struct CachedWord {
     is_stop_word: bool,
 }
 
-/// The analyzed words of one language.
+/// Cache of word analysis results for one language.
 #[derive(Debug)]
 pub(crate) struct WordCache {
     language: Language,
-    /// Words as written, padded with zeros. Inline keys save a CPU cache miss per lookup.
+    /// Cached words, keyed by their zero-padded original spelling. Storing the keys inline avoids a
+    /// CPU cache miss per lookup.
     spellings: HashMap<[u8; SPELLING_BYTES_MAX], CachedWord>,
     long_spellings: HashMap<Box<str>, CachedWord>,
     words: WordList,
@@ -125,7 +126,8 @@ impl WordCache {
         Some(cached)
     }
 
-    /// Returns `None` if the word is empty or too long to be indexed.
+    /// Analyzes `raw` and appends it to the word list. Returns `None` if the word is empty or too
+    /// long to be indexed.
     fn add(&mut self, raw: &str) -> Option<CachedWord> {
         let surface = Some(fold::fold(raw, self.language)).filter(|word| is_indexable(word))?;
         let word = stem::word(surface, self.language);

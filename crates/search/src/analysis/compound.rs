@@ -20,14 +20,14 @@ const ENDINGS: [&str; 12] = [
     "", "e", "n", "s", "en", "er", "es", "em", "ern", "se", "sen", "ses",
 ];
 
-/// Minimum lengths for accepting a compound's last part after an unknown prefix, as `(part,
-/// prefix)` pairs.
+/// Minimum `(word, prefix)` lengths at which a word counts as the last part of a compound, even if
+/// the prefix is unknown.
 const TRUSTED_HEAD_LENGTHS: [(usize, usize); 2] = [(6, 3), (5, 5)];
 
-/// Minimum length of a compound's first part if the rest is unknown.
+/// Minimum length of a known word at the start of a compound whose remainder is unknown.
 const TRUSTED_FIRST_PART_MIN: usize = 7;
 
-/// Minimum length of a compound's middle part if the rest is unknown.
+/// Minimum length for a word to match in the middle of a compound, if unknown text follows it.
 const TRUSTED_MIDDLE_PART_MIN: usize = 5;
 
 /// German verb prefixes. A word with one of these prefixes is not a compound.
@@ -72,7 +72,8 @@ pub(crate) trait Lexicon {
         true
     }
 
-    /// Whether `text` may have the ending of a known word. There are no false negatives.
+    /// Whether `text` may end in a known word, judging by its last letters. There are no false
+    /// negatives.
     fn may_contain_ending(&self, text: &str) -> bool {
         let _ = text;
         true
@@ -105,7 +106,7 @@ impl Lexicon for FilteredLexicon<'_> {
     }
 }
 
-/// Searches many compounds for one word, caching lexicon lookups between them.
+/// Looks for one word inside compound words. Lexicon lookups are cached across calls.
 pub(crate) struct Matcher<'a> {
     word: &'a Word,
     bases: &'a [String],
@@ -204,8 +205,8 @@ impl<'a> Split<'_, 'a> {
                 && !self.splits_without_base())
     }
 
-    /// Whether the compound also splits without the searched word, as *Land-Kreise* does without
-    /// *Reise*.
+    /// Whether the compound can be split into known parts that do not contain the searched word.
+    /// For example, *Landkreise* contains *Reise*, but splits into *Land* and *Kreise*.
     fn splits_without_base(&self) -> bool {
         let compound = format!("{}{}{}", self.prefix, self.base, self.suffix);
         is_segmentable(
@@ -239,7 +240,8 @@ impl<'a> Split<'_, 'a> {
             .or_insert_with(|| is_segmentable(suffix, &ENDINGS, self.matcher.lexicon))
     }
 
-    /// Whether the unknown text after the searched word is a plausible part of a compound.
+    /// Whether the unknown suffix that follows the query word is plausibly another part of a
+    /// compound.
     fn has_trusted_suffix(&self) -> bool {
         let letters = if self.prefix.is_empty() {
             TRUSTED_FIRST_PART_MIN
@@ -251,7 +253,8 @@ impl<'a> Split<'_, 'a> {
             && is_plausible(self.suffix)
     }
 
-    /// Whether the searched word plus `link` is an unrelated word, such as *Burg* + *er*.
+    /// Whether appending the linking element `link` to the search word forms an unrelated word, as
+    /// in *Burg* + *er*.
     fn is_other_word(&self, link: &'static str) -> bool {
         let is_other = || {
             let joined = format!("{}{link}", self.base);

@@ -11,13 +11,14 @@ const _: () = assert!(
     "compound parts must be at least as long as an ending"
 );
 
-/// The set of endings of a word list.
+/// A bit set of three-letter word endings, used to quickly rule out words that are not in a word
+/// list.
 #[derive(Clone, Debug)]
 pub(crate) struct EndingFilter(Box<[u64]>);
 
 impl EndingFilter {
-    /// Whether a word in the set may have the same ending as `text`. Always `false` if `text` is
-    /// shorter than an ending.
+    /// Whether the set may contain a word with the same last three letters as `text`. Returns
+    /// `false` if `text` is shorter than that.
     pub(crate) fn may_contain(&self, text: &str) -> bool {
         let Some(last) = text
             .len()

@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-/// Runs of alphanumeric characters that are joined by a single hyphen, dot or similar character.
-/// Each run is stored as a byte range into the text.
+/// A sequence of words joined by hyphens, dots or similar characters. Each word is stored as a byte
+/// range into the text.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub(crate) struct Group {
     pub(crate) parts: Vec<Range<usize>>,
@@ -26,12 +26,13 @@ fn is_joiner(c: char) -> bool {
     )
 }
 
-/// Splits `text` into groups.
+/// Splits `text` into groups of joined words. A hyphenated word, for example, is one group.
 pub(crate) fn split(text: &str) -> Groups<'_> {
     Groups { text, offset: 0 }
 }
 
-/// Iterator over the groups of a text.
+/// Iterator that splits a text into `Group`s, which are single words or joined words such as
+/// "E-Mail".
 pub(crate) struct Groups<'a> {
     text: &'a str,
     offset: usize,

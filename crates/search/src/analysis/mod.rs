@@ -96,8 +96,8 @@ pub(crate) fn surfaces(text: &str, language: Language) -> Vec<String> {
     surfaces
 }
 
-/// Calls `visit` with each word of `text`, and with a closure that tells whether it is exempt from
-/// stop word removal.
+/// Calls `visit` for each word of `text`. Its second argument is a closure that returns whether to
+/// keep the word even if it is a stop word.
 fn for_each_raw_word(text: &str, mut visit: impl FnMut(&str, &dyn Fn() -> bool)) {
     let text: Cow<'_, str> = if text.is_ascii() || is_nfc(text) {
         text.into()

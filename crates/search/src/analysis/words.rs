@@ -63,12 +63,12 @@ pub(crate) fn is_listed(word: &str) -> bool {
     PARTS.contains(word)
 }
 
-/// Whether a known compound part starts with the letters hashed in `prefix`.
+/// Whether `prefix` is the hash of the first letters of a known compound part.
 pub(crate) fn is_part_prefix(prefix: u64) -> bool {
     PART_PREFIX_HASHES.contains(&prefix)
 }
 
-/// Returns the endings of the listed compound parts.
+/// Returns a filter over the endings of all known compound parts.
 pub(crate) fn part_endings() -> &'static EndingFilter {
     &PART_ENDINGS
 }

@@ -21,7 +21,7 @@ use crate::schema::{CLASSES, ClassMask};
 pub(super) struct Builder {
     german: LanguageBuffer,
     english: LanguageBuffer,
-    /// Uses the word IDs of `german`.
+    /// The words of the labels. They share their word IDs with `german`.
     labels: FieldBuffer,
 }
 
@@ -120,7 +120,7 @@ impl LanguageBuffer {
     }
 }
 
-/// Returns the text for the class at `index` in [`crate::schema::Fields::classes`].
+/// Returns the part of `text` that is indexed in [`crate::schema::Fields::classes`] at `index`.
 fn class_text(text: &LocalText, index: usize) -> &str {
     match index {
         0 => &text.title,

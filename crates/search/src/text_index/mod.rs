@@ -24,7 +24,8 @@ use file::{EXTENSION, FileWriter};
 /// A field of the text index. Each posting has a `u32` value, whose meaning depends on the field.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum TextField {
-    /// Stems of the text class with this index. The value is an encoded [`StemCount`].
+    /// Word stems from one class of text, such as titles. The `usize` selects the class. The
+    /// posting value is an encoded [`StemCount`].
     Stems(Language, usize),
     /// Stems of the document's labels. Excluded from the vocabulary, so that *Wald* does not match
     /// everything published by the county of Waldeck.
@@ -50,7 +51,7 @@ impl TextField {
     }
 }
 
-/// The per-document inputs of BM25.
+/// The statistics that BM25 needs to score a stem in one document.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct StemCount {
     /// Number of occurrences of the stem in the field. At least 1.

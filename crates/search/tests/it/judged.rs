@@ -148,7 +148,7 @@ const JUDGMENTS: &[Judgment] = &[
     ("nonsense", "\"\" ()", &[]),
 ];
 
-/// Queries for the entries that were not used for tuning.
+/// Queries for the held-out entries, which were not used to tune the search.
 const HELD_OUT: &[Judgment] = &[
     ("inflection", "Impftermin", &["impftermine"]),
     ("inflection", "Loipen", &["loipen"]),

@@ -36,7 +36,7 @@ enum Step {
         length: u64,
     },
     Sync,
-    /// Marker for the point at which this sequence number was committed.
+    /// Marks the point at which the commit with this sequence number completed.
     Acknowledged(u64),
 }
 
@@ -47,11 +47,12 @@ pub(crate) enum InjectedFault {
     None,
     /// The disk becomes full after this many steps.
     FullAfter(u64),
-    /// A single step fails after this many steps.
+    /// After this many steps, the next one fails with an I/O error. Later steps succeed.
     OnceAfter(u64),
 }
 
-/// The file after a power cut, and the last committed sequence number.
+/// The state of the disk after a simulated power cut, with the last sequence number committed
+/// before it.
 pub(crate) struct Image {
     pub(crate) machine: Machine,
     pub(crate) acknowledged: u64,
@@ -96,7 +97,8 @@ impl Machine {
         self.0.lock().unwrap().journal.len()
     }
 
-    /// Simulates a power cut after `steps` operations on the file content `start`.
+    /// Returns the disk image left by a power cut after `steps` operations. `start` is the initial
+    /// content of the file.
     pub(crate) fn cut_power(&self, start: &[u8], steps: usize, rng: &mut ChaCha8Rng) -> Image {
         let mut durable = start.to_vec();
         let mut pending = Vec::new();

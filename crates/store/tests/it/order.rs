@@ -9,7 +9,7 @@ use proptest::sample::select;
 
 use crate::fixtures::{assert_consistent, coesfeld, memory_store, uelzen};
 
-/// Generates catalog updates that often collide.
+/// Generates catalog updates from a small set of values, so that conflicts are frequent.
 fn update() -> impl Strategy<Value = VerifiedUpdate> {
     let leaves =
         proptest::collection::btree_map(0_u8..4, select(&["a", "b", "mistake", "recall"]), 0..4);

@@ -19,7 +19,8 @@ fn versions<const N: usize>(digests: [Digest; N]) -> BTreeSet<PinnedVersion> {
         .into()
 }
 
-/// Returns a store with a replaced entry. `keep` pins the old version.
+/// Returns a store in which the entry `kuubu` was updated once. If `keep` is set, the old version
+/// is pinned.
 fn store_with_kuubu(uelzen: &County, keep: bool) -> Store {
     let mut store = memory_store(&[uelzen]);
     let first = uelzen.full_update(&[], vec![put("kuubu", "2.1.0")], 1, &[]);

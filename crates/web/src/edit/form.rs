@@ -175,7 +175,7 @@ pub(super) fn page(
     Outcome::html(status, &page)
 }
 
-/// Chooses the form's layout. The flag is `true` for the short release form.
+/// Chooses the form's layout. Also returns whether it is the short form used for releases.
 fn layout(
     proposal: &Proposal,
     is_release: bool,

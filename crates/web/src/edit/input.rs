@@ -129,7 +129,8 @@ fn drop_empty_rows(values: &mut Values) {
     }
 }
 
-/// Names the stored uploads in the values. Returns a mistake for each refused or renamed one.
+/// Adds the names of the accepted uploads to `values`. Returns a message for each upload that was
+/// refused or renamed.
 fn attach(ui: &Ui<'_>, action: &Action, form: &Submission, values: &mut Values) -> Vec<Mistake> {
     let is_table = *action == Action::Table;
     let mut mistakes = Vec::new();
@@ -178,8 +179,8 @@ fn guess_role(name: &str, has_main: bool) -> &'static str {
     }
 }
 
-/// Sets the start date of the chosen adoption stage, and removes contradicting dates. Does nothing
-/// if no date was entered and the stage still equals `previous`.
+/// Sets the start date of the chosen adoption stage, and removes dates that conflict with it. Does
+/// nothing if no date was entered and the stage still equals `previous`.
 fn date_stage(ui: &Ui<'_>, previous: &str, edit: &mut Edit) {
     let values = &mut edit.values;
     let Some(stage) = values.get("stage").and_then(|stage| STAGE.term(stage)) else {

@@ -23,10 +23,10 @@ const INTERNAL: &[&str] = &[
     "publisher",
 ];
 
-/// The fields that follow the texts in the first part of the form for an asset.
+/// The fields in the first part of the asset form, shown after the title, summary and description.
 const SOLUTION: &[&str] = &["type", "state", "successor", "version", "topics", "files"];
 
-/// The first part of the form for an adoption, in order.
+/// The fields in the first part of the adoption form, in display order.
 const ADOPTION: &[&str] = &[
     "product",
     "stage",

@@ -7,12 +7,12 @@ use crate::table::Detail;
 
 /// Maximum estimated size of the items on one page, in bytes of HTML.
 const PAGE_BYTES: usize = 24_000;
-/// Estimated markup and label around one line or value.
+/// Estimated size of the markup and label around one line or value.
 const LINE_BYTES: usize = 90;
-/// Estimated markup and heading around one entry.
+/// Estimated size of the heading and markup for one entry, in bytes.
 const ENTRY_BYTES: usize = 500;
 
-/// The items of a preview, in the order of the pages.
+/// The items of a preview, in display order.
 pub(super) struct Items<'a> {
     pub(super) errors: Vec<String>,
     pub(super) warnings: Vec<String>,
@@ -28,8 +28,8 @@ pub(super) struct Position {
 }
 
 impl Items<'_> {
-    /// Keeps the items of page `wanted`, or of the nearest page. A form for a single entry always
-    /// has one page.
+    /// Removes all items that are not on page `wanted`, clamped to the valid range. The preview of
+    /// a single entry is never split into pages.
     pub(super) fn select(&mut self, preview: &Preview, wanted: usize) -> Position {
         if preview.table.is_none() && preview.changes.len() <= 1 {
             return Position { page: 1, pages: 1 };

@@ -22,7 +22,7 @@ use crate::rich_text::{self, Block};
 use crate::table::Detail;
 use crate::ui::{Ui, full_name};
 
-/// Maximum number of entries linked after an approval.
+/// Maximum number of entries that the confirmation page links to after an approval.
 const LINKED_MAX: usize = 3;
 /// Maximum length of a list of column headings.
 const HEADINGS_CHARS_MAX: usize = 2_000;
@@ -45,7 +45,7 @@ struct Page<'a> {
     /// Additional details of the proposal.
     facts: Vec<Detail>,
     changes: Vec<Change>,
-    /// States the page number, if the preview has several pages.
+    /// Text that shows the current page number, if the preview has several pages.
     position: Option<String>,
     /// Links to the previous and the next page.
     neighbours: Vec<Link>,

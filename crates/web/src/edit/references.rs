@@ -14,7 +14,7 @@ const HITS_MAX: u64 = 8;
 /// Maximum number of files or measures offered for selection.
 const PARTS_MAX: usize = 60;
 
-/// Fields that refer to a file of an asset or to a measure of a strategy.
+/// Reference fields that can point to a part of an entry: an asset's file or a strategy's measure.
 const WITH_PART: [&str; 3] = ["document", "report", "measure"];
 
 /// Returns the title and publisher of the referenced entry, or `None` if `value` is not a

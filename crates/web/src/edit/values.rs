@@ -209,7 +209,8 @@ fn spell(value: &Value, shape: &Shape) -> String {
     spelled.unwrap_or(text)
 }
 
-/// Looks up a county's name by its code. Returns `None` if the name is ambiguous.
+/// Returns the name of the county with the code `ags`, or `None` if the name does not identify the
+/// county uniquely.
 fn county_name(ags: &str) -> Option<String> {
     let name = county::find(ags).ok()?.full_name();
     (county::find(&name).ok()?.ags().to_string() == ags).then_some(name)

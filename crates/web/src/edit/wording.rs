@@ -106,7 +106,7 @@ impl Wording<'_> {
         })
     }
 
-    /// Returns the heading of the folded part of the form.
+    /// Returns the heading of the form's collapsible section.
     pub(super) fn more(&self) -> String {
         let own = optional(self.ui, &format!("edit-more-{}", self.form));
         own.unwrap_or_else(|| self.ui.say("edit-more"))
@@ -178,7 +178,8 @@ pub(super) fn editors(ui: &Ui<'_>, summary: &Summary) -> String {
     join_nonempty(summary.editors.iter().map(|name| user(ui, name)), ", ")
 }
 
-/// Formats a problem, preferring a message that mentions no keys and no TOML.
+/// Formats a problem for form users, avoiding messages that mention TOML or its keys where
+/// possible.
 pub(super) fn problem(ui: &Ui<'_>, problem: &Problem) -> String {
     let slug = match problem.slug.as_str() {
         "missing" | "empty" | "missing_when" | "no_stage_date" => "missing",

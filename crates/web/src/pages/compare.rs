@@ -55,7 +55,7 @@ const GROUPS: [(&str, &[&str]); 3] = [
 struct Page<'a> {
     ui: &'a Ui<'a>,
     names: String,
-    /// Assumptions behind the costs; `None` unless solutions are compared.
+    /// Assumptions used to calculate the costs. `None` unless the page compares solutions.
     basis: Option<String>,
     recalled: Vec<String>,
     age_notes: Vec<String>,

@@ -26,7 +26,8 @@ const CELLS_MAX: usize = 60_000;
 /// Maximum nesting depth of elements. Deeper elements are shown as plain text.
 const DEPTH_MAX: usize = 12;
 
-/// Limits rendering to one document at a time. A hostile document can take about 10 MB.
+/// Ensures that only one document is rendered at a time, because a malicious one can use about 10
+/// MB of memory.
 static RENDERING: Mutex<()> = Mutex::new(());
 
 const HEADINGS: [(&str, &str); 5] = [
@@ -99,7 +100,7 @@ struct Writer {
     /// Number of text tokens with visible characters.
     visible: usize,
     open: Vec<Open>,
-    /// The source levels of the enclosing headings.
+    /// The levels of the enclosing headings, as written in the source document.
     sections: Vec<usize>,
     is_in_table_head: bool,
     is_cut: bool,
@@ -110,7 +111,8 @@ struct Open {
     end: &'static str,
     /// The target of a link.
     url: Option<String>,
-    /// Number of visible tokens before this element. `None` if the element may be empty.
+    /// The writer's `visible` count when this element was opened. If it is unchanged at the end,
+    /// the empty element is filled with a dash. `None` if the element may stay empty.
     visible: Option<usize>,
 }
 

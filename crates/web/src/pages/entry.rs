@@ -83,7 +83,8 @@ impl Page<'_> {
         }
     }
 
-    /// Whether an adoption can only be reported on the command line.
+    /// Whether the user has to report adoptions on the command line, because they cannot edit in
+    /// the browser.
     fn needs_command(&self) -> bool {
         self.ui.has_county() && !self.ui.can_edit()
     }

@@ -94,9 +94,11 @@ pub(crate) fn robots(ui: &Ui<'_>) -> Response {
     )
 }
 
-/// Renders the sitemap index, or the sitemap of one member.
+/// Renders the sitemap index, or the sitemap of the member named in the `publisher` query
+/// parameter.
 ///
-/// A query parameter selects the member, because a sitemap may only list URLs below its own folder.
+/// All sitemaps share the same top-level path, because a sitemap may only list URLs below its own
+/// folder.
 pub(crate) fn sitemap(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, Failure> {
     let (elements, paths): (_, Vec<String>) = if let Some(slug) = ui.parameter("publisher") {
         let member = ui.member(slug).ok_or(ErrorCode::NotFound)?;

@@ -38,7 +38,7 @@ struct Page<'a> {
     orders: Vec<Link>,
     chosen: Vec<Link>,
     hits: Vec<Teaser>,
-    /// Links to other pages and to the expired hits.
+    /// Pagination links, and a link that also shows the expired hits.
     more: Vec<Link>,
     table: Link,
     facets: Vec<facets::Group>,

@@ -75,7 +75,7 @@ fn needs(ui: &Ui<'_>) -> Result<Vec<NeedRow>, Failure> {
     Ok(rows.collect())
 }
 
-/// Returns the first hits that are still maintained.
+/// Returns the top search hits, skipping entries that are no longer maintained.
 fn supported_hits(ui: &Ui<'_>, mut request: SearchRequest) -> Result<Vec<SearchHit>, Failure> {
     let mut hits = Vec::new();
     while hits.len() < ROWS && request.offset < HITS_MAX {

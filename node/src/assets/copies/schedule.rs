@@ -20,10 +20,10 @@ use tokio::time::Instant;
 pub(super) const ROUND_ASSETS_MAX: usize = 12;
 /// Age in seconds at which the copies of an asset are checked again.
 pub(super) const RENEW_SECONDS: u64 = 24 * 60 * 60;
-/// Average pause between rounds that repeat outdated audits. At this rate, 8,640 assets can be
-/// checked per day.
+/// Average interval between rounds that recheck the copies of assets. This allows for 8,640 assets
+/// per day.
 const RENEW_PAUSE: Duration = Duration::from_secs(2 * 60);
-/// Number of repeat rounds that may run without a pause.
+/// Number of re-audit rounds that may run back to back before `RENEW_PAUSE` applies.
 const RENEW_BURST: u32 = 4;
 /// Initial back-off after a failure. Doubles up to [`RETRY_MAX`].
 const RETRY_MIN: Duration = Duration::from_secs(5);
@@ -330,8 +330,8 @@ impl Schedule {
 
     /// Returns the members to include in a full audit of `asset`.
     ///
-    /// Unreachable members in back-off are skipped, unless we have just published the asset. They
-    /// may then need our connection to fetch the files.
+    /// Unreachable members are skipped during their back-off. The exception is an asset that we
+    /// have just published, because they may be unable to fetch it until we connect to them.
     fn all_reachable(&self, asset: &WatchedAsset, now: Instant) -> Members {
         let is_new = asset.is_own && asset.age.is_none();
         let is_skipped = |peer: &PeerState| peer.is_unreachable() && peer.backoff.until > Some(now);

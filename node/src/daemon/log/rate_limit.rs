@@ -16,9 +16,10 @@ use tracing::{Event, Level, Subscriber};
 use tracing_subscriber::Layer;
 use tracing_subscriber::layer::Context;
 
-/// Maximum number of similar log lines per minute about peers or from dependencies.
+/// Maximum number of similar log lines per minute. Applies to lines that concern peers or come from
+/// dependencies.
 const EXTERNAL_LINES_MAX: u64 = 3;
-/// Maximum number of similar log lines per minute about local events.
+/// Maximum number of similar log lines per minute for events that originate in this node.
 const OWN_LINES_MAX: u64 = 60;
 /// Maximum number of kinds of log lines that are counted separately. All further kinds share one
 /// counter.

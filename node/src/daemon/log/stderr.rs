@@ -80,7 +80,8 @@ impl MakeWriter<'_> for Stderr {
 }
 
 impl LineWriter {
-    /// Appends a line to the log file for `doctor --report`. The reports go to third parties.
+    /// Appends a line to the log file that `doctor --report` includes. Such reports are shared with
+    /// third parties, so `text` must not contain IP addresses.
     fn save(&self, text: &str) {
         let mut recent = self.recent.lock().unwrap_or_else(PoisonError::into_inner);
         if self.priority.is_some() {

@@ -104,8 +104,8 @@ struct Socket {
     node: Node,
     cache: ResponseCache,
     slots: Arc<Semaphore>,
-    /// Limits the number of concurrent long-running requests. The limit is half of all requests, so
-    /// that short ones cannot be starved.
+    /// Permits for long-running requests. They may use only half of all request slots, so they
+    /// cannot starve short requests.
     long_slots: Arc<Semaphore>,
 }
 

@@ -87,7 +87,8 @@ pub(super) fn host(request: &Request) -> &str {
 
 /// Whether the request appears to come through a reverse proxy.
 ///
-/// HTTP/1.0 counts as proxied, because it is nginx's default.
+/// HTTP/1.0 requests count as proxied, because nginx forwards requests with that version by
+/// default.
 fn shows_proxy(request: &Request) -> bool {
     request.version() < Version::HTTP_11
         || request.headers().keys().any(|name| {

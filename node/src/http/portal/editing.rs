@@ -29,8 +29,8 @@ use crate::service::Node;
 
 /// Maximum number of concurrent connections per listener. Further ones wait.
 const CONNECTIONS_MAX: usize = 32;
-/// The `Referrer-Policy` of the editing pages. `no-referrer` would break the same-origin check.
-/// Browsers would then send `Origin: null` in a POST.
+/// The `Referrer-Policy` of the editing pages. With `no-referrer`, browsers would send `Origin:
+/// null` in POST requests and fail the same-origin check.
 const REFERRER_POLICY: &str = "same-origin";
 
 /// Size above which a page counts as large.
@@ -106,7 +106,7 @@ async fn page(State(node): State<Node>, mut request: Request) -> Reply {
     }
 }
 
-/// A response body that keeps its permit until the last byte is sent.
+/// A response body that counts against the limit on large pages until its last byte is sent.
 struct LargePage {
     body: Vec<u8>,
     _permit: SemaphorePermit<'static>,

@@ -15,7 +15,8 @@ use crate::service::Node;
 /// Maximum number of concurrent downloads for web users. This is half of the node's limit, which
 /// leaves capacity for commands such as `adopt`.
 const FETCHES_MAX: usize = 2;
-/// Timeout for each download step. Two steps stay below a typical one-minute proxy timeout.
+/// Timeout for each download step. It is short enough for two steps to fit into a typical
+/// one-minute proxy timeout.
 const FETCH_TIMEOUT: Duration = Duration::from_secs(25);
 /// Maximum total size of the assets downloaded for web users per day. An asset counts with its full
 /// size, even if only one file is requested.
@@ -26,7 +27,8 @@ const DAY: Duration = Duration::from_secs(86_400);
 #[derive(Debug)]
 pub(crate) struct Fetches {
     permits: Semaphore,
-    /// The first request time and the size of each asset, by manifest digest.
+    /// For each recently requested asset, the time of its first request and its size. Keyed by
+    /// manifest digest.
     recent: Mutex<BTreeMap<String, (Instant, u64)>>,
 }
 
@@ -90,7 +92,8 @@ impl Fetches {
             .map_err(|_| ErrorCode::NodeBusy)?
     }
 
-    /// Charges an asset against the daily limit. Returns `false` if it does not fit.
+    /// Counts an asset's size towards the daily download limit. Returns `false` if that would
+    /// exceed the limit.
     fn try_charge(&self, manifest: String, bytes: u64, now: Instant) -> bool {
         let mut recent = self.recent.lock().unwrap_or_else(PoisonError::into_inner);
         recent.retain(|_, (requested_at, _)| now.duration_since(*requested_at) < DAY);

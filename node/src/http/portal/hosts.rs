@@ -12,7 +12,8 @@ use crate::http::reply::{self, Reply};
 pub struct Hosts(Vec<String>);
 
 impl Hosts {
-    /// Creates a list of loopback names plus `allowed`. The names must not have ports.
+    /// Creates an allowlist of host names. It accepts loopback names and those in `allowed`, which
+    /// must not include ports.
     #[must_use]
     pub fn new(allowed: &[String]) -> Self {
         Self(

@@ -18,8 +18,8 @@ struct Mount {
     headers: Vec<(&'static str, HeaderValue)>,
 }
 
-/// Serves `routes` both with and without the prefix `base_path`. Adds default headers and error
-/// pages. Some proxies remove the prefix.
+/// Serves `routes` with default headers and error pages. The `base_path` prefix is optional in
+/// requests, because some proxies strip it.
 pub(super) fn mount(routes: Router, base_path: &str, web: &Web) -> Router {
     let frames = match web.frame_ancestors.as_slice() {
         [] => NO_FRAMES.to_owned(),
@@ -59,9 +59,9 @@ fn is_for_programs(path: &str) -> bool {
     path.starts_with("/api/") || path.starts_with("/dcat/") || path.ends_with(".json") && !is_file
 }
 
-/// Replaces the body of an error response with an HTML page.
+/// Replaces the body of an error response with an HTML page, unless it is already HTML.
 ///
-/// `is_for_programs` keeps an existing machine-readable body. An HTML body is always kept.
+/// If `is_for_programs` is set, any body that has a content type is kept.
 fn explain(reply: &mut Reply, is_for_programs: bool) {
     let media_type = reply.headers().get(header::CONTENT_TYPE);
     let media_type = media_type.and_then(|value| value.to_str().ok());

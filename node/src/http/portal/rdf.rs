@@ -23,8 +23,8 @@ const OWN: &str = "self";
 /// File extension of the URL that serves the cryptographic proof for an entry.
 const PROOF: &str = "proof";
 
-/// Serves the county's catalog of datasets or services as RDF. The file extension selects the
-/// format, or else the `Accept` header does.
+/// Serves the county's catalog of datasets or services as RDF. The format is taken from the file
+/// extension, or from the `Accept` header if there is no extension.
 pub(super) async fn catalogue(
     State(shared): SharedState,
     Path(document): Path<String>,

@@ -31,7 +31,7 @@ pub(crate) struct Give {
     content: PathBuf,
 }
 
-/// Downloads a collection from another process after reading a line from stdin.
+/// Waits for a line on stdin, then downloads a collection from another process.
 #[derive(Args, Debug)]
 pub(crate) struct Take {
     #[arg(long)]

@@ -42,7 +42,9 @@ pub(crate) async fn introduce(
     Ok(requested.load(Ordering::Relaxed))
 }
 
-/// Like [`introduce`], but does not wait. Returns the connection and the counter of requests.
+/// Announces `publishers` to a node without waiting for it to react.
+///
+/// Returns the connection and a counter of the node's identity requests.
 ///
 /// # Errors
 ///

@@ -82,7 +82,8 @@ impl Equivocator {
         }
     }
 
-    /// Announces the newest head of a peer's branch, unless it was already announced.
+    /// Announces the newest head of the branch assigned to peer `to`, unless that peer has already
+    /// been told about it.
     fn announce(&mut self, to: NodeId) -> Option<Action> {
         let branch = &self.branches[self.half(to)];
         let bytes = branch.last()?.head.bytes().to_vec();

@@ -27,13 +27,13 @@ pub(crate) struct SybilPlan {
     pub(crate) identities: usize,
     /// Number of fake municipalities. They all claim to belong to the first county in `quorum`.
     pub(crate) municipalities: usize,
-    /// The federal state of the first attack, and the number of keys stolen there.
+    /// The federal state in which the first attack steals keys, and the number of keys stolen.
     pub(crate) one_land: (String, usize),
     /// The counties whose keys are stolen in the second attack.
     pub(crate) quorum: Vec<String>,
 }
 
-/// Settings for a simulation of several years. Rates are per thousand counties and year.
+/// Settings for a simulation of several years. Rates are in events per year per thousand counties.
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct DecadePlan {
@@ -48,15 +48,15 @@ pub(crate) struct DecadePlan {
     pub(crate) restores: u64,
     /// Rate at which signing keys are stolen.
     pub(crate) thefts: u64,
-    /// Maximum number of incidents of each kind per period. The kinds are mergers, lost root keys,
-    /// restores and thefts. Incidents are expensive to simulate, because each one makes all nodes
-    /// reconcile.
+    /// Maximum number of mergers, lost root keys, restores and thefts per period, counted
+    /// separately. Each of these incidents makes all nodes reconcile, which is expensive to
+    /// simulate.
     pub(crate) incidents_max: usize,
     /// Rate at which counties publish a new file.
     pub(crate) publications: u64,
-    /// Rate at which counties ask for a recommended extra vouch.
+    /// Rate at which counties with fewer vouches than recommended ask for another one.
     pub(crate) follow_advice: u64,
-    /// Number of other counties' files that fit in one GiB of offered disk space. Each county
-    /// offers 1 to 4 GiB.
+    /// Number of files that a county can store for others per GiB of disk space. Each county offers
+    /// 1 to 4 GiB.
     pub(crate) files_per_gib: u64,
 }

@@ -170,7 +170,8 @@ impl World {
         self.submit(author, vouches::put(&self.cast, subject));
     }
 
-    /// Checks that all counties of a growing network have become members everywhere.
+    /// Checks that all nodes agree on the membership and that it includes every honest county. Does
+    /// nothing without a vouch schedule.
     pub(super) fn check_admission(&mut self) -> Result<(), Violation> {
         if self.vouch_schedule.is_none() {
             return Ok(());

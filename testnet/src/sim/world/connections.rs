@@ -227,8 +227,8 @@ impl World {
         }
     }
 
-    /// Returns the neighbour of `node` that uses `peer_id`. A clone shares its original's peer ID,
-    /// so the result may be either of them.
+    /// Returns the neighbour of `node` that uses `peer_id`. This may be a cloned node, since a
+    /// clone has the same peer ID as the original.
     pub(super) fn process_of(&self, node: NodeId, peer_id: NodeId) -> Option<NodeId> {
         let connections = &self.node(node).connections;
         let copies = self.cast.copies().map(|(copy, _)| copy);

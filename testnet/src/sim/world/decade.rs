@@ -99,8 +99,8 @@ impl Decade<'_> {
         self.clean_up()
     }
 
-    /// Picks the `nodes` that an event affects in one period. `rate` is per thousand nodes and
-    /// year.
+    /// Randomly picks the `nodes` that an event affects in one period. `rate` is in events per
+    /// thousand nodes per year.
     fn draw(&mut self, rate: u64, nodes: &[NodeId]) -> Vec<NodeId> {
         let (rng, scale) = (&mut self.operators.rng, 1_000 * self.plan.periods_per_year);
         let count = (nodes.len() as u64 * rate + rng.below(scale)) / scale;

@@ -13,8 +13,7 @@ use crate::sim::cast::NodeId;
 use crate::sim::clock::moment;
 use crate::sim::store::Holding;
 
-/// The files of all published entries. A file maps to `true` if all of its publishers have long
-/// been inactive.
+/// Maps each published file to whether all of its publishers have been inactive for a long time.
 type Live = BTreeMap<Digest, bool>;
 
 impl World {
@@ -71,7 +70,8 @@ impl World {
         })
     }
 
-    /// Deletes unused files and makes the responsible nodes fetch the missing ones.
+    /// Deletes the files that are no longer published, and makes the nodes responsible for each
+    /// published file fetch it.
     pub(super) fn keep_files(&mut self, observer: NodeId, files_per_gib: u64) {
         let (assets, candidates) = (self.live_files(observer), self.candidates(observer));
         let mut live = Live::new();

@@ -120,7 +120,7 @@ impl World {
         }
     }
 
-    /// Starts a new node's grace period when it meets an honest, up-to-date peer.
+    /// Gives a new node a deadline for catching up, if `peer` is honest and up to date.
     pub(super) fn record_contact(&mut self, node: NodeId, peer: NodeId) {
         let peer = self.node(peer);
         if !self.node(node).is_informed && peer.is_informed && !peer.is_suspect {

@@ -190,8 +190,8 @@ impl<'a> Operators<'a> {
         Ok(is_secured)
     }
 
-    /// Publishes extra vouches so that no county loses its membership under `changed`. Returns
-    /// whether that succeeded.
+    /// Publishes extra vouches for the counties that would lose their membership in the register
+    /// `changed`. Returns `true` on success.
     pub(super) fn prevent_lapses(
         &mut self,
         node: NodeId,
@@ -274,8 +274,8 @@ impl<'a> Operators<'a> {
         SignedCatalog::sign(signer, before, draft).map_err(|it| self.impossible(publisher, it))
     }
 
-    /// Forges `changes` with the key of `victim`, and stores the result on the node `via`. Returns
-    /// the victim's real catalog.
+    /// Signs a forged catalog version with the key of `victim`, and stores it on the node `via`.
+    /// Returns the victim's real catalog.
     pub(super) fn forge(
         &mut self,
         victim: NodeId,

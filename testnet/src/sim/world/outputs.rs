@@ -144,7 +144,8 @@ impl World {
         )
     }
 
-    /// Returns the bytes needed to pad a delta's entries to their simulated size.
+    /// Returns the number of padding bytes needed to bring a delta's entries up to their simulated
+    /// size.
     pub(super) fn padding(&self, delta: &SmallDelta) -> u64 {
         delta
             .entries()

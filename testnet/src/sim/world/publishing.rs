@@ -21,7 +21,7 @@ use crate::sim::signed_catalog::{Draft, SignedCatalog};
 const WAIT: Micros = SECOND;
 /// First ID for publications that are not in the scenario file.
 const ADDITIONAL: u64 = 1 << 32;
-/// Reserved ID for publishing a node's queued changes.
+/// ID reserved for the publication that contains a node's queued changes.
 const DRAFTED: u64 = u64::MAX - 1;
 
 impl World {

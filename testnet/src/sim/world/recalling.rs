@@ -12,7 +12,8 @@ use crate::sim::recall::Recall;
 
 /// Reserved publication ID that identifies the scenario's recall.
 pub(super) const RECALL: u64 = u64::MAX;
-/// Margin, in seconds, that makes sure an offline adopter misses the recall.
+/// Safety margin, in seconds, added to both ends of an adopter's downtime so that it misses the
+/// recall.
 const LATE_S: u64 = 20;
 /// A downtime longer than any run.
 const FOREVER: Micros = 1_000_000 * SECOND;
@@ -66,7 +67,7 @@ impl World {
         self.publish(node, RECALL, false);
     }
 
-    /// Makes `node` follow the publisher of the recalled entry, if it uses that entry.
+    /// If `node` has adopted the recalled entry, makes it follow the entry's publisher.
     pub(super) fn follow_publisher(&mut self, node: NodeId) {
         let Some(recall) = self
             .recall
@@ -91,7 +92,8 @@ impl World {
         self.feed(node, Input::Unannounced);
     }
 
-    /// Records that `from` has contacted `to`, if `to` is an honest node that has the recall.
+    /// Records a query from node `from`, provided that the queried node `to` is honest and has the
+    /// recall.
     pub(super) fn record_query(&mut self, from: NodeId, to: NodeId) {
         let now = self.now;
         let Some((publisher, signed)) = self

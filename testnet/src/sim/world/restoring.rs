@@ -38,8 +38,8 @@ impl World {
         self.plan(self.now + 2 * SECOND, Event::StopForRestore { node, away });
     }
 
-    /// Stops a node once its catalog has been replicated. It will restart from a snapshot, which
-    /// would lose any unreplicated change.
+    /// Stops a node so that it can restart from a snapshot. Waits until its catalog has been
+    /// replicated, because the restore would lose any unreplicated change.
     pub(super) fn stop_for_restore(&mut self, node: NodeId, away: Micros) {
         if !self.node(node).is_up() || !self.is_replicated(node) {
             return self.plan(self.now + SECOND, Event::StopForRestore { node, away });

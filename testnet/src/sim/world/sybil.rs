@@ -78,7 +78,8 @@ impl Attack<'_> {
             .collect()
     }
 
-    /// Returns the vouches for fake identities that a thief publishes as `victim`.
+    /// Returns the vouches for fake identities that an attacker signs with the stolen key of
+    /// `victim`.
     fn false_vouches(&self, victim: NodeId, genuine: &[Change], count: usize) -> Vec<Change> {
         let mut own = self.municipalities.clone();
         own.retain(|it| self.cast.ags(*it).map(|ags| ags.county()) == self.cast.ags(victim));

@@ -94,7 +94,8 @@ pub(super) fn rejection(file: &str, slug: &str, args: &[(&str, &str)]) -> Proble
     Problem::error(file, slug, args.collect())
 }
 
-/// Converts the last problem in `left_out` into an error. Uses `fallback` if there is none.
+/// Returns the error for a missing required field. This is the problem with the most recently
+/// dropped field, or `fallback` if `left_out` is empty.
 fn missing_field_error(mut left_out: Vec<Problem>, fallback: Problem) -> Box<Problem> {
     Box::new(Problem {
         level: ProblemLevel::Error,

@@ -31,11 +31,11 @@ const TAR_HEADERS_MAX: u64 = 64 * 1024;
 const ZIP_DIRECTORY_MAX: u64 = 16 * MIB;
 const TAR_BLOCK: u64 = 512;
 
-/// A file presumed to be a publiccode.yml.
+/// A file in the collection that is assumed to be a publiccode.yml.
 pub(super) struct Member {
     /// Path within the collection.
     pub(super) path: String,
-    /// The file's contents, truncated to one byte over the size limit.
+    /// The file's contents. An oversized file is truncated to the size limit plus one byte.
     pub(super) bytes: Vec<u8>,
 }
 
@@ -214,8 +214,8 @@ impl Collection {
         Ok(())
     }
 
-    /// Returns the collected files, sorted by path. Drops the unrelated YAML files of source
-    /// checkouts.
+    /// Returns the collected files, sorted by path. In source checkouts, YAML files that are not
+    /// publiccode files are dropped.
     fn finish(mut self) -> Vec<Member> {
         let checkout_of = |member: &Member| {
             let folder = member.path.rsplit_once('.')?.0.strip_suffix("publiccode")?;

@@ -21,7 +21,7 @@ use kreisnetz_home::{
 };
 use kreisnetz_replica::derived::Repository;
 
-/// Name of the file that stores the drafts as they were generated.
+/// Name of the file that records the originally generated content of each draft.
 const GENERATED_FILE: &str = "mirrored.json";
 const GENERATED_BYTES_MAX: u64 = 8 * CATALOG_BYTES_MAX;
 /// Name of the file that lists the erased mirror entries. Each line has a repository digest and a
@@ -30,7 +30,7 @@ pub(super) const ERASED_FILE: &str = "mirrored-erased.txt";
 /// Maximum slug length before a numeric suffix is appended.
 const STEM_MAX: usize = 56;
 
-/// A draft as the last import generated it. It is used to detect manual edits.
+/// The draft that the last import generated, kept to detect manual edits.
 #[derive(Deserialize, Serialize)]
 pub(super) struct Generated {
     pub(super) file: String,
@@ -179,10 +179,10 @@ pub(super) fn read_erased(folder: &Path) -> Result<BTreeMap<String, String>, Fai
         .collect())
 }
 
-/// Records that the entries `slugs` were erased, so that later imports skip them.
+/// Marks the entries `slugs` as erased, so that later imports skip them. Also deletes the copies of
+/// their drafts that the last import saved.
 ///
-/// Call this before deleting their drafts. It also deletes the copy of each draft that the last
-/// import saved.
+/// Must be called before the drafts themselves are deleted.
 pub(crate) fn record_erased(folder: &Path, slugs: &BTreeSet<Slug>) -> Result<(), Failure> {
     let repository_of = |slug: &Slug| {
         let text = folder::read_draft(&folder.join(format!("{slug}.toml"))).ok()?;

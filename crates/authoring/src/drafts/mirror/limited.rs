@@ -3,7 +3,7 @@
 use std::cell::Cell;
 use std::io::{self, Read, Seek, SeekFrom};
 
-/// Budget of bytes that may be read.
+/// Limits the number of bytes that may be read.
 #[derive(Default)]
 pub(super) struct ReadBudget {
     read: Cell<u64>,

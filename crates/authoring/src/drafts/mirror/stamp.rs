@@ -33,7 +33,7 @@ impl Stamp {
         is_same_source(&self.source, &other.source)
     }
 
-    /// Adds this stamp to `draft` and returns the resulting text.
+    /// Sets the `mirror` field of `draft` and returns the draft as TOML.
     pub(super) fn apply_to(&self, mut draft: DocumentMut) -> String {
         let mut field = InlineTable::new();
         field.insert("source", self.source.as_str().into());

@@ -16,7 +16,8 @@ enum Word {
     Service,
     /// A word such as "licence".
     Licence,
-    /// A word for something countable. Its column may contain quantities instead of prices.
+    /// A word for countable things, such as "licences". A column with this word in its heading may
+    /// contain quantities instead of prices.
     Count,
     /// A word such as "purchase", which implies a one-off payment.
     Purchase,
@@ -24,7 +25,7 @@ enum Word {
     Periodic(u64),
     /// A noun such as "month". The value is the number of payments per year.
     Period(u64),
-    /// The unit that is charged for, such as "per user".
+    /// A pricing unit, such as "per user".
     Basis(&'static str),
     Per,
     And,

@@ -16,12 +16,12 @@ use super::values;
 const TITLE_ROWS_MAX: usize = 30;
 /// Maximum number of columns that are examined.
 const COLUMNS_MAX: usize = 200;
-/// Maximum length of a heading in characters. A heading can become the label of a cost, so it has
-/// the same limit.
+/// Maximum length of a heading in characters. Matches the limit for cost labels, since a heading
+/// can be used as one.
 const HEADING_CHARS_MAX: usize = 80;
 /// Number of rows sampled to guess what a column contains.
 const SAMPLE_ROWS: usize = 100;
-/// Heading fragments that rule out a column of product URLs.
+/// A column whose heading contains one of these fragments is assumed not to hold product URLs.
 const NOT_PRODUCT_PAGES: &str = "zugang zugriff login anmeld admin server host instan install \
     portal aufruf start ticket support wiki doku docu handbuch ablage vertrag contract download \
     access endpoint api schnittstelle test bemerkung anmerkung notiz kommentar note comment remark";
@@ -29,7 +29,8 @@ const NOT_PRODUCT_PAGES: &str = "zugang zugriff login anmeld admin server host i
 /// A parsed `--map` argument, which assigns a column to a field.
 pub(super) struct Mapping {
     pub(super) argument: String,
-    /// The (heading, field) pairs that the argument could mean. A `None` field ignores the column.
+    /// The possible interpretations of the argument, as (heading, field) pairs. A `None` field
+    /// means that the column is ignored.
     readings: Vec<(String, Option<Field>)>,
 }
 
@@ -57,7 +58,8 @@ impl Mapping {
         }
     }
 
-    /// Returns the position of the mapped column, and its field.
+    /// Finds the column that this mapping names. Returns its position and the field that it is
+    /// mapped to, if any.
     pub(super) fn find(&self, columns: &[Column]) -> Option<(usize, Option<Field>)> {
         self.readings.iter().find_map(|(heading, field)| {
             let heading = slugify(heading);
@@ -77,7 +79,8 @@ pub(super) struct Column {
 }
 
 impl Column {
-    /// Guesses which fields this column may contain. Lower ranks are more likely.
+    /// Guesses which fields this column may contain. Returns `(rank, field)` pairs, where a lower
+    /// rank is more likely.
     fn recognise(&self, sheet: &Sheet, row: u32) -> Vec<(usize, Field)> {
         let by_heading = candidates(&self.heading);
         if !by_heading.is_empty() {

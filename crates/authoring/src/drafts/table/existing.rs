@@ -100,7 +100,7 @@ impl Identity {
 impl Pairing {
     /// Matches each row to an existing draft by product name, URL and vendor.
     ///
-    /// A partial match is enough for a draft that came from the same table.
+    /// If a draft was imported from the same table, only some of these need to match.
     pub(super) fn new(file: &str, rows: &[Row], existing: &[Existing]) -> Self {
         let identity = |name, product| Identity {
             name,

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 /// Maximum number of non-empty cells in a file. The node parses uploaded tables, so they must fit
 /// into its memory.
 const CELLS_MAX: usize = 150_000;
-/// Memory overhead of a row, measured in cells.
+/// Number of cells that each row adds to the cell count, to account for its memory overhead.
 const CELLS_PER_ROW: usize = 8;
 /// Maximum total size of the text in all cells. Repeated cells and shared strings count each time.
 const TEXT_BYTES_MAX: usize = 8 * 1024 * 1024;
@@ -40,8 +40,10 @@ impl Cell {
         }
     }
 
-    /// Creates a cell from a number and its unit, rounded to two decimal places. Three decimal
-    /// places would later be mistaken for a thousands group.
+    /// Creates a cell from a number and its unit.
+    ///
+    /// The number is rounded to two decimal places, because a dot followed by three digits would be
+    /// parsed as a thousands separator.
     pub(super) fn from_number(number: f64, unit: &str) -> Self {
         let number = number * if unit.contains('%') { 100.0 } else { 1.0 };
         let number = format!("{number:.2}");
@@ -132,7 +134,8 @@ impl Sheet {
         self.rows.get_mut(&row)?.cells.get_mut(&column)
     }
 
-    /// Merges the cells from `first` to `last`. Each non-empty row gets the first cell's value.
+    /// Merges the cells from `first` to `last`. The first cell's value is copied to each non-empty
+    /// row in the range.
     pub(super) fn merge(
         &mut self,
         first: (u32, u32),

@@ -19,7 +19,8 @@ const SECRET_WORDS: &str =
 /// Ambiguous word fragments that may mark content as confidential.
 const INTERNAL_WORDS: &str = "intern privat nichtoeffentlich";
 const NEGATIONS: &str = "nicht not kein keine non";
-/// Words to ignore in headings such as "publish (yes/no)".
+/// Words to ignore in the heading of a column that marks rows for publication, such as "publish
+/// (yes/no)".
 const CLEARANCE_FILLERS: &str = "ja nein j n yes no y x vs nur only zur zum fuer den im for do darf \
     werden freigabe freigegeben erlaubt ok kreisnetz eintrag zeile";
 /// Words that do not change the meaning of a heading.
@@ -180,7 +181,8 @@ fn parts(slug: &str) -> Option<Vec<&'static str>> {
     Some(all)
 }
 
-/// Returns the fields that fit all words of a heading. Lower ranks are more likely.
+/// Returns the fields that match all words of a heading, each with a rank. A lower rank means a
+/// better match.
 fn by_parts(parts: &[&str]) -> Vec<(usize, Field)> {
     let modified = |part: &str| MODIFIERS.iter().find(|(words, _)| has(words, part));
     let rank = |field: Field| {

@@ -296,8 +296,8 @@ impl<'a> RowReader<'a> {
         Ok(())
     }
 
-    /// Reads the URL for `field`, and rejects internal URLs. `is_own` allows the county's own
-    /// domain.
+    /// Reads the URL in `field`, rejecting internal URLs. The county's own domain counts as
+    /// internal unless `is_own` is set.
     fn url(&mut self, field: Field, is_own: bool) -> Option<String> {
         let (column, text) = self.text(field)?;
         let text = self.cell(column)?.link.as_deref().unwrap_or(&text);
@@ -492,7 +492,8 @@ impl<'a> RowReader<'a> {
         self.is_public(column, &text).then_some(text)
     }
 
-    /// Whether `text` is safe to publish. Personal data or a version number adds a warning.
+    /// Whether `text` is safe to publish. If it contains personal data or a version number, records
+    /// a warning and returns `false`.
     fn is_public(&mut self, column: &Column, text: &str) -> bool {
         let personal = privacy::personal_data(text).map(|found| ("table_personal", found));
         let version = privacy::stated_version(text, &self.row.product.name);

@@ -67,9 +67,10 @@ impl Stamp {
         )
     }
 
-    /// Reconstructs the previously imported draft, as the base for merging `incoming` into `local`.
+    /// Reconstructs the previously imported draft, which is the base for a three-way merge of
+    /// `incoming` into `local`.
     ///
-    /// A field that changed in both drafts gets a placeholder value.
+    /// If both drafts changed a field, its old value is unknown and a placeholder is used.
     pub(super) fn base(&self, local: &str, incoming: &str) -> Result<String, Failure> {
         let side = |text: &str| {
             let values: toml::Table = text.parse().map_err(Failure::internal)?;

@@ -34,7 +34,7 @@ enum Stored {
     Drafts,
 }
 
-/// Returns the sorted candidates for the last argument of `process`.
+/// Returns the sorted shell completions for the last command-line argument.
 pub(super) fn find(process: &mut Process<'_>) -> Vec<String> {
     // bash passes `--flag=value` as three words.
     let mut words: Vec<String> = process.args.iter().skip(1).cloned().collect();

@@ -19,7 +19,7 @@ use crate::session::Session;
 
 /// Maximum number of items in each list of the report.
 const LISTED_MAX: usize = 30;
-/// Maximum number of times that one problem is described in full for a column.
+/// Maximum number of occurrences of the same problem in one column that are reported in full.
 const REPEATED_MAX: usize = 3;
 
 pub(super) async fn run(

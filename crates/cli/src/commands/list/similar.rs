@@ -79,7 +79,7 @@ async fn split_county(backend: &Backend, text: &str) -> (String, String) {
     ("self".to_owned(), words.join(" "))
 }
 
-/// Returns a message if similar counties exist but nothing was found.
+/// Returns the "no results" message if the search was empty even though there are similar counties.
 fn no_hits(data: &SearchData, language: Language) -> Option<String> {
     let has_peers = data.like.as_ref().is_some_and(|it| !it.peers.is_empty());
     let words = search::shell_safe(&data.query);

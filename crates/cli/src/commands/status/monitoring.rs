@@ -37,8 +37,8 @@ impl State {
         status.map_or_else(state_without_status, |data| service_state(data.state))
     }
 
-    /// Returns a sort key for the state. Unknown is less severe than critical. Checkmk uses the
-    /// same order.
+    /// Returns a sort key that orders states by severity. As in Checkmk, `Unknown` ranks below
+    /// `Critical`.
     pub(super) const fn severity(self) -> u8 {
         match self {
             Self::Ok => 0,

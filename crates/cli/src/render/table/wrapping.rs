@@ -12,7 +12,8 @@ const READABLE_WIDTH_MIN: usize = 16;
 const LINES_MAX: usize = 12;
 
 impl Table<'_> {
-    /// Renders the table with wrapped cells. A narrow terminal gets one block per column.
+    /// Renders the table with wrapped cells. If the terminal is too narrow, the columns are printed
+    /// one below the other.
     pub(crate) fn render_wrapped(&self) -> String {
         if self.screen.layout() != Layout::Terminal || self.rows.is_empty() {
             return self.render();

@@ -34,8 +34,9 @@ impl ClockComparison {
         Self { own, others }
     }
 
-    /// Returns the time according to other members. Falls back to the local time, but no earlier
-    /// than 2026.
+    /// Returns the time according to other members.
+    ///
+    /// If that is unknown, returns the local time, clamped to 2026 or later.
     #[must_use]
     pub const fn others(self) -> Timestamp {
         self.others

@@ -28,7 +28,8 @@ pub enum OrganisationMatch {
     Mismatch,
 }
 
-/// Imports the known scopes and maps them to topics, preserving their order.
+/// Imports the `scope` list of a `publiccode.yml` file and derives the draft's topics from it, in
+/// the same order.
 pub(crate) fn scopes(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) {
     for key in reader.section(entry) {
         match key.name {
@@ -60,7 +61,8 @@ fn topic(reader: &mut Reader<'_>, scope: &Entry<'_>, raw: &str) -> Option<String
     topic.map(str::to_owned)
 }
 
-/// Compares `organisation.uri`, or the older `organizationUri`, with the publisher.
+/// Checks whether the file's `organisation.uri` identifies the publisher. Falls back to the legacy
+/// key `organizationUri`.
 pub(crate) fn organisation(
     reader: &mut Reader<'_>,
     section: Option<&Entry<'_>>,

@@ -17,7 +17,7 @@ const BASED_ON_MAX: usize = 4;
 /// Whether the software is an original, a fork or a variant.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Lineage {
-    /// The file's `url` or its origin is unknown.
+    /// The file has no `url`, or the repository it came from is unknown.
     Unknown,
     /// The file came from the repository in its `url`.
     Original,

@@ -62,7 +62,7 @@ pub(crate) fn software_type(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Optio
     form
 }
 
-/// Imports the languages that the software itself supports.
+/// Imports the `localisation` section, which lists the languages that the software supports.
 pub(crate) fn localisation(reader: &mut Reader<'_>, software: &mut Software, entry: &Entry<'_>) {
     for key in reader.section(entry) {
         match key.name {

@@ -3,7 +3,7 @@
 use super::super::finding::slug;
 use super::super::reader::{Entry, Reader, is_placeholder};
 
-/// Reports and returns the number of listed users.
+/// Counts the users listed in `usedBy`, and records the count as a finding.
 pub(crate) fn used_by(reader: &mut Reader<'_>, entry: &Entry<'_>) -> usize {
     count_items(reader, entry, slug::USED_BY)
 }

@@ -49,7 +49,8 @@ pub(super) enum Place {
         /// The last path segment, if the URL points to a folder inside the repository.
         folder: Option<String>,
     },
-    /// The website of a maker or a product. `label` is the domain without its ending.
+    /// The website of a maker or a product. `label` is the main part of the domain, such as
+    /// `example` in `www.example.org`.
     Site { label: String, page: Option<String> },
     /// A page in a software directory. Does not identify the maker.
     Listing(String),

@@ -56,7 +56,8 @@ pub(in crate::derived) fn recall_keys(title: &str, urls: &[&str]) -> Vec<u64> {
 pub(super) enum Clue {
     /// The hash of a vendor, a domain or the owner of a repository.
     Maker(u64),
-    /// A web page other than a front page, as the hash of its URL and its last path segment.
+    /// A web page other than a site's front page. Holds a hash that identifies the page, and the
+    /// words of its last path segment.
     Page(u64, Phrase),
     /// Another name, such as an acronym.
     Alias(Phrase),
@@ -65,10 +66,11 @@ pub(super) enum Clue {
 /// The hashes and other details that identify an entry's product.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub(super) struct Keys {
-    /// Product hashes derived from the entry's URLs and vendor, most reliable first.
+    /// Hashes that identify the product, most reliable first. They are derived from the URLs and
+    /// vendor stated in the entry.
     pub(super) stated: Vec<u64>,
-    /// Product hashes guessed from a shortened name, without words such as "Pro". They are used
-    /// only for suggestions and recalls.
+    /// Product hashes guessed by dropping words such as "Pro" from the name. Used only for
+    /// suggestions and recalls.
     pub(super) guessed: Vec<u64>,
     pub(super) has_address: bool,
     /// Whether the product was identified by a repository URL.
@@ -77,7 +79,8 @@ pub(super) struct Keys {
     pub(super) phrase: Phrase,
     /// Hash of the product's name without its maker and version.
     pub(super) name: u64,
-    /// Hash of the first URL. `None` if that URL is a front page.
+    /// Hash of the product's first URL. `None` if there is no URL or it points to a site's front
+    /// page.
     pub(super) page: Option<u64>,
     pub(super) clues: Vec<Clue>,
     /// Whether the product's name has no version or remark attached.
@@ -178,7 +181,8 @@ impl Keys {
         keys
     }
 
-    /// Adds a product hash for each of `makers`. `own` is the product's `name` without the vendor.
+    /// Adds the hashes that identify the product under each of `makers`. `name` is the full product
+    /// name, and `own` is that name without the vendor.
     fn add_makers(&mut self, makers: &[Maker], name: &[String], own: &[String]) {
         for maker in makers {
             let is_called = maker.is_called(&name.concat());
@@ -216,7 +220,7 @@ fn split(slug: &str) -> Vec<String> {
     slug.split('-').map(str::to_owned).collect()
 }
 
-/// An entry's description of its product, mostly as hashes.
+/// What an entry says about its product. Most values are stored as hashes.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(in crate::derived) struct Claim {
     pub(super) role: SolutionRole,
@@ -244,8 +248,8 @@ pub(super) struct Wording {
     pub(super) details: u64,
     /// Whether the name or the vendor has additions such as a version or a remark.
     pub(super) has_extras: bool,
-    /// Combined length of the name and the vendor. The shorter wording wins a tie, so that nobody
-    /// can slip in extra words.
+    /// Combined length of the name and the vendor. Ties go to the shorter wording, so that a
+    /// publisher cannot add words to the displayed text.
     pub(super) length: usize,
     /// An arbitrary number that breaks ties. A publisher can change it only by renaming the
     /// product.

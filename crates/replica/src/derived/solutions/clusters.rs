@@ -19,7 +19,8 @@ use super::support::{Counties, QUORUM, Sets, Witness};
 
 /// Maximum number of groups that are compared per shared term.
 const CANDIDATES_MAX: usize = 6;
-/// Maximum number of single-county groups that are compared, per county.
+/// Maximum number of groups to compare per county, counting only groups that no other county is
+/// part of.
 const LONE_GROUPS_MAX: usize = 1_000;
 
 /// An entry's product hashes and its publisher's county. The county is `None` for a partner

@@ -6,7 +6,7 @@ use super::claim::{Clue, Keys};
 use super::likeness::Phrase;
 use super::support::{Counties, QUORUM, Witness};
 
-/// Maximum number of identifying details kept per group.
+/// Maximum number of clues to a product's identity (vendor, web page or alias) per group.
 const CLUES_MAX: usize = 16;
 
 pub(super) struct Entry<'a> {
@@ -15,7 +15,7 @@ pub(super) struct Entry<'a> {
     pub(super) county: Option<usize>,
 }
 
-/// A reason to merge two groups of entries, from strongest to weakest.
+/// A reason to merge two groups of entries. The variants are ordered from strongest to weakest.
 #[derive(Clone, Copy, Eq, Ord, PartialEq, PartialOrd)]
 pub(super) enum Fit {
     /// The names are equal, or one is an alias of the other.
@@ -36,12 +36,13 @@ pub(super) struct Group<'a> {
     pub(super) id: Option<u64>,
     /// The product name that most counties in the group use.
     pub(super) name: &'a Phrase,
-    /// The product's name, hashed like the name of a maker.
+    /// Hash of the product name, for comparing it with the hashed names of makers.
     as_maker: u64,
     has_address: bool,
     pub(super) has_repository: bool,
     clues: Vec<(&'a Clue, Witness)>,
-    /// The trusted details about the product. No single member can have made them up.
+    /// The trusted clues. If the group spans several counties, a clue must be stated by at least
+    /// two of them or by every entry, so that no single member can make it up.
     facts: Vec<&'a Clue>,
 }
 
@@ -92,7 +93,7 @@ impl<'a> Group<'a> {
         self.facts.iter().copied()
     }
 
-    /// Returns the hashes by which similar groups are found.
+    /// Returns the hashes used as lookup keys for finding similar groups.
     pub(super) fn terms(&self) -> Vec<u64> {
         let aliases = self.clues.iter().filter_map(|(clue, _)| match clue {
             Clue::Alias(alias) => Some(alias.text()),
@@ -118,7 +119,8 @@ impl<'a> Group<'a> {
         terms
     }
 
-    /// Returns the best source of an accepted detail that both groups share.
+    /// Looks for clues that both groups have and that pass `accept`. Returns the most reliable
+    /// source of any such clue.
     fn shares(&self, other: &Self, accept: impl Fn(&Clue) -> bool) -> Option<Witness> {
         let own = self.clues.iter().filter(|it| accept(it.0));
         let both = own.filter_map(|(clue, witness)| {
@@ -132,14 +134,17 @@ impl<'a> Group<'a> {
         both.max()
     }
 
-    /// Returns the words that this group's name adds to the name of `other`, as a bit set. Returns
-    /// `None` unless the name of `other` is part of this name or names this group's maker.
+    /// Returns the bit set of the words that this group's name has in addition to the name of
+    /// `other`.
+    ///
+    /// Returns `None` if this name does not contain the other one. As an exception, all words count
+    /// if the other name is that of this group's maker.
     pub(super) fn added_to(&self, other: &Self) -> Option<u8> {
         let is_maker = || self.facts().any(|it| *it == Clue::Maker(other.as_maker));
         (self.name.added_to(other.name)).or_else(|| is_maker().then(|| self.name.all()))
     }
 
-    /// Returns who stated that the name of `other` is an alias of this group.
+    /// If this group has the name of `other` as an alias, returns the source of that claim.
     fn alias_for(&self, other: &Self) -> Option<Witness> {
         let is_name =
             |clue: &Clue| matches!(clue, Clue::Alias(it) if it.text() == other.name.text());
@@ -152,7 +157,7 @@ impl<'a> Group<'a> {
         !is_number && self.name.shared_with(page) & !self.name.shared_with(other.name) != 0
     }
 
-    /// Returns the sources of the web pages that distinguish this product from `other`.
+    /// Returns the source of each web page that is named after this product and not after `other`.
     pub(super) fn own_pages(&self, other: &Self) -> impl Iterator<Item = Witness> {
         let pages = self.clues.iter().filter(|(clue, _)| {
             matches!(clue, Clue::Page(_, page) if self.owns(page, other))
@@ -171,7 +176,8 @@ impl<'a> Group<'a> {
         makers.any(|own| other.facts().any(|it| it == own))
     }
 
-    /// Returns who stated that both groups have equivalent names, if anyone did.
+    /// Checks whether the two groups have equivalent names. If so, returns the source of the
+    /// evidence.
     fn same_name(&self, other: &Self) -> Option<Witness> {
         if self.name.text() != other.name.text() {
             let witness = self.alias_for(other).max(other.alias_for(self));
@@ -190,8 +196,8 @@ impl<'a> Group<'a> {
         maker.max(is_brand.then_some(Witness::Quorum))
     }
 
-    /// Returns how many counties `other` needs in order to absorb this group. `own` is the number
-    /// of counties on this group's side.
+    /// Returns how many counties must use `other` for this group to be merged into it. `own` is the
+    /// number of counties that use this group. Both counts include the groups merged so far.
     pub(super) fn support_needed(&self, other: &Self, fit: Fit, own: u32) -> u32 {
         let is_generic = |added| other.name.are_generic(added);
         match fit {

@@ -5,7 +5,7 @@ use super::names::{CONJUNCTIONS, is_generic};
 
 /// Maximum number of words of a name that are compared.
 const WORDS_MAX: usize = 8;
-/// Word endings that are compared as separate words, such as "verwaltung".
+/// Suffixes that are split off a word and compared separately.
 const ENDINGS: &str = "verwaltung management manager server portal online";
 
 /// A product name or the last segment of a URL, split into words for comparison.
@@ -15,7 +15,7 @@ pub(super) struct Phrase {
     text: Box<str>,
     /// The offset in `text` at which each word ends. Unused slots are zero.
     ends: [u8; WORDS_MAX],
-    /// Bit set of the generic words, such as "Pro".
+    /// Bit mask that marks which words are generic, such as "Pro".
     generic: u8,
 }
 
@@ -48,7 +48,7 @@ impl Phrase {
         })
     }
 
-    /// Returns the bit set of all words in the phrase.
+    /// Returns a bit mask with one bit set for each word of the phrase.
     pub(super) fn all(&self) -> u8 {
         (self.ends.iter()).fold(0, |all, end| if *end > 0 { all << 1 | 1 } else { all })
     }
@@ -72,7 +72,7 @@ impl Phrase {
         shared
     }
 
-    /// Returns the bit set of the words that this phrase has in addition to `other`.
+    /// Returns the words of this phrase that are not in `other`, as a bit set.
     ///
     /// Returns `None` if this phrase does not contain `other`.
     pub(super) fn added_to(&self, other: &Self) -> Option<u8> {

@@ -23,7 +23,7 @@ const MAKER_SUFFIXES: [&str; 7] = [
     "gmbh",
     "group",
 ];
-/// First words of institution names that are usually abbreviated.
+/// Words that start an institution's name. Long names of this kind are reduced to their initials.
 const INSTITUTIONS: &str = "anstalt gesellschaft institut zentrum bundesamt landesamt";
 /// Placeholders that people enter instead of a vendor, such as "unknown". They are written without
 /// spaces or punctuation.
@@ -111,7 +111,7 @@ fn split_remarks(text: &str) -> (String, String) {
 /// The normalised name of a product's maker.
 #[derive(Debug)]
 pub(super) struct Maker {
-    /// The significant words, concatenated.
+    /// The significant words of the name, concatenated.
     pub(super) id: String,
     /// All words, concatenated.
     full: String,
@@ -188,13 +188,13 @@ impl Maker {
         }
     }
 
-    /// Whether `name` is the name of the maker itself.
+    /// Whether `name` is this maker's ID or full name.
     pub(super) fn is_called(&self, name: &str) -> bool {
         name == self.id || name == self.full
     }
 
     /// Returns the maker's short names, such as `prosoz` for "PROSOZ Herten". A county's name is
-    /// not shortened, because a city may have the same name.
+    /// not reduced to a single word, because that word may also be the name of a city.
     pub(super) fn short_names(&self) -> impl Iterator<Item = &str> {
         let has_some = self.significant.len() > 1 && !self.id.starts_with("kreis");
         let ends = [self.significant.first(), self.significant.last()];
@@ -351,8 +351,10 @@ pub(super) fn is_generic(word: &str) -> bool {
         || tasks.any(|task| word == task || (task.len() > 3 && word.starts_with(task)))
 }
 
-/// Returns the part of `text` before its subtitle, if it has one. A subtitle needs at least three
-/// words. Shorter additions usually name a module.
+/// Strips the subtitle from `text`, or returns `None` if there is none.
+///
+/// A suffix of fewer than three words is not treated as a subtitle, because it usually names a
+/// module.
 pub(super) fn before_subtitle(text: &str) -> Option<&str> {
     let separators = [" - ", " – ", " — ", ": ", ", "];
     let splits = separators.iter().filter_map(|it| text.split_once(it));

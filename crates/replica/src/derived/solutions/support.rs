@@ -25,7 +25,7 @@ impl Counties {
     }
 }
 
-/// The source of a statement about a product.
+/// The source of a statement about a product: a single publisher or a quorum of counties.
 #[derive(Clone, Copy, Eq, Ord, PartialEq, PartialOrd)]
 pub(super) enum Witness {
     /// A single publisher, with the index of its county if it has one.

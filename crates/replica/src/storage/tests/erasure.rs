@@ -72,7 +72,7 @@ impl Fixture {
         }
     }
 
-    /// Blocks one of the other county's entries in the charter.
+    /// Amends the charter to block the entry `name` of the other county (Coesfeld).
     fn block(&mut self, name: &str) {
         self.charter = Arc::new(refounded(&self.charter, |terms| {
             terms.blocked_entries.insert((id(COESFELD), slug(name)));

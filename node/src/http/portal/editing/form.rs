@@ -227,7 +227,8 @@ mod tests {
         Bytes::from_static(&FILLING)
     }
 
-    /// Returns the form and the number of files that are on disk afterwards.
+    /// Parses `body` as a form. Returns the submission and the number of uploaded files left on
+    /// disk.
     fn read(
         media_type: &str,
         mut body: impl Iterator<Item = Bytes>,

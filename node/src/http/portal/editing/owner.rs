@@ -81,7 +81,7 @@ impl Secrets {
         }
     }
 
-    /// Completes when the session or its unused login link expires.
+    /// Waits until the session expires, or until the login link expires without having been used.
     async fn expired(&self) {
         sleep(LINK_LIFETIME).await;
         if self.is_link_used.swap(true, Ordering::SeqCst) {

@@ -46,7 +46,7 @@ impl Publisher {
         self.sign_head(&cbor::map([("v", 2.into()), ("catalog", filling)]))
     }
 
-    /// Returns a first head that is signed with ML-DSA only.
+    /// Returns a catalog's initial head, with ML-DSA as its only signature algorithm.
     pub(crate) fn head_of_another_algorithm(&self) -> Vec<u8> {
         edit(&self.head(1, None, Summary::empty()), |parts| {
             (parts[0], parts[3]) = (cbor::bytes(ML_DSA), cbor::bytes(ML_DSA_SIGNATURE));
