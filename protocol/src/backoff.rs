@@ -157,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn ending_waits_keeps_failure_count() {
+    fn failure_count_is_kept_when_waits_are_cancelled() {
         let mut backoff = Backoff::new(9);
         for _ in 0..4 {
             failed(&mut backoff, "uelzen", 0);
@@ -169,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn full_table_evicts_backoff_that_ends_first() {
+    fn earliest_expiring_backoff_is_evicted_when_table_is_full() {
         let mut backoff = Backoff::new(2);
         for (now, peer) in [(2, "coesfeld"), (1, "uelzen"), (3, "aurich")] {
             failed(&mut backoff, peer, now);

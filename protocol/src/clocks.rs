@@ -122,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn uses_median_of_one_clock_per_member() {
+    fn offset_is_the_median_with_each_member_counted_once() {
         let county = |number: u8| PublisherId::from_bytes([number; 32]);
         let nodes = [
             ("coesfeld", 1),

@@ -66,7 +66,7 @@ mod tests {
     }
 
     #[test]
-    fn rotates_through_publishers() {
+    fn next_round_starts_with_the_publishers_left_out() {
         let mut followed = Followed::new();
         let most = u8::try_from(FOLLOWED_PER_ROUND_MAX).unwrap_or(u8::MAX);
         followed.set(

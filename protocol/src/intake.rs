@@ -153,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn old_key_cannot_use_up_new_keys_quota() {
+    fn old_and_new_keys_have_separate_quotas() {
         let mut intake = Intake::new(INTAKE_BYTES_PER_DAY);
         intake.charge(LOUD, 1, INTAKE_BYTES_PER_DAY, 0);
         intake.charge(LOUD, 2, 1, 1);
@@ -163,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn repeated_key_changes_stop_renewing_the_quota() {
+    fn key_changes_have_a_daily_limit_on_quota_renewals() {
         let mut intake = Intake::new(INTAKE_BYTES_PER_DAY);
         let fresh = (1..100).filter(|epoch| intake.charge(LOUD, *epoch, INTAKE_BYTES_PER_DAY, 0));
         assert_eq!(fresh.count(), 1 + QUOTA_RENEWALS_PER_DAY as usize);

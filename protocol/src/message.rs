@@ -373,7 +373,7 @@ mod tests {
     }
 
     #[test]
-    fn greeting_exchange_fits_100_bytes() {
+    fn hello_request_and_response_fit_in_100_bytes() {
         let request = Request::Hello(hello()).encode().len() + 4;
         let response = Response::Hello(hello()).encode().len() + 4;
         assert!(request + response <= 100, "{request} + {response}");
@@ -495,7 +495,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn decodes_arbitrary_bytes(bytes in proptest::collection::vec(any::<u8>(), 0..300)) {
+        fn decoding_arbitrary_bytes_does_not_panic(bytes in proptest::collection::vec(any::<u8>(), 0..300)) {
             if let Ok(request) = Request::decode(&bytes) {
                 prop_assert_eq!(Request::decode(&request.encode()), Ok(request));
             }

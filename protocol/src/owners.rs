@@ -92,7 +92,7 @@ mod tests {
     }
 
     #[test]
-    fn shared_node_counts_once() {
+    fn node_with_two_owners_has_one_vote() {
         let owners: NodeOwners<&str> = [
             ("coesfeld", county(5)),
             ("coesfeld", county(1)),

@@ -245,7 +245,7 @@ mod tests {
     }
 
     #[test]
-    fn small_requests_to_one_peer_share_their_slots() {
+    fn small_requests_are_limited_per_peer() {
         let inquiry = || {
             Purpose::Inquiry(Inquiry {
                 publisher: COUNTY,

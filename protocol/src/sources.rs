@@ -318,7 +318,7 @@ mod tests {
     }
 
     #[test]
-    fn first_catalog_is_fetched_alone_until_size_is_known() {
+    fn parallel_fetches_wait_until_first_catalog_size_is_known() {
         let mut sources = ten_queued();
         assert_eq!(start_requests(&mut sources), 1);
         sources.size_known(&"uelzen", MIB / 8);

@@ -200,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn skips_exhausted_peers_until_more_is_wanted() {
+    fn exhausted_peers_are_skipped_until_another_identity_is_wanted() {
         let mut strangers = UnknownIdentities::new();
         strangers.want([stranger(1)]);
         while !start_requests(&mut strangers, &PEERS).is_empty() {}
@@ -227,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    fn announced_identities_are_capped_and_requested_from_sender() {
+    fn number_of_self_announced_identities_is_limited() {
         let mut strangers = UnknownIdentities::new();
         let accepted = (0..=u8::MAX)
             .filter(|number| strangers.add_self_announced(stranger(*number), &"luechow-dannenberg"))

@@ -113,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn shrinks_to_minimum() {
+    fn window_shrinks_to_its_minimum_when_requests_are_late() {
         let (mut window, mut next) = (Window::new(), 0);
         let sent: Vec<usize> = (0..40)
             .map(|number| round(&mut window, &mut next, number * LATE_MS, 0))
@@ -133,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn grows_linearly_after_late_response() {
+    fn window_grows_linearly_after_a_late_response() {
         let (mut window, mut next) = (Window::new(), 0);
         round(&mut window, &mut next, 0, WINDOW_START as usize - 1);
         let before = window.size / PARTS;
@@ -148,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn ending_a_request_keeps_window_size() {
+    fn ending_a_request_does_not_change_the_window_size() {
         let mut window = Window::new();
         let before = window.size;
         let late = window.sent(RequestId(1), 0);

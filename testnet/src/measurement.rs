@@ -115,7 +115,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn slack_applies_only_to_times() {
+    fn tolerance_applies_only_to_time_measurements() {
         let second = Duration::from_secs(1);
         assert!(
             Measurement::time("head", Some(3 * second), second).passes(4)

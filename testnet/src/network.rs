@@ -384,7 +384,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn own_entries_do_not_count_twice() {
+    fn entry_count_check_does_not_count_own_entries_twice() {
         let status =
             |replica: u64| json!({"catalog": {"entries": 3}, "replica": {"entries": replica}});
         assert_eq!(check_entry_count(&status(10), 10), Ok(()));

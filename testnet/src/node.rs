@@ -448,7 +448,7 @@ mod tests {
     }
 
     #[test]
-    fn poll_until_repeats_until_accepted() {
+    fn polling_repeats_until_the_output_is_accepted() {
         let (folder, node) = scripted_node(
             r#"echo x >> "$KREISNETZ_HOME/asked"; echo '{"data":'$(wc -l < "$KREISNETZ_HOME/asked")'}'"#,
         );

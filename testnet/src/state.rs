@@ -374,7 +374,7 @@ mod tests {
     }
 
     #[test]
-    fn rejects_second_network() {
+    fn creating_a_second_network_in_one_folder_fails() {
         let dir = tempfile::tempdir().unwrap();
         let folder = Folder(dir.path().to_owned());
         let testnet = network(&folder);

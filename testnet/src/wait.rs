@@ -97,7 +97,7 @@ mod tests {
     }
 
     #[test]
-    fn progress_renews_deadline() {
+    fn deadline_is_extended_while_there_is_progress() {
         assert_eq!(fails_after(|_| 0), Some(10));
         assert_eq!(fails_after(|second| second.min(50) / 5), Some(60));
     }

@@ -295,7 +295,7 @@ mod tests {
     }
 
     #[test]
-    fn label_split_at_comma_is_rejoined() {
+    fn labels_containing_commas_are_rejoined_after_splitting() {
         for facet in FACETS.iter() {
             for value in facet.values() {
                 for label in ["de", "en"]
@@ -315,7 +315,7 @@ mod tests {
     }
 
     #[test]
-    fn closed_facet_values_round_trip() {
+    fn every_predefined_facet_value_parses_to_itself() {
         for facet in FACETS
             .iter()
             .filter(|facet| !["land", "region"].contains(&facet.name))

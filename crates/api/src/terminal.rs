@@ -149,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn block_keeps_line_breaks_but_line_does_not() {
+    fn line_breaks_are_kept_only_in_block_text() {
         assert_eq!(line("eins\nzwei"), "eins zwei");
         assert_eq!(block("eins\nzwei\r\n"), "eins\nzwei\n");
     }

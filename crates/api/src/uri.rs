@@ -187,7 +187,7 @@ mod tests {
     }
 
     #[test]
-    fn query_round_trip() {
+    fn search_request_survives_round_trip_through_uri() {
         let request = SearchRequest {
             q: "Räume & Plätze +1".to_owned(),
             kind: vec!["asset".to_owned(), "service".to_owned()],
@@ -205,7 +205,7 @@ mod tests {
     }
 
     #[test]
-    fn path_round_trip() {
+    fn file_request_survives_conversion_to_and_from_uri() {
         let request = FileRequest {
             reference: "uelzen/kuubu@2".to_owned(),
             path: "docs/a b%2F?.md".to_owned(),
@@ -287,7 +287,7 @@ mod tests {
     }
 
     #[test]
-    fn routes_match_request_fields() {
+    fn every_route_is_consistent_with_its_request_fields() {
         struct Check;
         impl<E: Endpoint> Visit<E> for Check {
             fn visit(&mut self) {

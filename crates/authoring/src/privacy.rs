@@ -176,7 +176,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn cuts_versions_from_names() {
+    fn strips_version_numbers_from_product_names() {
         for (name, expected) in [
             ("Confluence 7.13.2", "Confluence"),
             ("CWiki-1.35.2", "CWiki"),

@@ -326,7 +326,7 @@ async fn publishes_initial_drafts() {
 }
 
 #[tokio::test]
-async fn signs_head_only_on_change() {
+async fn new_head_is_signed_only_if_something_changed() {
     let [uelzen] = network(["uelzen"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
@@ -508,7 +508,7 @@ async fn publishing_all_drafts_does_not_undo_an_adoption() {
 }
 
 #[tokio::test]
-async fn stale_draft_does_not_block_others() {
+async fn stale_draft_does_not_prevent_publishing_other_drafts() {
     let [uelzen, coesfeld] = network(["uelzen", "coesfeld"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
@@ -1382,7 +1382,7 @@ async fn adopted_version_stays_pinned_until_updated() {
 }
 
 #[tokio::test]
-async fn adopts_older_version_by_name() {
+async fn older_version_can_be_adopted_explicitly() {
     let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
     let offer = |version: &str| uelzen.write("leitfaden", &guide(version));
     offer("2.2.0");
@@ -1437,7 +1437,7 @@ async fn adopts_older_version_by_name() {
 }
 
 #[tokio::test]
-async fn updating_the_private_version_signs_nothing() {
+async fn updating_privately_recorded_version_does_not_change_the_catalog() {
     let [uelzen, mut luechow] = network(["uelzen", "luechow-dannenberg"]);
     for (version, now) in [
         ("2.1.0", "2026-11-23T13:00:00Z"),

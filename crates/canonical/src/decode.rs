@@ -145,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn rejects_field_that_the_type_ignores() {
+    fn rejects_a_field_unknown_to_the_target_type() {
         #[derive(serde::Serialize, serde::Deserialize, Debug, PartialEq)]
         struct Lenient {
             a: u8,

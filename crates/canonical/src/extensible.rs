@@ -324,7 +324,7 @@ mod tests {
     }
 
     #[test]
-    fn ignored_parts_must_be_deterministic() {
+    fn ignored_elements_must_still_be_canonically_encoded() {
         assert_eq!(from_hex("82 01 c100"), Ok((1_u8,)));
         assert!(from_hex::<(u8,)>("82 01 1800").is_err());
     }

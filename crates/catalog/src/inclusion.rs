@@ -213,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn missing_leaf_has_no_path() {
+    fn out_of_range_leaf_has_no_inclusion_path() {
         assert_eq!(InclusionPath::for_leaf(&vectors(), 8), None);
         assert_eq!(InclusionPath::for_leaf::<Vec<u8>>(&[], 0), None);
     }
@@ -230,7 +230,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn paths_match_definition_and_verify(
+        fn inclusion_paths_are_valid_and_match_the_reference_implementation(
             leaves in proptest::collection::vec(proptest::collection::vec(any::<u8>(), 0..8), 1..70),
             at in any::<proptest::sample::Index>(),
         ) {

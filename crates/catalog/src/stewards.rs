@@ -177,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn matches_golden_selection() {
+    fn steward_selection_matches_golden_values() {
         let choice = |number| numbers(&stewards(&asset(number), &member(0), equal_members(400)));
         assert_eq!([choice(1), choice(2)], GOLDEN);
         let pledged =
@@ -189,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn https_county_is_added_to_the_usual_selection() {
+    fn county_that_serves_https_is_always_a_steward() {
         let mut members: Vec<_> = equal_members(7).collect();
         members[1].serves_https = true;
         let mut added = 0;
@@ -212,7 +212,7 @@ mod tests {
     }
 
     #[test]
-    fn skips_publisher_and_members_offering_no_space() {
+    fn stewards_exclude_the_publisher_and_members_without_space() {
         for number in 0..200 {
             let chosen = numbers(&stewards(
                 &asset(number),
@@ -278,7 +278,7 @@ mod tests {
     }
 
     #[test]
-    fn skips_inactive_members_non_counties_and_duplicate_counties() {
+    fn stewards_are_chosen_only_from_distinct_active_counties() {
         let mut members: Vec<_> = equal_members(6).collect();
         members[1].is_silent = true;
         members[2].county = None;

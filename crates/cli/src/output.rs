@@ -427,7 +427,7 @@ mod tests {
     use super::insert_home_flag;
 
     #[test]
-    fn suggested_commands_name_the_instance() {
+    fn suggested_commands_include_the_instance_name() {
         for (text, expected) in [
             (
                 "sudo systemctl start kreisnetz\nkreisnetz peers",
@@ -449,7 +449,7 @@ mod tests {
     }
 
     #[test]
-    fn adds_home_to_suggested_commands() {
+    fn adds_home_flag_to_suggested_commands() {
         let text = insert_home_flag(
             "hint: kreisnetz peers, kreisnetz help reachability\n  sudo -u kreisnetz kreisnetz run",
             "/srv/u",

@@ -248,7 +248,7 @@ mod tests {
     }
 
     #[test]
-    fn total_grows_when_exceeded() {
+    fn total_is_raised_when_progress_exceeds_it() {
         let progress = Progress::start("import", Unit::Bytes, Some(10));
         assert_eq!(progress.snapshot(12).total, Some(12));
     }

@@ -176,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn row_numbers_resolve_for_ten_minutes() {
+    fn row_numbers_expire_after_ten_minutes() {
         let home = tempfile::tempdir().unwrap();
         std::fs::create_dir(home.path().join("run")).unwrap();
         let now = Moment::from_unix(1_000_000).unwrap();

@@ -191,7 +191,7 @@ fn reports_node_not_running() {
 }
 
 #[test]
-fn falls_back_to_store_and_reports_age() {
+fn search_without_a_running_node_reports_the_data_age() {
     let home = stopped_home();
     let output = invoke_in(
         home.path(),
@@ -271,7 +271,7 @@ fn unimplemented_commands_are_unknown() {
 }
 
 #[test]
-fn monitoring_format_applies_to_errors() {
+fn errors_are_printed_in_the_requested_monitoring_format() {
     let home = mock_node();
     let nagios = piped_in(&home, &["status", "--format", "nagios"]);
     assert_eq!(
@@ -381,7 +381,7 @@ fn accepts_flags_before_or_after_command() {
 }
 
 #[test]
-fn event_stream_has_start_and_end() {
+fn jsonl_output_has_start_and_end_events() {
     let home = stopped_home();
     let lines = |words: &[&str]| -> Vec<serde_json::Value> {
         piped_in(&home, words)
@@ -459,7 +459,7 @@ fn unknown_publisher_is_not_found() {
 }
 
 #[test]
-fn empty_search_fails_only_with_fail_empty() {
+fn search_without_hits_succeeds_unless_fail_empty_is_set() {
     let home = stopped_home();
     assert_eq!(piped_in(&home, &["search", "gibtesnicht"]).exit, 0);
     assert_eq!(
@@ -473,7 +473,7 @@ fn empty_search_fails_only_with_fail_empty() {
 }
 
 #[test]
-fn missing_input_names_its_flag() {
+fn error_for_missing_input_includes_the_flag_name() {
     for (words, flag) in [
         (vec!["init", "--found"], "--county"),
         (vec!["init", "--found", "--county", "03360"], "--contact"),
@@ -540,7 +540,7 @@ fn config_error_shows_location_and_nearest_key() {
 }
 
 #[test]
-fn config_set_and_get() {
+fn config_get_returns_the_value_that_was_set() {
     let home = tempfile::tempdir().unwrap();
     let set = invoke_in(
         home.path(),
@@ -716,7 +716,7 @@ fn comparison_csv_escapes_formulas() {
 }
 
 #[test]
-fn xlsx_extension_writes_workbook() {
+fn output_is_a_workbook_if_the_extension_is_xlsx() {
     let home = mock_node();
     let folder = tempfile::tempdir().unwrap();
     let named = |name: &str| {
@@ -744,7 +744,7 @@ fn xlsx_extension_writes_workbook() {
 }
 
 #[test]
-fn empty_inbox_counts_read_messages() {
+fn empty_inbox_shows_how_many_messages_were_read() {
     let home = mock_node();
     let out = |words: &[&str]| invoke_in(home.path(), words, &[], "", true).out;
     assert!(out(&["inbox"]).contains("Nothing new. 3 messages were read."));
@@ -763,7 +763,7 @@ fn inbox_works_without_node() {
 }
 
 #[test]
-fn translates_every_command_of_a_chain() {
+fn translates_every_command_in_a_shell_command_chain() {
     assert_eq!(
         translate(
             Language::German,
@@ -792,7 +792,7 @@ fn translated_commands_parse_identically() {
 
 /// Checks that the commands in the operating manual parse.
 #[test]
-fn operating_manual_commands_parse() {
+fn commands_in_the_operating_manual_are_valid() {
     let manual = concat!(
         include_str!("../../../docs/operating.md"),
         include_str!("../../../docs/running.md"),

@@ -533,7 +533,7 @@ mod tests {
     }
 
     #[test]
-    fn municipality_code_finds_no_county() {
+    fn county_lookup_fails_for_a_municipality_code() {
         for text in ["03360025", "3360025", "03360002", "99999"] {
             assert_eq!(
                 find(text),

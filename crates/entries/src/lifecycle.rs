@@ -237,7 +237,7 @@ mod tests {
     }
 
     #[test]
-    fn strategy_training_and_actor_allow_only_expected_transitions() {
+    fn strategy_training_and_actor_lifecycles_have_the_expected_transitions() {
         assert_exactly(
             &STRATEGY,
             &[
@@ -267,7 +267,7 @@ mod tests {
     }
 
     #[test]
-    fn participation_and_programme_allow_only_expected_transitions() {
+    fn participation_and_programme_have_exactly_the_expected_transitions() {
         assert_exactly(
             &PARTICIPATION,
             &[

@@ -203,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn different_rural_schemes_are_not_compared() {
+    fn rural_types_from_different_schemes_are_not_compared() {
         let profile = |scheme: &str, code: &str| Profile {
             rural: Some((scheme.to_owned(), code.to_owned())),
             ..Profile::from_county(county::by_slug("uelzen").unwrap()).unwrap()

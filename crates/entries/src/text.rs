@@ -285,7 +285,7 @@ mod tests {
     }
 
     #[test]
-    fn limits_clusters_and_bytes() {
+    fn length_limit_applies_to_both_graphemes_and_bytes() {
         assert!(fits(&"👪".repeat(10), 10), "10 clusters, 40 bytes");
         assert!(!fits(&"👪".repeat(11), 10));
         let joined = "👨\u{200d}👩\u{200d}👧";

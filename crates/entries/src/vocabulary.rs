@@ -131,7 +131,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_and_values_are_unique_and_labelled() {
+    fn vocabularies_have_unique_values_and_complete_labels() {
         let names: BTreeSet<_> = ALL.iter().map(|vocabulary| vocabulary.name).collect();
         assert_eq!(names.len(), ALL.len());
         for vocabulary in ALL {

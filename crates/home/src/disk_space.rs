@@ -203,7 +203,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn reserve_is_allocated_and_resized() {
+    fn reserve_file_is_allocated_at_the_requested_size() {
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
         let disk_space = DiskSpace::new(&home);

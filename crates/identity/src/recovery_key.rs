@@ -196,7 +196,7 @@ mod tests {
         }
 
         #[test]
-        fn detects_misplaced_and_missing_groups(key in key(), first in 0_usize..7) {
+        fn key_with_swapped_or_missing_groups_is_rejected(key in key(), first in 0_usize..7) {
             let text = key.to_text();
             let mut groups: Vec<&str> = text.split(' ').collect();
             prop_assert_eq!(error(&groups[..7].join(" ")), Some(RecoveryKeyError::Length(7)));

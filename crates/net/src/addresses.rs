@@ -142,7 +142,7 @@ mod tests {
     }
 
     #[test]
-    fn source_replaces_only_its_own_addresses() {
+    fn address_update_does_not_affect_other_sources() {
         let mut addresses = PeerAddresses::default();
         assert!(addresses.learn(AddressSource::Charter, &[address(1)]));
         assert!(addresses.learn(AddressSource::Entry, &[address(2), address(1)]));
@@ -163,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn addresses_entered_by_operator_accumulate() {
+    fn manually_entered_addresses_do_not_replace_earlier_ones() {
         let mut addresses = PeerAddresses::default();
         for last in 0..12 {
             addresses.learn(AddressSource::ByHand, &[address(last)]);
@@ -199,7 +199,7 @@ mod tests {
     }
 
     #[test]
-    fn skips_address_where_wrong_peer_responded() {
+    fn address_is_skipped_after_the_wrong_peer_answers() {
         let (mut addresses, rules) = (PeerAddresses::default(), DialRules::default());
         addresses.learn(AddressSource::Charter, &[address(1), address(2)]);
         assert!(addresses.wrong_peer_at(address(1), &rules));

@@ -102,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn existing_and_long_connected_peers_are_preferred() {
+    fn current_anchors_and_longest_connected_peers_are_preferred() {
         let mut candidates: Vec<_> = (0..20)
             .map(|number| candidate(number, &format!("{}.10.0.1", 80 + number), number * 100))
             .collect();

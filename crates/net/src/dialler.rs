@@ -765,7 +765,7 @@ mod tests {
     }
 
     #[test]
-    fn dialler_is_idle_while_retrying_failed_peers() {
+    fn retrying_a_failed_peer_does_not_count_as_busy() {
         let mut dialler = dialler(1);
         assert!(dialler.is_busy(anyone));
         dialler.next(at(0), anyone).unwrap();
@@ -829,7 +829,7 @@ mod tests {
     }
 
     #[test]
-    fn full_peer_is_redialled_only_if_needed() {
+    fn rejecting_peer_is_redialled_early_only_if_needed() {
         let rejected = |dialler: &mut Dialler, second, number| {
             dialler.connected(at(second), numbered(number), Some(&address(number)));
             dialler.disconnected(at(second), numbered(number), u64::MAX);

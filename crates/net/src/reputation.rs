@@ -296,7 +296,7 @@ mod tests {
     }
 
     #[test]
-    fn restoring_keeps_bans_and_sanitises_records() {
+    fn bans_are_restored_from_saved_records() {
         let mut before = Reputation::default();
         before.penalise(at(0), peer(COESFELD), 50);
         before.penalise(at(0), peer(UELZEN), 20);

@@ -111,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn address_with_most_slots_loses_its_oldest() {
+    fn oldest_slot_of_the_busiest_address_is_evicted() {
         let slots = Slots::new(4, 4);
         let held = [1, 2, 2, 2].map(|last| slots.acquire(block(last)).unwrap());
         assert!(slots.acquire(block(2)).is_none());
@@ -120,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn new_address_gets_two_slots_from_full_pool() {
+    fn new_address_gets_two_slots_even_when_pool_is_full() {
         let slots = Slots::new(4, 4);
         let held = [1, 2, 3, 4, 5, 5, 1].map(|last| slots.acquire(block(last)).unwrap());
         assert!(!is_evicted(&held[4]) && !is_evicted(&held[5]));

@@ -309,7 +309,7 @@ mod tests {
     }
 
     #[test]
-    fn last_working_transport_is_tried_first() {
+    fn most_recently_successful_transport_is_tried_first() {
         assert_eq!(order(u8::MAX), ROUTES);
         let after_https = order(Carrier::Https as u8);
         assert_eq!(after_https[0], ROUTES[4]);

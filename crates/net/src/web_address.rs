@@ -86,7 +86,7 @@ mod tests {
     }
 
     #[test]
-    fn parses_only_https_host_names() {
+    fn web_address_requires_https_and_a_valid_host_name() {
         let address = read("/dns/kreisnetz.landkreis-uelzen.de/tcp/443/https").unwrap();
         assert_eq!(address.to_string(), "kreisnetz.landkreis-uelzen.de:443");
         assert!(address.is_public());

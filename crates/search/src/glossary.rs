@@ -99,7 +99,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn listed_prefixes_can_match() {
+    fn every_glossary_prefix_has_the_minimum_length() {
         let mut short = GLOSSARY.prefixes.keys();
         assert_eq!(short.find(|prefix| prefix.len() < PREFIX_BYTES_MIN), None);
     }

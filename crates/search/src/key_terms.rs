@@ -275,7 +275,7 @@ mod tests {
     ];
 
     #[test]
-    fn matches_the_same_subject_only() {
+    fn need_matches_only_entries_on_the_same_subject() {
         let wrong = CASES
             .iter()
             .filter_map(|&(need, title, summary, expected)| {

@@ -137,7 +137,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn thesaurus_is_folded_like_index() {
+    fn thesaurus_uses_the_same_normalisation_as_the_index() {
         for (typed, similar) in [("Fördermitteln", "Unterstützung"), ("Bußgeld", "Geldbuße")] {
             let word = stem::word(fold(typed, Language::German), Language::German);
             assert!(similar_words(&word).contains(&fold(similar, Language::German).as_str()));

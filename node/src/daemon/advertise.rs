@@ -266,7 +266,7 @@ mod tests {
     }
 
     #[test]
-    fn addresses_are_rarely_republished_if_clone_is_suspected() {
+    fn suspected_clone_republishes_its_addresses_less_often() {
         let start = Instant::now();
         assert!(Schedule::default().is_due(start, true));
         let schedule = Schedule {

@@ -79,7 +79,7 @@ mod tests {
     }
 
     #[test]
-    fn old_or_postdated_catalog_is_due_at_startup() {
+    fn old_or_postdated_catalog_needs_renewal_at_startup() {
         for issued in [0, NOW.as_seconds() - WEEK, u64::MAX].map(Timestamp::from_seconds) {
             assert!(HeadAge::default().observe(rank(1), issued, NOW) >= WEEK);
         }

@@ -421,7 +421,7 @@ mod tests {
     }
 
     #[test]
-    fn refused_tcp_connection_explains_udp_timeout() {
+    fn hint_blames_moved_node_if_tcp_is_refused() {
         let dials = [
             (Route::Udp, DialFailure::TimedOut),
             (Route::Tcp, DialFailure::Refused),
@@ -430,7 +430,7 @@ mod tests {
     }
 
     #[test]
-    fn full_node_is_not_blamed_on_firewall() {
+    fn hint_blames_full_node_rather_than_firewall() {
         let visit = || {
             Ok(Visit {
                 hello: Hello {

@@ -149,7 +149,7 @@ fn digest_is_due_in_the_morning() {
 }
 
 #[test]
-fn digest_limits_counties_and_skips_reported_items() {
+fn mail_digest_is_limited_per_county_and_omits_repeats() {
     let mut items = Vec::from_iter((0..500).map(|id| item("feedback", "a", id)));
     items.push(item("feedback", "b", 0));
     let mut schedule = started();

@@ -77,7 +77,7 @@ fn incompressible_picture_is_shrunk_to_size_limit() {
 }
 
 #[test]
-fn thin_picture_stays_one_pixel_high() {
+fn resized_picture_is_at_least_one_pixel_high() {
     let line = file(RgbImage::new(4000, 1), ImageFormat::Png);
     assert_eq!(reencode(line, Role::Logo).unwrap().height, 1);
 }

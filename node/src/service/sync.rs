@@ -399,7 +399,7 @@ mod tests {
     }
 
     #[test]
-    fn failed_download_is_ignored_if_most_peers_are_done() {
+    fn sync_is_complete_once_most_peers_are_done() {
         let (done, failed) = (PeerOffer::default, || offering(true));
         assert!(!is_complete(&[failed()]));
         assert!(!is_complete(&[done(), failed()]));
@@ -408,7 +408,7 @@ mod tests {
     }
 
     #[test]
-    fn sync_waits_for_charters_and_prospective_members() {
+    fn sync_is_incomplete_while_charter_or_member_is_pending() {
         let charter = PeerOffer {
             has_other_charter: true,
             ..PeerOffer::default()

@@ -256,7 +256,7 @@ fn relaying_of_heads_is_rate_limited() {
 }
 
 #[test]
-fn equal_nodes_reconcile_in_one_round_trip() {
+fn nodes_with_identical_state_reconcile_in_one_round_trip() {
     let mut engine = uelzen();
     let sent = outputs(
         &mut engine,
@@ -545,7 +545,7 @@ fn witness_search_ends_when_all_peers_have_answered() {
 }
 
 #[test]
-fn importing_announces_catalog_and_cancels_its_fetch() {
+fn imported_catalog_is_announced_and_no_longer_fetched() {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     let head = first_head(&mut coesfeld);
     gossip(&mut engine, LOERRACH, head.bytes());
@@ -658,7 +658,7 @@ fn mutual_requests_do_not_deadlock() {
 }
 
 #[test]
-fn waiting_request_gets_absent_response_after_timeout() {
+fn parked_request_is_answered_as_absent_after_timeout() {
     let (mut engine, _) = asked_too_early();
     let all = outputs_at(
         &mut engine,
@@ -707,7 +707,7 @@ fn answer_in_step(engine: &mut Engine<usize>, now: u64, sent: &[Output<usize>]) 
 }
 
 #[test]
-fn contacts_followed_publisher_in_every_round() {
+fn followed_publisher_is_contacted_in_every_round() {
     let mut engine = uelzen();
     let others = 10..40;
     for peer in others.clone() {

@@ -76,7 +76,7 @@ fn meet(chains: [Chain; 2]) -> ([Chain; 2], usize) {
 }
 
 #[test]
-fn newer_versions_spread_in_both_directions() {
+fn newer_charter_is_synced_regardless_of_who_dialled() {
     let old = founded();
     let amend = |chain, number| amended(&chain, &format!("v{number}"), 2);
     let new = (0..=CHARTERS_PER_FRAME).fold(old.clone(), amend);
@@ -86,7 +86,7 @@ fn newer_versions_spread_in_both_directions() {
 }
 
 #[test]
-fn unapproved_version_is_ignored_without_offence() {
+fn unapproved_version_is_ignored_and_not_penalised() {
     let chains = [founded(), amended(&founded(), "by hand", 1)];
     assert_eq!(meet(chains.clone()), (chains, 0));
 }
@@ -134,7 +134,7 @@ fn charter_request(outputs: &[Output<usize>]) -> Option<RequestId> {
 }
 
 #[test]
-fn unusable_charter_pauses_requests_to_non_members() {
+fn non_members_are_not_asked_soon_after_a_bad_charter() {
     let mut engine = engine_of(&County::new(0));
     let chain = Arc::new(founded());
     outputs(&mut engine, Input::CharterChanged { chain });
@@ -147,7 +147,7 @@ fn unusable_charter_pauses_requests_to_non_members() {
 }
 
 #[test]
-fn newer_format_is_counted_only_if_a_member_sends_it() {
+fn unreadable_charter_is_counted_only_if_from_a_member() {
     let mut engine = engine_of(&County::new(0));
     let chain = Arc::new(founded());
     outputs(&mut engine, Input::CharterChanged { chain });

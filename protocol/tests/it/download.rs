@@ -130,7 +130,7 @@ fn unreachable_peers_make_room_for_others() {
 }
 
 #[test]
-fn holders_share_work_without_duplicates() {
+fn download_is_split_between_peers_without_overlap() {
     let mut download = download(&[1_000, 1, 300]);
     let mut asked = VecDeque::from(join(&mut download, 0, UELZEN, everything(3)));
     asked.extend(join(&mut download, 0, COESFELD, everything(3)));
@@ -280,7 +280,7 @@ fn requests_only_data_that_the_peer_has() {
 }
 
 #[test]
-fn holder_is_dropped_after_corrupt_group() {
+fn peer_that_sends_corrupt_data_is_dropped() {
     let mut download = download(&[120]);
     let of_foe = join(&mut download, 0, FOE, everything(1));
     download.handle(
@@ -344,7 +344,7 @@ fn holder_is_dropped_after_corrupt_group() {
 }
 
 #[test]
-fn reassigns_work_of_stalled_holder() {
+fn work_is_reassigned_when_a_peer_stalls() {
     let mut download = download(&[4_000]);
     let of_foe = join(&mut download, 0, FOE, everything(1));
     let mut of_uelzen = VecDeque::from(join(&mut download, 0, UELZEN, everything(1)));
@@ -385,7 +385,7 @@ fn reassigns_work_of_stalled_holder() {
 }
 
 #[test]
-fn idle_peer_takes_over_the_last_requests() {
+fn idle_peer_takes_over_from_a_slow_peer() {
     let mut download = download(&[64]);
     let of_slow = join(&mut download, 0, FOE, everything(1));
     assert!(join(&mut download, 0, UELZEN, everything(1)).is_empty());
@@ -519,7 +519,7 @@ fn data_missing_at_one_peer_is_requested_elsewhere() {
 }
 
 #[test]
-fn refresh_asks_peers_without_files_again() {
+fn peer_that_had_no_files_is_queried_on_refresh() {
     let mut download = download(&[64]);
     assert!(join(&mut download, 0, COESFELD, Have::default()).is_empty());
     assert!(download.is_starved());

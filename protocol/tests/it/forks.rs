@@ -88,7 +88,7 @@ pub(crate) fn offence(all: &Outputs) -> Option<Reason> {
 }
 
 #[test]
-fn higher_digest_wins_and_conflict_is_recorded() {
+fn forked_heads_are_recorded_as_a_conflict() {
     let [loser, winner] = clones();
     for (held, heard, expected) in [
         (&loser, &winner, Verdict::Accept),
@@ -159,7 +159,7 @@ fn conflict_spreads_through_reconciliation() {
 }
 
 #[test]
-fn losing_catalog_is_served_only_to_its_publisher() {
+fn losing_side_of_a_fork_is_served_only_to_its_publisher() {
     let [loser, winner] = clones();
     let (mut uelzen, publisher) = (holding(UELZEN, head(&winner)), loser.publisher());
     let owners = [(COESFELD, publisher)].into_iter().collect();
@@ -244,7 +244,7 @@ fn offered(coesfeld: &mut Engine<usize>, loser: &County, is_unmerged: bool) -> O
 }
 
 #[test]
-fn losing_fork_is_merged_and_result_announced() {
+fn merging_a_losing_fork_announces_the_new_head() {
     let [loser, mut winner] = clones();
     let mut coesfeld = holding(COESFELD, head(&winner));
     assert_eq!(requests(&offered(&mut coesfeld, &loser, false)), []);
@@ -277,7 +277,7 @@ fn penalises_peer_whose_catalog_differs_from_its_offer() {
 }
 
 #[test]
-fn head_from_another_machine_is_examined_before_fetching() {
+fn own_head_signed_on_another_machine_is_examined() {
     let county = County::new(COESFELD);
     let (_, all) = gossip(
         &mut engine_of(&county),

@@ -107,7 +107,7 @@ fn unknown_frames_are_skipped() {
 }
 
 #[test]
-fn pulls_unreadable_head_once() {
+fn unreadable_head_is_pulled_only_once() {
     let (mut engine, head) = (uelzen(), later(65_000));
     let offered = [(coesfeld(), &head[..])];
     let asked = offer(&mut engine, GUEST, &offered);
@@ -123,7 +123,7 @@ fn pulls_unreadable_head_once() {
 }
 
 #[test]
-fn unreadable_head_cannot_cancel_pull() {
+fn fetch_is_retried_after_an_unreadable_head() {
     let mut engine = uelzen();
     let head = County::new(COESFELD).head_at(1);
     let (_, asked) = gossip(&mut engine, GUEST, head.bytes());
@@ -168,7 +168,7 @@ fn unreadable_head_does_not_fail_batch() {
 }
 
 #[test]
-fn unreadable_identity_is_reported_only_while_wanted() {
+fn unreadable_identity_is_reported_until_no_longer_requested() {
     let (mut engine, inception) = (uelzen(), later(65_000));
     let wanted = || Input::IdentitiesWanted {
         publishers: vec![Digest::of(&inception).into()],

@@ -56,7 +56,7 @@ fn blocked_or_deleted_catalog_is_not_fetched() {
 }
 
 #[test]
-fn peers_are_notified_of_new_members_catalog() {
+fn peers_are_notified_when_a_new_member_has_a_catalog() {
     let (mut engine, coesfeld) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
     let members = |count| Input::AdmissionChanged {
         admission: Arc::new(admission(0..count)),
@@ -88,7 +88,7 @@ fn pulls_catalog_that_was_announced_before_admission() {
 }
 
 #[test]
-fn founders_identities_are_not_requested_separately() {
+fn identities_of_founders_are_not_requested_separately() {
     let mut engine = engine_of(&County::new(UELZEN));
     let admission = Arc::new(admission(0..20));
     outputs(&mut engine, Input::AdmissionChanged { admission });

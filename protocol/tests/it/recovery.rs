@@ -17,7 +17,7 @@ fn recovered() -> County {
 }
 
 #[test]
-fn ignores_old_key_without_penalty() {
+fn head_signed_with_old_key_is_ignored_without_penalty() {
     let mut uelzen = engine_of(&County::new(UELZEN));
     store(&mut uelzen, &recovered().head_at(1));
     let (verdict, all) = gossip(
@@ -54,7 +54,7 @@ fn old_key_cannot_claim_a_later_epoch() {
 }
 
 #[test]
-fn new_key_bypasses_stalled_fetch_and_rate_limit() {
+fn head_with_new_key_is_fetched_despite_rate_limit() {
     let (mut uelzen, thief) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
     connect(&mut uelzen, THIEF);
     connect(&mut uelzen, LOERRACH);
@@ -73,7 +73,7 @@ fn new_key_bypasses_stalled_fetch_and_rate_limit() {
 }
 
 #[test]
-fn old_keys_catalog_is_ignored_after_key_change() {
+fn catalog_signed_with_a_replaced_key_is_ignored() {
     let (mut uelzen, mut thief) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
     thief.publish(vec![put("kuubu", "forged")]);
     connect(&mut uelzen, THIEF);

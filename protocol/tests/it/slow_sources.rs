@@ -83,7 +83,7 @@ fn member_replaces_stalled_non_member() {
 }
 
 #[test]
-fn non_member_gets_full_timeout_as_only_source() {
+fn timeout_is_not_shortened_without_an_alternative_source() {
     let (mut engine, head) = engine(true);
     announce(&mut engine, GUEST, &head);
     let later = outputs_at(&mut engine, GUEST_PULL_MS, Input::DeadlineReached);

@@ -237,7 +237,7 @@ fn assert_replaced_by_head(all: &Outputs, change: &Published) {
 }
 
 #[test]
-fn relays_change_only_after_storing() {
+fn change_is_relayed_only_after_it_is_stored() {
     let (mut uelzen, change) = before_a_change("second");
     let heard = hear(&mut uelzen, COESFELD, &change.message());
     assert_eq!(
@@ -308,7 +308,7 @@ fn rejects_decompression_bomb() {
 }
 
 #[test]
-fn requires_exactly_one_deflate_stream() {
+fn rejects_truncated_or_padded_deflate_stream() {
     let stream = stored_block(&kreisnetz_canonical::encode(
         &before_a_change("second").1.delta,
     ));
@@ -405,7 +405,7 @@ fn own_change_is_gossiped_only_if_small() {
 }
 
 #[test]
-fn batch_delivers_catalogs_and_identities() {
+fn catalogs_missing_from_a_batch_are_requested_again() {
     let (mut uelzen, all) = (uelzen(20, &[]), first_catalogs(20, "first"));
     let asked = compare(&mut uelzen, COESFELD, &all);
     assert_eq!(requests(&asked), [(COESFELD, batch_of(&all))]);
@@ -568,7 +568,7 @@ fn pending_batch_does_not_block_gossip() {
 }
 
 #[test]
-fn relays_last_head_of_burst() {
+fn only_last_head_of_a_burst_is_relayed() {
     let (mut uelzen, all) = (uelzen(2 * CATCH_UP_AFTER, &[]), first_catalogs(4, "first"));
     let asked = compare(&mut uelzen, COESFELD, &all);
     answer(
@@ -588,7 +588,7 @@ fn relays_last_head_of_burst() {
 }
 
 #[test]
-fn catching_up_node_relays_head_only_after_storing() {
+fn head_is_not_relayed_until_stored_while_catching_up() {
     for (members, is_relayed) in [(2, true), (2 * CATCH_UP_AFTER, false)] {
         let (mut uelzen, all) = (uelzen(members, &[]), first_catalogs(2, "first"));
         let asked = compare(&mut uelzen, COESFELD, &all);
@@ -609,7 +609,7 @@ fn catching_up_node_relays_head_only_after_storing() {
 }
 
 #[test]
-fn relays_head_if_store_hangs() {
+fn head_is_relayed_even_if_the_store_hangs() {
     let (mut uelzen, change) = before_a_change("second");
     hear(&mut uelzen, COESFELD, &change.message());
     assert_head_alone(&mut uelzen, &change, LATE_MS);

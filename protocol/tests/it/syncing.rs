@@ -47,7 +47,7 @@ fn offered_stranger() -> (Engine<usize>, County) {
 }
 
 #[test]
-fn offered_catalog_is_fetched_once_publisher_is_admitted() {
+fn offered_catalog_is_fetched_after_its_publisher_is_admitted() {
     let (mut engine, loerrach) = offered_stranger();
     let publisher = loerrach.publisher();
     assert_eq!(engine.sync_status().peers[0].strangers, [publisher]);
@@ -59,7 +59,7 @@ fn offered_catalog_is_fetched_once_publisher_is_admitted() {
 }
 
 #[test]
-fn peers_offer_is_remembered_after_disconnect() {
+fn offer_from_a_peer_is_kept_after_it_disconnects() {
     let (mut engine, loerrach) = offered_stranger();
     assert!(!engine.sync_status().peers[0].has_failed);
     outputs(&mut engine, Input::Disconnected { peer: COESFELD });

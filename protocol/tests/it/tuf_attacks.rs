@@ -92,7 +92,7 @@ fn resists_rollback_attack() {
 }
 
 #[test]
-fn fast_forward_attack_ends_with_key_change() {
+fn new_key_is_accepted_after_a_fast_forward_attack() {
     let mut uelzen = engine_of(&County::new(UELZEN));
     store(&mut uelzen, &County::new(COESFELD).head_at(u64::MAX));
     let recovered = County::new(COESFELD).in_epoch(2).head_at(1);

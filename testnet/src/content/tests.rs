@@ -160,7 +160,7 @@ fn folders_match_demo_counties() {
 }
 
 #[test]
-fn has_enough_drafts() {
+fn sample_content_has_at_least_35_drafts() {
     let drafts = all_drafts();
     assert!(drafts.len() >= 35, "{} drafts", drafts.len());
     for county in counties::first(8) {
@@ -267,7 +267,7 @@ fn drafts_have_the_fields_their_state_requires() {
 }
 
 #[test]
-fn asset_files_match_drafts() {
+fn asset_folder_contains_exactly_the_files_its_draft_lists() {
     for draft in all_drafts() {
         let folder = draft.path.with_extension("");
         let none = Vec::new();

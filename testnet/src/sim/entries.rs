@@ -116,7 +116,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn changes_are_deterministic() {
+    fn same_seed_generates_the_same_changes() {
         let held = [Leaf::live(
             "dienst-0".parse().unwrap(),
             "asset".into(),

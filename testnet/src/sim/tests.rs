@@ -70,7 +70,7 @@ const FORKS: [fn(&Report) -> bool; 3] = [
 ];
 
 #[test]
-fn restored_snapshots_lose_no_change() {
+fn no_change_is_lost_when_a_backup_is_restored() {
     holds_with("restored-backup", &FORKS);
 }
 
@@ -93,19 +93,19 @@ fn key_change_locks_out_thief_within_a_minute() {
 /// Regression test: a key thief could stop a node from fetching the victim's recovered catalog (see
 /// `docs/decisions.md`).
 #[test]
-fn thief_cannot_prevent_pull_of_recovered_catalog() {
+fn key_thief_cannot_stop_nodes_fetching_the_recovered_catalog() {
     for seed in [276, 739, 1_597, 51_752] {
         holds("thief", None, seed..seed + 1);
     }
 }
 
 #[test]
-fn former_keys_have_no_lasting_effect() {
+fn forgeries_signed_with_old_keys_have_no_lasting_effect() {
     holds_with("old-keys", &[|report| report.forgeries_stored > 0]);
 }
 
 #[test]
-fn replayed_and_other_network_heads_change_nothing() {
+fn replayed_heads_and_heads_from_other_networks_are_ignored() {
     holds("replay", None, 0..2);
 }
 
@@ -125,7 +125,7 @@ fn victim_gets_withheld_updates_from_other_peers() {
 }
 
 #[test]
-fn recall_arrives_despite_suppression() {
+fn recall_is_delivered_despite_attempts_to_suppress_it() {
     holds("recall", None, 0..4);
 }
 
@@ -151,7 +151,7 @@ fn recall_spreads_while_publisher_is_offline() {
 }
 
 #[test]
-fn recall_can_be_suppressed_without_asking_its_publisher() {
+fn recall_can_be_suppressed_if_nobody_polls_publisher() {
     let mut scenario = Scenario::load("recall").unwrap();
     scenario.recall.as_mut().unwrap().adopters.truncate(0);
     scenario.hold.recalled = 0;
@@ -204,7 +204,7 @@ fn small_sybil() -> Scenario {
 }
 
 #[test]
-fn fake_counties_need_stolen_keys_from_two_states() {
+fn admitting_fake_counties_requires_keys_from_two_states() {
     let report = Setup::new(small_sybil()).unwrap().run(0, || ()).unwrap();
     assert_eq!(
         report.figures["one Land: false municipalities admitted"],
@@ -304,7 +304,7 @@ fn network_with_many_attackers_converges() {
 }
 
 #[test]
-fn small_continent_converges() {
+fn continent_scenario_converges_at_small_scale() {
     holds("continent", Some(150), 0..1);
 }
 
@@ -358,7 +358,7 @@ fn violated_by(injected_bug: InjectedBug, scenario: &str) -> Invariant {
 }
 
 #[test]
-fn checker_detects_lost_confirmed_publication() {
+fn checker_detects_that_an_acknowledged_publication_was_lost() {
     assert_eq!(
         violated_by(InjectedBug::ForgetsAcknowledged, "crash"),
         Invariant::Acknowledged
@@ -366,7 +366,7 @@ fn checker_detects_lost_confirmed_publication() {
 }
 
 #[test]
-fn checker_detects_discarded_losing_fork() {
+fn checker_fails_if_a_losing_fork_is_discarded() {
     let setup = setup("restored-backup", None);
     let broken = (0..12).find_map(|seed| {
         let mut world = setup.world(seed, Side::Hostile);
@@ -380,7 +380,7 @@ fn checker_detects_discarded_losing_fork() {
 }
 
 #[test]
-fn checker_finds_ban_of_honest_peer() {
+fn checker_detects_that_an_honest_peer_was_banned() {
     assert_eq!(
         violated_by(InjectedBug::PenalisesAllPeers, "partition"),
         Invariant::NoHonestBans
@@ -396,7 +396,7 @@ fn checker_detects_admitted_fake_identity() {
 }
 
 #[test]
-fn counties_lack_connections_when_eviction_is_disabled() {
+fn counties_are_isolated_too_long_without_peer_eviction() {
     let mut world = small_firewalls().world(1, Side::Hostile);
     world.injected_bug = Some(InjectedBug::NeverEvicts);
     world.run(|| ()).unwrap();

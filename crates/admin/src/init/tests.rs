@@ -281,7 +281,7 @@ fn rejects_invalid_input_before_writing() {
 }
 
 #[test]
-fn root_keys_only_appear_on_sheets() {
+fn root_keys_are_stored_only_on_recovery_sheets() {
     let folder = TempDir::new().unwrap();
     let request = InitRequest {
         root_keys: "2/3".parse().unwrap(),
@@ -329,7 +329,7 @@ fn root_key_threshold_must_be_a_majority() {
 }
 
 #[test]
-fn requires_sheet_outside_home() {
+fn recovery_sheet_must_be_outside_the_home_directory() {
     let folder = TempDir::new().unwrap();
     let good = request(folder.path());
     fs::create_dir(&good.home).unwrap();
@@ -435,7 +435,7 @@ fn interrupted_init_can_be_retried() {
 }
 
 #[test]
-fn founder_starts_in_production_network() {
+fn init_uses_the_production_network_for_a_founder() {
     let folder = TempDir::new().unwrap();
     let data = init_seeded(&request(folder.path())).unwrap().data;
     let real = kreisnetz_identity::NetworkId::production().to_string();
@@ -467,7 +467,7 @@ fn reader(folder: &Path) -> (Home, InitRequest) {
 }
 
 #[test]
-fn failed_init_keeps_read_only_home_usable() {
+fn read_only_home_is_still_usable_after_failed_init() {
     let folder = TempDir::new().unwrap();
     let (home, request) = reader(folder.path());
     // Fails after the keys are written.
@@ -481,7 +481,7 @@ fn failed_init_keeps_read_only_home_usable() {
 }
 
 #[test]
-fn read_only_home_survives_interrupted_init() {
+fn interrupted_init_of_a_reader_home_can_be_retried() {
     let folder = TempDir::new().unwrap();
     let (home, request) = reader(folder.path());
     let marker = fs::read(home.reader_marker()).unwrap();

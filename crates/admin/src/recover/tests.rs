@@ -241,7 +241,7 @@ fn recovery_can_be_rerun_after_a_crash() {
 }
 
 #[test]
-fn attacker_changes_are_dropped_by_default() {
+fn recovery_discards_the_attackers_changes_by_default() {
     for (keep, expected) in [
         (None, &["a", "b"][..]),
         (Some("evil"), &["a", "b", "evil"]),
@@ -313,7 +313,7 @@ fn entry_content_is_required_unless_blocked() {
 }
 
 #[test]
-fn rejects_missing_entries_unless_dropped() {
+fn recovery_fails_unless_missing_entries_are_explicitly_dropped() {
     let county = County::new();
     let (path, backup) = (
         county.folder.path().join("bundle"),
@@ -399,7 +399,7 @@ fn missing_entries_are_filled_from_other_peers() {
 }
 
 #[test]
-fn alarm_marks_entries_recalled_by_attacker() {
+fn alarm_shows_which_entries_the_attacker_recalled() {
     let county = County::new();
     county.raise_alarm();
     let heads = kreisnetz_query::foreign_heads(&store::open_reader(&county.home).unwrap()).unwrap();
@@ -412,7 +412,7 @@ fn alarm_marks_entries_recalled_by_attacker() {
 }
 
 #[test]
-fn network_catalog_wins_only_without_local_key() {
+fn network_catalog_is_chosen_only_if_local_key_is_missing() {
     let county = County::new();
     let fetched = Fetched {
         queried: 1,
@@ -466,7 +466,7 @@ fn publishes_empty_catalog_only_on_request() {
 }
 
 #[test]
-fn empty_home_takes_settings_from_signed_backup() {
+fn recovery_uses_backup_settings_only_if_they_are_signed() {
     for is_signed in [true, false] {
         let county = County::new();
         let peer = peer_id(&key(7));

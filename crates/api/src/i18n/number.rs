@@ -80,7 +80,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn groups_digits() {
+    fn integers_have_localised_thousands_separators() {
         assert_eq!(integer(Language::English, 1284), "1,284");
         assert_eq!(integer(Language::German, 1_284_000), "1.284.000");
         assert_eq!(integer(Language::German, 284), "284");

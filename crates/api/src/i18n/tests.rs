@@ -203,7 +203,7 @@ fn message_variants_used_in_code_exist() {
 }
 
 #[test]
-fn problems_have_messages() {
+fn every_problem_slug_has_an_english_message() {
     let (english, key_for) = (messages(Language::English), |slug: &str| {
         format!("problem-{slug}")
     });
@@ -286,7 +286,7 @@ fn displayed_labels_can_be_parsed() {
 }
 
 #[test]
-fn groups_digits_in_messages() {
+fn numbers_in_messages_have_thousands_separators() {
     let mut args = Args::default();
     args.set("count", 1284_u64);
     assert_eq!(Language::German.text("ago-days", &args), "vor 1.284 Tagen");

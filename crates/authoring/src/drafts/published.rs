@@ -419,7 +419,7 @@ mod tests {
     }
 
     #[test]
-    fn sha256sum_reads_the_list() {
+    fn list_of_published_drafts_passes_sha256sum_check() {
         let folder = tempfile::tempdir().unwrap();
         let kuubu = draft("kuubu", "title = \"Können für Dörfer\"\n");
         std::fs::write(folder.path().join("kuubu.toml"), &kuubu.text).unwrap();

@@ -76,7 +76,7 @@ fn initial_drafts_are_valid() {
 }
 
 #[test]
-fn lists_title_of_incomplete_draft() {
+fn incomplete_draft_is_listed_with_its_title() {
     let uelzen = uelzen();
     let text = "kind = \"service\"\ntitle = { en = \"On-call bus\", de = \"Rufbus\" }\n";
     fs::write(uelzen.home().join("drafts/rufbus.toml"), text).unwrap();
@@ -366,7 +366,7 @@ fn reimport_preserves_manual_edits() {
 }
 
 #[test]
-fn import_reports_problems_and_records_source_file() {
+fn imported_draft_has_problem_report_and_source_comment() {
     let text = format!("{PUBLICCODE}usedBy: [Landkreis Coesfeld, Landkreis Uelzen]\n");
     let (draft, written) = import_text(&uelzen(), "", &text);
     let used_by = draft
@@ -425,7 +425,7 @@ fn import_skips_county_key_check_for_partners() {
 }
 
 #[test]
-fn import_detects_fork_from_git_origin() {
+fn import_reports_a_fork_when_git_origin_differs() {
     let uelzen = uelzen();
     let init_repository = |folder: &str, url: &str| {
         let git = uelzen.folder.path().join(folder).join(".git");

@@ -423,7 +423,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lock_covers_one_proposal() {
+    fn each_proposal_has_its_own_lock() {
         let home = tempfile::tempdir().unwrap();
         let blobs = BlobStore::open(&home.path().join("blobs"), Limits::default()).unwrap();
         let proposals = Proposals::new(home.path(), Arc::new(blobs));

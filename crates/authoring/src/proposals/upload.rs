@@ -174,7 +174,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn file_names_lose_folders_and_unsafe_characters() {
+    fn uploaded_file_names_are_sanitised() {
         for (sent, safe) in [
             ("Anleitung für Ämter.pdf", "Anleitung für Ämter.pdf"),
             ("../../keys/signing.key", "signing.key"),

@@ -47,7 +47,7 @@ fn outcome(data: &PublishData) -> (usize, Vec<&str>) {
 }
 
 #[tokio::test]
-async fn lost_entry_becomes_a_draft() {
+async fn entry_lost_in_a_fork_is_saved_as_draft() {
     let (here, there, _) = clones().await;
     let lost = here.publish_bus("Rufbus").await.changes[0]
         .digest
@@ -185,7 +185,7 @@ async fn node_cannot_publish_after_recovery_elsewhere() {
 }
 
 #[tokio::test]
-async fn expected_head_from_before_recovery_is_rejected() {
+async fn publish_fails_if_expected_head_predates_recovery() {
     let (here, there, _) = clones().await;
     let (there, epoch) = recover(there, &here.folder.path().join("sheet.txt")).await;
     let plan = async |expect: &str| {

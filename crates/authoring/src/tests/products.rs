@@ -115,7 +115,7 @@ fn request(address: &str, title: &str) -> AdoptRequest {
 }
 
 #[tokio::test]
-async fn versions_tokens_and_internal_urls_are_not_published() {
+async fn sensitive_product_details_are_not_published() {
     let [uelzen] = network(["uelzen"]);
     let leaky = request("https://mw.org/?token=SECRET123", "Wiki-1.35.2");
     let response = uelzen.authoring.adopt(leaky).await.unwrap();

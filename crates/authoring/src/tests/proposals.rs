@@ -267,7 +267,7 @@ fn entry_is_published_released_recalled_and_withdrawn() {
 }
 
 #[test]
-fn confirming_changes_only_a_date() {
+fn confirming_an_entry_updates_only_its_date() {
     let [mut office] = offices(["uelzen"]);
     office.publish_guide();
     office.node.authoring.sources.clock = Clock::fixed("2028-01-10T13:00:00Z").unwrap();
@@ -346,7 +346,7 @@ fn adoption_moves_through_its_stages() {
 }
 
 #[test]
-fn proposed_product_is_validated_like_adopt_command() {
+fn proposal_rejects_private_product_urls_and_duplicate_products() {
     let [office] = offices(["uelzen"]);
     let product = |url| {
         [
@@ -365,7 +365,7 @@ fn proposed_product_is_validated_like_adopt_command() {
 }
 
 #[test]
-fn vouch_needs_the_check_digits() {
+fn vouching_requires_the_correct_check_digits() {
     let [founder, newcomer] = network_founded_by(1, ["uelzen", "celle"]).map(Office::new);
     newcomer.send_to(&founder);
     let (_, wrong) = founder.propose(
@@ -392,7 +392,7 @@ fn vouch_needs_the_check_digits() {
 }
 
 #[test]
-fn table_skips_rows_with_edited_drafts() {
+fn table_import_does_not_overwrite_manually_edited_drafts() {
     let [office] = offices(["uelzen"]);
     let import = |cost: u32| {
         let table = format!(
@@ -418,7 +418,7 @@ fn table_skips_rows_with_edited_drafts() {
 }
 
 #[test]
-fn drafts_are_updated_but_never_signed_or_overwritten() {
+fn publishing_a_proposal_preserves_manual_draft_edits() {
     let [office] = offices(["uelzen"]);
     office
         .node
@@ -575,7 +575,7 @@ fn approval_fails_if_proposal_changed_after_preview() {
 }
 
 #[test]
-fn input_cannot_name_a_path_or_a_protected_entry() {
+fn proposal_rejects_local_paths_and_protected_entries() {
     let [office] = offices(["uelzen"]);
     office.publish_guide();
     fs::write(office.node.drafts().join("termine/intern.txt"), "Intern").unwrap();
@@ -627,7 +627,7 @@ fn input_cannot_name_a_path_or_a_protected_entry() {
 }
 
 #[test]
-fn stale_form_keeps_the_uploads_of_others() {
+fn saving_a_stale_form_preserves_other_users_uploads() {
     let [office] = offices(["uelzen"]);
     let (id, _) = office.propose(&new("asset"), GUIDE, &[("leitfaden.pdf", "%PDF")]);
     let tabs = [(); 2].map(|()| office.by("chef", |desk| desk.load(&id)).unwrap());
@@ -647,7 +647,7 @@ fn stale_form_keeps_the_uploads_of_others() {
 }
 
 #[test]
-fn upload_conflicts_with_a_file_published_later() {
+fn proposal_has_a_conflict_if_its_file_changed_meanwhile() {
     let [office] = offices(["uelzen"]);
     office.publish_guide();
     let (id, _) = office.propose(&change("termine"), &[], &[("leitfaden.pdf", "Anna")]);
@@ -662,7 +662,7 @@ fn upload_conflicts_with_a_file_published_later() {
 }
 
 #[test]
-fn erasure_reaches_proposals_and_the_log() {
+fn erased_text_is_removed_from_proposals_and_the_log() {
     let [maker, user] = offices(["uelzen", "luechow-dannenberg"]);
     let named = [GUIDE, &[("title.de", "Termine Geheim")]].concat();
     let (id, preview) = maker.propose(&new("asset"), &named, &[("leitfaden.pdf", "%PDF")]);
@@ -711,7 +711,7 @@ fn erasure_reaches_proposals_and_the_log() {
 }
 
 #[test]
-fn one_author_cannot_use_up_all_proposals() {
+fn proposal_limit_is_enforced_per_author() {
     let [office] = offices(["uelzen"]);
     let save = |user| {
         office.by(user, |desk| {

@@ -38,7 +38,7 @@ fn request(version: &str) -> RecallRequest {
 }
 
 #[tokio::test]
-async fn recall_warns_about_likely_version_typos() {
+async fn recall_with_likely_version_typo_produces_a_warning() {
     let uelzen = maker().await;
     for (name, expected) in [
         ("2.0-2.1.3", None),
@@ -57,7 +57,7 @@ async fn recall_warns_about_likely_version_typos() {
 }
 
 #[tokio::test]
-async fn recall_names_product_even_after_withdrawal() {
+async fn recall_includes_product_name_even_if_entry_is_withdrawn() {
     let uelzen = maker().await;
     let first = uelzen.authoring.recall(request("2.0")).await.unwrap();
     recall(&uelzen, "wahlfix").await;

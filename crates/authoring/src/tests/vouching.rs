@@ -139,7 +139,7 @@ async fn membership_ends_when_vouch_is_withdrawn() {
 }
 
 #[tokio::test]
-async fn plan_reports_membership_lost_to_displaced_vouch() {
+async fn dry_run_reports_who_would_lose_membership() {
     let nodes = with_fourth_member().await;
     let other = format!(
         "kind = \"vouch\"\ntitle = \"Bürgschaft\"\npublisher = \"{}\"\nclass = \"county\"\n\
@@ -276,7 +276,7 @@ async fn membership_is_recomputed_only_after_relevant_changes() {
 }
 
 #[tokio::test]
-async fn vouch_beyond_the_limit_is_refused() {
+async fn vouching_fails_once_the_limit_is_reached() {
     let [uelzen] = network(["uelzen"]);
     for number in 0..VOUCHES_MAX {
         let county = add_identity(&uelzen, &format!("099{number:02}"), "Kreis").await;

@@ -143,7 +143,7 @@ fn does_not_follow_symlinks() {
 }
 
 #[test]
-fn export_keeps_asset_file_named_sha256sums() {
+fn export_does_not_overwrite_a_file_named_sha256sums() {
     let folder = tempfile::tempdir().unwrap();
     let files: &[(&str, &[u8])] = &[("sha256sums", b"theirs"), ("a", b"1")];
     export(folder.path(), &manifest(files), files).unwrap();

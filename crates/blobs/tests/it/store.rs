@@ -279,7 +279,7 @@ fn flipped_bit_invalidates_only_one_chunk_group() {
 }
 
 #[test]
-fn import_rejects_changed_source() {
+fn import_fails_if_the_source_has_changed() {
     let bytes = content(8, 3 * GROUP);
     let blob = blob(&bytes);
     let fixture = TestStore::empty();

@@ -154,7 +154,7 @@ fn refuses_an_identity_of_another_network() {
 }
 
 #[test]
-fn lookup_tells_damaged_catalog_from_missing_one() {
+fn lookup_distinguishes_damaged_and_missing_catalogs() {
     let honest = counties(3);
     let find = |bytes: &[u8], county: &County| {
         let mut reader = Reader::open(bytes).unwrap();

@@ -89,7 +89,7 @@ fn membership_needs_three_counties_from_two_states() {
 }
 
 #[test]
-fn municipality_needs_only_its_county() {
+fn municipality_requires_only_a_vouch_from_its_county() {
     let mut net = Network::founded_by(&FOUNDERS);
     net.vouch(&["03354", "05558"], "03360025");
     assert_eq!(net.unmet("03360025"), [UnmetRequirement::OwnCounty]);
@@ -149,7 +149,7 @@ fn vouches_beyond_limit_do_not_count() {
 }
 
 #[test]
-fn blocked_founder_loses_membership_and_vouches() {
+fn blocking_a_founder_revokes_its_membership_and_its_vouches() {
     let mut net = Network::founded_by(&FOUNDERS);
     net.vouch(&FOUNDERS, "08336");
     let before = net.register.admit();
@@ -175,7 +175,7 @@ fn membership_can_depend_on_indirect_vouchers() {
 }
 
 #[test]
-fn full_network_prefers_counties_to_municipalities() {
+fn counties_are_admitted_first_when_the_network_is_full() {
     let mut net = Network::founded_by(&FOUNDERS);
     let mut counties = FOUNDERS.map(str::to_owned).to_vec();
     for number in 0..60 {

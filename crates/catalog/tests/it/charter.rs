@@ -75,7 +75,7 @@ fn new_version_needs_majority_of_trustees() {
 }
 
 #[test]
-fn chain_from_trusted_digest_ignores_forged_versions() {
+fn chain_built_from_a_trusted_digest_excludes_forged_charters() {
     let first = founded(&[1, 2, 3]);
     let second = renamed(&first, &[1, 2], "second");
     let third = renamed(&second, &[2, 3], "third");
@@ -87,7 +87,7 @@ fn chain_from_trusted_digest_ignores_forged_versions() {
 }
 
 #[test]
-fn trustee_needs_threshold_of_root_keys() {
+fn trustee_approval_requires_enough_root_key_signatures() {
     let terms = Terms {
         trustees: vec![trustee_with(&[1, 2, 3], 2)],
         ..founded(&[]).terms().clone()
@@ -163,7 +163,7 @@ fn charters_of_different_networks_cannot_merge() {
 }
 
 #[test]
-fn removed_trustee_still_needs_no_vouches() {
+fn removed_trustee_remains_a_starting_point_of_trust() {
     let id = trustee(3).publisher();
     let second = amended(&founded(&[1, 2, 3]), &[], |terms| terms.remove_trustee(&id));
     assert!(second.trustee(&id).is_none() && second.starting_points().any(|it| it == id));

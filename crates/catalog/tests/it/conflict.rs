@@ -23,7 +23,7 @@ fn pair(a: &[u8], b: &[u8]) -> Vec<u8> {
 }
 
 #[test]
-fn encoding_is_unique_and_puts_winner_last() {
+fn conflict_encoding_does_not_depend_on_head_order() {
     let county = uelzen();
     let found = conflict(&county, ["a", "b"]);
     assert_eq!(found, conflict(&county, ["b", "a"]));
@@ -79,7 +79,7 @@ fn refuses_unsorted_repeated_and_forged_pairs() {
 }
 
 #[test]
-fn later_conflict_wins_and_lower_id_breaks_ties() {
+fn conflicts_are_ranked_by_position_then_by_lower_id() {
     let mut ties = [["a", "b"], ["a", "c"]].map(|titles| conflict(&uelzen(), titles));
     ties.sort_by_key(Conflict::id);
     let [lower_id, higher_id] = ties;

@@ -129,7 +129,7 @@ fn unknown_signature_cannot_replace_known_one() {
 }
 
 #[test]
-fn rejects_extra_data_outside_the_signature() {
+fn rejects_head_with_extra_unsigned_data() {
     let county = published();
     let edits: [fn(&mut Vec<Value>); 3] = [
         |parts| parts.push(large_value()),

@@ -131,7 +131,7 @@ fn merge_does_not_restore_entry_after_tombstone_expires() {
 }
 
 #[test]
-fn catalog_signed_with_new_key_is_no_fork() {
+fn catalog_signed_with_new_key_is_not_a_fork() {
     let loser = after(&start(), &[Step::Withdraw("a", "recall")]);
     let mut winner = start();
     winner.recover(2, key(8));
@@ -139,7 +139,7 @@ fn catalog_signed_with_new_key_is_no_fork() {
 }
 
 #[test]
-fn detects_fork_despite_overwritten_change() {
+fn fork_is_detected_even_if_conflicting_change_was_overwritten() {
     let loser = after(&start(), &[Step::Put("a", "y")]);
     let winner = after(
         &start(),
@@ -177,7 +177,7 @@ proptest! {
     }
 
     #[test]
-    fn merge_keeps_revs_and_permanent_withdrawals(common in steps(), a in steps(), b in steps()) {
+    fn merge_preserves_revisions_and_permanent_withdrawals(common in steps(), a in steps(), b in steps()) {
         let [a, b] = forked(&common, &a, &b);
         let merged = after(&repair(&a, &b, 1), &[Step::Purge]).leaves;
         let sides = [a.leaves, b.leaves].concat();
@@ -206,7 +206,7 @@ proptest! {
     }
 
     #[test]
-    fn honest_delta_fails_only_with_root_mismatch(
+    fn honest_delta_is_accepted_or_fails_with_root_mismatch(
         common in steps(), a in steps(), b in steps(), recovered in prop::option::of(steps()),
     ) {
         let [stored, mut sender] = forked(&common, &a, &b);

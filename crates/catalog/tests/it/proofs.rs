@@ -87,7 +87,7 @@ fn published() -> County {
 }
 
 #[test]
-fn proves_entry_with_witnesses() {
+fn entry_proof_includes_its_witnesses() {
     let (uelzen, mut coesfeld, mut loerrach) = (published(), coesfeld(), loerrach());
     let late = witness_by(&mut loerrach, &[&uelzen], 9);
     let early = witness_by(&mut coesfeld, &[&uelzen, &loerrach], 3);
@@ -153,7 +153,7 @@ fn proves_withdrawal() {
 }
 
 #[test]
-fn rejects_forged_absence() {
+fn rejects_forged_proof_of_absence() {
     let uelzen = published();
     let (mut without, name) = (uelzen.leaves.clone(), slug("kuubu"));
     without.retain(|leaf| *leaf.slug() != name);
@@ -295,7 +295,7 @@ fn matches_golden_bytes() {
 }
 
 #[test]
-fn keeps_earliest_witnesses() {
+fn proof_keeps_the_earliest_witnesses_when_over_the_limit() {
     let uelzen = published();
     let seeds: Vec<u8> = (0..70).map(|number| 30 + 3 * number).collect();
     let statements = seeds.iter().zip(1..).map(|(seed, day)| {
@@ -328,7 +328,7 @@ fn rejects_unexpected_network() {
 }
 
 #[test]
-fn counts_witnesses_of_later_but_not_earlier_heads() {
+fn proof_ignores_witnesses_of_earlier_heads() {
     let (mut uelzen, mut coesfeld, mut loerrach) = (published(), coesfeld(), loerrach());
     let before = witness_by(&mut coesfeld, &[&uelzen], 1);
     uelzen.publish_seeing(Vec::new(), &[], 2);
@@ -383,7 +383,7 @@ fn key_change_does_not_invalidate_earlier_witnesses() {
 }
 
 #[test]
-fn rejects_self_witness_and_wrong_author() {
+fn rejects_witness_statement_about_itself_or_with_wrong_author() {
     let (mut uelzen, mut coesfeld) = (published(), coesfeld());
     let item = uelzen.item();
     let head = uelzen.publish_seeing(Vec::new(), &[], 1);
@@ -404,7 +404,7 @@ fn rejects_self_witness_and_wrong_author() {
 }
 
 #[test]
-fn rejects_witness_of_unseen_head() {
+fn rejects_witness_that_is_not_in_the_signed_frontier() {
     let (uelzen, mut coesfeld, loerrach) = (published(), coesfeld(), loerrach());
     let (witness, identity) = witness_by(&mut coesfeld, &[&uelzen], 3);
     let invented = FrontierItem {

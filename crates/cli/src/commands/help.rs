@@ -290,7 +290,7 @@ mod tests {
     }
 
     #[test]
-    fn all_topics_errors_and_checks_have_help() {
+    fn help_exists_for_every_topic_error_and_check() {
         for language in Language::ALL {
             let checks = CheckId::ALL.iter().map(|check| check.as_str());
             for topic in TOPICS
@@ -309,14 +309,14 @@ mod tests {
     }
 
     #[test]
-    fn small_window_omits_global_flags() {
+    fn help_omits_global_flags_in_a_short_terminal() {
         let page = |height| page(Some("adopt"), Language::German, 80, Some(height)).unwrap();
         assert!(!page(24).contains("--jsonl"), "{}", page(24));
         assert!(page(60).contains("--jsonl"));
     }
 
     #[test]
-    fn unknown_topic_suggests_nearest() {
+    fn error_for_unknown_topic_suggests_a_similar_one() {
         let failure = help_text(Some("admision"), Language::English).unwrap_err();
         assert_eq!(
             (failure.code(), failure.hints(Language::English)),

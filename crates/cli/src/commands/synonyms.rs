@@ -298,7 +298,7 @@ mod tests {
     }
 
     #[test]
-    fn read_only_synonyms_are_replaced() {
+    fn synonyms_of_read_only_commands_are_resolved() {
         for (typed, meant) in [
             ("ls", "list"),
             ("--lang de Stöbern themen", "--lang de list themen"),
@@ -321,7 +321,7 @@ mod tests {
     }
 
     #[test]
-    fn unsafe_synonyms_only_suggest_a_command() {
+    fn synonyms_of_risky_commands_fail_with_a_hint() {
         for (typed, named) in [
             ("push --yes", "kreisnetz publish"),
             ("rm kuubu", "kreisnetz withdraw"),
@@ -338,7 +338,7 @@ mod tests {
     }
 
     #[test]
-    fn no_synonym_signs_or_deletes() {
+    fn command_synonyms_run_only_harmless_commands() {
         let harmless = [
             "list",
             "search",
@@ -397,7 +397,7 @@ mod tests {
     }
 
     #[test]
-    fn hints_name_existing_commands() {
+    fn every_command_in_a_hint_exists() {
         for (pattern, meaning) in SYNONYMS {
             let failure = Failure::new(ErrorCode::UnknownCommand);
             let hinted = match meaning {

@@ -17,7 +17,7 @@ fn run_unprivileged(node: &Node, args: &[&str]) -> CommandOutput {
 
 #[test]
 #[ignore = "needs root"]
-fn root_opens_nothing_in_the_home() {
+fn commands_do_not_open_home_files_as_root() {
     let mut town = Town::founded(1);
     let secret = town.folder().join("secret");
     fs::write(&secret, "").unwrap();
@@ -114,7 +114,7 @@ fn dangling_links_are_errors() {
 }
 
 #[test]
-fn backup_reports_the_links_it_skipped() {
+fn backup_output_mentions_skipped_symlinks() {
     let town = Town::started(1);
     let node = &town.nodes[0];
     node.publish();

@@ -194,7 +194,7 @@ fn duplicate_county_identities_are_marked_and_counted_once() {
 }
 
 #[test]
-fn trust_and_pending_affect_only_the_local_node() {
+fn trust_decisions_affect_only_the_local_node() {
     let mut town = Town::started(2);
     town.join("07231", STRANGER);
     let [uelzen, luechow, stranger] = &town.nodes[..] else {

@@ -397,7 +397,7 @@ fn download_resumes_after_disk_full() {
 }
 
 #[test]
-fn adoption_is_signed_only_after_fetch() {
+fn adoption_is_not_signed_until_the_files_are_fetched() {
     let mut town = town(2, "none");
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);
@@ -569,7 +569,7 @@ fn measure_download_throughput() {
 }
 
 #[test]
-fn failed_fetch_has_matching_http_status() {
+fn failed_fetch_returns_not_found_or_conflict() {
     let mut town = town(2, "none");
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);
@@ -611,7 +611,7 @@ fn failed_fetch_has_matching_http_status() {
 }
 
 #[test]
-fn blocking_deletes_adopted_files() {
+fn blocking_a_publisher_deletes_files_adopted_from_it() {
     let mut town = town(3, "none");
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);

@@ -40,7 +40,7 @@ fn seq_at(node: &Node, county: &str) -> Option<u64> {
 }
 
 #[test]
-fn lost_home_recovers_from_backup_and_network() {
+fn lost_home_is_restored_from_backup_and_network() {
     let mut town = Town::started(2);
     write_asset(&town.nodes[0], 4, 200_000);
     publish(&town.nodes[0], "landraeume", "LandRäume");

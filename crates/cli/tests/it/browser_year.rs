@@ -24,7 +24,7 @@ impl Drop for Nginx {
 
 #[test]
 #[ignore = "needs nginx, Chromium and `npm ci --prefix crates/web/browser`"]
-fn counties_work_a_year_in_chromium() {
+fn yearly_county_workflow_succeeds_in_chromium() {
     let mut town = Town::founded(2);
     let common = [
         ("web.socket", "page.sock"),

@@ -99,7 +99,7 @@ fn found(recipe: &Recipe, town: &mut Town) -> (Vec<usize>, Vec<String>) {
 }
 
 #[test]
-fn founding_takes_three_commands_each() {
+fn founding_requires_three_commands_per_founder() {
     let mut town = Town::unfounded(4);
     let (commands, invitations) = found(&Recipe::load("docs/founding.md", "Founding"), &mut town);
     assert_eq!(commands, [3, 3, 3]);
@@ -122,7 +122,7 @@ fn founding_takes_three_commands_each() {
 }
 
 #[test]
-fn trustees_block_a_hijacked_founder() {
+fn trustees_can_block_a_hijacked_founder() {
     let mut town = Town::founded(4);
     // Lörrach is offline and receives updates by bundle.
     for (key, value) in [
@@ -266,7 +266,7 @@ fn refuses_to_sign_charter_without_its_predecessor() {
 }
 
 #[test]
-fn applying_charter_needs_majority_or_consent() {
+fn charter_without_a_majority_is_applied_only_if_confirmed() {
     let town = Town::founded(4);
     let [uelzen, luechow, coesfeld, loerrach] = &town.nodes[..] else {
         unreachable!()

@@ -134,7 +134,7 @@ fn file_metadata(folder: &Path) -> Vec<(String, u32, i64, i64)> {
 
 #[test]
 #[ignore = "needs root"]
-fn root_runs_commands_as_owner_but_not_node() {
+fn root_can_run_commands_but_cannot_start_the_node() {
     require_root();
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];

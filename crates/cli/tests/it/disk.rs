@@ -28,7 +28,7 @@ fn is_shown(node: &Node, reference: &str) -> bool {
 
 #[test]
 #[ignore = "needs user namespaces"]
-fn full_disk_allows_withdrawal_and_recovers() {
+fn entry_can_be_withdrawn_while_the_disk_is_full() {
     let mut town = Town::founded(2);
     let port = enable_metrics(&town.nodes[0]);
     for slug in ["kuubu", "lotse"] {
@@ -104,7 +104,7 @@ fn full_disk_allows_withdrawal_and_recovers() {
 /// Puts the store on a separate disk, so that the node gets no warning before that disk is full.
 #[test]
 #[ignore = "needs user namespaces"]
-fn exits_when_store_is_full_and_recovers() {
+fn node_can_restart_after_exiting_on_a_full_disk() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
     fs::create_dir(node.home.join("elsewhere")).unwrap();
@@ -174,7 +174,7 @@ fn exits_on_disk_error_and_recovers() {
 
 #[test]
 #[ignore = "needs user namespaces"]
-fn full_index_disk_fails_only_the_index() {
+fn node_keeps_working_when_the_index_disk_is_full() {
     let mut town = Town::founded(1);
     let port = enable_metrics(&town.nodes[0]);
     let node = &mut town.nodes[0];

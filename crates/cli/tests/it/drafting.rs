@@ -120,7 +120,7 @@ fn warns_about_files_not_listed_in_the_draft() {
 }
 
 #[test]
-fn lint_finds_files_beside_the_draft() {
+fn lint_looks_for_files_in_the_folder_of_the_draft() {
     let town = Town::founded(1);
     let uelzen = &town.nodes[0];
     write_asset(uelzen, 4, 100);

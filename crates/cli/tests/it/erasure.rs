@@ -306,7 +306,7 @@ fn withdrawn_name_is_hidden_then_deleted() {
 }
 
 #[test]
-fn blocked_entry_leaves_disk_within_a_minute() {
+fn blocked_entry_is_promptly_erased_from_disk() {
     let mut town = Town::founded(3);
     let ports = start(&mut town);
     let by_charter = MarkedAsset::publish(&town, [0, 1], "uelzen/kuubu", "Quirlbeck");
@@ -380,7 +380,7 @@ fn blocked_entry_leaves_disk_within_a_minute() {
 }
 
 #[test]
-fn erasure_also_hides_entry_of_previous_identity() {
+fn erasure_also_applies_to_the_publishers_previous_identity() {
     let mut town = Town::started(3);
     let join = |town: &mut Town| {
         town.join("03351", "celle");
@@ -448,7 +448,7 @@ fn erasure_also_hides_entry_of_previous_identity() {
 }
 
 #[test]
-fn recovery_brings_erased_files_back() {
+fn recovery_from_a_bundle_restores_erased_files() {
     let mut town = Town::started(2);
     write_asset(&town.nodes[0], 4, 100);
     town.nodes.iter().for_each(|node| drop(node.publish()));

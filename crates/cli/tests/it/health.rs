@@ -220,7 +220,7 @@ fn reports_index_rebuild() {
 }
 
 #[test]
-fn publishes_with_a_wrong_clock() {
+fn node_can_publish_even_if_its_clock_is_wrong() {
     let mut town = Town::founded(2);
     let [uelzen, neighbour] = &mut town.nodes[..] else {
         unreachable!()

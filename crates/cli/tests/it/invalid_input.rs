@@ -156,7 +156,7 @@ fn error_for_oversized_entry_lists_the_largest_fields() {
 }
 
 #[test]
-fn exposed_or_invalid_key_prevents_start() {
+fn node_refuses_to_start_with_world_readable_or_invalid_key() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
     let key = node.home.join("keys/signing.key");
@@ -214,7 +214,7 @@ fn rejects_conflicting_port_home_or_charter() {
 }
 
 #[test]
-fn stopped_node_answers_from_store() {
+fn search_uses_the_store_when_the_node_is_stopped() {
     let mut town = Town::started(1);
     let node = &mut town.nodes[0];
     node.write_draft("landraeume", &service("LandRäume"));

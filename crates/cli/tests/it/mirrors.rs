@@ -181,7 +181,7 @@ fn adoption_can_move_from_mirror_to_original() {
 }
 
 #[test]
-fn reimporting_applies_source_changes_and_keeps_edits() {
+fn reimport_updates_the_mirror_but_keeps_local_edits() {
     let town = Town::started(2);
     let (uelzen, reader) = (&town.nodes[0], &town.nodes[1]);
     let directory = Directory::with(&town, &["Kitaplatz", "Abfall", "Bauhof"]);
@@ -231,7 +231,7 @@ fn reimporting_applies_source_changes_and_keeps_edits() {
 }
 
 #[test]
-fn mirroring_avoids_slug_clashes_and_bad_data() {
+fn mirrored_draft_does_not_overwrite_an_existing_slug() {
     let town = Town::founded(1);
     let uelzen = &town.nodes[0];
     let directory = Directory::with(&town, &["node", "vouch-03354"]);
@@ -266,7 +266,7 @@ fn mirroring_avoids_slug_clashes_and_bad_data() {
 }
 
 #[test]
-fn unchanged_mirror_gets_a_new_date_quarterly() {
+fn date_of_an_unchanged_mirror_is_refreshed_quarterly() {
     let mut town = Town::founded(1);
     let directory = Directory::with(&town, &["Rufbus"]);
     let [first, second, third] = [0, 30, 100].map(|days| {

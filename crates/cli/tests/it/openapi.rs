@@ -14,7 +14,7 @@ use crate::town::Town;
 const SHORT_RUN: &str = "--seed 1 --max-examples 3";
 
 #[test]
-fn document_on_read_socket_lists_only_get_routes() {
+fn read_socket_documents_only_its_get_routes() {
     let town = Town::started(1);
     let document: serde_json::Value =
         serde_json::from_slice(&curl(&town.nodes[0], "/v1/openapi.json")).unwrap();
@@ -24,7 +24,7 @@ fn document_on_read_socket_lists_only_get_routes() {
 
 #[test]
 #[ignore = "needs Python"]
-fn schemathesis_finds_nothing() {
+fn api_passes_fuzzing_with_schemathesis() {
     let python = python();
     let town = Town::started(2);
     let (peer, node) = (&town.nodes[0], &town.nodes[1]);

@@ -276,7 +276,7 @@ fn downloading_fetches_the_file_or_explains_the_failure() {
 }
 
 #[test]
-fn socket_requires_its_folder_and_inherits_the_group() {
+fn socket_inherits_the_group_of_its_folder() {
     let mut town = Town::founded(1);
     let uelzen = &mut town.nodes[0];
     set(uelzen, "web.socket", "web/page.sock");

@@ -58,7 +58,7 @@ pub(crate) fn get(port: u16, path: &str, extra: &[&str]) -> (u16, String, String
 }
 
 #[test]
-fn metrics_need_token_and_show_failures() {
+fn metrics_require_a_token_and_include_failing_checks() {
     let mut town = Town::founded(1);
     let (port, node) = (free_port(), &mut town.nodes[0]);
     std::fs::write(node.home.join("token"), "geheim\n").unwrap();
@@ -99,7 +99,7 @@ fn metrics_need_token_and_show_failures() {
 
 #[test]
 #[ignore = "needs Python"]
-fn prometheus_parses_metrics() {
+fn metrics_are_accepted_by_the_prometheus_parser() {
     let python = python();
     let mut town = Town::founded(1);
     let (port, node) = (free_port(), &mut town.nodes[0]);

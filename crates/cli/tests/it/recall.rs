@@ -147,7 +147,7 @@ fn withdrawn_entry_can_still_be_recalled() {
 }
 
 #[test]
-fn bundle_hides_who_runs_a_recalled_version() {
+fn bundle_does_not_reveal_who_runs_a_recalled_version() {
     const KUUBU: &str = "uelzen/kuubu";
     let mut town = Town::started(3);
     let json = |node: &Node, words: &[&str]| {

@@ -104,7 +104,7 @@ fn head_is_renewed_after_a_week() {
 /// The test connects from a non-loopback address, because loopback is always trusted.
 #[test]
 #[ignore = "needs user namespaces"]
-fn trusts_forwarded_for_only_from_https_proxies() {
+fn forwarded_for_header_is_trusted_only_from_configured_proxies() {
     // The script sends more concurrent requests than one address is allowed, until the node logs
     // the sender.
     let script = r#"ip link set lo up && ip address add 10.9.0.1/32 dev lo || exit

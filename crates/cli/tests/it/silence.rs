@@ -176,7 +176,7 @@ fn entries_and_files_survive_loss_of_original_hosts() {
 
 #[test]
 #[ignore = "waits two minutes for stewards to be passed over"]
-fn files_reach_enough_copies_despite_offline_nodes() {
+fn files_are_fully_replicated_despite_offline_nodes() {
     // Four of the seven candidates publish an address but never respond.
     let mut town = Town::founded(8);
     for (_, county) in COUNTIES {

@@ -75,7 +75,7 @@ fn import_recognises_products_that_another_county_published() {
 
 #[test]
 #[ignore = "needs test data"]
-fn munichs_table_is_published_without_edits() {
+fn munich_inventory_can_be_published_without_edits() {
     let mut town = Town::founded(3);
     town.nodes[0].start();
     let (node, folder) = (&town.nodes[0], test_data("inventories"));

@@ -29,7 +29,7 @@ fn start(node: &mut Node) {
 }
 
 #[test]
-fn undoing_a_migration_restores_the_copy_and_catches_up() {
+fn undoing_a_migration_restores_the_previous_store() {
     let mut town = Town::started(2);
     let [uelzen, neighbour] = &mut town.nodes[..] else {
         unreachable!()

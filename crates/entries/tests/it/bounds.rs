@@ -391,7 +391,7 @@ fn enforces_list_limits() {
 }
 
 #[test]
-fn enforces_list_limits_of_remaining_kinds() {
+fn list_limits_are_enforced_for_programme_entries() {
     let entry = |n: usize| format!("\"coesfeld/a{n}\"");
     let strategy = ("uelzen", "strategie", STRATEGY);
     let goal = |n: usize| {

@@ -222,7 +222,7 @@ fn enforces_state_transitions() {
 }
 
 #[test]
-fn adoption_restarts_only_after_ending() {
+fn adoption_must_end_before_it_can_restart() {
     let ended = edit(
         &edit(ADOPTION, "stage", Some("\"ended\"")),
         "dates",
@@ -514,7 +514,7 @@ fn proprietary_software_needs_no_files() {
 }
 
 #[test]
-fn adoption_names_an_entry_or_a_product() {
+fn adoption_requires_either_an_entry_or_a_product() {
     let (luechow, slug) = (county("luechow-dannenberg"), "nutzung");
     let bare = "kind = \"adoption\"\nstage = \"rollout\"\n";
     let product = "product = { name = \"Akte\", vendor = \"Beispiel GmbH\" }";
@@ -663,7 +663,7 @@ fn error_for_oversized_entry_lists_the_largest_fields() {
 }
 
 #[test]
-fn failed_lookup_is_error_only_when_publishing() {
+fn unresolved_reference_is_an_error_only_when_publishing() {
     let mut uelzen = county("uelzen");
     uelzen.connected = false;
     let draft = Draft::parse("drafts/kuubu.toml", ASSET).unwrap();
@@ -872,7 +872,7 @@ fn enforces_rules_for_feedback_and_replies() {
 }
 
 #[test]
-fn completed_pilot_needs_measurements() {
+fn completed_pilot_requires_measured_results() {
     let slug = "planbar-fahrbar-erprobung";
     let wittlich = county("bernkastel-wittlich");
     let unmeasured = edit(
@@ -943,7 +943,7 @@ fn evaluation_must_have_its_required_fields() {
 }
 
 #[test]
-fn warns_if_a_draft_publishes_the_version_in_use() {
+fn warns_if_adoption_draft_reveals_the_installed_version() {
     for about in [
         "\"uelzen/kuubu@2.1.0\"",
         "\"uelzen/kuubu\"\nversion = \"2.0\"",

@@ -29,7 +29,7 @@ fn county_name_comes_from_official_code() {
 }
 
 #[test]
-fn names_include_class_and_county() {
+fn displayed_name_includes_publisher_type_and_county() {
     for (ags, name, shown) in [
         (
             "03360023",

@@ -246,7 +246,7 @@ fn programme_terms_are_optional() {
 }
 
 #[test]
-fn report_and_measure_references_need_a_part() {
+fn references_to_reports_and_measures_require_a_fragment() {
     let wittlich = county("bernkastel-wittlich");
     for (key, without_part, part) in [
         ("measure", "digitalstrategie", "m1"),
@@ -281,7 +281,7 @@ fn report_and_measure_references_need_a_part() {
 }
 
 #[test]
-fn open_training_needs_future_date() {
+fn open_training_is_rejected_if_all_dates_have_passed() {
     let author = county("coesfeld");
     author.assert_problem(
         "digital-fit",
@@ -441,7 +441,7 @@ fn validates_actor_publisher_id() {
 }
 
 #[test]
-fn partner_cannot_write_strategy() {
+fn partner_is_not_allowed_to_publish_a_strategy() {
     let problems = partner().problems("digitalstrategie", STRATEGY);
     assert!(
         problems

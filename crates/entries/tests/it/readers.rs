@@ -327,7 +327,7 @@ fn bad_required_value_invalidates_entry() {
 }
 
 #[test]
-fn received_entries_skip_rules_for_authors() {
+fn authoring_rules_do_not_apply_to_received_entries() {
     let entry = forged(&entries()[0], |root| {
         let role = table([("de", "Herr Dr. Max Mustermann".into())]);
         let email = "max.mustermann@gmail.com".into();
@@ -340,7 +340,7 @@ fn received_entries_skip_rules_for_authors() {
 }
 
 #[test]
-fn unknown_kind_keeps_the_shared_fields() {
+fn common_fields_of_an_unknown_entry_kind_are_readable() {
     let SanitisedEntry { entry, status } =
         asset_with(|root| drop(root.insert("kind", "new".into())));
     assert!(status.is_readable());

@@ -25,7 +25,7 @@ fn with(key: &str, value: Tree, is_in_body: bool) -> Entry {
 }
 
 #[test]
-fn vouch_yields_publisher_class_and_code() {
+fn vouch_is_parsed_from_a_published_entry() {
     let read = |toml: &str| Vouch::from_entry(&published(&county("uelzen"), toml));
     let id = "3e57977650fbb30dc3d9a15ca2011c45db21bb83136abdbe8c3a36c6a60e7926"
         .parse()
@@ -68,7 +68,7 @@ fn only_counties_write_vouches() {
 }
 
 #[test]
-fn municipality_code_must_match_class() {
+fn municipality_code_must_fit_the_publisher_class() {
     for (key, value, problem) in [
         ("ags", "\"03354006\"", "ags_length"),
         ("class", "\"municipality\"", "ags_length"),
@@ -79,7 +79,7 @@ fn municipality_code_must_match_class() {
 }
 
 #[test]
-fn other_kinds_are_not_vouches() {
+fn entry_of_another_kind_is_not_a_vouch() {
     let service = county("bernkastel-wittlich").publish("landraeume", SERVICE);
     assert_eq!(Vouch::from_entry(service.entry()), None);
     assert_eq!(

@@ -186,7 +186,7 @@ fn all_errors_are_reported_with_line_numbers() {
 }
 
 #[test]
-fn unknown_key_has_own_error_code() {
+fn unknown_config_key_has_a_dedicated_error_code() {
     let home = home("network.lisen = []\n");
     let failure = load(sources(home.path(), &[])).unwrap_err();
     assert_eq!(
@@ -401,7 +401,7 @@ fn rejection(name: &str, literal: &str) -> Option<&'static str> {
 }
 
 #[test]
-fn limits_can_only_be_lowered() {
+fn configured_limits_cannot_exceed_their_maximum() {
     assert_eq!(rejection("network.connections_in", "64"), None);
     assert_eq!(
         rejection("network.connections_in", "129"),

@@ -37,7 +37,7 @@ fn statements_match_their_golden_bytes() {
 }
 
 #[test]
-fn recovery_key_derives_its_golden_root_key() {
+fn derived_root_key_matches_the_golden_file() {
     let text = std::fs::read_to_string(golden_path("recovery-key.txt")).unwrap();
     let key: RecoveryKey = text.parse().unwrap();
     assert_golden(

@@ -286,7 +286,7 @@ mod tests {
     }
 
     #[test]
-    fn preserves_spelling_and_position() {
+    fn parsed_value_keeps_its_source_text_and_position() {
         let (root, _) = Node::parse("name: kuubu\nsoftwareVersion: 1.10\n".as_bytes()).unwrap();
         let version = root.child("softwareVersion").unwrap();
         assert_eq!(version.text(), Some("1.10"));

@@ -302,7 +302,7 @@ mod tests {
     }
 
     #[test]
-    fn counts_findings_beyond_limit() {
+    fn findings_beyond_the_limit_are_only_counted() {
         let mut findings = Findings::default();
         for _ in 0..FINDINGS_MAX + 3 {
             findings.push(Mark::START, Level::Note, "usedBy", slug::EMPTY_VALUE, &[]);

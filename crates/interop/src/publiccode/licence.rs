@@ -151,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn keeps_custom_and_rejects_unknown_licences() {
+    fn licence_is_parsed_as_custom_or_unknown() {
         assert_eq!(
             parse("LicenseRef-Kreis"),
             Licence::Custom("LicenseRef-Kreis".to_owned())

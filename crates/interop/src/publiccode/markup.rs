@@ -176,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn keeps_autolinks_comparisons_and_links() {
+    fn text_that_only_resembles_html_is_not_stripped() {
         for text in [
             "<https://kreis.example>",
             "<info@kreis.example>",

@@ -391,7 +391,7 @@ mod tests {
     }
 
     #[test]
-    fn only_organisation_of_contractor_is_kept() {
+    fn personal_names_are_stripped_from_contractor_names() {
         assert_eq!(
             strip_persons("Max Muster - Beispiel GmbH").as_deref(),
             Some("Beispiel GmbH")
@@ -406,7 +406,7 @@ mod tests {
     }
 
     #[test]
-    fn one_word_name_is_personal_unless_contractor() {
+    fn one_word_contractor_name_is_not_personal_data() {
         assert!(
             personal_data("contractors: [{name: Dataport, email: muster@dataport.example}]")
                 .replacement(21)
@@ -419,7 +419,7 @@ mod tests {
     }
 
     #[test]
-    fn keeps_contact_of_an_office() {
+    fn office_contact_is_not_treated_as_personal_data() {
         let personal_data = personal_data(
             "contacts:\n  - {name: Team Digitales, email: digitalisierung@kreis.example}\n",
         );

@@ -175,14 +175,14 @@ mod tests {
     }
 
     #[test]
-    fn redacts_key_names_and_repeated_keys() {
+    fn emails_are_redacted_in_keys_and_under_duplicate_keys() {
         let copy =
             redacted("a: 1\na: max.muster@kreis.example\n? erika.muster@kreis.example\n: 2\n");
         assert!(!copy.contains("muster"), "{copy}");
     }
 
     #[test]
-    fn organisation_of_contractor_is_kept() {
+    fn redaction_keeps_the_company_name_of_a_contractor() {
         assert!(
             redacted("contractors:\n  - name: 'Max Muster - Beispiel GmbH'\n")
                 .contains("name: \"Beispiel GmbH\"")

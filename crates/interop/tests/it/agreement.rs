@@ -43,7 +43,7 @@ fn completed(imported: &Imported) -> String {
 }
 
 #[test]
-fn entry_matches_file_until_edited() {
+fn edited_entry_no_longer_matches_the_imported_file() {
     let imported = imported(&file());
     let draft = completed(&imported);
     let copy = imported.replicated().unwrap();
@@ -80,7 +80,7 @@ fn entry_matches_file_until_edited() {
 }
 
 #[test]
-fn entry_with_added_translations_still_matches_file() {
+fn entry_still_matches_its_publiccode_file_after_translation() {
     let english = file().replace("  de:\n", "  en:\n").replace(
         "Räume und Plätze finden und buchen.",
         "Find and book rooms and places.",

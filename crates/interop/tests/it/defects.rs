@@ -165,7 +165,7 @@ fn invented_categories_become_keywords() {
 }
 
 #[test]
-fn warns_once_per_extension_key() {
+fn each_extension_key_causes_one_warning() {
     let imported = read(
         "name: Räume\nmetadataFiles: {readme: README.md, license: null}\nx-katalog: {a: {b: 1}}\nIT: {riuso: {codiceIPA: x}}\ninputTypes: [text/plain]\n",
     );
@@ -200,7 +200,7 @@ fn drops_placeholder_language_sections() {
 }
 
 #[test]
-fn ignores_placeholder_users() {
+fn placeholders_in_used_by_are_not_counted() {
     assert_eq!(
         read("name: Räume\nusedBy: [Landkreis Uelzen, '...', '', Kreis Coesfeld]\n").used_by_count,
         2
@@ -279,7 +279,7 @@ fn truncates_long_texts() {
 }
 
 #[test]
-fn numeric_versions_keep_spelling() {
+fn numeric_versions_are_imported_exactly_as_written() {
     assert_eq!(
         field("softwareVersion: 1.10", "version"),
         Some("1.10".into())
@@ -464,7 +464,7 @@ fn normalizes_known_licences_and_drops_others() {
 }
 
 #[test]
-fn drops_owner_who_is_a_person() {
+fn copyright_owner_is_dropped_if_it_is_a_person() {
     assert_eq!(
         text("legal: {mainCopyrightOwner: Landkreis Uelzen}", "copyright").as_deref(),
         Some("Landkreis Uelzen")
@@ -510,7 +510,7 @@ fn maps_maintenance_types() {
 }
 
 #[test]
-fn removes_personal_data_from_draft_and_copy() {
+fn import_removes_personal_data_from_draft_and_replicated_file() {
     let file = "name: Räume\ndescription: {de: {shortDescription: 'Fragen an Erika Muster oder max.muster@kreis.example.'}}\nmaintenance:\n  type: contract\n  contractors: [{name: Max Muster - Beispiel GmbH, until: 2027-12-31}]\n  contacts: [{name: Erika Muster, email: emuster@kreis.example, phone: 0581 8200123}]\n";
     let mailbox = Some(Mailbox::new(
         "Stabsstelle Digitalisierung",
@@ -543,7 +543,7 @@ fn removes_personal_data_from_draft_and_copy() {
 }
 
 #[test]
-fn compares_organisation_with_publisher() {
+fn import_checks_whether_the_organisation_matches_the_publisher() {
     let uri = "http://dcat-ap.de/def/politicalGeocoding/districtKey/03360";
     let read = |ags: Option<&str>, line: &str| {
         let context = Context {
@@ -587,7 +587,7 @@ fn compares_organisation_with_publisher() {
 }
 
 #[test]
-fn scopes_become_at_most_three_topics() {
+fn audience_scopes_are_mapped_to_at_most_three_topics() {
     let line = "intendedAudience: {scope: [tourism, culture, waste, sport, energy, research]}";
     assert_eq!(
         text(line, "topics").as_deref(),
@@ -636,7 +636,7 @@ fn imports_standards_and_public_service_ids() {
 }
 
 #[test]
-fn pairs_feature_lists_of_equal_length() {
+fn translated_feature_lists_are_paired_if_equally_long() {
     let equal = field(
         "description: {en: {features: [Map, Booking]}, de: {features: [Karte, Buchung]}}",
         "features",

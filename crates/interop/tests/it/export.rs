@@ -272,7 +272,7 @@ fn fails_without_required_values() {
 }
 
 #[test]
-fn summary_substitutes_for_missing_features() {
+fn placeholder_feature_is_dropped_on_reimport() {
     let without: String = kuubu("")
         .lines()
         .filter(|line| !line.starts_with("features"))

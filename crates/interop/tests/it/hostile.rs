@@ -145,7 +145,7 @@ fn findings_are_bounded() {
 }
 
 #[test]
-fn counts_thousands_of_users_and_contacts() {
+fn file_with_thousands_of_users_and_contacts_is_imported() {
     let users: String = (0..5_000)
         .map(|number| format!("  - Kreis {number}\n"))
         .collect();

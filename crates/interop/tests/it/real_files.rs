@@ -52,7 +52,7 @@ fn read(real: &RealFile) -> Result<Imported, ParseError> {
 
 #[test]
 #[ignore = "needs test data"]
-fn rejects_only_invalid_yaml() {
+fn real_files_are_accepted_unless_yaml_is_invalid() {
     let files = real_files();
     let refused: Vec<_> = files
         .iter()

@@ -134,7 +134,7 @@ mod tests {
     }
 
     #[test]
-    fn reconnect_marks_older_connections_dead() {
+    fn older_connection_is_considered_dead_after_a_reconnect() {
         let mut connections = Connections::default();
         assert!(
             connections

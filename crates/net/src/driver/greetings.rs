@@ -73,7 +73,7 @@ mod tests {
     use crate::test_peers::{COESFELD, UELZEN, peer};
 
     #[test]
-    fn delayed_handshake_is_due_only_once() {
+    fn deferred_handshake_is_either_cancelled_or_returned_once() {
         let at = Duration::from_secs;
         let mut greetings = Greetings::default();
         greetings.defer(at(0), peer(UELZEN));

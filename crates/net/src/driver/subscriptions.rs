@@ -47,7 +47,7 @@ mod tests {
     use crate::test_peers::{COESFELD, UELZEN, peer};
 
     #[test]
-    fn only_unsubscribed_peers_time_out() {
+    fn only_peers_that_never_subscribe_are_timed_out() {
         let at = Duration::from_secs;
         let mut subscriptions = SubscriptionTimeouts::default();
         subscriptions.dialled(at(0), peer(UELZEN));

@@ -86,7 +86,7 @@ mod tests {
     }
 
     #[test]
-    fn ignores_forged_hops() {
+    fn forged_forwarding_addresses_are_ignored() {
         assert_eq!(sender("127.0.0.1", &["1.1.1.1, 84.10.0.1"]), "84.10.0.1");
         assert_eq!(sender("84.10.0.1", &["1.1.1.1"]), "84.10.0.1");
         assert_eq!(sender("127.0.0.1", &[]), "127.0.0.1");

@@ -405,7 +405,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn closing_ends_a_stalled_upload() {
+    async fn stalled_upload_fails_when_the_connection_is_dropped() {
         let (session, connection) = Session::begin();
         let (received, ()) = tokio::join!(session.receive(0, stream::pending()), async {
             drop(connection)

@@ -61,7 +61,7 @@ async fn catalog_stays_available_after_publisher_stops() {
 }
 
 #[tokio::test]
-async fn slow_store_loses_no_job() {
+async fn new_node_replicates_all_catalogs_through_one_peer() {
     let mut coesfeld = County::start("Coesfeld", Vec::new());
     coesfeld.publish(&["baeder"], 300).await;
     let others = [

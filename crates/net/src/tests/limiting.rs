@@ -156,7 +156,7 @@ fn twenty_non_members_can_share_one_address() {
 }
 
 #[test]
-fn idle_non_member_is_evicted_for_new_one() {
+fn idle_non_member_is_evicted_to_admit_a_newcomer() {
     let seconds = Arc::new(AtomicU64::new(0));
     let source = Arc::clone(&seconds);
     let clock = Clock::new(move || Duration::from_secs(source.load(Ordering::Relaxed)));
@@ -220,7 +220,7 @@ fn attacker_with_many_addresses_cannot_block_newcomer() {
 }
 
 #[test]
-fn handshake_flood_spares_members_and_other_transports() {
+fn handshake_flood_does_not_block_members_or_other_transports() {
     let mut limits = limits("10.0.0.0/8", Clock::monotonic());
     limits.set_members(Arc::new([peer(UELZEN)].into()));
     assert!(arrives(&mut limits, "127.0.0.9", 0, peer(UELZEN)));
@@ -263,7 +263,7 @@ fn members_do_not_use_non_member_slots() {
 }
 
 #[test]
-fn long_term_peer_bypasses_only_the_total_limit() {
+fn long_term_peer_is_exempt_from_total_connection_limit() {
     let mut limits = limits(EXEMPT, Clock::monotonic());
     let members = (0..41).map(numbered).chain([peer(COESFELD)]).collect();
     limits.set_members(Arc::new(members));
@@ -304,7 +304,7 @@ fn full_of_members() -> (ConnectionLimits, Arc<AtomicU64>) {
 }
 
 #[test]
-fn member_that_retries_evicts_oldest_member() {
+fn oldest_member_is_evicted_when_a_refused_member_retries() {
     let (mut limits, seconds) = full_of_members();
     let mut comes = |second, number, peer| {
         seconds.store(second, Ordering::Relaxed);

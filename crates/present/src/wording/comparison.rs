@@ -137,7 +137,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn best_column_requires_a_clear_lead_and_reliable_costs() {
+    fn only_a_clearly_cheaper_column_is_marked_best() {
         let range = |min_cents, max_cents, sureness| {
             Some(FactValue::CostRange(CostRange {
                 median_cents: max_cents,

@@ -80,7 +80,7 @@ fn ignores_adoption_by_the_publisher_itself() {
 }
 
 #[test]
-fn ignores_adoption_by_second_identity_of_the_publisher() {
+fn adoption_by_the_publishers_second_identity_is_not_counted() {
     let mut world = world();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(UELZEN_RIVAL, vec![adoption("zweite", &about, "operation")]);
@@ -88,7 +88,7 @@ fn ignores_adoption_by_second_identity_of_the_publisher() {
 }
 
 #[test]
-fn ignores_adoption_by_municipality_of_the_publisher() {
+fn adoption_by_the_publishers_own_municipality_is_not_counted() {
     let mut world = world();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(BEVENSEN, vec![adoption("gemeinde", &about, "operation")]);

@@ -226,7 +226,7 @@ fn training_without_material_is_omitted() {
 }
 
 #[test]
-fn service_has_area_and_contact_page() {
+fn exported_service_includes_its_area_and_contact_page() {
     let turtle = export(&world(), with_profile("cpsv"));
     let keys = "http://dcat-ap.de/def/politicalGeocoding";
     let (of_service, _) = turtle.split_once("#channel-1> a cv:Channel").unwrap();
@@ -546,7 +546,7 @@ fn county_entries(county: &County) -> Vec<Change> {
 
 #[test]
 #[ignore = "needs Python and test data"]
-fn shapes_accept_whole_country() {
+fn exports_of_all_counties_pass_shacl_validation() {
     let wanted = std::env::var("TEST_COUNTIES")
         .ok()
         .and_then(|count| count.parse().ok())

@@ -189,7 +189,7 @@ fn computes_five_year_costs() {
 }
 
 #[test]
-fn municipality_costs_ignore_county_population() {
+fn municipality_costs_are_not_scaled_by_county_population() {
     let mut world = World::new(BEVENSEN, &[COESFELD, BEVENSEN]);
     world.publish(
         COESFELD,
@@ -246,7 +246,7 @@ fn summary_fits_one_screen() {
 }
 
 #[test]
-fn asset_shows_evaluations_of_its_services() {
+fn asset_includes_evaluations_of_services_that_use_it() {
     let mut world = world();
     world.publish(
         NEUSTADT,
@@ -307,7 +307,7 @@ fn comparison_fits_screen_and_shows_costs() {
 }
 
 #[test]
-fn paper_names_costs_above_the_proposed_budget() {
+fn decision_paper_mentions_costs_that_exceed_the_budget() {
     let mut world = world();
     let text = |world: &World| {
         Paper::new(&paper(world, &["uelzen/kuubu"]).unwrap(), Language::German).markdown()
@@ -377,7 +377,7 @@ fn sheet_starts_with_the_most_important_columns() {
 }
 
 #[test]
-fn paper_lists_former_adopters_questions_and_sources() {
+fn decision_paper_includes_former_adopters_and_open_questions() {
     let data = paper(&world(), &["uelzen/kuubu", "uelzen/hilfe"]).unwrap();
     let digest = format!(
         "Version 2.1.0, signiert von Uelzen am 20.11.2026, Prüfsumme {}",
@@ -426,7 +426,7 @@ fn warns_if_maintenance_ends_within_two_years() {
 }
 
 #[test]
-fn paper_resolves_references_to_solutions() {
+fn decision_paper_is_about_the_solution_an_entry_references() {
     let mut world = world();
     world.publish(
         UELZEN,

@@ -145,7 +145,7 @@ fn entries_with_the_same_repository_are_linked() {
 }
 
 #[test]
-fn only_mutual_claims_appear_in_lists() {
+fn search_results_show_duplicates_only_if_both_sides_agree() {
     let mut world = world();
     let kuubu_there = world.entry_ref(UELZEN, "kuubu");
     let hilfe = || {

@@ -145,7 +145,7 @@ fn self_commissioned_evaluation_is_not_independent() {
 }
 
 #[test]
-fn operation_by_the_publisher_counts_as_evidence() {
+fn publisher_running_its_own_solution_counts_as_evidence() {
     let mut world = world();
     let kuubu = world.entry_ref(UELZEN, "kuubu");
     let text = |world: &World| {
@@ -371,7 +371,7 @@ fn profile_lists_similar_counties() {
 }
 
 #[test]
-fn sorts_by_use_in_similar_counties() {
+fn solutions_used_by_similar_counties_are_sorted_first() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     world.publish(
         UELZEN,

@@ -100,7 +100,7 @@ fn new_version_is_compared_with_the_adopted_one() {
 }
 
 #[test]
-fn diff_requires_adoption() {
+fn diff_fails_if_the_entry_is_not_adopted() {
     let world = World::with_kuubu();
     assert_eq!(diff(&world), Err(ErrorCode::NotFound));
 }
@@ -184,7 +184,7 @@ fn recall_stays_in_the_inbox_until_the_adoption_ends() {
 }
 
 #[test]
-fn withdrawal_sends_a_message_and_hides_the_entry() {
+fn withdrawn_entry_is_reported_and_hidden_from_search() {
     let mut world = adopted();
     world.withdraw(UELZEN, "kuubu", "replaced");
     assert_eq!(kinds(&world, 3), [InboxKind::Withdrawn]);
@@ -239,7 +239,7 @@ fn entry_blocked_by_charter_is_not_reported_as_withdrawn() {
 }
 
 #[test]
-fn reminds_before_confirmation_expires() {
+fn reminder_appears_before_adoption_confirmation_expires() {
     let world = adopted();
     // Confirmed on 2026-11-01, 19 days before the first head.
     let days_until = |month_days: u64| month_days - 19;
@@ -252,7 +252,7 @@ fn reminds_before_confirmation_expires() {
 }
 
 #[test]
-fn notifies_publisher_about_own_entries() {
+fn publisher_is_notified_of_reactions_to_its_entries() {
     let mut world = World::new(UELZEN, &[UELZEN, COESFELD, LUECHOW]);
     let broken = put(
         "halb",
@@ -299,7 +299,7 @@ fn notifies_publisher_about_own_entries() {
 }
 
 #[test]
-fn adopter_gets_evaluations_but_no_feedback() {
+fn adopter_is_notified_of_evaluations_but_not_feedback() {
     let mut world = adopted();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(
@@ -356,7 +356,7 @@ fn events_are_ordered_and_filtered() {
 }
 
 #[test]
-fn withdrawal_does_not_alter_earlier_events() {
+fn earlier_events_keep_their_kind_and_time_after_withdrawal() {
     let mut world = adopted();
     world.publish(UELZEN, vec![kuubu("9.0")]);
     let events = |world: &World| {
@@ -390,7 +390,7 @@ fn withdrawal_does_not_alter_earlier_events() {
 }
 
 #[test]
-fn recall_is_mentioned_in_lists() {
+fn adopter_list_and_comparison_include_recall_warning() {
     let mut world = adopted();
     world.publish(UELZEN, vec![super::entries::asset("portal", "Portal", "1")]);
     world.withdraw(UELZEN, "kuubu", "recall");
@@ -414,7 +414,7 @@ fn recall_is_mentioned_in_lists() {
 }
 
 #[test]
-fn entry_digest_must_belong_to_the_publisher() {
+fn asset_lookup_rejects_digest_of_another_publishers_entry() {
     let mut world = adopted();
     world.publish(LUECHOW, vec![kuubu("0.6")]);
     let digest = world.entry_ref(LUECHOW, "kuubu").pin().unwrap().1;

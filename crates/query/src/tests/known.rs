@@ -9,7 +9,7 @@ use super::world::{COESFELD, UELZEN, World};
 use crate::{Context, HomeView, Query};
 
 #[test]
-fn product_with_url_matches_our_adoption_with_vendor() {
+fn own_adoption_is_matched_by_name_unless_vendors_differ() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let product = json!({ "name": "Vois", "vendor": "HSH" });
     let body = json!({ "product": product, "stage": "operation", "confirmed_on": "2026-11-01" });

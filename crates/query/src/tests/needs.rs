@@ -101,7 +101,7 @@ fn page(world: &World, path: &str, query: &str) -> String {
 }
 
 #[test]
-fn request_matches_by_words_and_not_by_topic() {
+fn requests_are_matched_by_words_rather_than_topic() {
     let mut world = world();
     world.publish(COESFELD, vec![request("gesuch", CALENDAR)]);
     let others = vec![
@@ -129,7 +129,7 @@ fn request_matches_by_words_and_not_by_topic() {
 }
 
 #[test]
-fn author_is_told_once_per_match() {
+fn requester_is_notified_of_each_match_only_once() {
     let mut world = world();
     world.publish(COESFELD, vec![request("gesuch", CALENDAR)]);
     assert!(unread(&world, 9).is_empty());
@@ -228,7 +228,7 @@ fn search_record_separates_requests_from_solutions() {
 }
 
 #[test]
-fn search_record_states_what_was_searched() {
+fn search_record_includes_the_query_and_its_scope() {
     let mut world = world();
     world.publish(UELZEN, vec![asset("app", CALENDAR, "1")]);
     world.publish(LUECHOW, vec![offer("a", "Brunnenbau")]);

@@ -273,7 +273,7 @@ fn inbox_lists_matching_entries_and_accepted_offers() {
 }
 
 #[test]
-fn search_hides_and_counts_expired_entries() {
+fn expired_entries_are_hidden_from_search_but_counted() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let course = base(
         "training",
@@ -382,7 +382,7 @@ fn facet_counts_agree_with_filtered_results() {
 }
 
 #[test]
-fn unrestricted_entries_match_every_land() {
+fn entries_without_region_restriction_match_every_region_filter() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let mut elsewhere = offer("2027-06-30", &["shadowing"]);
     elsewhere["body"]["laender"] = json!(["05"]);
@@ -565,7 +565,7 @@ fn county_statistics_are_shown_with_their_sources() {
 }
 
 #[test]
-fn compares_programme_terms() {
+fn comparison_includes_the_funding_terms_of_programmes() {
     // Unknown values are absent, not 0.
     let golden = [
         (

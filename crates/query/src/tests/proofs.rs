@@ -38,7 +38,7 @@ fn witnesses(world: &World) -> Option<u64> {
 }
 
 #[test]
-fn members_witness_statement_is_included_in_proof() {
+fn proof_includes_witness_statement_from_a_member() {
     let mut world = world();
     assert_eq!(witnesses(&world), Some(0));
     let statement = world.witness(LUECHOW, UELZEN, 2);
@@ -116,7 +116,7 @@ fn ignores_witness_of_earlier_head() {
 }
 
 #[test]
-fn proves_withdrawal_and_absence() {
+fn withdrawal_and_absence_can_be_proven() {
     let mut world = world();
     world.withdraw(UELZEN, "kuubu", "recall");
     let catalogs = world.view(9);

@@ -271,7 +271,7 @@ fn county_and_its_municipality_are_counted_once() {
 }
 
 #[test]
-fn confirmation_lasts_twelve_months() {
+fn adoption_becomes_unconfirmed_after_twelve_months() {
     let mut world = World::with_kuubu();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(COESFELD, vec![adoption("a", &about, "operation")]);
@@ -329,7 +329,7 @@ fn search_matches_county_name_ags_and_reference() {
 }
 
 #[test]
-fn facets_accept_labels_and_reject_unknown_values() {
+fn facet_filter_accepts_only_known_values_or_labels() {
     let mut world = World::with_kuubu();
     world.publish(
         COESFELD,
@@ -532,7 +532,7 @@ fn adoptions_are_listed_with_costs_and_updates() {
 }
 
 #[test]
-fn inactive_publishers_are_found_and_marked() {
+fn search_marks_entries_of_inactive_publishers() {
     let world = World::with_kuubu();
     let first = |days| search(&world.view(days), "Ehrenamt").data.items.remove(0);
     let (before, after) = (first(30), first(31));

@@ -87,7 +87,7 @@ fn many_recalls_do_not_hide_the_relevant_one() {
 }
 
 #[test]
-fn recall_shows_on_services_and_in_their_paper() {
+fn recall_is_reported_for_services_that_use_the_asset() {
     let (mut world, about) = world();
     world.publish(COESFELD, vec![service_on("portal", &about, "operation")]);
     world.publish(LUECHOW, vec![service_on("portal", &about, "operation")]);
@@ -164,7 +164,7 @@ fn recall_matches_any_notation_of_the_version() {
 }
 
 #[test]
-fn product_users_keep_the_recall_after_a_withdrawal() {
+fn recall_reaches_product_users_even_if_entry_is_withdrawn() {
     const URL: &str = "https://code.example/kuubu";
     let (mut world, about) = world();
     let named = with_field(recall("r", &about, "2.1.0"), "product", "kuubu".into());
@@ -196,7 +196,7 @@ fn product_users_keep_the_recall_after_a_withdrawal() {
 }
 
 #[test]
-fn lifted_recall_keeps_message_id_after_update() {
+fn all_clear_message_id_is_unchanged_by_adoption_update() {
     let (mut world, about) = world();
     world.publish(COESFELD, vec![adoption("nutzung", &about, "rollout")]);
     let words = tree(&json!({ "de": "Fehlalarm." }));

@@ -50,7 +50,7 @@ fn conflict_is_reported_without_hiding_entries() {
 }
 
 #[test]
-fn key_recovery_clears_conflict_and_head_dates() {
+fn key_recovery_discards_the_conflict_and_old_signing_dates() {
     let mut world = World::with_kuubu();
     world.publish(UELZEN, Vec::new());
     let (id, conflict) = (world.id(UELZEN), world.fork(UELZEN));
@@ -129,7 +129,7 @@ fn watch_reports_only_real_changes() {
 }
 
 #[test]
-fn head_signed_elsewhere_warns_until_acknowledged() {
+fn head_signed_elsewhere_causes_a_warning_until_acknowledged() {
     let mut world = World::with_kuubu();
     world.publish(COESFELD, vec![asset("hilfe", "Hilfe im Ort", "1")]);
     world.receive_foreign_head(
@@ -169,7 +169,7 @@ fn status_reports_that_our_key_was_replaced() {
 }
 
 #[test]
-fn shows_pending_publisher() {
+fn unadmitted_publisher_is_shown_as_pending() {
     let mut world = World::with_kuubu();
     world.publish(LUECHOW, vec![asset("hilfe", "Hilfe im Wendland", "1")]);
     let shown = publisher(&world, "luechow-dannenberg");

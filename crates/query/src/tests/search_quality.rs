@@ -122,7 +122,7 @@ fn unseen_queries_meet_quality_target() {
 }
 
 #[test]
-fn most_used_entry_ranks_first_unless_query_names_another() {
+fn search_prefers_most_adopted_entry_unless_query_is_specific() {
     let mut world = demo::world();
     world.publish(
         LUECHOW,
@@ -185,7 +185,7 @@ fn related_entries_are_collapsed_into_their_solution() {
 }
 
 #[test]
-fn matches_licence_land_topic_and_programme_names() {
+fn entries_are_found_by_licence_state_topic_or_programme() {
     let world = demo::world();
     let catalogs = world.view(demo::DAYS);
     for (words, expected) in [
@@ -216,7 +216,7 @@ fn matches_licence_land_topic_and_programme_names() {
 }
 
 #[test]
-fn explains_hits_and_suggests_words() {
+fn search_explains_why_an_inexact_hit_matched() {
     let world = demo::world();
     let catalogs = world.view(demo::DAYS);
     for (words, why) in [

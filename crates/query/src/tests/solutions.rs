@@ -97,7 +97,7 @@ fn adopters(view: &QueryView, reference: &str) -> Vec<String> {
 }
 
 #[test]
-fn adoptions_of_one_product_are_one_hit() {
+fn adoptions_of_the_same_product_are_grouped_in_search() {
     let view = with_products().view(1);
     let expected = [
         ("celle/ris", "Session", 3),
@@ -114,7 +114,7 @@ fn adoptions_of_one_product_are_one_hit() {
 }
 
 #[test]
-fn facets_count_solutions() {
+fn facet_count_equals_number_of_filtered_results() {
     let view = with_products().view(1);
     let all = find(&view, "", |_| {});
     for facet in ["topic", "land", "publisher", "kind"] {
@@ -147,7 +147,7 @@ fn products_can_be_compared_and_proposed() {
 }
 
 #[test]
-fn same_name_with_other_vendor_is_only_similar() {
+fn same_named_products_from_different_vendors_are_not_identical() {
     let view = with_products().view(1);
     let known = |vendor| {
         let found = view.known_solutions("Session 6", None, vendor).unwrap();
@@ -159,7 +159,7 @@ fn same_name_with_other_vendor_is_only_similar() {
 }
 
 #[test]
-fn mirror_keeps_its_adopters_when_the_maker_joins() {
+fn adopters_do_not_move_from_mirror_to_maker_automatically() {
     let mut world = world();
     world.publish(CELLE, vec![mirror()]);
     let about = world.entry_ref(CELLE, "rufbus");
@@ -219,7 +219,7 @@ fn impostor_does_not_take_over_a_product() {
 }
 
 #[test]
-fn impostor_does_not_hide_an_unadopted_entry() {
+fn impostor_cannot_push_an_unadopted_entry_out_of_search() {
     for honest in [mirror(), software("rufbus", "Rufbus")] {
         let mut world = world();
         world.publish(CELLE, vec![honest]);
@@ -252,7 +252,7 @@ fn bait(world: &World) -> String {
 }
 
 #[test]
-fn mere_interest_gives_an_impostor_no_adopters() {
+fn impostor_with_only_interested_counties_does_not_take_over() {
     let world = with_switched_bait("interest");
     let view = world.view(1);
     assert_eq!(adopters(&view, &bait(&world)), ["celle"]);
@@ -262,7 +262,7 @@ fn mere_interest_gives_an_impostor_no_adopters() {
 }
 
 #[test]
-fn adopted_impostor_does_not_displace_the_original() {
+fn impostor_with_adopters_does_not_hide_the_original_entry() {
     let mut world = with_switched_bait("operation");
     let maker = world.entry_ref(UELZEN, "bus");
     world.publish(COESFELD, vec![adoption("bus", &maker, "rollout")]);
@@ -273,7 +273,7 @@ fn adopted_impostor_does_not_displace_the_original() {
 }
 
 #[test]
-fn recalled_entry_does_not_inherit_adopters() {
+fn recalled_version_does_not_inherit_adopters() {
     for (version, users) in [("0.9", 2), ("1", 1)] {
         let mut world = with_switched_bait("operation");
         let about = world.entry_ref(HANNOVER, "koeder").with_pin(None);
@@ -286,7 +286,7 @@ fn recalled_entry_does_not_inherit_adopters() {
 }
 
 #[test]
-fn product_adoptions_do_not_hide_an_asset() {
+fn search_finds_an_asset_despite_adoptions_of_its_repository() {
     for name in ["Murks", "Rufbus"] {
         let mut world = world();
         world.publish(UELZEN, vec![software("bus", "Rufbus")]);
@@ -337,7 +337,7 @@ fn one_county_cannot_dictate_a_product_url() {
 }
 
 #[test]
-fn buying_a_product_is_not_called_reuse() {
+fn purchased_product_is_not_described_as_reused() {
     let mut world = with_products();
     let used = usage("akte", "Enaio", "https://enaio.example", "administration");
     world.publish(CELLE, vec![with_keywords(used, &["E-Akte"])]);
@@ -361,7 +361,7 @@ fn buying_a_product_is_not_called_reuse() {
 }
 
 #[test]
-fn like_filter_lists_what_similar_counties_use() {
+fn like_filter_returns_solutions_used_by_similar_counties() {
     let mut world = with_products();
     let own = usage("bus", "Rufbus", REPOSITORY, "mobility");
     world.publish(HANNOVER, vec![own]);

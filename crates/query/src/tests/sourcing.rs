@@ -89,7 +89,7 @@ fn product_world() -> World {
 }
 
 #[test]
-fn product_shows_how_to_get_it_in_all_views() {
+fn all_views_show_how_to_obtain_a_product() {
     let world = product_world();
     let catalogs = world.view(5);
     let screen = Screen {
@@ -173,7 +173,7 @@ fn one_county_cannot_flood_offers_and_documents() {
 }
 
 #[test]
-fn offer_for_a_service_appears_beside_its_software() {
+fn software_entry_includes_offers_for_services_that_use_it() {
     let mut world = World::with_kuubu();
     let software = world.entry_ref(UELZEN, "kuubu");
     world.publish(UELZEN, vec![service_on("portal", &software, "operation")]);
@@ -186,7 +186,7 @@ fn offer_for_a_service_appears_beside_its_software() {
 }
 
 #[test]
-fn adopter_cannot_attach_papers_of_others() {
+fn documents_of_other_publishers_are_ignored_in_an_adoption() {
     let mut world = World::with_kuubu();
     world.publish(UELZEN, vec![paper("anderes", "contract")]);
     let ours = adoption("nutzung", &world.entry_ref(UELZEN, "kuubu"), "operation");
@@ -196,7 +196,7 @@ fn adopter_cannot_attach_papers_of_others() {
 }
 
 #[test]
-fn adopted_product_has_no_updates_or_notices() {
+fn adoption_of_a_product_has_no_update_notices() {
     let mut world = World::with_kuubu();
     world.publish(COESFELD, vec![product_use("Rechenzentrum Nord", "gut")]);
     let listed = world.view(400).adoptions(&AdoptionsRequest::default());

@@ -156,7 +156,7 @@ fn warning_about_missing_peers_gives_cause_and_remedy() {
 }
 
 #[test]
-fn warns_of_few_copies() {
+fn warns_when_an_asset_has_too_few_copies() {
     use kreisnetz_replica::derived::copies::{self, Audit};
 
     for own in [UELZEN, COESFELD] {
@@ -219,7 +219,7 @@ fn warns_if_not_admitted() {
 }
 
 #[test]
-fn stopped_node_reads_from_store() {
+fn queries_use_the_store_when_node_is_stopped() {
     let mut world = World::with_kuubu();
     let home = world.home();
     let network = world.charter.clone();
@@ -347,7 +347,7 @@ fn rejects_foreign_or_uninitialised_home() {
 }
 
 #[test]
-fn stopped_node_serves_queries() {
+fn queries_work_while_the_node_is_stopped() {
     let world = World::with_kuubu();
     let (_folder, home) = world.crashed_home();
     let stopped = StoppedNode::open(&home, &Config::default(), START).unwrap();

@@ -74,7 +74,7 @@ fn inbox(world: &World) -> Vec<InboxKind> {
 }
 
 #[test]
-fn adoptions_and_evaluations_follow_a_merger() {
+fn adoptions_and_evaluations_move_to_successor_after_merger() {
     let (world, _) = merged();
     let shown = show(&world, "uelzen/kuubu");
     assert_eq!(shown.entry.reference, "luechow-dannenberg/portal");
@@ -106,7 +106,7 @@ fn adoptions_and_evaluations_follow_a_merger() {
 }
 
 #[test]
-fn messages_come_from_both_successor_and_predecessor() {
+fn inbox_includes_messages_about_both_successor_and_predecessor() {
     let (mut world, old) = merged();
     world.publish(
         LUECHOW,
@@ -236,7 +236,7 @@ fn merged_counties_count_as_one() {
 }
 
 #[test]
-fn references_follow_a_new_identity() {
+fn references_resolve_to_the_new_identity_of_a_county() {
     let (mut world, _) = adopted(&[UELZEN_RIVAL]);
     world.publish(UELZEN_RIVAL, vec![asset("rufbus", "Rufbus", "1")]);
     assert_eq!(inbox(&world), [InboxKind::Unavailable]);
@@ -256,7 +256,7 @@ fn references_follow_a_new_identity() {
 }
 
 #[test]
-fn municipality_code_resolves_only_unknown_publishers() {
+fn municipality_code_is_used_only_if_publisher_is_unknown() {
     let (mut world, old) = adopted(&[UELZEN_RIVAL]);
     for ags in [UELZEN_RIVAL, CELLE] {
         world.publish(ags, vec![kuubu("2.1.0")]);
@@ -274,7 +274,7 @@ fn municipality_code_resolves_only_unknown_publishers() {
 }
 
 #[test]
-fn disputed_county_gets_no_redirected_references() {
+fn references_are_not_redirected_to_a_disputed_county() {
     let (mut world, old) = adopted(&[UELZEN, UELZEN_RIVAL]);
     world.publish(UELZEN_RIVAL, vec![kuubu("2.1.0")]);
     assert_eq!(target(&world, &old), world.id(UELZEN));

@@ -115,7 +115,7 @@ fn change_without_new_version_is_reported_as_a_revision() {
 }
 
 #[test]
-fn maintenance_end_is_announced_before_and_after() {
+fn inbox_warns_before_and_after_maintenance_ends() {
     let mut world = adopted(COESFELD, maintained_for_200_days());
     assert!(inbox(&world, 19).is_empty());
     assert_notice_everywhere(&world, 20, InboxKind::MaintenanceEnding, "ends on");
@@ -126,7 +126,7 @@ fn maintenance_end_is_announced_before_and_after() {
 }
 
 #[test]
-fn reports_inactive_publisher_unless_node_was_offline() {
+fn silent_publisher_is_reported_unless_our_node_was_offline() {
     let mut world = adopted(COESFELD, kuubu("1.4.0"));
     assert!(inbox(&world, 31).is_empty());
     renew_heads(&mut world, &[LUECHOW], 28);
@@ -137,7 +137,7 @@ fn reports_inactive_publisher_unless_node_was_offline() {
 }
 
 #[test]
-fn start_page_omits_unsupported_entry() {
+fn start_page_omits_entry_that_is_no_longer_maintained() {
     let mut world = adopted(COESFELD, maintained_for_200_days());
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(LUECHOW, vec![adoption("nutzung", &about, "operation")]);
@@ -164,7 +164,7 @@ fn confirmation_defers_reminder_for_one_year() {
 }
 
 #[test]
-fn reconfirmation_creates_no_message() {
+fn reconfirming_an_adoption_does_not_create_an_inbox_message() {
     let mut world = adopted(UELZEN, kuubu("1.4.0"));
     let operation = adoption("nutzung", &world.entry_ref(UELZEN, "kuubu"), "operation");
     world.publish(COESFELD, vec![operation.clone()]);

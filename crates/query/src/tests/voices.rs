@@ -61,7 +61,7 @@ fn two_honest_users() -> World {
 }
 
 #[test]
-fn false_costs_do_not_distort_the_budget() {
+fn dishonest_cost_reports_do_not_distort_the_budget() {
     for lie in [0, 1_500, 4_000, 14_000, 990_000] {
         let mut world = two_honest_users();
         let check = |world: &World| {
@@ -83,7 +83,7 @@ fn false_costs_do_not_distort_the_budget() {
 }
 
 #[test]
-fn paper_shows_median_and_names_outliers() {
+fn decision_paper_includes_median_cost_and_outliers() {
     let mut world = two_honest_users();
     report(&mut world, COESFELD, Some(990_000), Some(70_000));
     let text = text(&paper(&world, &["uelzen/kuubu"]));
@@ -99,7 +99,7 @@ fn paper_shows_median_and_names_outliers() {
 }
 
 #[test]
-fn five_year_total_follows_from_the_shown_figures() {
+fn five_year_total_is_computed_from_displayed_costs() {
     let total = |world: &World| {
         let total = shown(world).costs.five_years.unwrap();
         costs::with_reliability(Language::German, total).replace('\u{a0}', " ")
@@ -118,7 +118,7 @@ fn five_year_total_follows_from_the_shown_figures() {
 }
 
 #[test]
-fn newer_unlabelled_cost_replaces_older_invoice() {
+fn newer_cost_is_preferred_even_without_a_confidence_level() {
     let mut world = World::new(UELZEN, &MEMBERS);
     world.publish(UELZEN, vec![kuubu("1")]);
     let lines = json!([
@@ -133,7 +133,7 @@ fn newer_unlabelled_cost_replaces_older_invoice() {
 }
 
 #[test]
-fn paper_cites_each_source_of_a_figure_once() {
+fn decision_paper_does_not_repeat_source_citations() {
     let mut world = two_honest_users();
     report(&mut world, COESFELD, Some(4_000), None);
     world.publish(UELZEN, vec![asset("a", "a", "1")]);
@@ -144,7 +144,7 @@ fn paper_cites_each_source_of_a_figure_once() {
 }
 
 #[test]
-fn comparison_names_outliers() {
+fn comparison_includes_cost_outliers() {
     let mut world = two_honest_users();
     report(&mut world, COESFELD, Some(990_000), None);
     world.publish(UELZEN, vec![asset("a", "a", "1")]);
@@ -162,7 +162,7 @@ fn comparison_names_outliers() {
 }
 
 #[test]
-fn disputed_amount_is_not_proposed() {
+fn disputed_cost_is_left_out_of_the_budget() {
     let mut world = World::new(UELZEN, &MEMBERS);
     world.publish(UELZEN, vec![priced(kuubu("1"), Some(4_800), None)]);
     assert_eq!(shown(&world).costs.budget.year_cents, Some(480_000));
@@ -174,7 +174,7 @@ fn disputed_amount_is_not_proposed() {
 }
 
 #[test]
-fn paper_quotes_each_county_once() {
+fn decision_paper_has_at_most_one_quote_per_county() {
     let mut world = two_honest_users();
     world.publish(UELZEN, ["a", "b"].map(|it| asset(it, it, "1")).into());
     let about = world.entry_ref(UELZEN, "kuubu");

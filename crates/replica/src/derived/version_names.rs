@@ -100,7 +100,7 @@ mod tests {
     use super::may_cover;
 
     #[test]
-    fn covers_a_version_in_every_notation() {
+    fn version_can_be_matched_in_many_notations() {
         let names = "2.1.0 V2.1.0 2.1 2 2.x 2.1.* 2.1* 2.1.0.0 2.0.0-2.1.3 v2.0–v2.1 2.0..2.2 <2.2 \
             <=2.1 ≤2.1.0 >2.0 2.0+ 2.1.0-1 2.1.0-rc1 alle * bis2.2 ^2.0 2.0;2.1";
         for name in names.split(' ') {
@@ -111,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn spares_the_fixed_version() {
+    fn affected_versions_do_not_include_the_fixed_version() {
         for (name, version) in [
             ("2.1.0", "2.1.1"),
             ("2.1", "2.10.0"),

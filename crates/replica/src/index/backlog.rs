@@ -494,7 +494,7 @@ mod tests {
     }
 
     #[test]
-    fn paused_index_serves_waiting_callers() {
+    fn paused_index_is_still_flushed_for_waiting_callers() {
         let backlog = Backlog::default();
         backlog.pause();
         backlog.record_stored(9, [subject("radweg")]);

@@ -62,7 +62,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn clearing_replaces_a_file_of_any_type() {
+    fn clear_always_leaves_an_empty_directory() {
         let home = tempfile::tempdir().unwrap();
         let path = home.path().join("index");
         let target = tempfile::tempdir().unwrap();

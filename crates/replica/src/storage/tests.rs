@@ -151,7 +151,7 @@ async fn merges_own_catalog_from_bundle() {
 }
 
 #[tokio::test]
-async fn head_from_another_machine_raises_alarm_without_catalog() {
+async fn foreign_head_alone_is_enough_to_raise_the_alarm() {
     let node = Node::start().await;
     let foreign = catalog(County::new(UELZEN), "kuubu");
     let examined = node.storage.examine(Box::new(foreign.head)).await.unwrap();
@@ -194,7 +194,7 @@ async fn recovery_is_required_at_the_maximum_sequence_number() {
 }
 
 #[tokio::test]
-async fn future_dated_head_gets_its_time_of_receipt() {
+async fn future_dated_head_is_treated_as_issued_on_receipt() {
     let node = Node::start().await;
     let coesfeld = County::new(COESFELD);
     let mut delta = catalog(coesfeld.clone(), "kuubu");
@@ -217,7 +217,7 @@ async fn future_dated_head_gets_its_time_of_receipt() {
 }
 
 #[tokio::test]
-async fn forks_and_conflicts_of_other_publishers_are_kept() {
+async fn fork_by_another_publisher_is_stored_without_an_alarm() {
     let node = Node::start().await;
     let mut forks = ["kuubu", "mobil"].map(|slug| catalog(County::new(COESFELD), slug));
     forks.sort_by_key(|delta| delta.head.rank());
@@ -260,7 +260,7 @@ async fn forks_and_conflicts_of_other_publishers_are_kept() {
 }
 
 #[tokio::test]
-async fn witness_statement_with_old_key_is_ignored() {
+async fn witness_statement_signed_with_an_old_key_is_ignored() {
     let node = Node::start().await;
     let head = node.publish("rufbus").await.unwrap().head;
     let [(_, former), (catalog, current)] = [1, 2].map(|epoch| {

@@ -401,7 +401,7 @@ mod tests {
     }
 
     #[test]
-    fn rejects_accidental_substrings() {
+    fn accidental_substrings_are_not_treated_as_compound_parts() {
         for (query, compound) in [
             ("Amt", "gesamt"),
             ("Eis", "Kreis"),

@@ -70,7 +70,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn filter_checks_last_letters() {
+    fn filter_rejects_words_with_unknown_endings() {
         let endings: EndingFilter = ["land", "buerger", "amt", "e-akte"].into_iter().collect();
         assert!(
             endings.may_contain("ferienland")

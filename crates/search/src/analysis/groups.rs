@@ -80,7 +80,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_a_single_joiner_continues_a_group() {
+    fn words_joined_by_one_hyphen_or_dot_are_grouped() {
         let text = "E-Akte, digital.fit -- Rats- und Bürgerbüro";
         let groups: Vec<Vec<&str>> = split(text)
             .map(|group| group.parts.iter().map(|part| &text[part.clone()]).collect())

@@ -217,7 +217,7 @@ mod tests {
     }
 
     #[test]
-    fn query_syntax_acts_as_separator() {
+    fn query_operators_are_treated_as_word_separators() {
         let tokens = tokenize_query("title:\"bus\" AND +(verkehr) ^2 OR kind:*");
         let surfaces: Vec<_> = tokens
             .iter()

@@ -91,7 +91,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lists_are_folded_and_their_comments_are_skipped() {
+    fn word_lists_are_normalised_and_exclude_comments() {
         assert!(is_stop_word("fur", Language::German) && is_stop_word("the", Language::English));
         assert!(PARTS.contains("strasse") && PARTS.contains("burger"));
         assert!(

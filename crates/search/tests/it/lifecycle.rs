@@ -62,7 +62,7 @@ fn reopening_keeps_only_committed_state() {
 }
 
 #[test]
-fn merging_keeps_the_watermark() {
+fn watermark_is_preserved_when_index_segments_are_merged() {
     let dir = tempfile::tempdir().unwrap();
     let index = Index::open_or_create(dir.path()).unwrap();
     let mut writer = index.writer().unwrap();
@@ -103,7 +103,7 @@ fn reader_sees_new_commits_after_reload() {
 }
 
 #[test]
-fn writer_is_exclusive() {
+fn index_allows_only_one_writer_at_a_time() {
     let dir = tempfile::tempdir().unwrap();
     let index = Index::open_or_create(dir.path()).unwrap();
     let first = index.writer().unwrap();
@@ -116,7 +116,7 @@ fn writer_is_exclusive() {
 }
 
 #[test]
-fn replacing_and_removing_leave_nothing_behind() {
+fn replaced_and_removed_documents_are_no_longer_found() {
     let index = build_index(corpus::documents());
     let mut writer = index.writer().unwrap();
     let mut changed = corpus::documents().remove(1);
@@ -375,7 +375,7 @@ fn link_lookup_skips_removed_entries() {
 }
 
 #[test]
-fn excluded_entry_gives_no_hit_or_correction() {
+fn excluded_entries_are_not_found_or_suggested() {
     let searcher = build_index(corpus::documents()).searcher();
     let mut query = Query {
         text: "kuubo".into(),

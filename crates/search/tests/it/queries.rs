@@ -207,7 +207,7 @@ fn only_admitted_publishers_are_searched() {
 }
 
 #[test]
-fn inactive_publishers_rank_lower_unless_still_used() {
+fn unused_entries_of_inactive_publishers_are_ranked_lower() {
     let searcher = build_index(corpus::documents()).searcher();
     let before = run_query(&searcher, &text("Bus"));
     let first = &before.hits[0];
@@ -351,7 +351,7 @@ fn document(county: &str, slug: &str, title: &str) -> Document {
 }
 
 #[test]
-fn label_matches_rank_below_text_matches() {
+fn hits_in_text_outrank_hits_in_labels() {
     let documents = vec![
         document("Regen", "dorfladen", "Dorfladen"),
         document("Regen", "sprechstunde", "Digitale Sprechstunde"),
@@ -416,7 +416,7 @@ fn uppercase_abbreviation_is_not_a_stop_word() {
 }
 
 #[test]
-fn synonyms_exclude_unrelated_senses() {
+fn synonyms_do_not_match_inside_unrelated_compound_words() {
     let titles = [
         "Ehrenamt stärken",
         "Amt für Soziales",
@@ -448,7 +448,7 @@ fn synonyms_exclude_unrelated_senses() {
 }
 
 #[test]
-fn hits_of_blank_query_are_ordered_by_boost() {
+fn blank_query_returns_hits_in_boost_order() {
     let documents = vec![
         document("Lippe", "a", "Karte"),
         Document {
@@ -514,7 +514,7 @@ fn reports_searched_and_unknown_words() {
 }
 
 #[test]
-fn terms_field_lists_the_searched_stems() {
+fn search_result_includes_the_stemmed_query_terms() {
     let searcher = build_index(corpus::documents()).searcher();
     assert_eq!(
         run_query(&searcher, &text("ehrenamtliche")).terms,

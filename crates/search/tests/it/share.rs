@@ -42,7 +42,7 @@ fn publishers(searcher: &Searcher, query: &Query) -> Vec<u8> {
 }
 
 #[test]
-fn one_publisher_gets_three_of_ten_hits() {
+fn flooding_publisher_is_limited_to_three_top_hits() {
     let searcher = build_index(flood(1).chain((2..10).map(honest)).collect()).searcher();
     assert_eq!(
         publishers(&searcher, &query()),
@@ -84,7 +84,7 @@ fn exact_title_outranks_repeated_keywords() {
 }
 
 #[test]
-fn pages_list_every_hit_once() {
+fn paging_returns_every_hit_exactly_once() {
     let index = Index::in_memory().unwrap();
     let mut writer = index.writer().unwrap();
     for number in 0..600 {
@@ -119,7 +119,7 @@ fn pages_list_every_hit_once() {
 }
 
 #[test]
-fn authors_own_adoption_gives_no_boost() {
+fn adoption_by_the_author_does_not_improve_ranking() {
     let own_use = Document {
         adopters_confirmed: 1,
         is_author_counted: true,

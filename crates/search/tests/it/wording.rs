@@ -52,7 +52,7 @@ fn search(text: &str) -> Vec<Hit> {
 }
 
 #[test]
-fn finds_entries_by_other_words() {
+fn search_finds_entries_despite_different_wording() {
     for (text, first) in [
         (
             "Meine Landrätin will wissen, wo es noch Zuschüsse für Digitalisierung gibt",
@@ -81,7 +81,7 @@ fn unknown_words_are_reported_as_missing() {
 }
 
 #[test]
-fn e_akte_does_not_match_italian_word_e() {
+fn search_for_e_akte_ignores_the_italian_word_e() {
     for text in ["E-Akte", "E Akte"] {
         let slugs: Vec<_> = search(text).into_iter().map(|hit| hit.slug).collect();
         assert_eq!(slugs, ["akte"], "{text}");

@@ -165,7 +165,7 @@ fn erasure_does_not_affect_other_publishers() {
 }
 
 #[test]
-fn many_erasures_cause_few_snapshots_and_rewrites() {
+fn snapshots_and_rewrites_are_limited_despite_many_erasures() {
     let mut replica = Replica::new();
     let times = (0..40).map(|step| START.plus(step * step * 600));
     let times = Vec::from_iter(times);
@@ -183,7 +183,7 @@ fn many_erasures_cause_few_snapshots_and_rewrites() {
 }
 
 #[test]
-fn quarantine_restarts_after_implausible_clock_time() {
+fn erasure_quarantine_restarts_if_its_start_time_is_implausible() {
     for received in [Timestamp::from_seconds(DAY), START.plus(3650 * DAY)] {
         let mut replica = Replica::new();
         replica.store.set_time(received);
@@ -196,7 +196,7 @@ fn quarantine_restarts_after_implausible_clock_time() {
 }
 
 #[test]
-fn replaced_fork_omits_erased_entry() {
+fn losing_fork_does_not_contain_the_erased_entry() {
     let base = put("kuubu", MARKER);
     let lost = store_with(&uelzen(), &[base.clone(), put("bus", "1")]);
     let mut owner = store_with(&uelzen(), &[base, put("rad", "1"), erase("kuubu")]);

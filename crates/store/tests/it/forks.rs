@@ -275,7 +275,7 @@ fn replaced_forks_are_limited_and_expire() {
 }
 
 #[test]
-fn keeps_only_latest_conflict_of_current_key() {
+fn only_the_current_keys_latest_conflict_is_stored() {
     let conflict = |epoch, seq| {
         let head = |text| {
             uelzen()
@@ -297,7 +297,7 @@ fn keeps_only_latest_conflict_of_current_key() {
 }
 
 #[test]
-fn replayed_old_catalog_cannot_restore_lifted_recall() {
+fn replaying_an_old_catalog_does_not_reinstate_a_recall() {
     let recall = [withdraw("kuubu", "recall")];
     let fixed = store_with(&[recall[0].clone(), put("kuubu", "2")]);
     let mut restored = store_with(&[]);
@@ -317,7 +317,7 @@ fn replayed_old_catalog_cannot_restore_lifted_recall() {
 }
 
 #[test]
-fn alarm_lists_first_and_last_heads() {
+fn alarm_keeps_first_and_last_of_many_foreign_heads() {
     let mut store = store_with(&[]);
     for seq in 2..50 {
         let head = uelzen()

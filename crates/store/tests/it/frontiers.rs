@@ -91,7 +91,7 @@ fn finds_newest_and_earliest_witness_statement() {
 }
 
 #[test]
-fn node_attests_to_catalog_it_has_seen() {
+fn published_frontier_provides_a_witness_for_a_seen_head() {
     let mut store = memory_store(&[]);
     store.put_identity(coesfeld().identity()).unwrap();
     let head = coesfeld().full_update(&[], vec![put("kuubu", "1")], 1, &[]);

@@ -77,7 +77,7 @@ fn reports_and_recovers_from_full_disk() {
 }
 
 #[test]
-fn single_io_error_loses_nothing() {
+fn acknowledged_writes_survive_a_single_io_error() {
     let start = empty_store_file();
     for step in 0.. {
         let machine = Machine::with_file(start.clone());

@@ -23,7 +23,7 @@ fn signing_without_changes_keeps_merkle_root() {
 }
 
 #[test]
-fn rejected_change_uses_no_sequence_number() {
+fn rejected_change_does_not_consume_a_sequence_number() {
     let mut store = memory_store(&[]);
     let refused = uelzen().publish(&mut store, vec![withdraw("kuubu", "mistake")]);
     assert!(matches!(

@@ -102,7 +102,7 @@ fn withdrawal_deletes_entry_and_keeps_tombstone() {
 }
 
 #[test]
-fn shared_entry_survives_until_last_withdrawal() {
+fn shared_entry_is_kept_until_every_publisher_withdraws_it() {
     let counties = [uelzen(), coesfeld()];
     let mut store = memory_store(&counties.each_ref());
     let firsts = counties
@@ -299,7 +299,7 @@ fn serves_entries_in_leaf_order() {
 }
 
 #[test]
-fn open_delta_stream_ignores_later_changes() {
+fn delta_stream_ignores_changes_made_after_it_was_opened() {
     let uelzen = uelzen();
     let mut store = memory_store(&[&uelzen]);
     let first = uelzen.full_update(&[], vec![put("kuubu", "alt")], 1, &[]);

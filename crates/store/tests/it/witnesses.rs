@@ -22,7 +22,7 @@ fn witness_by(by: &County, seq: u64, day: u64) -> VerifiedWitness {
 }
 
 #[test]
-fn prefers_witness_of_newer_catalog_then_earlier_one() {
+fn newer_catalog_wins_and_earlier_witness_breaks_ties() {
     let coesfeld = coesfeld();
     let mut store = memory_store(&[&coesfeld]);
     let steps = [
@@ -60,7 +60,7 @@ fn rejects_witness_with_unknown_identity() {
 }
 
 #[test]
-fn full_store_evicts_witness_of_oldest_catalog() {
+fn full_store_evicts_witness_statement_with_lowest_seq() {
     let mut store = memory_store(&[]);
     let counties: Vec<County> = (0..514)
         .map(|number| county(10, "03360", &format!("Kreis {number}")))

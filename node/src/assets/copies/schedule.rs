@@ -379,7 +379,7 @@ mod tests {
     const HOUR: Duration = Duration::from_secs(60 * 60);
 
     #[test]
-    fn unwatched_audits_are_spread_in_large_networks() {
+    fn audits_of_unwatched_assets_are_staggered_in_large_networks() {
         let start = Instant::now();
         let delay = |members, random| {
             let mut timer = UnwatchedTimer::default();
@@ -546,7 +546,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_is_replaced_while_this_node_is_offline() {
+    fn holders_are_not_replaced_while_this_node_is_offline() {
         let mut auditor = Auditor::with_assets(0);
         let key = auditor.publish();
         auditor.schedule.set_connected(Members::new());

@@ -205,7 +205,7 @@ mod tests {
     }
 
     #[test]
-    fn log_limit_depends_on_reason_and_source() {
+    fn repeated_log_lines_are_limited_per_reason_and_target() {
         let limiter = LogLimiter::default();
         let written = lines(&limiter, || {
             for reason in ["malformed", "bad_signature"] {

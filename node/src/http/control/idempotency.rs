@@ -108,7 +108,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn rejects_key_already_used_for_another_request() {
+    async fn reusing_a_key_for_a_different_request_fails() {
         let cache = ResponseCache::default();
         post(&cache, "key", "first").await;
         let request = async { Ok(Reply::default()) };

@@ -123,7 +123,7 @@ mod tests {
     const SOCKET: &str = "";
 
     #[test]
-    fn only_intranet_clients_pass() {
+    fn only_intranet_clients_are_allowed() {
         let access = Access {
             hosts: Hosts::new(&["intranet".to_owned()]),
             clients: vec!["198.51.100.0/24".parse().unwrap()],

@@ -209,7 +209,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn unread_large_pages_are_limited() {
+    fn too_many_unread_large_responses_cause_503() {
         let reply = |bytes| {
             bounded_reply(kreisnetz_web::Response {
                 status: 200,
@@ -226,7 +226,7 @@ mod tests {
     }
 
     #[test]
-    fn only_same_origin_forms_pass() {
+    fn same_origin_check_rejects_foreign_or_missing_origins() {
         for (host, origin, site, expected) in [
             ("intranet", "https://intranet", "same-origin", true),
             ("Intranet:443", "https://intranet", "", true),

@@ -204,7 +204,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn document_name_selects_profile_and_format() {
+    fn profile_and_format_are_derived_from_the_file_name() {
         let format = |extension| format(Some(extension), &HeaderMap::new());
         assert_eq!(
             (profile("catalog"), format("ttl")),

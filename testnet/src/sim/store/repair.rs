@@ -158,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn merges_like_the_real_store() {
+    fn simulated_store_merges_forks_like_the_real_store() {
         let (cast, folder) = (Cast::new(1), tempfile::tempdir().unwrap());
         let signer = &cast.part(UELZEN).signer;
         let mut machines = ["original", "copy"].map(|name| {

@@ -58,7 +58,7 @@ fn read(archive: &[u8]) -> Result<Vec<(String, usize)>, ErrorCode> {
 }
 
 #[test]
-fn files_are_filtered_and_truncated_in_every_format() {
+fn unrelated_files_are_skipped_in_every_archive_format() {
     for archive in in_every_format(&[
         ("kuubu/publiccode.yml", b"a"),
         ("kuubu/deploy/compose.yml", b"services:"),

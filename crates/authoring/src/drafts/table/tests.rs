@@ -112,7 +112,7 @@ fn ods(rows: &str) -> Vec<u8> {
 }
 
 #[test]
-fn reads_encodings_and_separators_of_excel() {
+fn imports_all_csv_variants_that_excel_writes() {
     let importer = Importer::new();
     assert_eq!(outcomes(&importer.run(TABLE)), [New, New]);
     assert_eq!(
@@ -212,7 +212,7 @@ fn import_omits_private_data() {
 }
 
 #[test]
-fn removes_attached_versions_and_tokens() {
+fn table_import_strips_version_numbers_and_url_tokens() {
     let importer = Importer::new();
     let data = importer.run(
         "Produkt;Hersteller;URL;Beschreibung\n\
@@ -235,7 +235,7 @@ fn removes_attached_versions_and_tokens() {
 }
 
 #[test]
-fn unrelated_table_neither_overwrites_nor_duplicates() {
+fn second_table_does_not_overwrite_an_existing_draft() {
     let mut importer = Importer::new();
     importer.run("Produkt;Hersteller\nGimp;GNOME");
     importer.file = "bauamt.csv";
@@ -257,7 +257,7 @@ fn does_not_recreate_a_deleted_draft() {
 }
 
 #[test]
-fn map_option_assigns_unknown_headings() {
+fn unknown_headings_can_be_mapped_to_fields() {
     let mut importer = Importer::new();
     let table = "Was;Von wem;Zweck;Kosten\nRufbus;Heide GmbH;Nur für den Dienstgebrauch;100\n";
     assert_eq!(
@@ -359,7 +359,7 @@ fn removed_rows_are_reported_per_table() {
 }
 
 #[test]
-fn unchanged_table_only_updates_confirmation_dates() {
+fn reimporting_an_unchanged_table_updates_only_confirmation_dates() {
     let mut importer = Importer::new();
     importer.run(TABLE);
     let before = importer.text("rufbus");
@@ -504,7 +504,7 @@ fn rejects_zip_bombs_and_unsupported_files() {
 }
 
 #[test]
-fn reads_amounts_without_guessing() {
+fn amounts_are_parsed_only_if_unambiguous() {
     let read = |heading, text| {
         let amount = Unit::from_heading(heading).unwrap().amount(text)?;
         Ok((amount.cents / 100, amount.basis, amount.is_estimate))

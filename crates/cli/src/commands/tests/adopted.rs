@@ -37,7 +37,7 @@ fn adoption(reference: &str, state: &str) -> AdoptionItem {
 }
 
 #[test]
-fn recall_marks_the_version_in_use() {
+fn version_in_use_is_marked_as_recalled() {
     let mut item = adoption("uelzen/kuubu", "recalled");
     (item.latest_version, item.newer) = (Some("2.2.0".into()), true);
     let data = wrap_response(AdoptionsData { items: vec![item] });

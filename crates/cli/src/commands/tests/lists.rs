@@ -244,7 +244,7 @@ fn shows_facets_for_many_hits() {
 }
 
 #[test]
-fn hits_fit_terminal_height() {
+fn search_results_are_limited_to_the_terminal_height() {
     let mut results = search_response();
     results.data.items[0].entry.title = "Ehrenamt ".repeat(10).into();
     results.data.items = vec![results.data.items[0].clone(); 20];
@@ -312,7 +312,7 @@ fn explains_empty_file_list() {
 }
 
 #[test]
-fn discontinued_entry_has_no_adopt_hint() {
+fn discontinued_entry_does_not_suggest_the_adopt_command() {
     let mut kuubu = kuubu(Language::English);
     kuubu.data.entry.state = Some("discontinued".into());
     assert!(!show::render(&kuubu, &screen(Language::English)).contains("kreisnetz adopt "));

@@ -153,7 +153,7 @@ fn unsaved_entries_are_not_reported_as_saved() {
 }
 
 #[test]
-fn monitoring_reports_foreign_heads() {
+fn monitoring_output_includes_the_foreign_head_alarm() {
     let (line, code) = monitoring::line(
         Monitor::Nagios,
         "kreisnetz",

@@ -136,7 +136,7 @@ fn highlights_contradicted_and_invalid_proofs() {
 }
 
 #[test]
-fn new_proof_shows_file_and_verify_command() {
+fn proof_output_includes_the_file_and_the_verify_command() {
     let data = ProofData {
         dry_run: false,
         file: "kuubu.proof".into(),

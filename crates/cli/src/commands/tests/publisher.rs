@@ -62,7 +62,7 @@ fn shows_heads_and_the_conflicting_pair() {
 }
 
 #[test]
-fn piped_heads_are_separated_by_tabs() {
+fn head_list_is_tab_separated_when_piped() {
     let piped = Screen {
         is_terminal: false,
         ..screen(Language::German)

@@ -105,7 +105,7 @@ fn workbook_preserves_cell_types() {
 }
 
 #[test]
-fn comparison_keeps_text_and_number_types() {
+fn comparison_spreadsheet_preserves_cell_types() {
     let row = |key: &str, cells: [serde_json::Value; 2]| {
         let cells: Vec<_> = cells.into();
         serde_json::json!({ "key": key, "cells": cells, "differs": true })

@@ -149,7 +149,7 @@ fn warns_if_files_have_no_replicas() {
 }
 
 #[test]
-fn withdrawal_plan_suggests_withdraw() {
+fn planned_withdrawal_is_shown_with_the_withdraw_command() {
     let mut plan = plan();
     plan.data.problems.clear();
     plan.data.changes.truncate(1);

@@ -83,7 +83,7 @@ mod tests {
     }
 
     #[test]
-    fn detects_clock_set_to_1970_without_peers() {
+    fn clock_set_to_1970_is_detected_even_without_peers() {
         assert!(ClockComparison::new(Timestamp::from_seconds(5), None).is_skewed());
         assert!(!ClockComparison::new(NOON, None).is_skewed());
     }

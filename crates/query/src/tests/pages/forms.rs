@@ -165,7 +165,7 @@ fn long_preview_is_paged() {
 }
 
 #[test]
-fn difference_names_every_field() {
+fn proposal_diff_includes_every_field_of_the_draft() {
     let world = World::with_kuubu();
     let mut site = Site::new(&world, 0);
     for (kind, language) in writable_kinds().zip(LANGUAGES.into_iter().cycle()) {
@@ -234,7 +234,7 @@ fn reads_german_notation() {
 }
 
 #[test]
-fn new_start_date_removes_contradicting_dates() {
+fn setting_a_start_date_removes_dates_that_contradict_it() {
     let world = World::with_kuubu();
     let mut site = Site::new(&world, 0);
     let dates = json!({ "interest": "2020-01-01", "agreed": "2026-01-01" });

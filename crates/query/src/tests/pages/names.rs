@@ -49,7 +49,7 @@ fn municipality_name_includes_class() {
 }
 
 #[test]
-fn disputed_members_are_marked_and_merged() {
+fn members_claiming_the_same_county_are_marked_as_disputed() {
     let mut world = World::new(COESFELD, &[COESFELD, UELZEN, UELZEN_RIVAL]);
     world.publish(COESFELD, vec![kuubu("2.1.0")]);
     let about = world.entry_ref(COESFELD, "kuubu");

@@ -112,7 +112,7 @@ fn day_before_1900_is_written_as_text() {
 }
 
 #[test]
-fn every_export_marks_a_recalled_solution() {
+fn recalled_solution_is_marked_in_every_export_format() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let offers = vec![asset("bus", "Rufbus", "1"), asset("rad", "Rufrad", "1")];
     world.publish(UELZEN, offers);
@@ -172,7 +172,7 @@ fn every_export_marks_a_recalled_solution() {
 
 #[test]
 #[ignore = "runs LibreOffice, which CI lacks"]
-fn real_versions_survive_libreoffice() {
+fn libreoffice_does_not_alter_exported_version_numbers() {
     let locked = include_str!("../../../../../Cargo.lock").lines();
     let locked = locked.filter_map(|line| line.strip_prefix("version = \"")?.strip_suffix('"'));
     // From publiccode.yml files, and the AGS of Uelzen.

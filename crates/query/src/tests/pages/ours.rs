@@ -38,7 +38,7 @@ fn rows(site: &Site, list: &str) -> Vec<String> {
 }
 
 #[test]
-fn report_counts_each_adopting_county_once() {
+fn each_adopting_county_is_counted_once_in_the_report() {
     let world = world();
     for (days, confirmed, unconfirmed) in [(5, 1, 0), (400, 0, 1)] {
         let site = Site::new(&world, days);
@@ -79,7 +79,7 @@ fn task_list_shows_recalls_before_unanswered_evaluations() {
 }
 
 #[test]
-fn old_entries_link_to_their_forms_only_if_editing_is_on() {
+fn confirm_links_are_shown_only_if_editing_is_enabled() {
     let world = world();
     assert!(rows(&Site::new(&world, 5), "old").is_empty());
     let forms = |site: Site| {
@@ -122,7 +122,7 @@ fn pages_stay_small_with_500_own_entries() {
 }
 
 #[test]
-fn damaged_proposal_shows_in_status_and_hides_no_other() {
+fn damaged_proposal_does_not_hide_other_proposals() {
     let world = world();
     let folder = world.home().root().join("proposals");
     std::fs::create_dir(&folder).unwrap();
@@ -139,7 +139,7 @@ fn damaged_proposal_shows_in_status_and_hides_no_other() {
 }
 
 #[test]
-fn public_page_has_no_own_entries() {
+fn ours_page_is_not_served_on_the_public_site() {
     let view = PublicViews::default().of(world().view(5)).unwrap();
     let settings = Settings {
         public: Some(PublicSettings::default()),

@@ -11,7 +11,7 @@ use crate::PublicViews;
 use crate::tests::demo;
 
 #[test]
-fn public_page_escapes_text_and_stays_neutral() {
+fn public_pages_escape_markup_and_avoid_first_person_wording() {
     let mut world = demo::world();
     hostile::publish(&mut world, LOERRACH, Attack::Markup);
     let view = PublicViews::default().of(world.view(0)).unwrap();

@@ -166,7 +166,7 @@ fn hits(site: &Site, address: &str) -> Vec<String> {
 }
 
 #[test]
-fn map_agrees_with_table_and_workbook() {
+fn map_table_and_workbook_contain_the_same_counties() {
     let world = demo::world();
     let site = Site::new(&world, demo::DAYS);
     let mut outlines = BTreeMap::new();

@@ -126,7 +126,7 @@ fn page_of_recalled_entry_shows_warning_and_hides_adoption() {
 }
 
 #[test]
-fn announces_newer_version() {
+fn adopter_is_notified_of_a_newer_version() {
     let mut world = adopted();
     world.publish(UELZEN, vec![kuubu("2.2.0")]);
     let site = Site::new(&world, 1);
@@ -232,7 +232,7 @@ fn error_pages_offer_search_and_suggestions() {
 }
 
 #[test]
-fn reference_lookups_are_limited_per_page() {
+fn page_resolves_only_a_limited_number_of_references() {
     let links_to_twin = |standards: usize| {
         let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW]);
         let standards: Vec<_> = (0..standards)

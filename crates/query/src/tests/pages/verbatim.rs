@@ -133,7 +133,7 @@ proptest! {
     }
 
     #[test]
-    fn paper_keeps_every_word(texts in vec(text(12), 100)) {
+    fn paper_export_does_not_alter_arbitrary_text(texts in vec(text(12), 100)) {
         let request = PaperRequest { references: vec!["uelzen/kuubu".to_owned()], lang: None };
         let mut data = World::with_kuubu().view(3).paper(&request).unwrap().data;
         for text in texts {
@@ -151,7 +151,7 @@ proptest! {
 }
 
 #[test]
-fn page_keeps_stars_and_dates() {
+fn stars_and_dates_are_not_treated_as_markup() {
     let lines = [
         "Bewerben können sich Schüler*innen und Lehrer*innen.",
         "15. März 2027: Bewerbungsschluss",
@@ -166,7 +166,7 @@ fn page_keeps_stars_and_dates() {
 }
 
 #[test]
-fn lists_bold_text_and_links_are_formatted() {
+fn basic_markdown_is_rendered_as_html() {
     let text = "## Ablauf\n- **Antrag** stellen,\n  dann warten\n- [Hilfe](https://a.example/b)";
     let page = Site::new(&world(&[text.to_owned()]), 3).page("/entries/uelzen/text-0", "de");
     let texts = |selector| -> Vec<_> {

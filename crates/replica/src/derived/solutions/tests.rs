@@ -78,7 +78,7 @@ fn tables(seed: u64, percent: usize) -> Vec<(usize, Row)> {
 }
 
 #[test]
-fn groups_equal_products_and_no_others() {
+fn only_rows_for_the_same_product_are_grouped() {
     // With 30 %, a product has six users on average. With 85 %, a table has 50 rows.
     for percent in [30, 85] {
         let (mut equal, mut joined, mut missed) = (0, 0, BTreeSet::new());
@@ -119,7 +119,7 @@ fn order_of_rows_does_not_matter() {
 }
 
 #[test]
-fn one_county_cannot_merge_or_split_products() {
+fn one_county_cannot_change_how_products_are_clustered() {
     let honest = [
         row(0, "Atlas", "https://geowerft.de/atlas", "Geowerft GmbH"),
         row(1, "Atlas 2", "", "Geowerft"),
@@ -149,7 +149,7 @@ fn one_county_cannot_merge_or_split_products() {
 }
 
 #[test]
-fn third_county_does_not_separate_equal_names() {
+fn third_county_cannot_split_a_cluster_of_same_named_products() {
     let mut forms = Vec::new();
     for url in ["", "ratsfix.de", "ratsfix.de/sitzfix", "somatec.de"] {
         forms.extend(["", "Somatec", "Ratsfix", "Moor"].map(|vendor| (url, vendor)));
@@ -173,7 +173,7 @@ fn third_county_does_not_separate_equal_names() {
 }
 
 #[test]
-fn false_vendor_does_not_regroup_a_repository() {
+fn products_are_grouped_by_repository_despite_a_false_vendor() {
     let rows = [
         row(0, "Rufbusportal", "https://github.com/heide/rufbus", ""),
         row(1, "Nova", "", "Elbdata"),
@@ -184,7 +184,7 @@ fn false_vendor_does_not_regroup_a_repository() {
 }
 
 #[test]
-fn vague_name_is_grouped_only_if_unambiguous() {
+fn vague_name_joins_a_group_only_if_unambiguous() {
     let named = |names: &[&str]| {
         let rows = names.iter().enumerate();
         cluster(&Vec::from_iter(
@@ -209,7 +209,7 @@ fn products_listed_separately_by_two_counties_stay_apart() {
 }
 
 #[test]
-fn key_ignores_spelling_but_not_the_product() {
+fn product_key_is_the_same_for_different_spellings() {
     let key = |name, url| product_key(name, Some(url), None);
     let session = key("Session", "https://www.somacos.de/session/");
     assert_eq!(session, key("SOMACOS Session 5 (RIS)", "somacos.com"));

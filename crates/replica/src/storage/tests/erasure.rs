@@ -149,7 +149,7 @@ async fn purges_blocked_entry_at_startup() {
 }
 
 #[tokio::test]
-async fn erasure_completes_and_failed_purge_is_reported() {
+async fn failed_erasure_is_reported_as_overdue_and_retried() {
     let (county, mut coesfeld) = (Fixture::new(), County::new(COESFELD));
     let node = county.start(Policy::default(), NOW);
     let erase = withdraw("kuubu", "personal-data");
@@ -175,7 +175,7 @@ async fn erasure_completes_and_failed_purge_is_reported() {
 }
 
 #[tokio::test]
-async fn former_member_is_deleted_after_a_year() {
+async fn catalog_of_former_member_is_deleted_after_a_year() {
     let (county, mut coesfeld) = (Fixture::new(), County::new(COESFELD));
     let node = county.start(Policy::default().allowing([id(GUEST)]), NOW);
     let catalog = sign(&mut County::new(GUEST), vec![marked()], NOW);
@@ -237,7 +237,7 @@ fn live_slugs(node: &Running, machine: &County) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn erasure_applies_to_former_identity_until_readmission() {
+async fn erasure_also_covers_the_publishers_former_identity_until_readmitted() {
     let (county, mut coesfeld) = (Fixture::new(), County::new(COESFELD));
     let node = county.start(Policy::default(), NOW);
     let (mut old, allowed) = earlier_identity(&node).await;
@@ -265,7 +265,7 @@ async fn erasure_applies_to_former_identity_until_readmission() {
 }
 
 #[tokio::test]
-async fn entry_block_applies_to_former_identity() {
+async fn entry_is_also_blocked_under_the_publishers_former_identity() {
     let mut county = Fixture::new();
     let node = county.start(Policy::default(), NOW);
     let (old, _) = earlier_identity(&node).await;

@@ -15,7 +15,7 @@ fn read_columns(data: &TableImportData) -> String {
 }
 
 #[test]
-fn recognises_headings_by_their_parts() {
+fn column_headings_are_recognised_by_keywords_they_contain() {
     for (headings, expected) in [
         (
             "Verfahren;Aufgabengebiet;Verfahrenshersteller;Rechenzentrum;Pflegekosten jährlich",
@@ -117,7 +117,7 @@ fn only_unambiguous_cost_headings_are_accepted() {
 }
 
 #[test]
-fn workbook_keeps_units_and_hidden_columns() {
+fn workbook_import_applies_units_and_skips_hidden_columns() {
     let mut workbook = Workbook::new();
     let sheet = workbook.add_worksheet();
     let headings = ["Name", "Firma", "Kosten pro Jahr", "Zweck", "Vertraulich"];
@@ -147,7 +147,7 @@ fn workbook_keeps_units_and_hidden_columns() {
 }
 
 #[test]
-fn opendocument_keeps_units_and_hidden_columns() {
+fn ods_import_respects_units_and_skips_hidden_columns() {
     let cell = |attributes: &str, text: &str| {
         format!("<table:table-cell {attributes}><text:p>{text}</text:p></table:table-cell>")
     };
@@ -171,7 +171,7 @@ fn opendocument_keeps_units_and_hidden_columns() {
 }
 
 #[test]
-fn refuses_many_copies_of_a_long_link() {
+fn rejects_workbook_bomb_made_of_repeated_links() {
     let mut workbook = Workbook::new();
     let link = Url::new("https://a.example/PATH").set_text("hier");
     workbook.add_worksheet().write(0, 0, link).unwrap();
@@ -200,7 +200,7 @@ fn rows_and_empty_fields_count_against_the_memory_limit() {
 }
 
 #[test]
-fn reports_one_change_per_price() {
+fn reimport_reports_each_changed_price_separately() {
     let importer = Importer::new();
     importer.run("Name;Firma;Kosten p.a.;Einmalig\nEins;Nord AG;48.500;\n");
     let data = importer.run("Name;Firma;Kosten p.a.;Einmalig\nEins;Nord AG;52.000;900\n");
