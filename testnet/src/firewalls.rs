@@ -156,9 +156,9 @@ fn measure(
             failed.push(measurement.label().to_owned());
         }
     };
-    let counts = scenario
-        .network
-        .publish(|draft| !draft.has_foreign_references())?;
+    let counts = scenario.network.publish(&scenario.network.all(), |draft| {
+        !draft.has_foreign_references()
+    })?;
     scenario.network.wait_for_entries(&counts)?;
     let last = arrival_times::print(terminal, scenario)?;
     report(Measurement::time(

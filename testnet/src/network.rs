@@ -162,11 +162,23 @@ impl Network {
     ///
     /// Fails if a draft is rejected or does not reach every node in time.
     pub(crate) fn publish_content(&self) -> Result<(), Failure> {
-        for round in [false, true] {
-            let counts = self.publish(|draft| draft.has_foreign_references() == round)?;
-            self.wait_for_entries(&counts)?;
+        let mut counts = self.publish(&self.all(), |draft| !draft.has_foreign_references())?;
+        self.wait_for_entries(&counts)?;
+        let mut referring = Vec::new();
+        for (index, member) in self.testnet.nodes.iter().enumerate() {
+            let drafts = content::load_drafts(&member.slug)?;
+            referring.extend(
+                drafts
+                    .iter()
+                    .any(Draft::has_foreign_references)
+                    .then_some(index),
+            );
         }
-        Ok(())
+        let updated = self.publish(&referring, Draft::has_foreign_references)?;
+        for (index, count) in referring.into_iter().zip(updated) {
+            counts[index] = count;
+        }
+        self.wait_for_entries(&counts)
     }
 
     /// Waits until every node has the entries of all others. Returns the number of entries.
@@ -191,14 +203,15 @@ impl Network {
         retry(STALL_MAX, |_| true, compare)
     }
 
-    /// Publishes the drafts matching `filter` on all nodes concurrently. Returns each catalog's
-    /// entry count.
+    /// Publishes the drafts matching `filter` on the nodes at `indices`, concurrently. Returns each
+    /// catalog's entry count.
     ///
     /// # Errors
     ///
     /// Fails if a draft is rejected.
     pub(crate) fn publish(
         &self,
+        indices: &[usize],
         filter: impl Fn(&Draft) -> bool + Sync,
     ) -> Result<Vec<u64>, Failure> {
         // With hundreds of nodes, publishing competes for CPU with the other nodes' pulls.
@@ -220,8 +233,8 @@ impl Network {
         };
         // Use one worker per node. With fewer, the measured convergence time would be dominated by
         // our own queue.
-        let members = &self.testnet.nodes;
-        parallel::with_workers(members.len(), members, |member| {
+        parallel::with_workers(indices.len(), indices, |index| {
+            let member = &self.testnet.nodes[*index];
             publish(member).map_err(|failure| failure.at_node(&member.slug))
         })
     }
