@@ -87,7 +87,7 @@ const TOKEN_BYTES_MAX: u64 = 4 * 1024;
 /// One is enough, because storage, search and hashing have their own threads. A second worker
 /// increased CPU time by a third when starting 400 nodes.
 pub const WORKER_THREADS: usize = 1;
-/// Capacity of the storage job queue. It fits two full download batches.
+/// Capacity of the storage job queue. Large enough for two full download batches.
 pub const STORE_JOBS_MAX: usize = 4 * kreisnetz_protocol::limits::BATCH_CATALOGS_MAX;
 /// How long shutdown waits for leftover blocking tasks.
 const RUNTIME_SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(5);
@@ -531,7 +531,8 @@ fn advertised_addresses(
     Ok(Some((reach, known)))
 }
 
-/// Copies our published addresses into `node`, so that a temporary node does not erase them.
+/// Sets the addresses of `node` to the ones we last published. Otherwise, a node that runs for just
+/// one command would erase them.
 fn keep_published_addresses(node: &mut LocalNode, store_view: &StoreView) {
     let (reader, own) = (&store_view.reader, store_view.membership().own);
     let published = || {
@@ -733,7 +734,8 @@ fn https_settings(config: &Config) -> Result<Option<HttpsSettings>, Failure> {
     }))
 }
 
-/// Returns peer addresses by source: the settings, stored `node` entries and the charter.
+/// Collects peer addresses from the settings, the stored `node` entries and the charter, grouped by
+/// source.
 fn contacts(
     config: &Config,
     membership: &MembershipView,

@@ -92,7 +92,8 @@ impl Target {
             })
     }
 
-    /// Returns the other nodes' addresses from the bootstrap setting and the charter.
+    /// Returns the peer addresses listed in the `bootstrap` setting and in the charter, except our
+    /// own.
     ///
     /// # Errors
     ///

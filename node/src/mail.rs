@@ -55,7 +55,7 @@ const DELIVERY_TIMEOUT: Duration = Duration::from_secs(180);
 const TEST_TIMEOUT: Duration = Duration::from_secs(45);
 /// How long a delivery in progress may continue after shutdown has begun.
 const SHUTDOWN_GRACE: Duration = Duration::from_secs(3);
-/// Maximum size of the file with the mail state. A full outbox is much smaller.
+/// Maximum size of the mail state file. Even with a full outbox, the file is much smaller.
 const STATE_BYTES_MAX: u64 = 64 * 1024 * 1024;
 /// Maximum number of hits examined per saved search.
 const HITS_MAX: u64 = 200;

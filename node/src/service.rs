@@ -85,7 +85,8 @@ pub(crate) struct Settings {
 /// The current settings. Only a reload changes them.
 pub(crate) type SharedSettings = Arc<watch::Sender<Arc<Settings>>>;
 
-/// A shared handle to the running node. The second field is the secret path of an editing session.
+/// A shared handle to the running node. In an editing session, the second field holds the session's
+/// secret URL prefix.
 #[derive(Clone)]
 pub(crate) struct Node(Arc<NodeState>, Option<Arc<str>>);
 

@@ -26,7 +26,7 @@ impl CatchUp {
         self.due.is_some()
     }
 
-    /// Whether a burst of new catalogs is in progress.
+    /// Whether announcements are being delayed during a burst of new catalogs.
     pub(crate) const fn is_gathering(&self) -> bool {
         self.burst_end.is_some()
     }
@@ -44,7 +44,7 @@ impl CatchUp {
         self.due = None;
     }
 
-    /// Takes the publisher whose announcement was delayed, once the delay is over.
+    /// Once the burst has ended, takes the publisher whose catalog has yet to be announced.
     pub(crate) fn take_withheld(&mut self, now: u64) -> Option<PublisherId> {
         self.burst_end
             .take_if(|end| *end <= now || self.due.is_none())?;

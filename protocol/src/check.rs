@@ -36,7 +36,7 @@ impl HeadCheck for UncachedHeadCheck {
 }
 
 impl UncachedHeadCheck {
-    /// Returns an instance as a shared trait object.
+    /// Creates the check and wraps it in an `Arc`.
     #[must_use]
     pub fn shared() -> Arc<dyn HeadCheck> {
         Arc::new(Self)

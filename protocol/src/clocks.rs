@@ -42,7 +42,8 @@ impl<P: Clone + Ord> Clocks<P> {
         self.origins.contains_key(peer)
     }
 
-    /// Dequeues the peers that can take a clock request now.
+    /// Dequeues the peers that can now be asked for their time. `has_slot` returns whether a peer
+    /// can take another request.
     pub(crate) fn take_due(&mut self, has_slot: impl Fn(&P) -> bool) -> Vec<P> {
         self.due.extract_if(.., |peer| has_slot(peer)).collect()
     }

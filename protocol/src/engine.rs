@@ -56,7 +56,7 @@ use crate::{
 #[derive(Clone, Copy, Debug)]
 enum Startup {
     Comparing,
-    /// Fetching a newer version of the node's own catalog, until this deadline.
+    /// The node is fetching a newer version of its own catalog. Holds the deadline.
     Pulling(u64),
     Done,
 }
@@ -76,8 +76,8 @@ pub struct Engine<P> {
     knowledge: Knowledge,
     /// Each publisher's newest catalog head that was announced but is not stored yet.
     announced: BTreeMap<PublisherId, Verified<Head>>,
-    /// The sender and catalog version of each non-member's last announcement. The catalog is
-    /// fetched if the publisher becomes a member.
+    /// The latest catalog version announced for each non-member, and the peer that announced it.
+    /// The catalog is fetched if its publisher becomes a member.
     announced_too_early: BTreeMap<PublisherId, (P, Rank)>,
     head_verdicts: VerdictCache,
     relays: Relays<P>,

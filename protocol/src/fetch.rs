@@ -55,7 +55,7 @@ struct Want<P> {
 enum Phase<P> {
     Waiting,
     Batched(Sent<P>),
-    /// An individual request is in flight.
+    /// The catalog has been requested on its own, not as part of a batch.
     Requested(Sent<P>, Reservation),
     Storing {
         peer: P,
@@ -377,7 +377,8 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Records that a small update is being stored. Returns `false` if the update is not needed.
+    /// Records that `delta` has arrived from `peer` and is being stored. Returns `false` if the
+    /// delta is not needed.
     pub(crate) fn arrived(&mut self, peer: &P, delta: &Delta) -> bool {
         let (publisher, bytes) = (&delta.head.publisher, delta.entry_bytes());
         let is_open =
@@ -514,8 +515,8 @@ impl<P: Ord + Clone> Fetches<P> {
         self.wants.len()
     }
 
-    /// Ends the outstanding single-catalog request for `publisher` and returns it. Does not
-    /// schedule a retry.
+    /// Ends the in-flight request for the catalog of `publisher` and returns it. Does not affect
+    /// batched requests and does not schedule a retry.
     fn end(&mut self, publisher: &PublisherId) -> Option<Sent<P>> {
         let want = self.wants.get_mut(publisher)?;
         let Phase::Requested(sent, reserved) = &want.phase else {

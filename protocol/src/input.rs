@@ -12,7 +12,7 @@ use crate::{NodeOwners, SmallDelta};
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct RequestId(pub(crate) u64);
 
-/// A caller-chosen ID of an inbound stream that awaits a response.
+/// Identifies an inbound stream that is waiting for a response. The caller chooses the value.
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct StreamToken(pub u64);
 
@@ -80,7 +80,7 @@ pub enum Input<P> {
     },
     /// The store has completed an [`Output::Merge`](crate::Output::Merge).
     Merged { outcome: StoreOutcome },
-    /// The set of stored catalogs that lost a fork has changed.
+    /// The set of stored catalogs on the losing side of a fork has changed.
     Losers {
         /// The signed heads of all stored catalogs that lost a fork.
         heads: Vec<Signed<Head>>,
@@ -101,7 +101,7 @@ pub enum Input<P> {
     CatalogDeleted { publisher: PublisherId },
     /// The mapping from peers to publishers changed.
     OwnersChanged {
-        /// The complete new mapping.
+        /// The new mapping, which replaces the old one entirely.
         owners: NodeOwners<P>,
     },
     /// Sets the publishers whose identities the engine should fetch and keep.
@@ -155,14 +155,14 @@ pub enum StoreOutcome {
     Stored(Verified<Head>),
     /// A fork of this node's own catalog was merged, resulting in this head.
     Repaired(Verified<Head>),
-    /// The stored catalog takes precedence and was kept.
+    /// The update was not applied, because the stored catalog takes precedence over it.
     Superseded,
     /// The resulting catalog does not match the signed Merkle root.
     RootMismatch,
     /// The catalog does not match its head. The sender is to blame.
     BadCatalog,
     /// The content of an entry is missing. The sender is not to blame, because it may have deleted
-    /// an entry that its charter blocks.
+    /// the entry to comply with its charter.
     Incomplete,
     /// Storing failed because of a local error, which is reported separately.
     Failed,

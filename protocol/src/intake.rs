@@ -25,7 +25,7 @@ struct Quota {
     epoch: u64,
     heads: Bucket,
     day: Day,
-    /// Today's download volume for catalogs signed with the publisher's former keys.
+    /// Bytes downloaded today for catalogs that the publisher signed with an older key.
     older_day: Day,
     renewals: Bucket,
 }
@@ -82,9 +82,9 @@ impl Intake {
         self.available_at_unverified(&head.publisher, head.epoch, now)
     }
 
-    /// Returns when the publisher's quota next allows a download.
+    /// Returns the earliest time at which the publisher's quota allows a download.
     ///
-    /// Does not modify the quota, so `epoch` may come from an unverified source.
+    /// This does not modify the quota, so it is safe to pass an unverified `epoch`.
     pub(crate) fn available_at_unverified(
         &self,
         publisher: &PublisherId,

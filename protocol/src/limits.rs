@@ -16,8 +16,8 @@ pub const GOSSIP_RECEIVED_BYTES_MAX: usize = STATEMENT_BYTES_MAX;
 pub const GOSSIP_MESSAGE_BYTES_MAX: usize = 3 * 1024 + 512;
 /// Maximum decompressed size of a gossiped change.
 pub const CHANGE_BYTES_MAX: usize = 4 * 1024 + 512;
-/// Message size above which a node asks its peers not to send duplicates (IDONTWANT). A typical
-/// announcement without a change stays below this size.
+/// Size threshold for IDONTWANT: on receiving a larger message, a node asks its peers not to send
+/// it again. An announcement that carries no change is typically smaller.
 pub const DECLINED_ABOVE_BYTES: usize = 864;
 /// Percentage of nodes that relay a stored change without delay.
 pub const RELAY_AT_ONCE_PERCENT: u64 = 42;
@@ -41,7 +41,8 @@ pub const CATCH_UP_AFTER: usize = 32;
 pub const CATCH_UP_MS_MIN: u64 = 1_000;
 /// Maximum interval between reconciliations while catching up.
 pub const CATCH_UP_MS_MAX: u64 = 64_000;
-/// Time for collecting announcements into one batch request while catching up.
+/// How long a node that is catching up collects announcements, so that it can request their
+/// catalogs in one batch.
 pub const GATHER_MS: u64 = 10_000;
 /// Maximum number of publishers in a version vector.
 pub const PUBLISHERS_MAX: usize = kreisnetz_catalog::admission::MEMBERS_MAX;
@@ -65,7 +66,7 @@ pub const INQUIRIES_WAITING_MAX: usize = 4_096;
 pub const WITNESS_PEERS_MAX: usize = 64;
 /// Maximum number of non-member identities to request per round.
 pub const STRANGERS_WANTED_MAX: usize = 1_024;
-/// Maximum number of concurrent requests for non-member identities.
+/// Maximum number of concurrent requests for the identity documents of non-members.
 pub const STRANGERS_AT_ONCE: usize = 8;
 /// Maximum number of peers that are asked for a non-member's identity in one round.
 pub const STRANGER_PEERS_MAX: usize = 8;
@@ -78,7 +79,7 @@ pub const SELF_ANNOUNCEMENTS_PER_MINUTE: u32 = 4;
 pub const STRANGERS_KNOWN_MAX: usize = 256;
 /// Initial interval at which a non-member announces itself. Doubles each time.
 pub const SELF_ANNOUNCE_MS_MIN: u64 = 30_000;
-/// Maximum interval between a non-member's announcements of itself.
+/// Maximum interval at which a non-member announces itself.
 pub const SELF_ANNOUNCE_MS_MAX: u64 = 60 * 60 * 1_000;
 /// Maximum number of small requests, such as clock queries, that one peer may send in ten seconds.
 pub const INQUIRIES_PER_TEN_SECONDS: u32 = 100;
@@ -90,7 +91,7 @@ pub const FRONTIER_ITEM_BYTES_MAX: usize = 34 * 3 + 9 * 2 + 2;
 pub const LEAVES_PER_FRAME: usize = 1_000;
 /// Maximum size of one leaf.
 pub const LEAF_BYTES_MAX: usize = kreisnetz_catalog::LEAF_BYTES_MAX;
-/// Total size of the entries at which a response frame is considered full and is sent.
+/// Target size of a response frame. The frame is sent once its entries add up to this many bytes.
 pub const ENTRY_BYTES_PER_FRAME: usize = 192 * 1024;
 /// Maximum number of delta requests in flight per peer.
 pub const DELTAS_PER_PEER: usize = 4;
@@ -132,7 +133,7 @@ pub const PEERS_MAX: usize = 1_024;
 /// Maximum number of announcements that a publisher may make in a burst. After that, one
 /// announcement per minute is accepted.
 pub const HEADS_BURST: u32 = 10;
-/// Time after which a rate-limited publisher may make one more announcement.
+/// Interval at which a publisher's burst allowance is refilled by one announcement.
 pub const HEADS_REFILL_MS: u64 = 60_000;
 /// Per-peer rate limit on `hello` requests.
 pub const HELLOS_PER_MINUTE: u32 = 10;
@@ -144,9 +145,7 @@ pub const IDENTITIES_PER_TEN_SECONDS: u32 = 500;
 /// Maximum number of catalog requests that one peer may send in ten seconds. The limit is high
 /// because a new node requests every catalog.
 pub const DELTAS_PER_TEN_SECONDS: u32 = 500;
-/// Threshold for penalising a peer that ignores its rate limit, as a multiple of its quota.
-///
-/// Only consecutive refused requests count towards the threshold.
+/// A peer is penalised once its consecutive refused requests exceed this multiple of its quota.
 pub const QUOTA_OFFENCE_FACTOR: u32 = 10;
 /// Total timeout of a request.
 pub const REQUEST_MS_MAX: u64 = 120_000;
@@ -158,7 +157,8 @@ pub const CAUGHT_UP_MS_MAX: u64 = 60_000;
 /// Maximum number of times per day that a key change resets a publisher's quotas. Without a limit,
 /// a publisher could bypass its quotas by changing keys.
 pub const QUOTA_RENEWALS_PER_DAY: u32 = 4;
-/// Initial interval between offers of a forked catalog to its publisher. Doubles each time.
+/// Initial delay before we offer a forked catalog to its publisher again. The delay doubles each
+/// time.
 pub const OFFER_MS_MIN: u64 = 5_000;
 /// Number of times that a publisher must acknowledge our offer of its forked catalog before we stop
 /// dialling it.
@@ -173,7 +173,8 @@ pub const COMPARISONS_MAX: usize = 8;
 pub const RECONCILE_PEERS: usize = 3;
 /// Maximum number of followed publishers to contact per reconciliation round.
 pub const FOLLOWED_PER_ROUND_MAX: usize = 32;
-/// Minimum interval between reconciliations with a peer that sends too many handshakes.
+/// Minimum interval between extra reconciliations with one peer. We start these after refusing its
+/// handshake or failing to read its gossip.
 pub const REVERSE_SYNC_MS_MIN: u64 = 5_000;
 /// Maximum number of inbound requests that may wait for a catalog that we are still fetching.
 pub const PARKED_MAX: usize = 512;
@@ -290,5 +291,6 @@ pub const CHARTER_GUEST_PAUSE_MS: u64 = 20_000;
 
 /// Maximum number of peers that take part in a sync.
 pub const SYNC_PEERS_MAX: usize = 16;
-/// Number of failed fetches of a catalog after which a sync gives up on its source.
+/// Number of failed attempts to fetch a catalog after which a sync stops waiting for the peer that
+/// offers it.
 pub const SYNC_TRIES_MAX: u32 = 3;

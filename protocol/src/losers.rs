@@ -9,7 +9,7 @@ use kreisnetz_identity::{Digest, PublisherId, Signed, Verified};
 use crate::backoff::exponential;
 use crate::limits::{DAY_MS, LOSERS_QUEUED_PER_PEER, OFFER_DIALS_MAX, OFFER_MS_MIN};
 
-/// The schedule for offering forked catalogs to their publishers.
+/// Schedules when each losing fork of a catalog is offered to its publisher.
 #[derive(Debug, Default)]
 pub(crate) struct Offers(BTreeMap<(PublisherId, Digest), Offer>);
 
@@ -49,15 +49,16 @@ impl Offers {
         }
     }
 
-    /// Whether to dial the publisher's nodes in order to offer this catalog.
+    /// Whether we should dial the publisher's nodes to offer them the forked catalog identified by
+    /// `head`.
     pub(crate) fn needs_dial(&self, publisher: PublisherId, head: Digest) -> bool {
         self.0
             .get(&(publisher, head))
             .is_some_and(|offer| offer.acknowledgements < OFFER_DIALS_MAX)
     }
 
-    /// Resets the back-off for offering forked catalogs to `publisher`, so that the offers are due
-    /// at once.
+    /// Resets the back-off for `publisher`, so that its forked catalogs are offered to it again at
+    /// once.
     pub(crate) fn restart(&mut self, publisher: PublisherId, now: u64) {
         let range = (publisher, Digest::default())..=(publisher, Digest::from_bytes([u8::MAX; 32]));
         for (_, offer) in self.0.range_mut(range) {
@@ -86,7 +87,7 @@ impl Offers {
 
 /// A queue of forks of our own catalog, to be fetched and merged one at a time.
 ///
-/// A failed fetch is not retried, because the peer will repeat its offer.
+/// A failed fetch is not retried, because the peer will offer the fork again.
 #[derive(Debug)]
 pub(crate) struct LoserPulls<P> {
     queue: VecDeque<(P, Verified<Head>)>,

@@ -45,7 +45,8 @@ messages! {
     #[derive(Clone, Debug, Eq, PartialEq)]
     pub enum Request, bytes <= REQUEST_BYTES_MAX, policy: (RateClass, Access) {
         /// A handshake that starts a reconciliation. The peer responds with its own `Hello`. If the
-        /// version vectors differ, it then sends its vector or the hashes of its buckets.
+        /// two version vectors differ, the peer also sends its vector, either in full or as one
+        /// hash per bucket.
         0 => Hello(hello: Hello),
             policy = (RateClass::Hello, Access::Anyone);
         /// Requests the peer's whole version vector.
@@ -67,7 +68,8 @@ messages! {
         /// Requests the given buckets of the peer's version vector.
         10 => Lists(buckets: Buckets),
             policy = (RateClass::Frontier, Access::Anyone);
-        /// Offers the receiver a fork of its own catalog, identified by the signed head.
+        /// Tells the receiver that the sender has a fork of the receiver's catalog. `head` is the
+        /// fork's signed head.
         11 => Offer(head: Vec<u8>), if head.len() <= HEAD_BYTES_MAX,
             policy = (RateClass::Inquiry, Access::Anyone);
         /// Requests the proof that a publisher has signed two conflicting catalog heads.
@@ -79,9 +81,9 @@ messages! {
         /// Requests the peer's wall-clock time.
         14 => Clock,
             policy = (RateClass::Inquiry, Access::Anyone);
-        /// Requests the losing side of a forked catalog.
+        /// Requests a catalog version that lost a fork.
         ///
-        /// Only its publisher may request it, because it can contain withdrawn entries.
+        /// Only the catalog's publisher may request it, because it can contain withdrawn entries.
         15 => Loser {
             publisher: PublisherId,
             /// Digest of the signed head of the requested version.
@@ -95,8 +97,8 @@ messages! {
         17 => Batch(wanted: Vec<(PublisherId, Option<Rank>)>),
             if (1..=BATCH_CATALOGS_MAX).contains(&wanted.len()),
             policy = (RateClass::Delta, Access::Anyone);
-        /// Requests the charter versions that are missing from this list of digests. An empty list
-        /// requests all versions.
+        /// Requests the charter versions whose digests are not in `known`. An empty list requests
+        /// all versions.
         20 => Charter(known: Vec<Digest>), if known.len() <= CHARTER_DIGESTS_MAX,
             policy = (RateClass::Frontier, Access::Anyone);
         /// Submits the identity document of a publisher that wants to become a member.

@@ -16,11 +16,11 @@ pub enum StoreRead {
     /// A delta, streamed as [`DeltaFrames`](crate::DeltaFrames).
     Delta {
         publisher: PublisherId,
-        /// The catalog version that the delta starts from. If the stored catalog is older, respond
-        /// with `Absent`.
+        /// The catalog version that the delta starts from. The response must be `Absent` if the
+        /// stored catalog is older than this.
         since: Since,
     },
-    /// The losing side of a forked catalog, streamed as [`DeltaFrames`](crate::DeltaFrames).
+    /// A catalog version that lost a fork, streamed as [`DeltaFrames`](crate::DeltaFrames).
     Loser {
         publisher: PublisherId,
         /// Digest of the signed head of that catalog version.
@@ -103,7 +103,8 @@ pub enum Output<P> {
         peer: P,
         head: Box<Verified<Head>>,
     },
-    /// Unverified evidence that a peer has seen a publisher's catalog.
+    /// Reports a peer's evidence that it has seen a publisher's catalog. The evidence is not
+    /// verified yet.
     Witnessed {
         peer: P,
         /// The publisher whose catalog the peer has seen.
@@ -112,12 +113,14 @@ pub enum Output<P> {
         /// [`WITNESS_RECEIVED_BYTES_MAX`](crate::limits::WITNESS_RECEIVED_BYTES_MAX) bytes long.
         bytes: Vec<u8>,
     },
-    /// All requests for witnesses of a publisher's catalog have finished.
+    /// All peers that were asked whether they have seen a publisher's catalog have responded, or
+    /// their requests have failed.
     WitnessesGathered {
         /// The publisher whose catalog the peers were asked about.
         publisher: PublisherId,
     },
-    /// Verify and store a fetched delta, then report `Stored`. A fork of our own catalog is merged.
+    /// Verify and store a fetched delta, then report `Stored`. If the delta is a fork of our own
+    /// catalog, merge it.
     Store { delta: Box<Delta> },
     /// Verify and merge a fork of our own catalog, then report
     /// [`Input::Merged`](crate::Input::Merged).
@@ -210,7 +213,7 @@ impl Reason {
     }
 }
 
-/// A penalty on a peer's score.
+/// A rule violation by a peer, and the penalty for it.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Offence {
     /// The rule that the peer broke.

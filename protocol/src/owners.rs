@@ -33,7 +33,7 @@ impl<P: Clone + Ord> NodeOwners<P> {
         self.0.keys()
     }
 
-    /// Returns the publishers that list a peer.
+    /// Returns the publishers that list `peer` as one of their nodes.
     pub fn of(&self, peer: &P) -> impl Iterator<Item = &PublisherId> {
         self.0.get(peer).into_iter().flatten()
     }
@@ -47,8 +47,8 @@ impl<P: Clone + Ord> NodeOwners<P> {
         named.map(|(peer, _)| peer)
     }
 
-    /// Picks at most one of `peers` for each publisher that `counts` accepts. No peer is picked
-    /// twice.
+    /// Picks at most one of `peers` to vote for each publisher. No peer is picked twice. Publishers
+    /// for which `counts` returns `false` are skipped.
     pub(crate) fn voters<'a>(
         &self,
         peers: impl IntoIterator<Item = &'a P>,

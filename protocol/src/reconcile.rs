@@ -159,7 +159,7 @@ impl Reconciliation {
 }
 
 impl ReconcileStep {
-    /// Returns the cheapest step that fetches the `differing` buckets.
+    /// Returns the cheapest step that fetches the `differing` buckets of the peer's version vector.
     pub(crate) fn after(differing: Buckets) -> Self {
         if differing.count() as usize * 2 > BUCKETS {
             Self::FullList

@@ -49,7 +49,7 @@ impl<P> Relays<P> {
             .find(|head| head.digest() == digest)
     }
 
-    /// Returns the publisher's change if it is still being stored.
+    /// Returns the publisher's pending relay, unless its change has already been stored.
     pub(crate) fn storing(&mut self, publisher: &PublisherId) -> Option<&mut Relay<P>> {
         self.0.get_mut(publisher).filter(|relay| !relay.is_stored)
     }

@@ -193,7 +193,7 @@ impl<P: Clone + Eq> Requests<P> {
         self.in_pool(pool).next().is_none()
     }
 
-    /// Whether another request of [`Pool::Small`] may be sent to a peer.
+    /// Whether `peer` is below its limit of in-flight [`Pool::Small`] requests.
     pub(crate) fn has_small_slot(&self, peer: &P) -> bool {
         let small = self.in_pool(Pool::Small);
         small.filter(|pending| pending.sent.peer == *peer).count() < SMALL_REQUESTS_PER_PEER

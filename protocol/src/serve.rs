@@ -113,7 +113,7 @@ impl DeltaFrames {
         }
     }
 
-    /// Adds an encoded entry, and returns a frame if one is full.
+    /// Buffers an encoded entry. Returns a frame once the buffered entries fill one.
     pub fn push(&mut self, entry: Vec<u8>) -> Option<Vec<u8>> {
         self.bytes += entry.len();
         self.pending.push(entry);

@@ -35,7 +35,7 @@ pub(crate) enum Allowance {
     Granted,
     /// Respond with BUSY and this delay in milliseconds.
     Busy(u64),
-    /// Respond with BUSY and this delay, and penalise the peer.
+    /// Respond with BUSY and this delay in milliseconds, and penalise the peer.
     Abuse(u64),
 }
 
@@ -55,7 +55,8 @@ struct Session {
     requests: [Bucket; RATES.len()],
     /// Rate limit on checking this peer's catalog heads for forks.
     examinations: Bucket,
-    /// Rate limit on this peer's announcements of unknown non-members.
+    /// Limits how often this peer's announcements can make us fetch the identity of an unknown
+    /// non-member.
     self_announcements: Bucket,
     /// Rate limit on the reconciliations that we start after refusing this peer's handshake or
     /// failing to read its gossip.
@@ -109,7 +110,7 @@ impl<P: Ord + Clone> Sessions<P> {
         self.session(peer, now).block = block;
     }
 
-    /// Returns a peer's address block.
+    /// Returns the ID of the IP address block that `peer` belongs to.
     pub(crate) fn block(&self, peer: &P) -> u64 {
         self.peers.get(peer).map_or(0, |session| session.block)
     }
@@ -141,18 +142,20 @@ impl<P: Ord + Clone> Sessions<P> {
         }
     }
 
-    /// Whether the rate limit allows another fork check for `peer`.
+    /// Rate-limits checking the heads from `peer` for forks. Returns whether a check is allowed
+    /// now.
     pub(crate) fn allow_examination(&mut self, peer: &P, now: u64) -> bool {
         self.session(peer, now).examinations.take(now) == Taken::Yes
     }
 
-    /// Whether the rate limit allows `peer` to announce another unknown non-member.
+    /// Rate-limits how often `peer` may introduce an unknown non-member. Returns whether it may do
+    /// so now.
     pub(crate) fn allow_self_announcement(&mut self, peer: &P, now: u64) -> bool {
         self.session(peer, now).self_announcements.take(now) == Taken::Yes
     }
 
-    /// Rate-limits the extra reconciliations that we start with `peer`, e.g. after refusing its
-    /// handshake. Returns whether one is allowed now.
+    /// Returns whether the rate limit allows an extra reconciliation with `peer`, and counts it if
+    /// so. We start one after refusing the peer's handshake, for example.
     pub(crate) fn allow_reverse_sync(&mut self, peer: &P, now: u64) -> bool {
         self.session(peer, now).reverse_syncs.take(now) == Taken::Yes
     }

@@ -107,7 +107,8 @@ impl<P: Ord + Clone> Sources<P> {
         known.into_iter().flat_map(BTreeMap::keys)
     }
 
-    /// Returns the peers that may be asked for the catalog of `publisher` at time `by`.
+    /// Returns the peers from which the catalog of `publisher` may be requested. Skips peers that
+    /// are deferred beyond the time `by`.
     pub(crate) fn due(&self, publisher: &PublisherId, by: u64) -> impl Iterator<Item = &P> {
         let known = self.publishers.get(publisher).into_iter().flatten();
         known
@@ -154,7 +155,8 @@ impl<P: Ord + Clone> Sources<P> {
             .flat_map(|peer| peer.queue.iter().copied())
     }
 
-    /// Takes one of the `urgent` catalogs from a peer's queue, ignoring the byte limit.
+    /// Dequeues a catalog to request from `peer`, choosing only among those in `urgent`. Ignores
+    /// the byte limit.
     pub(crate) fn take_urgent(
         &mut self,
         urgent: &BTreeSet<PublisherId>,
@@ -186,7 +188,7 @@ impl<P: Ord + Clone> Sources<P> {
         }
     }
 
-    /// Records the size of a catalog whose response has started.
+    /// Records the size of a catalog that `peer` has started to send.
     pub(crate) fn size_known(&mut self, peer: &P, bytes: u64) {
         if let Some(peer) = self.peers.get_mut(peer) {
             peer.unknown = peer.unknown.saturating_sub(1);
@@ -195,7 +197,8 @@ impl<P: Ord + Clone> Sources<P> {
         }
     }
 
-    /// Changes the expected size of a response from `before` to `now` bytes.
+    /// Updates the number of bytes reserved for a response from `peer`. `before` is the old size
+    /// and `now` the new one.
     pub(crate) fn resize(&mut self, peer: &P, before: u64, now: u64) {
         if let Some(peer) = self.peers.get_mut(peer) {
             peer.reserved = (peer.reserved + now).saturating_sub(before);
@@ -214,7 +217,7 @@ impl<P: Ord + Clone> Sources<P> {
         }
     }
 
-    /// Takes a publisher's catalog out of all queues, but remembers its sources.
+    /// Removes a publisher's catalog from every peer's queue, but remembers which peers have it.
     pub(crate) fn suspend(&mut self, publisher: &PublisherId) {
         for (peer, since) in self.publishers.get(publisher).into_iter().flatten() {
             if let Some(peer) = self.peers.get_mut(peer) {
@@ -223,7 +226,7 @@ impl<P: Ord + Clone> Sources<P> {
         }
     }
 
-    /// Puts a publisher's catalog back into the queue of each of its sources.
+    /// Undoes `suspend`: queues the publisher's catalog again for every peer that offers it.
     pub(crate) fn resume(&mut self, publisher: &PublisherId) {
         for (peer, since) in self.publishers.get(publisher).into_iter().flatten() {
             self.peers
@@ -234,7 +237,7 @@ impl<P: Ord + Clone> Sources<P> {
         }
     }
 
-    /// Removes a publisher that is no longer wanted.
+    /// Forgets all sources of a publisher's catalog.
     pub(crate) fn drop_publisher(&mut self, publisher: &PublisherId) {
         self.suspend(publisher);
         self.publishers.remove(publisher);

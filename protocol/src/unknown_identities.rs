@@ -12,15 +12,15 @@ use crate::limits::{
 /// The non-members whose identity documents this node wants to fetch.
 #[derive(Debug)]
 pub(crate) struct UnknownIdentities<P> {
-    /// The publishers that someone has vouched for, each with the peers already asked for its
+    /// Publishers that someone has vouched for. Each maps to the peers that have been asked for its
     /// identity in this round.
     vouched: BTreeMap<PublisherId, BTreeSet<P>>,
     /// Publishers that have to wait for a later round.
     backlog: VecDeque<PublisherId>,
     /// Publishers that have announced themselves, each with the peer to ask for its identity.
     self_announced: BTreeMap<PublisherId, P>,
-    /// Peers that have been asked for everything that they may be asked for in this round. Avoids
-    /// scanning `vouched` after every input.
+    /// Peers to which we have no more identity requests to send in this round. Skipping them avoids
+    /// a scan of `vouched` after every input.
     exhausted: BTreeSet<P>,
     /// Number of the current round.
     round: usize,

@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 use crate::RequestId;
 use crate::limits::{LATE_MS, WINDOW_MAX, WINDOW_MIN, WINDOW_START};
 
-/// Number of fixed-point units that represent one request in the window size.
+/// Fixed-point scale of the window size. One request equals this many units.
 const PARTS: u32 = 1_024;
 
 /// A congestion window that limits the number of unanswered requests across all peers.
@@ -47,7 +47,8 @@ impl Window {
         late
     }
 
-    /// Records the start of a response. `late` is the request's deadline, as returned by `sent`.
+    /// Grows the window when the response to `request` starts to arrive in time. `late` is the
+    /// request's deadline, as returned by `sent`.
     pub(crate) fn responded(&mut self, request: RequestId, late: u64) {
         if self.waiting.remove(&(late, request)) {
             let more = if self.is_starting {

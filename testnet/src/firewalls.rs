@@ -35,7 +35,8 @@ const HEAD_LATENCY_MAX: Duration = Duration::from_secs(5);
 const HEAD_SAMPLES: usize = 5;
 /// Time to wait for traffic to die down before measuring.
 const SETTLE_TIME: Duration = Duration::from_secs(30);
-/// How long to count the requests of an idle session. Equal to the long-poll timeout.
+/// Time span over which the requests of an idle session are counted. Equal to the long-poll
+/// timeout.
 const IDLE_TIME: Duration = Duration::from_secs(25);
 /// Maximum number of requests per minute in an idle session. Keep-alives account for about 10.
 const REQUESTS_PER_MINUTE_MAX: u64 = 60;
@@ -53,7 +54,7 @@ pub(crate) struct Arguments {
     stay: bool,
 }
 
-/// Additional obstacles for the county behind the proxy.
+/// Options that make it harder for the county behind the proxy to connect.
 #[derive(Args, Clone, Copy, Debug, Default)]
 pub(crate) struct Obstacles {
     /// Require a user name and password at the proxy.

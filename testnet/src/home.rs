@@ -12,7 +12,7 @@ use crate::founders::listen_addresses;
 use crate::node::{CallError, Node};
 use crate::wait::STALL_MAX;
 
-/// The publisher and peer identity of a new home.
+/// The publisher ID and peer ID of a newly created home.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(crate) struct Identity {
     /// The publisher id, as 64 hex digits.
@@ -126,7 +126,7 @@ pub(crate) fn join(
     listen(node, port)
 }
 
-/// Makes the node listen on loopback, and allows it to dial there.
+/// Configures the node to listen on loopback and to allow dialling loopback addresses.
 ///
 /// # Errors
 ///

@@ -47,7 +47,7 @@ impl Measurement {
         }
     }
 
-    /// A success count that must equal `total`.
+    /// Records that `count` of `total` attempts succeeded. The measurement passes only if all did.
     pub(crate) const fn succeeded(label: &'static str, count: usize, total: usize) -> Self {
         Self {
             label,

@@ -313,7 +313,7 @@ fn log_start(log: &Path, variables: &[(&str, &str)]) -> io::Result<()> {
     writeln!(log, "{START_MARKER} {}", variables.join(" "))
 }
 
-/// Returns the extra environment variables of a node's last start.
+/// Returns the extra environment variables with which a node was last started.
 ///
 /// # Errors
 ///

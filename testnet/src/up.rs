@@ -20,7 +20,7 @@ use crate::progress::Progress;
 use crate::state::{Folder, Member, StateError, Testnet};
 use crate::terminal::Terminal;
 
-/// Maximum number of nodes that are connected as a full mesh.
+/// Networks of up to this many nodes are connected as a full mesh.
 const FULL_MESH_NODES_MAX: usize = 16;
 /// Maximum number of nodes that serve a web interface.
 const PAGES_MAX: usize = 16;

@@ -25,7 +25,7 @@ const PAGE_BYTES_MAX: u64 = 4096;
 pub enum Origin {
     /// Entered by the user. Private addresses are allowed.
     Typed,
-    /// Fetched from a web page. Private addresses are not allowed.
+    /// The address came from a web page, so it must not be private.
     Page,
 }
 
@@ -156,7 +156,7 @@ impl Network {
             .with("name", &self.charter.name))
     }
 
-    /// Returns a copy of the settings that allows dialling the contacts' private IP addresses.
+    /// Returns a copy of the settings in which the contacts' private IP addresses may be dialled.
     #[must_use]
     pub fn settings(&self, loaded: &LoadedConfig) -> LoadedConfig {
         let mut loaded = loaded.clone();

@@ -49,7 +49,8 @@ pub struct RecoverRequest {
     /// Slugs of the entries to leave out of the recovered catalog. A trailing `*` matches any
     /// suffix.
     pub drop: Vec<String>,
-    /// Slugs of the entries to keep in their newest version. A trailing `*` matches any suffix.
+    /// Slugs of the entries to take from the newest known catalog. A trailing `*` matches any
+    /// suffix.
     pub keep: Vec<String>,
     /// Whether to recover without contacting any peers.
     pub offline: bool,
@@ -81,7 +82,8 @@ pub trait Operator {
 
 #[derive(Debug)]
 struct Catalog {
-    /// The signed head of the catalog. It may cover changes that `leaves` omits.
+    /// The signed head of the catalog. Some of the changes signed in it may be missing from
+    /// `leaves`.
     head: Verified<Head>,
     leaves: Vec<Leaf>,
     entries: BTreeMap<Digest, Vec<u8>>,

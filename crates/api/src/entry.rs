@@ -6,7 +6,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{Day, Moment, UntrustedText};
 
-/// Separator in the slug of a publisher whose municipality code is disputed.
+/// Marks the slug of a publisher whose municipality code is disputed. It is inserted between the
+/// usual slug and the short publisher id.
 pub const DISPUTED_INFIX: &str = "-umstritten-";
 
 /// A county, municipality or partner organisation that publishes a catalog.
@@ -32,15 +33,15 @@ pub struct Publisher {
 }
 
 impl Publisher {
-    /// Returns the publisher's five-digit county code. Falls back to the publisher id if there is
-    /// no county.
+    /// Returns the five-digit code of the county that the publisher belongs to, or the publisher id
+    /// if it belongs to none.
     #[must_use]
     pub fn voice(&self) -> &str {
         let county = self.ags.as_ref().and_then(|ags| ags.get(..5));
         county.unwrap_or(&self.id)
     }
 
-    /// Returns the slug without the suffix that marks a disputed publisher.
+    /// Returns the slug without the suffix that is appended while `disputed` is set.
     #[must_use]
     pub fn stable_slug(&self) -> &str {
         match self.slug.rsplit_once(DISPUTED_INFIX) {
@@ -176,9 +177,9 @@ pub struct Entry {
     /// the software's maker.
     #[serde(default)]
     pub mirror: Option<Mirror>,
-    /// Details of the third-party product, if this item summarises the adoptions of one.
+    /// Product details, if this item represents a third-party product and summarises its adoptions.
     ///
-    /// For a product, `title` is its name and `adopters` counts all counties that use it.
+    /// In that case, `title` is the product's name and `adopters` counts all counties that use it.
     /// `publisher` is one of these counties.
     #[serde(default)]
     pub product: Option<Product>,
@@ -233,11 +234,11 @@ pub struct Product {
     pub keywords: Vec<UntrustedText>,
 }
 
-/// A product's URL, together with the counties that state it.
+/// A URL for a product, and the counties that gave it.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct StatedAddress {
     pub url: UntrustedText,
-    /// Names of the counties that state a URL with this domain.
+    /// Names of the counties that gave a URL with the same domain as `url`.
     pub stated_by: Vec<UntrustedText>,
 }
 
@@ -253,8 +254,8 @@ pub struct Mirror {
     /// Whether the public directory no longer lists the software. Delisted entries do not appear in
     /// search results.
     pub delisted: bool,
-    /// Reference to an entry that a member has published for the same software. The mirrored entry
-    /// stays visible, because there is no proof that this member makes the software.
+    /// Reference to a member's own entry for the same software. That entry does not hide the
+    /// mirrored one, because there is no proof that the member makes the software.
     pub superseded_by: Option<String>,
 }
 

@@ -13,7 +13,7 @@ use crate::failure::Failure;
 pub enum Unit {
     /// File content, counted in bytes.
     Bytes,
-    /// Publishers' catalogs.
+    /// Catalogs, one per publisher.
     Publishers,
 }
 

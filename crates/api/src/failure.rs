@@ -17,13 +17,14 @@ use std::fmt;
 use crate::Problem;
 use crate::i18n::Language;
 
-/// Context key that selects the message variant.
+/// Context key whose value selects a more specific error message.
 const DETAIL: &str = "detail";
-/// Context key that selects the hint variant.
+/// Key in a failure's context that selects which hint is shown.
 const HINT: &str = "hint";
-/// Context key for corrected command lines, one per line.
+/// Context key for suggested corrections of the command line, separated by newlines.
 const COMMANDS: &str = "commands";
-/// Context key for the message of an unknown error code.
+/// Key in `context` that holds the original error message if this version does not know the error
+/// code.
 const MESSAGE: &str = "message";
 
 /// A user-facing error.
@@ -47,8 +48,8 @@ impl Failure {
         }
     }
 
-    /// Creates an internal error. `what` describes the operation in English, without `Debug`
-    /// output.
+    /// Creates an internal error. `what` says in English what failed, and should not contain
+    /// `Debug` output.
     #[must_use]
     pub fn internal(what: impl fmt::Display) -> Self {
         Self::new(ErrorCode::Internal).with("what", what)
@@ -61,9 +62,9 @@ impl Failure {
         self
     }
 
-    /// Selects the message variant `error-<slug>-<detail>`.
+    /// Selects a more specific message, the one named `error-<slug>-<detail>`.
     ///
-    /// By default, each context key is tried as the variant name.
+    /// If no detail is set, each context key is tried in its place.
     #[must_use]
     pub fn detail(self, detail: &str) -> Self {
         self.with(DETAIL, detail)

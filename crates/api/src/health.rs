@@ -81,13 +81,14 @@ checks! {
     IndexRebuilding "index_rebuilding" Warning;
     /// Changed settings have not been reloaded yet.
     ReloadNeeded "reload_needed" Warning;
-    /// Changed settings are invalid.
+    /// The settings were changed, but the new values are invalid.
     SettingsRefused "settings_refused" Warning;
     /// Changed settings require a restart.
     RestartNeeded "restart_needed" Warning;
     /// The local publisher is not a member of the network.
     NotAdmitted "not_admitted" Warning;
-    /// Two members claim the municipality code of this county or of a publisher it vouches for.
+    /// Two members claim the same municipality code. The code is that of this county or of a
+    /// publisher that this county vouches for.
     Disputed "disputed" Warning;
     /// Some data from members requires a newer version of the program.
     UpgradeNeeded "upgrade_needed" Warning;
@@ -155,7 +156,7 @@ pub enum Component {
     Disk,
     /// Reloads the settings.
     Settings,
-    /// The task that counts repeated log lines.
+    /// Periodically logs how many repeated log lines were suppressed.
     Log,
     /// Queues and delivers mail.
     Mail,
@@ -234,7 +235,7 @@ impl Checks {
         self.failed.insert(id, check);
     }
 
-    /// Returns the failed checks. For a running node, the passed checks are included.
+    /// Returns the failed checks, plus the passed ones if `is_running` is set.
     #[must_use]
     pub fn finish(mut self, is_running: bool) -> Vec<Check> {
         let ok_message = self.language.say("check-fine");

@@ -39,8 +39,8 @@ endpoints! {
         ShowRequest => ApiResponse<ShowData>, Route::get("/v1/entries/{county}/{slug}");
         /// Lists the counties that use an entry.
         AdoptersRequest => ApiResponse<AdoptersData>, Route::get("/v1/entries/{county}/{slug}/adopters");
-        /// Returns an asset's publiccode.yml. The imported file is returned if it still matches the
-        /// entry. Otherwise the file is generated from the entry.
+        /// Returns an asset's publiccode.yml. This is the imported file if the entry still has the
+        /// values imported from it. Otherwise, the file is generated from the entry.
         PubliccodeRequest => Yaml, Route::get("/v1/entries/{county}/{slug}/publiccode");
         /// Compares entries field by field.
         CompareRequest => ApiResponse<CompareData>, Route::get("/v1/compare");
@@ -251,7 +251,7 @@ pub struct CompareRequest {
 #[serde(default, deny_unknown_fields)]
 #[schemars(extend("required" = ["ref"]))]
 pub struct PaperRequest {
-    /// References (`[county/]slug`) to 1 to 4 solutions.
+    /// The solutions to cover, each as `[county/]slug`. Between 1 and 4 are allowed.
     #[serde(rename = "ref")]
     #[schemars(length(min = 1, max = 4), transform = entry_ref)]
     pub references: Vec<String>,
@@ -418,8 +418,8 @@ pub struct ManifestRequest {
     /// The entry, `[county/]slug`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// SHA-256 of an earlier version of the entry to read instead. This county must have adopted
-    /// that version.
+    /// SHA-256 of an earlier version of the entry, to read that version's file list instead of the
+    /// current one. This county must have adopted that version.
     pub entry: Option<String>,
 }
 
@@ -429,8 +429,8 @@ pub struct FileRequest {
     /// The entry, `[county/]slug`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// SHA-256 of an earlier version of the entry to read instead. This county must have adopted
-    /// that version.
+    /// SHA-256 of an earlier version of the entry. If set, the file is read from that version,
+    /// which this county must have adopted.
     pub entry: Option<String>,
     /// Path of the file within the asset.
     pub path: String,
@@ -441,8 +441,8 @@ pub struct FileRequest {
 pub struct ExportRequest {
     /// Publishers to export. If empty, all searchable catalogs are exported.
     pub publisher: Vec<String>,
-    /// A day. If set, the catalog is exported as it was just before entries were first erased on or
-    /// after that day. The `recover` command can read this export.
+    /// If set to a day, exports the catalog as it was just before the first erasure of entries on
+    /// or after that day. The `recover` command can read this export.
     ///
     /// Requires exactly one `publisher`.
     pub before_erasure: Option<String>,
@@ -523,8 +523,8 @@ pub struct PublishRequest {
     pub drafts: Vec<DraftText>,
     /// Slugs to publish. If empty, all changed drafts are published.
     pub slugs: Vec<String>,
-    /// A former county or former identity. If set, its entries are republished and the drafts are
-    /// ignored. `slugs` selects the entries.
+    /// A former county or former identity whose entries are republished instead of the drafts.
+    /// `slugs` then selects among those entries.
     pub from: Option<String>,
     /// The expected version of the local catalog. The request fails if the actual version differs.
     pub expect: Option<ExpectedHead>,
@@ -558,8 +558,8 @@ pub struct DraftText {
     /// only when listed in `slugs`.
     #[serde(default)]
     pub published: bool,
-    /// Digest of the entry last published from this draft, if known. If the entry has changed
-    /// since, the draft overwrites it only when listed in `slugs`.
+    /// Digest of the entry that was last published from this draft, if known. If the entry has
+    /// changed since then, it is overwritten only if the draft is listed in `slugs`.
     ///
     /// An empty string means that the draft was never published. Such a draft cannot replace an
     /// existing entry.
@@ -599,7 +599,7 @@ pub struct RecallRequest {
     /// The versions to recall. An empty list means all versions. With `all_clear`, the recalls of
     /// these versions are lifted instead.
     pub versions: Vec<String>,
-    /// Why the recall is lifted.
+    /// If set, the recall is lifted. The text gives the reason.
     pub all_clear: Option<String>,
     /// See [`PublishRequest::shown`].
     pub shown: Option<String>,
@@ -626,8 +626,8 @@ impl WithdrawRequest {
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct AcknowledgeRequest {
-    /// Number of catalog heads that another machine signed, as reviewed by the operator. The
-    /// request has no effect if the node's count differs.
+    /// Number of catalog heads that the operator has reviewed, all signed by another machine. If
+    /// the node knows a different number of such heads, the request has no effect.
     pub count: Option<u64>,
     /// Whether to only list the catalog heads that another machine signed, without clearing the
     /// alarm.
@@ -692,8 +692,8 @@ pub struct AdoptRequest {
     pub despite_recall: bool,
     /// Whether to skip fetching the entry's files.
     pub no_files: bool,
-    /// Digest of the adoption that the operator approved. If the actual adoption differs, nothing
-    /// is signed.
+    /// Digest of the adoption as the operator approved it. Nothing is signed if the adoption has a
+    /// different digest now.
     pub shown: Option<String>,
     /// Language of entry text in the response.
     pub lang: Option<String>,
@@ -836,7 +836,7 @@ pub struct KnownRequest {
 /// Arguments of the `draft import` command.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct DraftImportRequest {
-    /// The file's name as typed, `-` for standard input.
+    /// The file name as the user typed it, or `-` for standard input.
     pub name: String,
     /// Content of the file.
     pub bytes: Vec<u8>,

@@ -94,7 +94,7 @@ pub struct Warning {
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 #[schemars(rename = "{T}Document", bound = "T: Document + JsonSchema")]
 pub struct ApiResponse<T> {
-    /// Name and version of the type of `data`.
+    /// Name and version of the schema that `data` follows.
     #[schemars(extend("const" = T::SCHEMA))]
     schema: String,
     pub data: T,

@@ -43,8 +43,8 @@ struct PlannedAdoption {
     adoption_ref: String,
     version: Option<String>,
     version_public: bool,
-    /// Data for the private record of which version is in use: the adoption's slug, the adopted
-    /// entry and the version name.
+    /// The adoption's slug, the adopted entry and its version name. They are stored privately to
+    /// track which version is in use.
     record: Option<(Slug, EntryRef, Option<String>)>,
     offered: Option<String>,
     digest: String,
@@ -189,7 +189,7 @@ pub(super) struct Selection {
     pub(super) slug: Slug,
     pub(super) before: Option<Entry>,
     pub(super) adopted: AdoptionTarget,
-    /// Whether our existing adoption switches to another entry for the same software.
+    /// Whether our existing adoption is being moved to another entry for the same software.
     pub(super) is_moved: bool,
     /// Whether the user asked for a specific version.
     is_pinned: bool,
@@ -380,8 +380,8 @@ fn resolve_documents(
     Ok(resolved)
 }
 
-/// Returns the slug of our adoption of an entry for the same software, if that adoption can be
-/// moved to `subject`.
+/// Returns the slug of an adoption of ours that can be moved to `subject`. It must refer to an
+/// entry for the same software. Adoptions of a member's own asset are never moved.
 fn movable(view: &View, subject: &Subject) -> Option<Slug> {
     let solutions = &view.derived.solutions;
     let entries = solutions.entries(subject).into_iter();
@@ -392,7 +392,7 @@ fn movable(view: &View, subject: &Subject) -> Option<Slug> {
         .next()
 }
 
-/// Whether `after` starts or restarts an adoption, or advances it to a later stage.
+/// Whether the change from `before` to `after` starts, restarts or advances an adoption.
 pub(super) fn starts_or_advances(before: Option<&Entry>, after: &Entry) -> bool {
     let stage_index = |entry: &Entry| {
         STAGE
@@ -438,7 +438,7 @@ fn resolve_provider<'v>(
     }
 }
 
-/// Returns the entry and version that the adoption `before` refers to.
+/// Returns the adopted entry and the version in use. `before` is our existing adoption.
 fn existing_version(
     sources: &PlanSources,
     view: &View,
@@ -599,12 +599,13 @@ fn only_confirms(before: &Entry, after: &Entry) -> bool {
     undated(before) == undated(after)
 }
 
-/// Resolves `pin` to a version name. `offered` is the name of the entry's current version.
+/// Resolves `pin` to a version name. `offered` is the name of the entry's current version. If `pin`
+/// is a sequence number in `seqs`, the result is `offered`.
 ///
 /// # Errors
 ///
-/// Returns the text of `pin` if the entry does not name its versions, or if `pin` is a number but
-/// `offered` is not.
+/// For any other `pin`, returns its text as the error if the entry does not name its versions, or
+/// if `pin` is a number but `offered` is not.
 fn resolve_pin<'a>(
     pin: &'a Pin,
     offered: Option<&'a str>,

@@ -46,8 +46,8 @@ pub(super) struct AdoptionTarget {
 }
 
 impl AdoptionTarget {
-    /// Returns the reference to publish in the adoption. It includes the version only if that is
-    /// public and exact.
+    /// Returns the reference to publish in the adoption. It is pinned to a version only if both
+    /// `is_public` and `is_exact` are set.
     pub(super) fn signed_reference(&self) -> EntryRef {
         let pin = self.about.pin().filter(|_| self.is_public && self.is_exact);
         self.about.clone().with_pin(pin)
@@ -146,8 +146,10 @@ impl AdoptOptions {
     }
 }
 
-/// Rejects a note that contains a personal name or a phone number. A draft only gets a warning for
-/// such data, but a note is signed without review.
+/// Rejects a note that contains a personal name or a phone number.
+///
+/// This is stricter than for drafts, which only get a warning, because a note is signed without
+/// review.
 pub(super) fn reject_personal_data(flag: &str, note: &str) -> Result<(), Failure> {
     let number = || {
         let first = person::find_phone_numbers(note).into_iter().next()?;
@@ -159,8 +161,9 @@ pub(super) fn reject_personal_data(flag: &str, note: &str) -> Result<(), Failure
     }
 }
 
-/// Fails if `request` would reveal personal data or a private version number. The title is not
-/// checked for version numbers, so the caller must remove them.
+/// Fails if `request` would reveal personal data or a private version number.
+///
+/// The caller must remove version numbers from the title, which is checked only for personal data.
 fn reject_private_data(request: &AdoptRequest) -> Result<(), Failure> {
     let title = request.title.as_deref().unwrap_or_default();
     if let Some(found) = privacy::personal_data(title) {
@@ -396,7 +399,8 @@ fn set_stage(
     Ok(())
 }
 
-/// Returns the stage of `before` if going back to that stage would undo the whole change.
+/// Returns the stage that the adoption had in `before`. Returns `None` if resetting `after` to that
+/// stage would not undo the whole change.
 pub(super) fn previous_stage<'a>(before: &'a Entry, after: &Entry, today: Date) -> Option<&'a str> {
     let stage = before.state()?;
     let mut body = after.body()?.clone();
@@ -419,13 +423,13 @@ fn set_end(body: &mut TreeMap, stage: &str, options: &AdoptOptions) -> Result<()
     Ok(())
 }
 
-/// Sets one of this year's costs. `basis` is the type of cost, such as `per-year`.
+/// Sets this year's cost of the type `basis`, such as `per-year`.
 ///
-/// If the list is full, the oldest cost of that type is dropped.
+/// If the list of costs is full, drops the oldest one of that type.
 ///
 /// # Errors
 ///
-/// `usage` if this year's costs consist of several items.
+/// `usage` if this year already has a hand-written cost item of that type.
 fn set_cost(
     body: &mut TreeMap,
     basis: &str,

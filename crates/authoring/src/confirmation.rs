@@ -35,7 +35,7 @@ pub(super) fn digest(own: PublisherId, leaves: &[Leaf], changes: &[Change]) -> S
     Digest::of(lines.collect::<String>().as_bytes()).to_string()
 }
 
-/// Extends a plan's `digest` to cover the `text` of the `node` draft.
+/// Combines a plan's `digest` and the `text` of the `node` draft into a new digest.
 pub(super) fn with_node_draft(digest: &str, text: &str) -> String {
     Digest::of(format!("{digest}{text}").as_bytes()).to_string()
 }

@@ -33,7 +33,7 @@ use kreisnetz_home::system::clock::Clock;
 pub struct DraftsFolder<'a> {
     /// Loaded settings, including the home path.
     pub loaded: &'a LoadedConfig,
-    /// The clock that dates new drafts.
+    /// The clock that supplies the date for new drafts.
     pub clock: Clock,
 }
 

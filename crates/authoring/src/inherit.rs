@@ -33,15 +33,15 @@ struct Outcome {
     entries: Vec<Entry>,
     /// The entries that could not be copied.
     skipped: Vec<String>,
-    /// Whether our previous identity listed different predecessor or successor counties.
+    /// Whether our old and new identities name different counties as predecessors or successors.
     lost_lineage: bool,
 }
 
 impl<N: Announce> Authoring<N> {
-    /// Copies the entries of the publisher `from` into our catalog. A dry run only returns the
-    /// plan.
+    /// Copies another publisher's entries into our catalog. `from` names that publisher. A dry run
+    /// only returns the plan.
     ///
-    /// Returns the response and all entries that were copied so far.
+    /// Returns the response and all copied entries, including those from earlier runs.
     pub async fn inherit(
         &self,
         from: String,
@@ -131,7 +131,8 @@ fn plan(
     Ok((Plan::new(sources, view.clone(), next, change_set)?, outcome))
 }
 
-/// Resolves `name` to the publisher to copy from. Our own name means our previous identity.
+/// Looks up the publisher whose entries are to be copied. If `name` is our own name, returns our
+/// previous identity.
 fn resolve_source<'v>(
     view: &'v View,
     own: &KnownPublisher,
@@ -191,12 +192,13 @@ struct Copier<'a> {
     reader: &'a Reader,
     own: &'a KnownPublisher,
     old: &'a KnownPublisher,
-    /// Whether the entries come from another county that we succeed.
+    /// Whether the entries come from a predecessor county rather than from our own former identity.
     is_successor: bool,
     today: String,
     /// Sequence number of the catalog version to be signed.
     seq: u64,
-    /// References to the original entry and to our copy, by original slug.
+    /// The entries copied so far. Maps each original slug to references to the original and to our
+    /// copy.
     copied: BTreeMap<Slug, (EntryRef, EntryRef)>,
     change_set: ChangeSet,
     outcome: Outcome,
@@ -231,10 +233,10 @@ impl Copier<'_> {
         }
     }
 
-    /// Maps the slugs of already copied entries to the slugs of our copies.
+    /// Returns the entries that have already been copied, as a map from original slug to our slug.
     ///
-    /// When we copy from our own previous identity, every entry in our catalog counts as a copy.
-    /// Withdrawn entries count too, so that they are not copied again.
+    /// If the source is our own previous identity, every entry in our catalog counts as a copy.
+    /// Withdrawn copies are included, so that they are not made again.
     fn existing_copies(&self) -> Result<BTreeMap<Slug, Slug>, Failure> {
         let (own, succession) = (self.view.own(), &self.view.derived.succession);
         let leaves = self.reader.leaves(&own).map_err(read_failure)?;
@@ -343,8 +345,10 @@ impl Copier<'_> {
         Tree::Map(root)
     }
 
-    /// Returns `map` with its references redirected from the original entries to our copies. An
-    /// `about` reference to an outdated version is left unchanged.
+    /// Returns a copy of `map` whose references point to our copies instead of the original
+    /// entries.
+    ///
+    /// An `about` reference is left unchanged if it points to an outdated version.
     fn repin(&self, map: &TreeMap) -> TreeMap {
         let mut copy = TreeMap::default();
         for (key, value) in map.iter() {

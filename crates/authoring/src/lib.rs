@@ -86,7 +86,8 @@ pub(crate) struct PlanSources {
     pub clock: Clock,
     /// This node's current peer ID and addresses, if they are published automatically.
     node: Option<watch::Receiver<LocalNode>>,
-    /// The files of a proposal, which replace those in the drafts folder.
+    /// The files of the proposal being processed, if any. They are used instead of those in the
+    /// drafts folder.
     proposal: Option<files::ProposalFiles>,
 }
 

@@ -182,8 +182,8 @@ impl Converter<'_> {
         }
     }
 
-    /// Formats the reference `to` for the draft field `key`. If it pins an outdated version, the
-    /// pin is dropped unless `key` is `about`.
+    /// Formats a reference as the value of the draft field `key`. A pin to an outdated version is
+    /// dropped, except in the `about` field.
     fn reference(&self, key: &str, to: &EntryRef) -> String {
         let publisher = to.publisher();
         let name = match self.reader.identity(&publisher) {

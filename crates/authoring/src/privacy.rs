@@ -37,8 +37,8 @@ struct Number<'a> {
     /// Position of the number in the text, including a prefix such as `v`.
     range: Range<usize>,
     is_marked: bool,
-    /// Number of dot-separated components. It is 1 for dotted numbers that are not versions: dates,
-    /// amounts and the `4.0` in `Verwaltung 4.0`.
+    /// Number of dot-separated components. Dates, amounts and the `4.0` in `Verwaltung 4.0` are not
+    /// versions and count as one component.
     parts: usize,
     word_before: &'a str,
 }
@@ -84,10 +84,9 @@ fn is_date_or_amount(digits: &str) -> bool {
     }
 }
 
-/// Returns a product name without its version, such as `5.2.1` or `v5`.
+/// Strips a version such as `5.2.1` or `v5` from a product name, along with any text after it.
 ///
-/// Names such as `Windows 11` and `Verwaltung 4.0` are unchanged. Any text after a version is
-/// removed too.
+/// Names such as `Windows 11` and `Verwaltung 4.0` are left unchanged.
 pub(crate) fn without_version(name: &str) -> &str {
     numbers(name)
         .filter(|number| number.is_marked || number.parts > 1)

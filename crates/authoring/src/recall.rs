@@ -21,7 +21,8 @@ use super::{Announce, Authoring, PlanSources, View};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{is_version_range, may_cover};
 
-/// Maximum number of bytes of an entry's slug that are reused in the slug of its recall.
+/// Maximum length in bytes of the prefix that a recall's slug copies from the recalled entry's
+/// slug.
 const STEM_BYTES_MAX: usize = 46;
 /// Link types that identify a product.
 const ADDRESS_LINKS: [&str; 2] = ["repository", "homepage"];
@@ -231,8 +232,8 @@ fn new_recall(about: &EntryRef, versions: &[&str], reason: &str, today: &Tree) -
     .collect()
 }
 
-/// Returns our active recalls of `slug`, each with `text` added as its all-clear message. If
-/// `versions` is not empty, skips the recalls that also cover other versions.
+/// Returns copies of our active recalls of `slug`, with `text` added as the all-clear message. If
+/// `versions` is not empty, only recalls limited to those versions are included.
 fn cleared(
     sources: &PlanSources,
     view: &View,

@@ -78,7 +78,8 @@ impl<'a> SkippedDrafts<'a> {
         self.may_skip
     }
 
-    /// Returns the problems to report if `draft` is skipped, or `None` if it should be published.
+    /// Decides whether to skip `draft`. Returns the problems that explain why, or `None` if it
+    /// should be published.
     pub(super) fn reason_to_skip(
         &self,
         draft: &Draft,
@@ -125,7 +126,8 @@ impl<'a> SkippedDrafts<'a> {
 }
 
 impl SkippedDrafts<'_> {
-    /// Returns a warning if publishing `draft` reverts another change.
+    /// Returns a warning if publishing `draft` would overwrite a newer change or republish a
+    /// recalled entry.
     pub(super) fn warning(&self, draft: &Draft) -> Option<Problem> {
         let slug = match self.context.previous(draft.slug()) {
             Some(before) => self.is_behind(draft, &before).then_some(REPLACES),

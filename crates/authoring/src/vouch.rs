@@ -220,9 +220,10 @@ fn slug_for(view: &View, vouch: &Vouch) -> Result<Slug, Failure> {
     }
 }
 
-/// Returns the municipality code or shortened ID of the publisher being vouched for.
+/// Returns the label for the publisher that is vouched for: its municipality code or its shortened
+/// ID.
 ///
-/// Its name is not used, because that publisher could not erase it from our catalog.
+/// The label avoids the publisher's name, which the publisher could not erase from our catalog.
 fn subject(vouch: &Vouch) -> String {
     vouch.ags().map_or_else(
         || (vouch.publisher().to_string().chars().take(SLUG_ID_DIGITS)).collect(),

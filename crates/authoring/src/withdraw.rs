@@ -114,7 +114,8 @@ impl<N: Announce> Authoring<N> {
         Ok((!names.is_empty()).then(|| Warning::new("original_remains", Some(names.join(", ")))))
     }
 
-    /// Returns a warning if an entry is withdrawn as recalled, but has no recall notice.
+    /// Returns a warning if the withdrawal `reason` is a recall, but no recall has been published
+    /// for the entry.
     fn unexplained_warning(&self, slug: &str, reason: &str) -> Option<Warning> {
         let view = self.sources.view();
         let subject = (view.own(), slug.parse().ok()?);
@@ -159,7 +160,7 @@ impl<N: Announce> Authoring<N> {
     }
 }
 
-/// Plans the withdrawal of all entries that are mirrored from a source.
+/// Plans the withdrawal of all entries mirrored from `source`.
 fn plan_mirror(
     sources: &PlanSources,
     source: &str,

@@ -98,7 +98,7 @@ impl Blob {
         BaoTree::new(self.size, BlockSize::from_chunk_log(GROUP_CHUNKS_LOG))
     }
 
-    /// Whether `groups` is within the bounds of the file.
+    /// Whether all of the given 16 KiB `groups` lie within the file.
     pub(crate) fn contains(&self, groups: &Groups) -> bool {
         groups.end() <= group_count(self.size)
     }

@@ -21,7 +21,8 @@ use crate::hash;
 
 /// Name of the checksum file, which is in `sha256sum` format.
 pub const CHECKSUM_FILE: &str = "SHA256SUMS";
-/// Name of the checksum file if one of the exported files is called `SHA256SUMS`.
+/// Alternative name for the checksum file, used when an exported file is already called
+/// `SHA256SUMS`.
 const FALLBACK_CHECKSUM_FILE: &str = "SHA256SUMS.kreisnetz";
 
 const TEMP_FILE: &str = ".kreisnetz-unfinished";

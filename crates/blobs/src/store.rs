@@ -117,8 +117,8 @@ impl BlobStore {
             .is_ok_and(|metadata| metadata.is_file() && metadata.len() == blob.size())
     }
 
-    /// Returns the chunk groups of a file that are on disk. The first call hashes an incomplete
-    /// file.
+    /// Returns which of a file's chunk groups are on disk. If the file is incomplete, the first
+    /// call hashes it to find out.
     ///
     /// # Errors
     ///
@@ -134,7 +134,8 @@ impl BlobStore {
         }
     }
 
-    /// Opens a file for writing received data. The file may already be complete.
+    /// Opens the file into which `blob` is downloaded. If `blob` is already stored, opens the
+    /// complete file.
     ///
     /// # Errors
     ///

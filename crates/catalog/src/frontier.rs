@@ -16,8 +16,8 @@ use crate::{Head, Rank, Ranked, merkle_root};
 pub struct FrontierItem {
     pub publisher: PublisherId,
     pub rank: Rank,
-    /// Id of the publisher's [`Conflict`](crate::Conflict), if any. Must be `None` when passed to
-    /// `seen_root`.
+    /// Id of the publisher's [`Conflict`](crate::Conflict), if any. Must be `None` in items that
+    /// are passed to `seen_root`.
     pub conflict: Option<Digest>,
 }
 

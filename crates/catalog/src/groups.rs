@@ -14,8 +14,8 @@ pub const fn group_count(size: u64) -> u64 {
     size.div_ceil(GROUP_BYTES)
 }
 
-/// A set of groups (16 KiB pieces) of a file, stored as sorted ranges. The ranges neither overlap
-/// nor touch.
+/// A set of 16 KiB pieces of a file, called groups. Stored as sorted ranges that are neither
+/// overlapping nor adjacent.
 #[derive(Clone, Debug, Default, Eq, Hash, PartialEq)]
 pub struct Groups(Vec<Range<u64>>);
 
@@ -26,7 +26,7 @@ impl Groups {
         Self(Vec::new())
     }
 
-    /// Returns all groups of a file of `size` bytes.
+    /// Returns the set of all chunk groups in a file of `size` bytes.
     #[must_use]
     pub fn all(size: u64) -> Self {
         std::iter::once(0..group_count(size)).collect()

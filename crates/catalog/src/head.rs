@@ -34,7 +34,7 @@ pub struct Head {
     pub network: NetworkId,
     /// The owner of the catalog.
     pub publisher: PublisherId,
-    /// Merkle root over the catalog versions that the publisher had seen when signing.
+    /// Merkle root of the publisher's version vector at the time of signing.
     pub seen_root: Digest,
     /// The certificate that authorises the signing key.
     pub delegation: Signed<Delegation>,
@@ -182,8 +182,8 @@ impl Head {
         }
     }
 
-    /// Whether the head contains `delegation`. Signatures are not compared. The same delegation can
-    /// have several valid signatures.
+    /// Whether the head contains `delegation`. Signatures are ignored, because the same delegation
+    /// can have several valid ones.
     #[must_use]
     pub fn has_delegation(&self, delegation: &Signed<Delegation>) -> bool {
         self.delegation.claims() == delegation.claims()

@@ -16,7 +16,8 @@ use crate::merkle::leaf_hash;
 /// Maximum size of an encoded leaf. The fields of the current format take up to 153 bytes.
 pub const LEAF_BYTES_MAX: usize = 256;
 
-/// Maximum number of unknown elements in an encoded leaf. This bounds memory use.
+/// Maximum number of unrecognised elements after the known fields of an encoded leaf. This bounds
+/// memory use.
 const UNKNOWN_ELEMENTS_MAX: usize = 4;
 
 /// Maximum length of an entry kind or a withdrawal reason, in bytes.
@@ -141,8 +142,10 @@ impl Leaf {
         matches!(self.content(), Content::Withdrawn { reason } if ERASING_REASONS.contains(&reason.as_str()))
     }
 
-    /// Whether the leaf is a purged tombstone: one that is not permanent and whose revision is at
-    /// most `purge_floor`.
+    /// Whether the leaf is a purged tombstone.
+    ///
+    /// A tombstone counts as purged if its revision is at most `purge_floor`, unless it is
+    /// permanent.
     #[must_use]
     pub fn is_purged(&self, purge_floor: u64) -> bool {
         self.rev() <= purge_floor && self.entry().is_none() && !self.is_permanent()

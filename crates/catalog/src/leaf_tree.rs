@@ -111,7 +111,8 @@ impl LeafTree {
             .flat_map(|(_, block)| &block.leaves)
     }
 
-    /// Returns a new tree with the sorted `changed` leaves applied and expired tombstones removed.
+    /// Returns a copy of the tree that includes the `changed` leaves and omits expired tombstones.
+    /// `changed` must be sorted by slug.
     pub(crate) fn merge<'a>(
         &self,
         changed: impl Iterator<Item = &'a Leaf>,

@@ -34,8 +34,8 @@ pub struct ProofInput<'a> {
     pub slug: &'a Slug,
     /// The encoded entry, or `None` if it is withdrawn or absent.
     pub entry: Option<&'a [u8]>,
-    /// Evidence that other counties have seen the catalog, each with the county's identity.
-    /// Evidence about an earlier or unrelated catalog version is ignored.
+    /// Witness statements from other counties that have seen the catalog, each with its author's
+    /// identity. Statements about an earlier or unrelated catalog version are ignored.
     pub witnesses: Vec<(VerifiedWitness, Identity)>,
 }
 

@@ -22,15 +22,16 @@ use kreisnetz_identity::{Ags, Digest, PublisherId};
 pub const STEWARDS: usize = 5;
 /// Number of counties shortlisted to store an asset's files: the stewards and their substitutes.
 pub const SHORTLIST_LEN: usize = 3 * STEWARDS;
-/// Cap on the disk space, in GiB, that is used as a county's weight when choosing who stores an
-/// asset.
+/// Maximum weight of a county when choosing who stores an asset. The weight is the disk space that
+/// the county offers, in GiB.
 pub const STEWARD_WEIGHT_MAX: u64 = 1_024;
 
 /// A member that may be chosen to store copies of an asset's files.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Candidate {
     pub publisher: PublisherId,
-    /// The member's municipality code, or `None` if it is not a county. Only counties are chosen.
+    /// The member's municipality code if it is a county, otherwise `None`. Only counties can be
+    /// stewards.
     pub county: Option<Ags>,
     /// Whether the member has stopped publishing. Inactive members are never chosen.
     pub is_silent: bool,
@@ -58,7 +59,8 @@ pub fn stewards(
     chosen.iter().map(|steward| steward.publisher).collect()
 }
 
-/// Returns the [`stewards`] of an asset and their substitutes, in order of preference.
+/// Returns the members that are shortlisted to store an asset's files, in order of preference. The
+/// [`stewards`] come first, followed by their substitutes.
 pub fn shortlist(
     manifest: &Digest,
     publisher: &PublisherId,

@@ -53,7 +53,7 @@ pub enum WitnessError {
     Path,
 }
 
-/// Result of comparing the head that a witness has seen with a given head.
+/// How the head that a witness has seen relates to another head.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum HeadRelation {
     /// The witness has seen the given head.

@@ -70,7 +70,8 @@ pub(crate) async fn recall_warnings(
     warnings
 }
 
-/// Writes an asset's missing files and a checksum list to the folder `to`.
+/// Exports an asset's files and a checksum list to the folder `to`. Skips files that are already
+/// there.
 pub(crate) async fn export(
     session: &mut Session<'_>,
     client: &Client,

@@ -6,7 +6,8 @@ use kreisnetz_api::i18n::Language;
 use crate::render::command_names::translate;
 use crate::shell::shell_quote;
 
-/// Adds corrected command lines to `failure` if an entry reference lacks its publisher.
+/// If the user named an entry without its publisher, adds corrected commands to `failure` as
+/// suggestions.
 pub(super) fn add(failure: Failure, words: &[String], language: Language) -> Failure {
     let context = failure.context();
     let (Some(typed), Some(publishers)) = (context.get("typed"), context.get("publishers")) else {

@@ -8,7 +8,7 @@ use kreisnetz_home::config::LoadedConfig;
 
 use crate::args::Global;
 
-/// Makes the draft paths in text output absolute.
+/// Converts draft paths to absolute paths when the output is plain text.
 pub(crate) struct DraftPaths<'a> {
     loaded: &'a LoadedConfig,
     is_text: bool,

@@ -9,9 +9,9 @@ use textwrap::{Options, WordSeparator, WordSplitter};
 
 /// Column separator.
 const GAP: &str = "  ";
-/// Minimum width for placing a description next to its name.
+/// Minimum width of the description column. With less room, the description moves to the next line.
 const COLUMN_MIN: usize = 30;
-/// Minimum width at which a line of help text is assumed to continue on the next line.
+/// A line of help text that is at least this wide is assumed to continue on the next line.
 const FULL_LINE_MIN: usize = 60;
 
 /// Wraps each line that is wider than `width`.

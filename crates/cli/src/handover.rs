@@ -26,11 +26,12 @@ const NOTE_DELAY: Duration = Duration::from_secs(1);
 const OFFLINE_AFTER: Duration = Duration::from_secs(6);
 /// Initial pause between attempts to copy a change to peers.
 const PAUSE_MIN: Duration = Duration::from_millis(200);
-/// Maximum pause between attempts to copy a change to peers. Peers allow one attempt per second.
+/// Maximum pause between attempts to copy a change to peers. It exceeds one second because peers
+/// allow only one attempt per second.
 const PAUSE_MAX: Duration = Duration::from_millis(1_200);
 /// Default time without progress after which copying to peers is abandoned.
 const STALL_TIMEOUT: Duration = Duration::from_secs(60);
-/// Time to wait for slow peers once the data has been copied at least once.
+/// Time to wait for the remaining peers once at least one peer has a copy of the data.
 const STRAGGLER_TIMEOUT: Duration = Duration::from_secs(4);
 /// Total time limit for copying changes to peers. Without it, a slow peer could keep the command
 /// running forever.

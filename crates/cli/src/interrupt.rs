@@ -21,7 +21,7 @@ use signal_hook::low_level;
 use crate::args::Global;
 use crate::process::Process;
 
-/// Time limit for the cleanup after Ctrl-C. A write to a full pipe could block forever.
+/// Time limit for the cleanup after Ctrl-C, which could otherwise block forever on a full pipe.
 const CLEANUP_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// Time limit for stopping an in-process node. The node may spend up to two seconds finishing its

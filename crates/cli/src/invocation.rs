@@ -121,9 +121,10 @@ pub(crate) fn block_on(command: impl Future<Output = Result<u8, Failure>>) -> Re
         .block_on(command)
 }
 
-/// Tries to re-execute the program as the owner of the home directory, ignoring errors.
+/// If running as root, tries to re-execute the program as the owner of the home directory. Ignores
+/// errors.
 ///
-/// This lets messages use the configured language, because the settings are never read as root.
+/// Root never reads the settings, so messages would otherwise not use the configured language.
 pub(crate) fn try_drop_root(process: &Process<'_>) {
     let sources = process.sources(style::flag_value("--home", process).map(Path::new));
     let _ = Home::new(sources.location.home).become_owner(&[]);

@@ -39,7 +39,7 @@ impl OutputFormat {
     }
 }
 
-/// Age in seconds at which the output warns that a read-only home is out of date.
+/// Age in seconds at which a read-only home's data counts as stale and triggers a warning.
 const OLD_AFTER_SECONDS: i64 = 24 * 60 * 60;
 
 pub(super) struct Output<'a> {
@@ -327,7 +327,7 @@ pub(super) fn insert_home_flag(text: &str, home: &str, grammar: &clap::Command) 
     }
 }
 
-/// Result of writing output. A broken pipe is an error that makes the program exit silently.
+/// Result of writing output. If the error is a broken pipe, the program exits silently.
 pub(super) type WriteResult = Result<(), Failure>;
 
 /// Returns whether `failure` is a broken pipe.

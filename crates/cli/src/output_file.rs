@@ -17,7 +17,7 @@ use crate::session::Session;
 pub(crate) enum Format {
     /// Machine-readable CSV. Used for stdout, `.csv`, `.txt` and no extension.
     Csv,
-    /// Localised workbook.
+    /// An Excel workbook in the user's language.
     Workbook,
 }
 

@@ -18,7 +18,8 @@ pub(crate) fn references(text: &str) -> Result<Option<Vec<String>>, Failure> {
     Ok((!found.is_empty()).then_some(found))
 }
 
-/// Extracts a single entry reference from the URL of a web page.
+/// Returns the entry that a page URL refers to, or `None` if `text` is not a URL. Fails unless the
+/// URL refers to exactly one entry.
 pub(crate) fn reference(text: &str) -> Result<Option<String>, Failure> {
     match references(text)? {
         Some(found) if found.len() > 1 => Err(not_an_entry(text)),

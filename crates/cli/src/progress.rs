@@ -23,7 +23,8 @@ const LINE_INTERVAL: Duration = Duration::from_secs(10);
 
 /// The progress of one phase of a command.
 pub(super) struct Progress {
-    /// Name of the phase. It is used in events, and its label is the message `progress-<phase>`.
+    /// Name of the phase in progress events. The displayed label has the message key
+    /// `progress-<phase>`.
     phase: &'static str,
     unit: Unit,
     total: Option<u64>,

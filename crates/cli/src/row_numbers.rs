@@ -17,7 +17,7 @@ const BYTES_MAX: u64 = 1024 * 1024;
 const ROWS_MAX: usize = 1000;
 /// Programs that run a command as another user.
 const WRAPPERS: [&str; 3] = ["sudo", "doas", "su"];
-/// Maximum number of wrapper processes to skip, such as `sudo`.
+/// Maximum number of parent processes to inspect when skipping wrappers such as `sudo`.
 const WRAPPERS_MAX: usize = 8;
 
 /// Words that users may type between references.
@@ -45,11 +45,11 @@ pub(super) fn remember(home: &Path, now: Moment, list: String, refs: Vec<String>
     let _ = replace(&path(home), SECRET_MODE, text.as_bytes());
 }
 
-/// A reference, given directly or as a row number.
+/// An entry reference that the user either typed or selected by row number.
 #[derive(Debug, Eq, PartialEq)]
 pub(super) struct Resolved {
     pub(super) reference: String,
-    /// If the user gave a row number, the command that printed the numbered list.
+    /// The command that printed the numbered list, if the user selected the entry by row number.
     pub(super) list: Option<String>,
 }
 
@@ -119,7 +119,7 @@ fn path(home: &Path) -> PathBuf {
     ))
 }
 
-/// Returns the caller's session ID (credentials(7)), skipping wrappers such as `sudo`.
+/// Returns the Unix session ID of the parent process. Wrappers such as `sudo` are skipped.
 fn session_id() -> Option<u32> {
     let mut process = std::os::unix::process::parent_id();
     for _ in 0..WRAPPERS_MAX {

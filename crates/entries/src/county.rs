@@ -118,7 +118,7 @@ impl County {
         &self.slug
     }
 
-    /// Returns the official name without a prefix, such as `Uelzen`.
+    /// Returns the official name without its prefix: `Uelzen` rather than `Landkreis Uelzen`.
     #[must_use]
     pub fn name(&self) -> &str {
         &self.row.name

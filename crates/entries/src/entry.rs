@@ -129,7 +129,8 @@ impl Entry {
         self.conformance_with(ValidationContext::default())
     }
 
-    /// Checks the entry against its schema, using `context` for its author and the former counties.
+    /// Checks the entry against its schema. `context` supplies facts that some rules need, such as
+    /// the author.
     ///
     /// The result does not depend on the current date.
     #[must_use]

@@ -52,7 +52,8 @@ impl Kind {
             })
     }
 
-    /// Returns the fixed slug of a kind that occurs only once per catalog.
+    /// Returns the slug that every entry of this kind must use, or `None` if a catalog can have
+    /// several such entries.
     #[must_use]
     pub const fn fixed_slug(self) -> Option<&'static str> {
         if schema::of(self).singleton {

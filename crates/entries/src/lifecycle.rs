@@ -19,7 +19,7 @@ pub struct Lifecycle {
 }
 
 impl Lifecycle {
-    /// Returns the vocabulary that contains the labels of this lifecycle's states.
+    /// Returns the vocabulary that provides a label for each state.
     pub(crate) fn labels(&self) -> &'static Vocabulary {
         if self.key == "stage" { &STAGE } else { &STATE }
     }

@@ -77,8 +77,8 @@ impl ManifestFile {
 pub struct Manifest {
     files: Vec<ManifestFile>,
     bytes: u64,
-    /// The original encoding, kept only if the manifest has unknown fields. The manifest's digest
-    /// covers those fields.
+    /// The original bytes, if the manifest has unknown fields. They are kept because the digest
+    /// covers those fields too.
     extended: Option<Vec<u8>>,
 }
 

@@ -19,7 +19,7 @@ pub use self::{
 /// The reason an email address or role was classified as personal.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum PersonalDataError {
-    /// The mailbox name has the form `first.last`.
+    /// The part before the `@` has the form `first.last`.
     #[error("{0} looks like a personal email address")]
     Mailbox(String),
     /// The domain belongs to a consumer email provider.

@@ -151,8 +151,8 @@ pub struct Schema {
 
     /// Whether entries of this kind have a `title` field.
     pub has_title: bool,
-    /// Whether entries of this kind have a `continues` field, which refers to the entry of a former
-    /// county that they succeed.
+    /// Whether entries of this kind have a `continues` field. That field refers to the entry's
+    /// predecessor in a former county's catalog.
     pub continuable: bool,
     /// Whether the `summary` field is required.
     pub summary: Presence,
@@ -184,7 +184,8 @@ pub struct Schema {
     pub facets: &'static [Facet],
     /// Names of the body fields shown in an entry's overview.
     pub overview: &'static [&'static str],
-    /// Names of the body fields that the generic field list omits.
+    /// Names of the body fields that are displayed separately, and therefore left out of the
+    /// generic field list.
     pub shown_elsewhere: &'static [&'static str],
     /// Name of the body field that refers to the entry's documents.
     pub documents: Option<&'static str>,

@@ -9,7 +9,7 @@ use crate::entry::CountyView;
 
 /// Distance that is added if two counties are in different federal states.
 const LAND_PENALTY: f64 = 0.25;
-/// Distance that is added if two counties are different types of rural area.
+/// Added to the distance between two counties if they are different types of rural area.
 const RURAL_TYPE_PENALTY: f64 = 0.5;
 
 /// The attributes by which counties are compared.

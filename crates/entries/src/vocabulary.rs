@@ -25,7 +25,7 @@ pub struct Term {
 }
 
 impl Term {
-    /// Iterates over the value and both labels.
+    /// Iterates over the term's value, German label and English label.
     pub fn words(&self) -> impl Iterator<Item = &'static str> + use<> {
         [self.value, self.de, self.en].into_iter()
     }

@@ -8,7 +8,7 @@ use kreisnetz_testkit::County;
 /// The three founding counties, cached for speed.
 static FOUNDERS: LazyLock<[County; 3]> = LazyLock::new(|| std::array::from_fn(County::new));
 
-/// Returns founder `number`, which has not published anything yet.
+/// Returns the founding county with the given index. It has not published anything yet.
 #[must_use]
 pub fn founder(number: usize) -> County {
     FOUNDERS[number].clone()

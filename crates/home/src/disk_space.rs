@@ -16,16 +16,16 @@ use crate::{Home, SECRET_MODE};
 
 /// Percentage of the disk that must be free to accept other counties' catalogs.
 const OTHERS_FREE_PERCENT: u64 = 5;
-/// Upper bound on the free bytes required to accept other counties' catalogs.
+/// Cap on the free space that `OTHERS_FREE_PERCENT` requires, in bytes.
 const OTHERS_FREE_MAX: u64 = 256 << 20;
-/// Target for the free disk space before publishing, in bytes. Reserved space is released in steps
-/// of this size to reach it.
+/// Number of bytes released from the disk space reserve at a time. Before publishing, space is
+/// released until at least this much is free.
 const RESERVE_STEP: u64 = 8 << 20;
-/// Minimum number of free bytes for starting a write. If the disk fills up during a transaction,
-/// the store must be reopened.
+/// Free disk space required to start a write, in bytes. This avoids filling the disk during a
+/// transaction, after which the store would have to be reopened.
 const FREE_MIN: u64 = 2 << 20;
 
-/// The amount of free space on the disk.
+/// Classifies free disk space by which writes it still allows.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum SpaceLevel {
     /// There is enough space for all writes.

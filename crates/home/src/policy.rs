@@ -181,7 +181,8 @@ pub fn decide(
     Ok(policy)
 }
 
-/// Returns the policy and file contents after a decision, without saving them.
+/// Applies `decision` to the policy in memory only. Returns the new policy and the new text of the
+/// policy file.
 ///
 /// # Errors
 ///

@@ -15,7 +15,7 @@ use crate::{
     replace, require_absent, sync_parent,
 };
 
-/// Maximum size of the file with the time of the last sync.
+/// Maximum size of the file that records when the last sync happened.
 const SYNC_RECORD_BYTES_MAX: u64 = 32;
 
 /// Creates a read-only home. The caller must have verified `charter`.
@@ -75,7 +75,8 @@ pub fn absent_paths(home: &Home) -> Vec<PathBuf> {
     paths
 }
 
-/// Undoes [`create`] by deleting the paths in `created`. Does nothing unless the home is read-only.
+/// Undoes [`create`] by deleting the paths in `created`. Does nothing unless the home belongs to a
+/// read-only node.
 ///
 /// `created` must be the result of calling [`absent_paths`] before [`create`].
 ///

@@ -94,7 +94,7 @@ pub fn needs_identity() -> Failure {
 ///
 /// # Errors
 ///
-/// `not_initialised` if the store has none, `store_damaged`.
+/// `not_initialised` if the store has no identity, `store_damaged` if it cannot be read.
 pub fn read_own_identity(reader: &Reader) -> Result<Identity, Failure> {
     let own = reader
         .own_publisher()

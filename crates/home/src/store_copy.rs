@@ -21,7 +21,7 @@ const SPARE_BYTES: u64 = 8 * MIB;
 pub struct StoreCopy {
     store: PathBuf,
     path: PathBuf,
-    /// File that counts the hours of uptime since the migration.
+    /// Path of the file that stores the node's uptime since the migration, in hours.
     hours: PathBuf,
 }
 
@@ -69,7 +69,7 @@ impl StoreCopy {
         }
     }
 
-    /// Counts another hour of node uptime. Deletes the store copy once the count reaches
+    /// Adds one hour to the recorded node uptime. Deletes the store copy once the uptime reaches
     /// `RETENTION_HOURS`.
     pub fn count_hour(&self) -> Result<(), Failure> {
         if !self.path.exists() {

@@ -67,7 +67,7 @@ pub const STATEMENT_BYTES_MAX: usize = 64 * 1024;
 /// fault.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum Unsupported {
-    /// The statement has this newer format version.
+    /// The statement uses a newer format version, whose number is given.
     #[error("version {0}")]
     Version(u64),
     /// No signature uses a supported algorithm.

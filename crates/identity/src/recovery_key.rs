@@ -23,7 +23,7 @@ pub struct RecoveryKey(Zeroizing<[[u8; DATA_PER_GROUP]; Self::GROUPS]>);
 /// Error parsing a recovery key. Messages never include the input.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum RecoveryKeyError {
-    /// The character group with this one-based number is mistyped or misplaced.
+    /// A group of characters is mistyped or out of order. The value is its position, starting at 1.
     #[error("group {0} is mistyped")]
     Group(usize),
     /// The input has the wrong number of character groups. The value is the number of groups found.

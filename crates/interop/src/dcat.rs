@@ -76,7 +76,7 @@ pub struct Item<'a> {
     pub is_recalled: bool,
 }
 
-/// An asset file referenced by another entry.
+/// A file that belongs to an asset and that another entry refers to.
 #[derive(Clone, Debug)]
 pub struct Document {
     /// Reference to the asset. Its `part` is the file path.
@@ -117,7 +117,8 @@ impl Format {
         }
     }
 
-    /// Returns the media type. Portals use it to pick a parser, and default to RDF/XML.
+    /// Returns the media type. Data portals choose their parser by it, and otherwise assume
+    /// RDF/XML.
     #[must_use]
     pub const fn media_type(self) -> &'static str {
         match self {

@@ -12,12 +12,12 @@ use super::translate::Carrier;
 /// Average interval allowed between new connections from one IP block.
 const ARRIVAL_EVERY: Duration = Duration::from_secs(3);
 
-/// Average interval allowed between new connections from a member's IP block. The limit is looser
+/// Rate limit for new connections from a member's IP block, as an average interval. It is looser
 /// than for other blocks, because several counties may share a data centre.
 const ARRIVAL_EVERY_NEAR_MEMBER: Duration = Duration::from_millis(500);
 
-/// Burst size of the rate limiter. A burst may contain as many connections as the steady rate
-/// allows in this time.
+/// Burst size of the rate limiter, as a duration. Dividing it by the interval between connections
+/// gives the number allowed at once.
 const ARRIVAL_BURST: Duration = Duration::from_secs(120);
 
 /// How long an IP block is remembered after a member has connected from it.

@@ -18,7 +18,8 @@ use super::limits::ADDRESSES_PER_DIAL_MAX;
 pub enum AddressSource {
     /// Our last successful dial to the peer used this address.
     Reached,
-    /// The operator entered the address at runtime. It does not replace addresses entered earlier.
+    /// The operator entered the address at runtime. Such addresses accumulate instead of replacing
+    /// earlier ones.
     ByHand,
     /// The setting `network.bootstrap`.
     Settings,
@@ -26,7 +27,7 @@ pub enum AddressSource {
     Entry,
     /// The network's charter lists the address.
     Charter,
-    /// We dialled the address expecting another peer, but this peer answered.
+    /// The peer answered at this address when we were dialling a different peer.
     Answered,
 }
 

@@ -36,7 +36,7 @@ pub struct Candidate {
 pub struct AnchorRecord {
     /// Peer ID in base58.
     pub peer: String,
-    /// Total uptime of our connections to the peer.
+    /// Total time that we have been connected to the peer.
     pub held_seconds: u64,
 }
 

@@ -14,7 +14,7 @@ use libp2p::core::upgrade::{InboundConnectionUpgrade, OutboundConnectionUpgrade}
 
 /// Maximum size of the write buffer: four full TLS records.
 const BUFFER_BYTES_MAX: usize = 64 * 1024;
-/// Size above which the write buffer grows straight to its maximum.
+/// Once the write buffer exceeds this size, it is grown to its maximum capacity in one step.
 const BULK_BYTES: usize = 8 * 1024;
 
 /// A connection upgrade that adds [`Coalescing`] below the multiplexer `U`.

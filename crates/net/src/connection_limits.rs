@@ -290,7 +290,8 @@ impl ConnectionLimits {
         self.guest_to_evict(block).map(drop)
     }
 
-    /// Picks the non-member connection to close for a `newcomer`.
+    /// Picks a non-member connection to close, to make room for a new one from the IP block
+    /// `newcomer`.
     ///
     /// Returns `None` if a slot is free, and fails if no connection may be closed.
     fn guest_to_evict(&self, newcomer: IpBlock) -> Result<Option<ConnectionId>, Denied> {

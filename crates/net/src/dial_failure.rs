@@ -102,10 +102,10 @@ impl DialFailure {
 pub enum DialOutcome {
     /// Every address failed.
     Failed(Vec<(Multiaddr, DialFailure)>),
-    /// The wrong peer responded, which aborted the dial.
+    /// The dial was aborted because the wrong peer answered.
     Answered {
         address: Multiaddr,
-        /// The peer that responded, or `None` if it was this node.
+        /// The peer that responded, or `None` if this node reached itself.
         by: Option<PeerId>,
     },
     /// Denied by local limits.

@@ -47,8 +47,8 @@ pub enum Refusal {
 pub(super) enum Destination {
     /// `/ip4/…/tcp/…` or `/ip4/…/udp/…/quic-v1`: a direct connection.
     Socket(SocketAddr),
-    /// `/ip4/…/tcp/…/http`: a socket behind the proxy, or a listener behind a web server. Such
-    /// addresses are never advertised to peers.
+    /// `/ip4/…/tcp/…/http`: a socket that is dialled through the proxy, or a listener behind a web
+    /// server. Such addresses are never advertised to peers.
     Http(SocketAddr),
     /// `/dns/…/tcp/443/https`: a node behind a web server.
     Web(WebAddress),

@@ -44,7 +44,7 @@ const FULL_PEER_BACKOFF: Duration = Duration::from_secs(30 * 60);
 
 /// Maximum pause between dials while the node has enough connections.
 const SEEK_PAUSE_MS: u64 = 120_000;
-/// Pause after a failed dial to an additional peer.
+/// Delay before trying another additional peer after a dial to one has failed.
 const SEEK_AGAIN_AFTER: Duration = Duration::from_secs(5);
 /// Maximum number of peers whose addresses are stored. Equals the maximum number of publishers.
 const CONTACTS_MAX: usize = 16_384;
@@ -112,7 +112,7 @@ struct Known {
     avoid_until: Duration,
     /// Per-address failures of the last dial.
     failures: Vec<(Multiaddr, DialFailure)>,
-    /// The other peers that responded at this peer's addresses.
+    /// Addresses of this peer at which a different peer answered, with that peer's ID.
     occupants: BTreeMap<Multiaddr, PeerId>,
 }
 
@@ -375,7 +375,7 @@ impl Dialler {
         self.choose_anchors(now);
     }
 
-    /// Returns the long-term peers and their total uptimes.
+    /// Returns the long-term peers, each with the total time that we have been connected to it.
     pub fn anchors(&self) -> impl Iterator<Item = (PeerId, Duration)> + '_ {
         self.contacts
             .iter()
@@ -532,16 +532,19 @@ impl Dialler {
             .map(|(peer, _)| *peer)
     }
 
-    /// Returns whether a peer has a usable address and is neither connected nor being dialled.
+    /// Whether `peer` can be dialled now. It must have a usable address, and be neither connected
+    /// nor already being dialled.
     fn is_open(&self, peer: &PeerId, known: &Known) -> bool {
         known.is_dialable
             && !self.links.contains_key(peer)
             && (known.occupants.is_empty() || !self.unoccupied(known).is_empty())
     }
 
-    /// Returns a peer's addresses, except those occupied by another connected peer.
+    /// Returns a peer's addresses, except those at which a different, currently connected peer has
+    /// answered.
     ///
-    /// Dialling such an address would make the other peer assume that its connection to us is dead.
+    /// Dialling such an address would make that other peer assume that its connection to us is
+    /// dead.
     fn unoccupied(&self, known: &Known) -> Vec<Multiaddr> {
         let mut addresses = known.addresses.for_dial(&self.rules);
         addresses.retain(|it| {

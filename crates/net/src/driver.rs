@@ -160,7 +160,7 @@ pub struct Driver {
     /// Inbound streams awaiting the engine's response.
     waiting: BTreeMap<StreamToken, (PeerId, SyncStream)>,
     large_responses: Arc<Slots>,
-    /// Limit on the file streams of non-members, per IP address.
+    /// Limits how many file streams non-members may open from each IP block.
     guest_file_streams: Arc<Slots>,
     verdicts: Verdicts,
     witnesses: Witnesses,

@@ -46,8 +46,8 @@ pub enum TaskEvent {
 
 /// Sends a request and forwards each response frame to `events`.
 ///
-/// Even a clean end of the stream is reported as a failure. Only the replication engine can tell
-/// whether the response was complete.
+/// The end of the stream is always reported as a failure, even if it is clean, because only the
+/// replication engine can tell whether the response was complete.
 pub async fn send_request(
     mut stream: impl Duplex,
     request: RequestId,

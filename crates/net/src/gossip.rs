@@ -131,7 +131,7 @@ fn config(topic: &Topic) -> Result<Config, libp2p::gossipsub::ConfigBuilderError
 
 /// Returns the peer scoring parameters for the gossip topic.
 ///
-/// Two invalid messages are enough to get any peer ignored.
+/// With these parameters, any peer is ignored after it sends two invalid messages.
 fn topic_score() -> TopicScoreParams {
     TopicScoreParams {
         topic_weight: 1.0,

@@ -149,7 +149,8 @@ pub struct NetworkStatus {
     pub publishers: usize,
     /// Number of catalogs with a newer version still to fetch.
     pub lag: usize,
-    /// Number of catalogs and charters that need a newer version of the program.
+    /// Number of catalogs and charters that were skipped because they need a newer version of the
+    /// program.
     pub left_out: usize,
     /// Whether the node is still doing its initial download of the members' catalogs.
     pub is_catching_up: bool,
@@ -173,7 +174,7 @@ pub struct NetworkStatus {
 pub struct Connectivity {
     connected: usize,
     running: Duration,
-    /// Maps a number of connected nodes to the time since the count last dropped to that number.
+    /// For each number `n`, how long ago the number of connected nodes last fell to `n`.
     dropped_to: BTreeMap<usize, Duration>,
 }
 
@@ -249,8 +250,8 @@ pub struct PeerReport {
     pub version: Option<String>,
     /// Round-trip time of the last ping.
     pub round_trip: Option<Duration>,
-    /// Result of the last comparison: the number of catalogs for which the peer had a newer
-    /// version, and the number for which we did.
+    /// Result of the last catalog comparison: for how many catalogs the peer was ahead, and for how
+    /// many we were ahead.
     pub compared: Option<(usize, usize)>,
     /// When we last compared catalogs with the peer.
     pub reconciled_at: Option<Timestamp>,
@@ -274,7 +275,7 @@ pub enum NetworkEvent {
     /// We have compared our catalog versions with those of a peer.
     Reconciled {
         peer: PeerId,
-        /// Number of catalogs of which the peer had a newer version.
+        /// Number of catalogs for which the peer's version was newer than ours.
         behind: usize,
         /// Number of catalogs for which our version was newer than the peer's.
         ahead: usize,
@@ -306,8 +307,8 @@ impl NetworkHandle {
         self.feed([Input::Published { head, change }]).await
     }
 
-    /// Sets the catalog versions that lost a fork. They are offered to their publishers for
-    /// merging.
+    /// Sets the heads of the catalogs that were on the losing side of a fork. The node offers each
+    /// catalog to its publisher, who can merge it.
     pub async fn set_losers(&self, heads: Vec<Signed<Head>>) -> Result<(), NetworkStopped> {
         self.feed([Input::Losers { heads }]).await
     }
@@ -520,8 +521,8 @@ impl NetworkHandle {
         self.call(|reply| Command::Frontier { reply }).await
     }
 
-    /// Returns the gossip arrival times of a publisher's recent catalog versions. Times are
-    /// measured from the Unix epoch.
+    /// Returns when each of a publisher's recent catalog versions arrived by gossip, as a duration
+    /// since the Unix epoch.
     pub async fn heard(
         &self,
         publisher: PublisherId,

@@ -63,7 +63,7 @@ const HTTP_BUFFER_BYTES: usize = 32 * 1024;
 /// typically 30 or 60 s.
 const HELD: Duration = Duration::from_secs(25);
 
-/// How long to wait for further data before sending a body.
+/// An HTTP body is sent once no more data has arrived for this long.
 const GATHERED: Duration = Duration::from_millis(3);
 
 /// Maximum time spent buffering data for one HTTP body.

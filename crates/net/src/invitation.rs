@@ -193,7 +193,7 @@ impl fmt::Display for Invitation {
     }
 }
 
-/// Returns the private IPs in `addresses` that `rules` refuse, as single-address ranges.
+/// Returns a single-address range for each IP in `addresses` that `rules` reject as not public.
 pub fn refused_ranges<'a>(
     rules: &DialRules,
     addresses: impl IntoIterator<Item = &'a Multiaddr>,

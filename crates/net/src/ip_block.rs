@@ -11,7 +11,7 @@ use libp2p::multiaddr::Protocol;
 pub(super) enum IpBlock {
     /// An IPv4 address, or an IPv6 /48 prefix with the remaining bits zeroed.
     Ip(IpAddr),
-    /// Shared by all connections without an IP address, such as relayed ones.
+    /// The block shared by all connections that have no IP address, such as relayed ones.
     NoIp,
 }
 

@@ -115,10 +115,11 @@ pub const PENDING_IN_MAX: usize = 256;
 /// Number of pending handshakes at which stricter per-IP limits apply.
 pub const PENDING_CROWDED: usize = 64;
 
-/// Maximum number of pending handshakes from a member's IP block under heavy load.
+/// Maximum number of pending handshakes per IP block under heavy load. Applies to blocks that a
+/// member uses.
 pub const PENDING_PER_MEMBER_BLOCK_CROWDED: usize = 8;
 
-/// Number of pending handshakes at which unknown addresses are refused.
+/// Connections from unknown addresses are refused once this many handshakes are pending.
 pub const PENDING_UNKNOWN_MAX: usize = 192;
 
 /// Maximum number of concurrent dials.
@@ -179,7 +180,7 @@ impl Rate {
 pub struct GossipRate;
 
 impl GossipRate {
-    /// The limit for each node of a member.
+    /// The rate limit for members, applied to each node separately.
     pub const MEMBER: Rate = Rate {
         burst: 2_000,
         per_second: 100,
@@ -189,21 +190,21 @@ impl GossipRate {
         burst: 400,
         per_second: 25,
     };
-    /// Rate limit per non-member peer, for peers in a configured private IP range.
+    /// Rate limit for each non-member peer in a configured private IP range.
     pub const PRIVATE_GUEST: Rate = Rate {
         burst: 1_000,
         per_second: 50,
     };
-    /// The combined limit for all non-members. It keeps their share of gossipsub's cache below 7
-    /// MiB.
+    /// The combined limit for all non-members. It keeps their messages from taking up more than 7
+    /// MiB of gossipsub's cache.
     pub const GUESTS: Rate = Rate {
         burst: 2_000,
         per_second: 100,
     };
 }
 
-/// Number of excess gossip messages after which the non-members in an IP block are banned. The
-/// count resets when the block's token bucket has refilled.
+/// Number of gossip messages that an IP block may send over its rate limit before its non-member
+/// peers are banned. The count resets when the block's token bucket has refilled.
 pub const FLOOD_BAN_AFTER: u32 = 1_000;
 
 /// Duration of a ban for flooding gossip.

@@ -50,8 +50,8 @@ pub struct Listeners {
 }
 
 impl Listeners {
-    /// Records that a listener closed. A QUIC listener closes permanently on its first socket
-    /// error.
+    /// Marks a listener as closed, so that it can be reopened. QUIC listeners close on their first
+    /// socket error and do not recover on their own.
     pub fn ended(&mut self, listener: ListenerId) {
         self.ended.extend(
             self.open

@@ -68,7 +68,7 @@ impl NetworkMemory {
         }
     }
 
-    /// Restores the reputation table.
+    /// Returns the saved reputation of all peers.
     pub fn standing(&self, now: Duration) -> Reputation {
         let mut standing = Reputation::default();
         standing.restore(now, self.standing.iter().cloned());
@@ -99,7 +99,7 @@ impl NetworkMemory {
         self.anchors.iter().filter_map(read).collect()
     }
 
-    /// Returns the addresses by source. Skips invalid records.
+    /// Returns the saved peer addresses, grouped by source. Skips invalid records.
     pub fn addresses(&self) -> BTreeMap<AddressSource, Vec<Contact>> {
         let mut addresses: BTreeMap<AddressSource, Vec<Contact>> = BTreeMap::new();
         for record in &self.addresses {

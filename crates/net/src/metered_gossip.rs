@@ -75,7 +75,7 @@ pub struct MeteredGossip {
     members: Arc<BTreeSet<PeerId>>,
     /// The IP block of each connected peer. Bounded by the connection limits.
     blocks: BTreeMap<PeerId, IpBlock>,
-    /// Number of control packets that each peer may still send before rate limiting applies.
+    /// Remaining number of control packets that each peer may send without being rate-limited.
     free: BTreeMap<PeerId, u32>,
     /// The token bucket of each connected member.
     of_members: BTreeMap<PeerId, Bucket>,
@@ -87,7 +87,7 @@ pub struct MeteredGossip {
     closing: VecDeque<PeerId>,
 }
 
-/// The rate limiter state that the non-members in one IP block share.
+/// Rate limiter state shared by all non-members in one IP block.
 #[derive(Clone, Copy, Debug)]
 struct Guests {
     budget: Bucket,

@@ -16,7 +16,7 @@ pub const POINTS_MIN: f64 = -100.0;
 /// The score at or below which a peer is disconnected and banned.
 pub const POINTS_BANNED: f64 = -50.0;
 
-/// Half-life of points as they decay towards 0.
+/// Half-life of a peer's score, which decays towards 0.
 const HALF_LIFE: Duration = Duration::from_secs(600);
 
 /// Duration of the first ban. Doubles with each further ban.

@@ -10,13 +10,13 @@ use crate::ip_block::IpBlock;
 /// two, one for each direction.
 const GUARANTEED: usize = 2;
 
-/// The holders of slots, oldest first.
+/// The IP blocks that occupy a slot, with one item per slot, oldest first.
 type Holders = Vec<(IpBlock, Arc<Notify>)>;
 
-/// A concurrency limit whose slots are shared fairly between IP blocks.
+/// A concurrency limiter that shares its slots fairly between IP blocks.
 ///
-/// When all slots are in use, the oldest slot of the block with the most slots is evicted. If no
-/// block has more than [`GUARANTEED`] slots, the oldest slot overall is evicted.
+/// When all slots are in use, the block with the most slots loses its oldest one. If no block has
+/// more than [`GUARANTEED`] slots, the oldest slot overall is evicted instead.
 #[derive(Debug)]
 pub(super) struct Slots {
     total_max: usize,

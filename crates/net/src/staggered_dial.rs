@@ -31,8 +31,7 @@ use super::web_address::PORT_HTTPS;
 /// Delay between attempts: the Connection Attempt Delay of RFC 8305 §5.
 const ATTEMPT_DELAY: Duration = Duration::from_millis(250);
 
-/// Extra delay before dialling other transports, if the last successful dial used the proxy or
-/// HTTPS.
+/// Head start for the proxy or HTTPS transport if the last successful dial used it.
 const BEHIND_PROXY: Duration = Duration::from_secs(1);
 
 /// Capacity of the channel that reports inbound connections.
@@ -57,14 +56,14 @@ impl<T> StaggeredDial<T> {
     }
 }
 
-/// The TCP handshakes in progress. A QUIC dial to the same peer waits for them.
+/// The TCP handshakes in progress.
 ///
-/// Waiting avoids a redundant connection. The peer's gossip subscriptions could be lost when that
-/// connection closes.
+/// A QUIC dial waits for any handshake with the same peer, to avoid a redundant connection. Closing
+/// such a connection could lose the peer's gossip subscriptions.
 #[derive(Clone, Debug)]
 pub(super) struct Handshakes {
     begun: watch::Sender<BTreeMap<PeerId, Instant>>,
-    /// Peers that have connected to us over TCP.
+    /// Broadcasts the ID of each peer that connects to us over TCP.
     arrivals: broadcast::Sender<PeerId>,
 }
 
@@ -129,8 +128,9 @@ fn peer_of(address: &Multiaddr) -> Option<PeerId> {
     }
 }
 
-/// Fails if the kernel has no route to `to`. Sends no packets. QUIC ignores send errors and would
-/// otherwise wait for its handshake to time out.
+/// Checks that the kernel has a route to the address, without sending any packets.
+///
+/// QUIC ignores send errors, so without this check it would wait for the handshake to time out.
 fn require_route(to: SocketAddr) -> io::Result<()> {
     let any = match to {
         SocketAddr::V4(_) => IpAddr::V4(Ipv4Addr::UNSPECIFIED),

@@ -35,7 +35,8 @@ pub enum StoreJob {
     /// Check a catalog version for conflicts with the stored versions.
     Examine {
         head: Box<Verified<Head>>,
-        /// Receives the result. Dropping the sender means that nothing was found.
+        /// Channel for the result. If no conflict or unmerged version is found, the sender is just
+        /// dropped.
         reply: oneshot::Sender<Examined>,
     },
     /// Verify and store a downloaded catalog. Our own catalog is merged instead.
@@ -52,7 +53,8 @@ pub enum StoreJob {
 pub struct Examined {
     /// The conflict with a stored catalog version, if any.
     pub conflict: Option<Box<Conflict>>,
-    /// Whether this is an unmerged version of our own catalog from another machine.
+    /// Whether the examined version is our own catalog, signed on another machine and not yet
+    /// merged.
     pub is_unmerged: bool,
 }
 

@@ -37,7 +37,7 @@ pub struct NetworkSettings {
     pub external: Vec<Multiaddr>,
     /// The proxy for outbound connections.
     pub proxy: Proxy,
-    /// The listener behind the county's web server, if any.
+    /// Settings for accepting connections through the county's web server, if enabled.
     pub https: Option<HttpsSettings>,
     /// Non-public ranges that may be dialled. They are also exempt from per-IP limits.
     pub private_ranges: Vec<IpNet>,

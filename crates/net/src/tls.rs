@@ -121,7 +121,7 @@ impl<S: AsyncRead + AsyncWrite + Send + Unpin + 'static> OutboundConnectionUpgra
     }
 }
 
-/// A copy of the private certificate verifier of `libp2p-tls`.
+/// Verifies a peer's certificate. Copied from `libp2p-tls`, which does not export its verifier.
 #[derive(Debug)]
 struct PeerVerifier {
     schemes: Vec<SignatureScheme>,

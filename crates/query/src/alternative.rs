@@ -14,7 +14,7 @@ const CANDIDATES: u64 = 10;
 const SEARCHES_MAX: usize = 4;
 
 impl QueryView {
-    /// Returns the reference of a widely adopted alternative to `found`, if any.
+    /// Searches for a widely adopted entry similar to `found`, and returns its reference.
     pub(super) fn alternative(&self, found: &ResolvedEntry<'_>) -> Option<String> {
         match found.entry.kind()? {
             kind if schema::of(kind).solution => found
@@ -27,7 +27,8 @@ impl QueryView {
         }
     }
 
-    /// Searches for `words` and returns the hit that is most similar to `found`.
+    /// Searches for `words` and returns the hit that shares the most keywords with the entry in
+    /// `found`.
     fn most_similar(
         &self,
         found: &ResolvedEntry<'_>,

@@ -307,7 +307,8 @@ impl Query for CompareRequest {
     }
 }
 
-/// Returns the URL of a product, or all reported URLs if its users disagree.
+/// Returns the URL of a product. If the counties report different URLs, lists each one with the
+/// counties that report it.
 fn address(product: &kreisnetz_api::Product) -> Option<UntrustedText> {
     if product.addresses.is_empty() {
         return product.url.clone();

@@ -10,7 +10,7 @@ use kreisnetz_api::{
 };
 use kreisnetz_replica::derived::{Effort, KnownPublisher};
 
-/// Ratio above which a figure counts as an outlier.
+/// A figure can count as an outlier only if it is off by more than this factor.
 const OUTLIER_FACTOR: u64 = 3;
 /// A cost that differs from another by at most this many cents never counts as an outlier.
 pub(super) const TOLERANCE_CENTS: u64 = 50_000;
@@ -23,7 +23,7 @@ const UNIT_BASES: [&str; 3] = ["per-inhabitant-year", "per-user-year", "per-site
 pub(super) struct Offer<'a> {
     pub(super) publisher: &'a KnownPublisher,
     pub(super) effort: Effort,
-    /// Whether the entry is a document or data under a free licence.
+    /// Whether the entry is a freely licensed document or data set.
     pub(super) is_free: bool,
 }
 
@@ -43,7 +43,7 @@ impl Source<'_> {
 struct Sources<'a> {
     adopters: Vec<Source<'a>>,
     publisher: Option<Source<'a>>,
-    /// Number of adopters that state any price.
+    /// Number of adopters that report at least one price.
     priced_adopters: usize,
     /// Whether the publisher's own figures are counted alongside those of the adopters.
     counts_publisher: bool,
@@ -163,7 +163,8 @@ impl<'a> Sources<'a> {
         self.adopters.iter().chain(publisher)
     }
 
-    /// Whether at least three sources state prices. Two of them can then outvote a false one.
+    /// Whether at least three sources give prices, so that two correct ones can outvote a false
+    /// one.
     fn has_majority(&self) -> bool {
         self.counted().filter(|it| it.has_prices()).count() >= MEDIAN_SOURCES
     }
@@ -242,8 +243,9 @@ impl<'a> Sources<'a> {
 
     /// Returns the lower and upper bound of a cost component.
     ///
-    /// If only two of three or more sources state the component, the higher amount could be false.
-    /// Both bounds are then the lower amount, marked with `partly_missing`.
+    /// If at least three sources state prices but only two state this component, the higher amount
+    /// could be false. In that case, the lower amount is used for both bounds and marked with
+    /// `partly_missing`.
     fn bounds(&self, range: CostRange, partly_missing: MissingCosts) -> [Amount; 2] {
         let amount = |cents, missing: MissingCosts| Amount {
             cents,

@@ -128,7 +128,7 @@ impl QueryView {
         Ok(duplicates)
     }
 
-    /// Returns other publishers' entries indexed under `link`.
+    /// Looks up `link` in the search index, and returns the entries of members other than `own`.
     fn linked(&self, link: Option<String>, own: &PublisherId) -> Result<Vec<Subject>, Failure> {
         let Some(link) = link else {
             return Ok(Vec::new());

@@ -58,8 +58,8 @@ impl QueryView {
         })
     }
 
-    /// Finds the first erasure received on or after `day`, and returns the digest of the catalog
-    /// head just before it.
+    /// Returns the head digest of the catalog as it was before an erasure. Uses the first erasure
+    /// received on or after `day`.
     fn snapshot(&self, request: &ExportRequest, day: &str) -> Result<Digest, Failure> {
         let start = day
             .parse::<Date>()

@@ -39,7 +39,8 @@ pub(super) fn judgements<'a>(
     by_voice.into_values().flatten().collect()
 }
 
-/// Limits the messages per county and interleaves the counties. `items` must be sorted by urgency.
+/// Limits the number of messages per county, and orders them round-robin by county. `items` must be
+/// sorted by urgency.
 ///
 /// Messages that need a decision come first and are never dropped. They cannot flood the inbox,
 /// because they only concern entries that we have published, adopted or fetched.

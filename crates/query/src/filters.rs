@@ -168,7 +168,8 @@ impl QueryView {
         Ok(())
     }
 
-    /// Expands each licence or licence family to the matching expressions in the index.
+    /// Expands each licence or licence family in `input` to the indexed licence expressions that
+    /// match it.
     fn licences(&self, flag: &str, input: &[String]) -> Result<Vec<String>, Failure> {
         if input.is_empty() {
             return Ok(Vec::new());

@@ -38,9 +38,9 @@ impl HomeView {
 pub struct Thresholds {
     /// Minimum number of connected member nodes.
     pub peers_min: u64,
-    /// How long the node may stay below `peers_min` before a warning.
+    /// How long the node may have fewer than `peers_min` peers before it warns.
     pub no_peers_after_seconds: u64,
-    /// How long the node may go without syncing with a peer before a warning.
+    /// How long the node may go without syncing before a warning is raised.
     pub lag_max_seconds: u64,
     /// Minimum free disk space.
     pub disk_free_min: Size,

@@ -77,8 +77,8 @@ impl QueryView {
             .count() as u64)
     }
 
-    /// Returns the ids of all messages that count as read once message `id` is marked as read. Pass
-    /// `all` to mark every message.
+    /// Returns the ids of the messages that are already read, plus `id`. If `id` is `all`, returns
+    /// the ids of all messages.
     ///
     /// # Errors
     ///
@@ -194,7 +194,8 @@ impl QueryView {
         Ok((sighting.is_fetched || item.about.is_some()).then_some(item))
     }
 
-    /// Adds the messages about one adoption, such as a new version.
+    /// Adds the inbox messages for one adoption, for example that the adopted entry has a new
+    /// version.
     fn add_adoption_messages(
         &self,
         subject: &Subject,

@@ -22,7 +22,7 @@ use kreisnetz_replica::derived::{Adoption, AdoptionClass, Subject};
 const LANGUAGE: &str = "en";
 /// Time after which lists mark an entry as "unchanged for a long time".
 const UNCHANGED_AFTER_SECONDS: u64 = 365 * 24 * 60 * 60;
-/// Maximum number of unconfirmed addresses listed for a product.
+/// Maximum number of URLs listed for a product whose URL is unconfirmed.
 const ADDRESSES_MAX: usize = 5;
 
 /// Returns the entry's title, or its slug if the title is missing or blank.
@@ -165,7 +165,7 @@ impl QueryView {
         }
     }
 
-    /// Returns the third-party product that `found` adopts.
+    /// Returns the third-party product described by the adoption entry `found`.
     ///
     /// If the product's URL is unconfirmed, the result lists the URLs of all adopters. This keeps a
     /// single member from choosing the URL that everybody sees.
@@ -231,7 +231,8 @@ impl QueryView {
         count_classes(counted.into_iter().map(|(.., class)| class))
     }
 
-    /// Returns the version that the adopter publicly states it uses.
+    /// Returns the version in use according to `adoption`, or `None` if the adopter has not
+    /// published it.
     pub(super) fn version_in_use(
         &self,
         adoption: &Adoption,

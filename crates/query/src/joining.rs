@@ -135,8 +135,9 @@ impl QueryView {
     }
 }
 
-/// Selects the counties that should vouch for `newcomer`, nearest first. The first [`QUORUM`] of
-/// them cover as many federal states as admission requires.
+/// Selects the counties that should vouch for `newcomer`, nearest first.
+///
+/// The first [`QUORUM`] counties come from enough different federal states to get it admitted.
 fn select(newcomer: &Identity, candidates: &[Candidate]) -> Vec<Candidate> {
     let (id, ags) = (newcomer.publisher(), newcomer.ags());
     let mut rest = candidates.to_vec();

@@ -158,7 +158,8 @@ impl QueryView {
         })
     }
 
-    /// Returns the newest reply to a review from each reviewed publisher.
+    /// Returns the replies to a review from the publishers of the reviewed entries. Only the newest
+    /// reply of each publisher is included.
     fn replies(&self, judgement: &Judgement, lang: &str) -> Result<Vec<ReplyInfo>, Failure> {
         let mut replies = Vec::new();
         let mut counted = self

@@ -16,7 +16,8 @@ use super::QueryView;
 use super::needs::{german_title, unfiltered};
 use super::resolve::ResolvedEntry;
 
-/// Maximum number of candidates per category, such as open offers.
+/// Maximum number of candidates to fetch from the search index per category (solutions, offers,
+/// etc.).
 const CANDIDATES_MAX: usize = 30;
 /// Maximum number of matches of one kind.
 const PER_KIND_MAX: usize = 10;
@@ -33,7 +34,8 @@ pub(super) struct Match<'a> {
 }
 
 impl QueryView {
-    /// Lists the entries that match `found`, for the `show` response.
+    /// Lists the matches for the support request or offer `found`, as they appear in the `show`
+    /// response.
     pub(super) fn match_list(
         &self,
         found: &ResolvedEntry<'_>,
@@ -103,9 +105,10 @@ impl QueryView {
         Ok(matches)
     }
 
-    /// Returns a match if `other` is relevant to `found`.
+    /// Compares two entries and returns a match if `other` is relevant to `found`.
     ///
-    /// `terms` are the key terms of `found`, and `about` are the entries that it refers to.
+    /// `terms` holds the key terms of `found`, and `about` holds the entries that `found` refers
+    /// to.
     fn compare_with<'a>(
         &self,
         found: &ResolvedEntry<'_>,
@@ -219,7 +222,8 @@ fn shares_topic(one: &Entry, other: &Entry) -> bool {
     (one.topics()).any(|topic| topic != ANY_TOPIC && other.topics().any(|theirs| theirs == topic))
 }
 
-/// Whether `offer` covers the requested form of support and the requester's federal state.
+/// Whether `offer` provides a form of support that `request` asks for, and is available in the
+/// requester's federal state.
 fn serves(offer: &ResolvedEntry<'_>, request: &ResolvedEntry<'_>) -> bool {
     let laender = terms_of(&offer.entry, "laender");
     let ags = request.known.identity.ags();

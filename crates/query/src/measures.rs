@@ -85,7 +85,8 @@ impl QueryView {
         })
     }
 
-    /// Returns the pilots of a strategy's measures, as `(measure id, pilot)` pairs.
+    /// Returns the pilot projects that refer to a measure of the strategy `found`, as `(measure id,
+    /// pilot)` pairs.
     fn measure_pilots(&self, found: &ResolvedEntry<'_>) -> Result<Vec<(String, Subject)>, Failure> {
         let (publisher, slug) = found.subject();
         let mut pilots = Vec::new();

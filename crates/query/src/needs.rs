@@ -16,16 +16,17 @@ use super::QueryView;
 use super::index::search_failure;
 use super::resolve::ResolvedEntry;
 
-/// Maximum number of entries to load when looking for references to a request or an offer.
+/// Maximum number of entries loaded per lookup of the entries that refer to a support request or
+/// offer.
 const REFERRERS_MAX: usize = 1_000;
-/// Maximum number of support requests examined for the list of newest requests.
+/// Maximum number of support requests that `newest_needs` examines.
 const NEWEST_MAX: usize = 40;
 
 impl QueryView {
-    /// Returns up to `limit` open support requests, newest first and one per county.
+    /// Returns up to `limit` open support requests, newest first and at most one per county.
     ///
-    /// A request does not move up when another county joins it. Otherwise any member could control
-    /// the list.
+    /// A request keeps its position when another county joins it. Otherwise any member could
+    /// reorder the list by joining requests.
     pub(super) fn newest_needs(&self, limit: usize, lang: &str) -> Result<Vec<Need>, Failure> {
         let pools = [unfiltered(needs::REQUESTS.to_owned(), NEWEST_MAX)];
         let (mut listed, mut counties) = (Vec::new(), BTreeSet::new());
@@ -44,8 +45,9 @@ impl QueryView {
         Ok(listed)
     }
 
-    /// Describes an open support request. Returns `None` for other entries. If `found` has joined
-    /// another request, that request is described instead.
+    /// Describes the support request `found`, or the original request if `found` has joined one.
+    ///
+    /// Returns `None` if `found` is not an open support request.
     pub(super) fn need(
         &self,
         found: &ResolvedEntry<'_>,
@@ -76,7 +78,8 @@ impl QueryView {
         })
     }
 
-    /// Returns the support requests by which other counties have joined `request`, one per county.
+    /// Returns the requests that other counties have published in support of `request`, one per
+    /// county.
     pub(super) fn joiners(
         &self,
         request: &ResolvedEntry<'_>,
@@ -96,8 +99,8 @@ impl QueryView {
         Ok(joiners)
     }
 
-    /// Returns the open request that `request` has joined, if any. Returns `None` if `request`
-    /// itself has been joined by other counties.
+    /// Returns the open request that `request` has joined. Returns `None` if there is none, or if
+    /// other counties have in turn joined `request`.
     fn original(&self, request: &ResolvedEntry<'_>) -> Result<Option<ResolvedEntry<'_>>, Failure> {
         match self.joined(request)? {
             Some(joined) if self.joiners(request)?.is_empty() => Ok(Some(joined)),
@@ -121,7 +124,8 @@ impl QueryView {
         self.current_pool(found) == Some(needs::REQUESTS)
     }
 
-    /// Returns the search index key of the entry's category, such as open requests.
+    /// Returns the key under which the search index groups entries of this category, such as open
+    /// support requests.
     ///
     /// Returns `None` if the entry has no category, or is expired, recalled, unreadable or
     /// superseded.

@@ -151,8 +151,8 @@ impl QueryView {
         }))
     }
 
-    /// Returns the signs that an entry is or will soon be unsupported, such as the end of its
-    /// maintenance.
+    /// Returns notices that support for an entry has ended or may end soon, for example because its
+    /// maintenance period is over.
     fn support_losses(
         &self,
         live: &ResolvedEntry<'_>,
@@ -237,8 +237,7 @@ impl QueryView {
         Ok(slugs)
     }
 
-    /// Warns about adopted entries that are losing support, and about our own entries that are
-    /// outdated.
+    /// Warns about adopted entries that may become unsupported, and about our own outdated entries.
     pub(super) fn check_upkeep(&self, checks: &mut Checks, own: &KnownPublisher) {
         let language = checks.language();
         let notices = self.unread_notices("en").unwrap_or_default();

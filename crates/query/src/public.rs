@@ -43,7 +43,7 @@ type State = (Arc<Derived>, Arc<MembershipView>);
 /// Creates and caches public views.
 #[derive(Debug, Default)]
 pub struct PublicViews {
-    /// The local state from the last call, the public state derived from it, and the number of
+    /// Cache of the last call: the local state, the public state derived from it, and the number of
     /// listed entries.
     latest: Mutex<Option<(State, State, u64)>>,
 }
@@ -105,7 +105,8 @@ fn listed_leaves(view: &QueryView, publisher: PublisherId) -> Result<Vec<Leaf>, 
     Ok(leaves)
 }
 
-/// Recomputes the membership without the local allowlist. The local blocks and quorum still apply.
+/// Recomputes the membership, ignoring the local allowlist. The local blocklist and quorum setting
+/// still apply.
 fn public_state(derived: &Derived, local: &MembershipView) -> State {
     let blocked = local.register.referenced_publishers().into_iter();
     let policy = Policy::default()
@@ -133,9 +134,10 @@ impl PublicView {
         Some(self.view.derived.publisher(&self.operator)?.full_name())
     }
 
-    /// Looks up one of the operator's own assets.
+    /// Looks up an asset published by the operator.
     ///
-    /// Serving other assets would reveal what the staff have downloaded.
+    /// Other assets are not served, because that would reveal which ones the operator's staff have
+    /// downloaded.
     ///
     /// # Errors
     ///
@@ -151,8 +153,8 @@ impl PublicView {
 
     /// Returns the path of an entry's picture. See [`QueryView::picture`].
     ///
-    /// The node downloads the pictures of all members, so a picture's presence does not reveal what
-    /// the staff have viewed.
+    /// This does not reveal what the staff have viewed, because the node downloads the pictures of
+    /// all members.
     #[must_use]
     pub fn picture(&self, publisher: &str, slug: &str, name: &str) -> Option<std::path::PathBuf> {
         self.view.picture(publisher, slug, name)

@@ -15,7 +15,7 @@ use kreisnetz_replica::derived::{AdoptionClass, KnownPublisher};
 
 /// Slug of a publisher's profile entry.
 const PROFILE: &str = "county";
-/// File role of the imported publiccode.yml.
+/// Role that marks one of an asset's files as the imported publiccode.yml.
 const ROLE: &str = "publiccode";
 /// Warning at the top of the publiccode.yml of a recalled version.
 const RECALLED: &str = "# RECALLED / ZURÜCKGERUFEN: the publisher warns against this version.\n";
@@ -47,7 +47,8 @@ impl QueryView {
         Ok([RECALLED.as_bytes(), text].concat())
     }
 
-    /// Returns the imported publiccode.yml, if it still matches the entry.
+    /// Returns the publiccode.yml that the entry was imported from, provided that the imported
+    /// values have not been edited since.
     fn imported_publiccode(&self, found: &ResolvedEntry<'_>) -> Result<Option<Vec<u8>>, Failure> {
         let Some(asset) = found.entry.asset() else {
             return Ok(None);

@@ -103,7 +103,8 @@ fn head_info(head: &Verified<Head>, before: Option<Digest>, known: &KnownPublish
     }
 }
 
-/// Classifies the link from a catalog head to its predecessor.
+/// Checks whether a head directly follows the previous stored head. `prev` is the predecessor that
+/// the head names, and `before` is the digest of the stored head.
 fn classify_link(prev: Option<Digest>, before: Option<Digest>) -> HeadLink {
     match (prev, before) {
         (None, _) => HeadLink::First,

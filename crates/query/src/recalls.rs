@@ -36,7 +36,7 @@ struct Found {
     at: Moment,
     /// A value that changes whenever the recall changes.
     key: String,
-    /// Whether the recall is in force for the requested version.
+    /// Whether the recall is active and affects the requested version.
     affects: bool,
 }
 
@@ -58,8 +58,10 @@ impl QueryView {
         Ok(recalls.iter().any(|recall| recall.affects))
     }
 
-    /// Returns the recalls of an entry, including those of the underlying software or product. For
-    /// a product adoption or a mirror, the result may include unverified recalls.
+    /// Returns the recalls of an entry and of the software it is based on.
+    ///
+    /// If the entry is a mirror or adopts a product, also returns the unverified recalls of entries
+    /// that claim to be the same product.
     pub(super) fn recalls(
         &self,
         found: &ResolvedEntry<'_>,
@@ -223,7 +225,7 @@ impl QueryView {
         Ok(items)
     }
 
-    /// Returns the references of our adopted entries that a recall may affect.
+    /// Returns references to the entries that we use and that may be affected by a recall.
     pub(super) fn recalled_in_use(&self) -> Result<BTreeSet<String>, Failure> {
         let items = self.adopter_messages("en")?.into_iter();
         let urgent = items.filter(|item| item.what == InboxKind::Recall);
@@ -235,7 +237,8 @@ impl QueryView {
         adoptions.filter(|(_, adoption)| adoption.stage != "ended")
     }
 
-    /// Whether `subject` is another publisher's entry that we do not use.
+    /// Whether a recall of `subject` can affect us only indirectly, because we neither publish nor
+    /// use that entry ourselves.
     fn needs_indirect_message(&self, subject: &Subject) -> bool {
         let own = self.membership.own;
         subject.0 != own && in_use(&self.derived, own, subject).is_none()
@@ -270,8 +273,9 @@ impl QueryView {
         Ok(items)
     }
 
-    /// Returns the recalls of entries that claim to be the same product as `subject`, at most one
-    /// per county. They are marked as unverified, because anybody can make that claim.
+    /// Returns the recalls that affect `subject` through other entries claiming to be the same
+    /// product. There is at most one per county. Anybody can make such a claim, so the recalls are
+    /// marked as unverified.
     fn claimed_recalls(
         &self,
         subject: &Subject,

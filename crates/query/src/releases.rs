@@ -12,7 +12,7 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::{Adoption, in_use};
 
-/// Descriptive fields of an entry. Changes to them do not notify adopters.
+/// Fields that only describe an entry. Adopters are not notified when these change.
 const WORDING: [&str; 8] = [
     "modified",
     "title",
@@ -25,7 +25,8 @@ const WORDING: [&str; 8] = [
 ];
 
 impl QueryView {
-    /// Returns the version that we use. It may be confidential and must not be made public.
+    /// Returns the version of the adopted product that our county uses. It may be confidential, so
+    /// it must not be published.
     pub(super) fn own_version(
         &self,
         adoption: &Adoption,
@@ -66,7 +67,7 @@ impl QueryView {
         })
     }
 
-    /// Whether an adopted entry's files have changed without a new version.
+    /// Whether an adopted entry's files have changed while its version number stayed the same.
     pub(super) fn has_changed_files(&self, found: &ResolvedEntry<'_>) -> Result<bool, Failure> {
         let Some(adoption) = in_use(&self.derived, self.membership.own, &found.subject()) else {
             return Ok(false);

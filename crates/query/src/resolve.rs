@@ -153,7 +153,8 @@ impl QueryView {
         suggester.add_suggestions(text, failure)
     }
 
-    /// Resolves a reference to a publisher and a slug. The entry need not exist.
+    /// Parses the entry reference `text` and returns its publisher and slug. The entry need not
+    /// exist.
     ///
     /// Fails if `text` is a bare slug that exists only in other counties' catalogs.
     pub(super) fn subject(&self, text: &str) -> Result<Subject, Failure> {
@@ -183,11 +184,11 @@ impl QueryView {
         Ok(subject)
     }
 
-    /// Whether the entry that `text` refers to is erased or blocked, so that local copies must be
+    /// Whether the entry that `text` refers to is erased or blocked. If so, local copies must be
     /// deleted.
     ///
-    /// Erasures in our own catalog are ignored while a head signed by another machine is
-    /// unacknowledged.
+    /// Erasures in our own catalog are ignored if another machine has signed with our key, until
+    /// the operator acknowledges that alarm.
     ///
     /// # Errors
     ///
@@ -209,9 +210,10 @@ impl QueryView {
         Ok(subject.0 != self.membership.own || trusted.is_none())
     }
 
-    /// Resolves a reference to a live entry. For a recalled entry that this county still uses,
-    /// returns the adopted version. Unversioned references are redirected to the entry's successor,
-    /// if any.
+    /// Looks up the live entry that the reference `text` names.
+    ///
+    /// If the entry is recalled but this county still uses it, returns the adopted version. A
+    /// reference without a version resolves to the entry's successor, if any.
     pub fn find(&self, text: &str) -> Result<ResolvedEntry<'_>, Failure> {
         let (known, reference) = self.current_reference(text)?;
         let name = format!("{}/{}", known.slug(), reference.slug());

@@ -185,7 +185,7 @@ fn links(found: &ResolvedEntry<'_>, lang: &str) -> Vec<Link> {
     found.entry.links().filter_map(link).collect()
 }
 
-/// Returns the entry's version list. It contains only the current version.
+/// Returns a list that contains only the entry's current version.
 fn versions(found: &ResolvedEntry<'_>) -> Vec<VersionInfo> {
     let seq = found.leaf.rev();
     let version = found.entry.content_version().map(UntrustedText::from);

@@ -121,7 +121,7 @@ impl QueryView {
             .collect())
     }
 
-    /// Sums the similarity weights of an entry's confirmed adopters.
+    /// Counts an entry's confirmed adopters, weighting each by its similarity score in `weights`.
     pub(super) fn weighted_adopters(
         &self,
         subject: &Subject,

@@ -17,7 +17,7 @@ use kreisnetz_replica::derived::KnownPublisher;
 
 /// The only asset type that is listed.
 const SOFTWARE: &str = "software";
-/// State of software that is no longer offered.
+/// The `state` value of discontinued software.
 const DISCONTINUED: &str = "discontinued";
 
 /// A stored software entry and its repository URL.

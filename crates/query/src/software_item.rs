@@ -7,12 +7,12 @@ use kreisnetz_identity::PublisherId;
 use serde::Serialize;
 use uuid::{Builder, Uuid};
 
-/// Maximum length of a URL, and maximum number of URLs in a list.
+/// Maximum length of a URL in bytes. Also limits the number of URLs in a list.
 pub const URL_MAX: usize = 255;
 /// Maximum length of a publiccode.yml, in characters.
 pub const PUBLICCODE_MAX: usize = 99_999;
 
-/// UUID namespace for the ids (RFC 9562 §6.5).
+/// Namespace for deriving name-based UUIDs (RFC 9562 §6.5).
 const NAMESPACE: Uuid = Uuid::from_u128(0x6b72_6569_736e_5e74_a000_0000_0000_0001);
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -41,7 +41,7 @@ pub struct PublisherItem {
     pub id: String,
     /// The repositories of the publisher's software.
     pub code_hosting: Vec<CodeHosting>,
-    /// Name of the publisher.
+    /// The publisher's name, which serves as its description.
     pub description: String,
     /// Whether the publisher is a member of the network.
     pub active: bool,

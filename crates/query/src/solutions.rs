@@ -31,7 +31,8 @@ pub(super) fn generalise(entry: &mut Entry) {
 }
 
 impl QueryView {
-    /// Returns the group of entries about the same product as `subject`, if there are several.
+    /// Returns all entries that describe the same product as `subject`, or `None` if `subject` is
+    /// the only one.
     pub(super) fn solution(
         &self,
         subject: &Subject,
@@ -115,7 +116,8 @@ impl QueryView {
         Ok(known)
     }
 
-    /// Returns messages that suggest adopting a member's original entry instead of a copy.
+    /// Returns inbox messages that suggest switching our adoptions from a copy to the original
+    /// entry published by a member.
     pub(super) fn move_offers(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
         let (own, solutions) = (self.membership.own, &self.derived.solutions);
         let ours: Vec<_> = self.derived.adoptions.by_adopter(own).collect();

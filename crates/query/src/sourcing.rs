@@ -17,14 +17,14 @@ use super::resolve::ResolvedEntry;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{Subject, Voice, links};
 
-/// Maximum number of document assets that are listed per county.
+/// Maximum number of assets with reusable documents to list for each county.
 const PAPERS_MAX: usize = 4;
 /// Maximum number of entries per county to consider in each lookup.
 const CANDIDATES_MAX: usize = 8;
 /// Maximum number of results per index lookup.
 const LINKED_MAX: usize = 200;
 
-/// Counts items per county, up to a limit.
+/// Enforces a per-county limit on the number of items.
 struct Shares {
     limit: usize,
     counts: BTreeMap<Voice, usize>,
@@ -38,7 +38,7 @@ impl Shares {
         }
     }
 
-    /// Counts one item. Returns `false` if the county has reached the limit.
+    /// Counts one item for the county `voice`. Returns `false` if the item exceeds the limit.
     fn take(&mut self, voice: Voice) -> bool {
         let count = self.counts.entry(voice).or_default();
         *count += 1;
@@ -172,8 +172,8 @@ impl QueryView {
         })
     }
 
-    /// Describes an asset as a source of reusable documents. Returns `None` unless `is_document` is
-    /// set or one of its files has a role such as "contract".
+    /// Returns a summary of an asset that provides reusable documents. Returns `None` unless
+    /// `is_document` is set or one of the asset's files has a role such as "contract".
     fn paper_source(
         &self,
         found: &ResolvedEntry<'_>,

@@ -57,8 +57,9 @@ impl QueryView {
         Ok(items)
     }
 
-    /// Builds an inbox message about a support request or offer. Its id depends only on `kind`,
-    /// `own` and `identity`.
+    /// Builds an inbox message about a support request or offer.
+    ///
+    /// The message id is derived from `kind`, `own` and `identity` only.
     fn support_message(
         &self,
         kind: InboxKind,

@@ -117,7 +117,7 @@ impl AddressBook {
         trustees.chain(named).collect()
     }
 
-    /// Returns the other members that run any of `peers`.
+    /// Returns the members that own any of `peers`, excluding ourselves.
     pub fn members(&self, peers: &BTreeSet<PeerId>) -> Vec<PublisherId> {
         let membership = self.store_view.membership();
         let owners = self.owners(&membership);
@@ -363,7 +363,8 @@ pub async fn forward_changes(
     }
 }
 
-/// Periodically reports the nodes of inactive publishers to the network task.
+/// Periodically tells the network task which peers belong to inactive publishers, so that it dials
+/// them last.
 pub async fn forward_silent_peers(book: AddressBook, network: NetworkHandle, clock: Clock) {
     loop {
         let reading = book.clone();

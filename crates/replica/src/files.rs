@@ -26,8 +26,8 @@ pub struct AssetFiles {
 }
 
 impl AssetFiles {
-    /// Returns the publisher and the manifest digest. This key determines which nodes keep copies
-    /// of the files.
+    /// Returns the key that determines which nodes keep copies of the files. It consists of the
+    /// publisher and the manifest digest.
     pub const fn key(&self) -> (PublisherId, Digest) {
         (self.subject.0, self.summary.digest)
     }

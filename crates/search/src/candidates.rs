@@ -13,24 +13,24 @@ use crate::scores::Scope;
 use crate::snapshot::Snapshot;
 use crate::term_expr::{Expansion, TermExpr};
 
-/// Maximum number of candidates that one publisher can have in one pool.
+/// Maximum number of documents from a single publisher that are drawn from each pool.
 const PER_PUBLISHER_MAX: usize = 5;
 
 /// A set of documents from which candidates are drawn.
 #[derive(Clone, Debug)]
 pub struct Pool {
-    /// The index key that selects the pool's documents. See [`crate::Document::links`].
+    /// The pool consists of the documents that have this key in their [`crate::Document::links`].
     pub link: String,
     pub filter: PoolFilter,
     /// Maximum number of candidates to return.
     pub limit: usize,
 }
 
-/// Selects which of a candidate's texts must match the search terms. A match requires either the
-/// first term or a majority of the terms.
+/// Where in a document the search terms must occur. A document passes the filter if it contains the
+/// first term, or more than half of the terms.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum PoolFilter {
-    /// No filter. The newest documents come first.
+    /// Accepts every candidate and returns the newest first.
     None,
     /// The terms must occur in the title, keywords or summary.
     Headline,

@@ -22,7 +22,7 @@ pub(crate) struct Compounds {
     /// The documents that contain any of the compounds, including deleted ones. IDs are relative to
     /// the snapshot, not to a segment.
     pub(crate) documents: Vec<DocId>,
-    /// For each document, the text fields that contain a compound.
+    /// For each item of `documents`, the text fields in which one of the compounds occurs.
     pub(crate) classes: Vec<ClassMask>,
 }
 
@@ -31,7 +31,7 @@ impl Compounds {
         self.words.is_empty()
     }
 
-    /// Whether a normalized word is one of the compounds.
+    /// Whether this set contains the normalized word `surface`.
     pub(crate) fn contains(&self, surface: &str) -> bool {
         self.words
             .binary_search_by(|word| (word.len(), word.as_str()).cmp(&(surface.len(), surface)))

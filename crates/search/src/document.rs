@@ -31,8 +31,8 @@ pub struct Document {
     pub expires: Option<i64>,
     /// Number of counties with confirmed use. Boosts the score.
     pub adopters_confirmed: u64,
-    /// Whether `adopters_confirmed` includes the entry's author, whose own use does not boost the
-    /// score.
+    /// Whether `adopters_confirmed` includes the entry's author. The author's own use does not
+    /// boost the score.
     pub is_author_counted: bool,
     /// Whether the entry has an independent evaluation. Boosts the score slightly.
     pub is_evaluated: bool,
@@ -42,14 +42,14 @@ pub struct Document {
 
 /// A document's links to related documents, used to group hits.
 ///
-/// Documents are linked by numeric IDs called anchors. The caller must keep publishers from
-/// claiming each other's anchors.
+/// Links refer to documents by numeric IDs called anchors. The caller must ensure that a publisher
+/// cannot use another publisher's anchors.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Family {
     /// IDs by which other documents link to this one.
     pub anchors: Vec<u64>,
-    /// Anchors of possible parent documents. The first of these that exists in the index is
-    /// returned as the hit instead of this document.
+    /// Anchors of candidate parent documents. If any of them is indexed, the first such parent
+    /// replaces this document in search results.
     pub part_of: Vec<u64>,
     /// Anchors of the documents that this document reports on. When this document matches a query,
     /// the first of them that exists in the index is returned as a hit too.

@@ -9,7 +9,7 @@ use crate::query::Query;
 use crate::schema::column;
 use crate::snapshot::Snapshot;
 
-/// Visibility of a document after the expiry check.
+/// Whether a document is shown, or hidden because it has expired.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Visibility {
     Visible,
@@ -17,7 +17,8 @@ pub(crate) enum Visibility {
     Hidden,
 }
 
-/// Returns, for each document, whether `query` may search it.
+/// Returns one flag per document, set if it is live and `query` excludes neither it nor its
+/// publisher.
 pub(crate) fn admitted(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<bool>> {
     let mut admitted = Vec::with_capacity(snapshot.len());
     for (_, segment) in snapshot.segments() {
@@ -61,8 +62,8 @@ pub(crate) fn visibilities(
     Ok(states.collect())
 }
 
-/// Returns a flag for each document that says whether it is abandoned. A document is abandoned if
-/// `query` lists its publisher as inactive and does not list the document as still in use.
+/// Returns, for each document, whether it is abandoned. A document is abandoned if its publisher is
+/// in `query.silent_publishers`, unless the document is in `query.still_used`.
 pub(crate) fn abandoned(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<bool>> {
     let mut abandoned = Vec::with_capacity(snapshot.len());
     for (_, segment) in snapshot.segments() {

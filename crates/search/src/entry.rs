@@ -9,7 +9,7 @@ use crate::limits::{FACET_VALUE_BYTES_MAX, SNIPPET_SOURCE_BYTES_MAX};
 use crate::names;
 use crate::schema::{self, FACET_SEPARATOR, Fields};
 
-/// Name of the facet that every document has.
+/// Name of the facet that holds the entry's kind. Every document has it.
 const KIND: &str = "kind";
 
 /// Converts `document` to a Tantivy document. Omits the searchable words, which the text index

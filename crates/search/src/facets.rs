@@ -62,9 +62,9 @@ impl FacetTable {
 
     /// Counts the hits for each facet value.
     ///
-    /// `folded` and `represented` are documents that were merged into the `visible` hits. A merged
-    /// document counts only for the values that its hit lacks. `represented` must be grouped by
-    /// hit.
+    /// `folded` and `represented` are documents that were merged into one of the `visible` hits.
+    /// They only add to the counts of values that this hit does not have itself. `represented` must
+    /// be grouped by hit.
     pub(crate) fn count(
         &self,
         visible: &[usize],

@@ -15,12 +15,13 @@ const DEPTH_MAX: usize = 3;
 pub(crate) struct Member {
     pub(crate) document: usize,
     pub(crate) solution: usize,
-    /// Whether search results show the root document in place of this one.
+    /// Whether this document is hidden in search results and represented by the root document of
+    /// its group.
     pub(crate) is_folded: bool,
 }
 
-/// Follows each document's links to its root document. Each item of `segments` is the number of a
-/// segment's first document and that segment's reader.
+/// Finds the root document of every document that links to a parent. `segments` pairs the number of
+/// each segment's first document with its reader.
 pub(crate) fn members(segments: &[(usize, &SegmentReader)]) -> tantivy::Result<Vec<Member>> {
     let anchors: HashMap<u64, usize> = values(segments, column::ANCHOR)?.into_iter().collect();
     let mut links = BTreeMap::new();
@@ -70,8 +71,9 @@ pub(crate) fn solutions(
     Ok(resolved.filter(|group| group.len() > 1).collect())
 }
 
-/// Collapses each group into its first document that passes `filter`. Returns the other documents
-/// that pass, which are hidden from the results.
+/// Folds each group into a single search result, ignoring documents that fail `filter`.
+///
+/// The first document of a group is shown and the rest are hidden. Returns the hidden ones.
 pub(crate) fn fold(groups: &[Vec<usize>], filter: impl Fn(usize) -> bool) -> Vec<Member> {
     let mut members = Vec::new();
     for group in groups {

@@ -80,8 +80,10 @@ impl Glossary {
         }
     }
 
-    /// Returns the translations of `word`. If the word is unknown, falls back to its longest known
-    /// prefix of more than `skip` bytes.
+    /// Returns the translations of `word`.
+    ///
+    /// An unknown word is translated by its longest known prefix, which must be longer than `skip`
+    /// bytes.
     fn get(&self, word: &str, skip: usize) -> &[&'static str] {
         let singular = || self.words.get(word.strip_suffix('s')?);
         let prefix = || {

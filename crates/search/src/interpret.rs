@@ -22,7 +22,7 @@ use crate::thesaurus;
 /// The expansion ignores the query's filters, so that adding a filter can never add hits.
 pub(crate) struct Interpreter<'a> {
     pub(crate) snapshot: &'a Snapshot,
-    /// For each document, whether it may be searched.
+    /// Whether each document is searchable.
     pub(crate) admitted: &'a [bool],
     pub(crate) synonyms: &'a Synonyms,
 }
@@ -360,8 +360,8 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Extends `word` with spelling corrections. A dictionary word is corrected only if it is long
-    /// and the correction sounds the same. This keeps *Flug* from becoming *Flur*.
+    /// Adds spelling corrections to `word`. If the word is in the thesaurus, it must be long and
+    /// sound the same as the correction, so that *Flug* does not become *Flur*.
     fn correct(&self, word: &mut QueryWord, form: &QueryForm) -> tantivy::Result<()> {
         let is_listed = !thesaurus::official_words(&form.german).is_empty()
             || !thesaurus::similar_words(&form.german).is_empty();
@@ -400,8 +400,8 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Treats `typed` as a possible typo of an everyday word in the thesaurus. If one matches, adds
-    /// it and its synonyms to `word` as alternatives.
+    /// Checks whether `typed` is a misspelling of an everyday word in the thesaurus. If so, adds
+    /// the correction and its synonyms to `word` as alternatives.
     fn correct_to_everyday_word(&self, word: &mut QueryWord, typed: &Word) -> tantivy::Result<()> {
         let Some(prefix) = typed
             .stem
@@ -481,10 +481,10 @@ impl Interpreter<'_> {
         Ok(Vec::new())
     }
 
-    /// Extends the compound `word` to also match its `parts`.
+    /// Makes the compound `word` also match documents that contain its `parts`.
     ///
-    /// A part on its own can be misleading: *Winterreifen* is not about *Winter*. Such a match
-    /// therefore has lower certainty, and descriptions are not searched for it.
+    /// A single part can be misleading: *Winterreifen* is not about *Winter*. A match on one part
+    /// therefore has lower certainty, and never counts in a description.
     ///
     /// `is_listed` is true if the compound is in the thesaurus.
     fn add_parts(
@@ -562,7 +562,8 @@ impl Interpreter<'_> {
         Ok(found)
     }
 
-    /// Whether `expr` matches the title, keywords or summary of any admitted entry.
+    /// Whether `expr` matches the title, keywords or summary of any entry that may appear in the
+    /// results.
     fn is_subject(&self, expr: &TermExpr) -> tantivy::Result<bool> {
         let mut exists = false;
         self.snapshot

@@ -33,8 +33,8 @@ const CARRIERS: [&str; 12] = [
     "antrag",
     "online",
 ];
-/// Minimum length that must remain when a generic ending such as "verfahren" is stripped from a
-/// compound.
+/// Minimum length of what is left of a compound after stripping a generic ending such as
+/// "verfahren".
 const CORE_LETTERS_MIN: usize = 4;
 
 static SYNONYMS: LazyLock<Synonyms> = LazyLock::new(Synonyms::built_in);
@@ -45,7 +45,7 @@ static NEED_STEMS: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
     words.map(|word| word.stem).collect()
 });
 
-/// The words of a title that name its subject, in order.
+/// The words of a title that describe its topic, in their original order.
 #[derive(Clone, Debug, Default)]
 pub struct KeyTerms(pub(crate) Vec<KeyTerm>);
 
@@ -68,10 +68,10 @@ pub struct Headline<'a> {
 /// How well an entry matches a title, best first.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Fit {
-    /// All key terms of one title occur in the other entry.
+    /// The entry contains all key terms of the title, or the other way round.
     Complete,
-    /// Most of the key terms occur in the entry, or the main one does. This alone is not enough for
-    /// a match.
+    /// The entry contains most of the key terms, or the main one. This counts as a match only if
+    /// the topics also overlap.
     Partial,
 }
 
@@ -91,7 +91,7 @@ impl KeyTerms {
         Self(terms.take(TERMS_MAX).collect())
     }
 
-    /// Returns how well the entry `other` fits these terms, or `None` if it does not fit.
+    /// Rates how well the entry `other` matches these terms. Returns `None` if it does not match.
     #[must_use]
     pub fn fit(&self, other: &Headline<'_>) -> Option<Fit> {
         let first = self.0.first()?;
@@ -116,8 +116,8 @@ impl KeyTerms {
             .then_some(Fit::Partial)
     }
 
-    /// Whether these terms are a refinement of `title`. They must include all of its key terms, and
-    /// begin with one of them.
+    /// Whether `self` describes a special case of `title`. For that, `self` must contain all key
+    /// terms of `title` and start with one of them.
     fn is_special_case_of(&self, title: &str) -> bool {
         let Self(others) = Self::new(title);
         let is_in = |term: &KeyTerm, list: &[KeyTerm]| list.iter().any(|one| one.is_same(term));
@@ -194,8 +194,7 @@ fn contains(text: &[Word], word: &Word) -> bool {
     })
 }
 
-/// Returns a predicate that tests whether a string is a known word that could be part of
-/// `compound`.
+/// Returns a predicate that accepts known words that could be part of `compound`.
 fn lexicon(compound: &str) -> impl Fn(&str) -> bool + use<> {
     let (listed, letters) = (thesaurus::words_in(compound), compound.len());
     // The first condition excludes inflections of the compound itself.

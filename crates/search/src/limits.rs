@@ -6,7 +6,8 @@ pub const QUERY_BYTES_MAX: usize = 512;
 /// Maximum number of words in a query, excluding stop words and fillers.
 pub const QUERY_WORDS_MAX: usize = 16;
 
-/// Maximum total number of filter values in a query. The default list of kinds takes about 20.
+/// Maximum total number of filter values in a query. The default filter on entry kinds alone uses
+/// about 20.
 pub const FILTER_VALUES_MAX: usize = 96;
 
 /// Maximum number of hits per page. A larger `limit` is clamped.
@@ -15,11 +16,11 @@ pub const HITS_MAX: usize = 1_000;
 /// Maximum `offset`. To reach later hits, narrow the query.
 pub const OFFSET_MAX: usize = 10_000;
 
-/// Number of consecutive hits that form a block. See [`PUBLISHER_HITS_PER_BLOCK`].
+/// Size of the blocks of consecutive hits to which [`PUBLISHER_HITS_PER_BLOCK`] applies.
 pub const BLOCK_HITS: usize = 10;
 
-/// Maximum number of hits per publisher in each block of results. It applies only while other
-/// publishers have hits left.
+/// Maximum number of hits from one publisher in each block of results. The limit is lifted once no
+/// other publisher has hits left.
 pub const PUBLISHER_HITS_PER_BLOCK: usize = 3;
 
 /// Maximum number of values returned per facet. The most frequent are kept.
@@ -34,10 +35,10 @@ pub const HYPHENATED_PARTS_MAX: usize = 5;
 /// Minimum length of a query word for correction by edit distance, in letters.
 pub const TYPO_LETTERS_MIN: usize = 5;
 
-/// Maximum number of corrections searched per misspelled word.
+/// Maximum number of spelling corrections to search for in place of one misspelled word.
 pub const CORRECTIONS_MAX: usize = 8;
 
-/// Maximum number of thesaurus words tried per query word.
+/// Maximum number of related words from the thesaurus to search for each query word.
 pub const SIMILAR_WORDS_MAX: usize = 32;
 
 /// Maximum number of parts into which a query word is split.
@@ -49,7 +50,7 @@ pub const SUGGESTIONS_MAX: usize = 5;
 /// Minimum length of a word that is matched inside compounds.
 pub const COMPOUND_BASE_LETTERS_MIN: usize = 3;
 
-/// Maximum number of compounds per query word. The shortest are kept.
+/// Maximum number of compound words that a query word expands to. The shortest are kept.
 pub const COMPOUNDS_MAX: usize = 1_024;
 
 /// Capacity of the compound cache, in bytes. It fits several hundred common words for an index of
@@ -67,7 +68,7 @@ pub const SNIPPET_CHARS_MAX: usize = 160;
 /// its own term dictionary, so few large segments are much faster to build than many small ones.
 pub const WRITER_BUFFER_BYTES: usize = 27_000_000;
 
-/// Number of 16 KiB document store blocks cached per segment.
+/// Number of blocks of the document store to cache per segment. A block is 16 KiB.
 pub const STORE_CACHE_BLOCKS: usize = 2;
 
 const _: () = assert!(

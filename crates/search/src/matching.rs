@@ -24,14 +24,13 @@ const GENERIC_FACTOR: f32 = 0.4;
 /// (capitalised words).
 const NON_NOUN_FACTOR: f32 = 0.6;
 
-/// Minimum score of a weak match, as a fraction of the best score.
+/// A weak match is kept only if it reaches this fraction of the best score.
 const WEAK_MATCH_SHARE: f32 = 0.4;
-/// Minimum score of a weak match, as a fraction of the best score, if there is also a complete
-/// match.
+/// Replaces `WEAK_MATCH_SHARE` if some document matches the whole query.
 const WEAK_MATCH_SHARE_BESIDE_COMPLETE: f32 = 0.6;
 
-/// A word is prominent in a document if it scores at least this fraction of its best score in any
-/// document.
+/// Threshold for a word to count as prominent in a document, as a fraction of the word's best score
+/// across all documents.
 const PROMINENT_SHARE: f32 = 0.4;
 
 /// Score multiplier for a document whose title consists of exactly the query words.
@@ -59,7 +58,7 @@ pub(crate) enum Tier {
     Approximate,
     /// All words match literally or through a synonym.
     Literal,
-    /// The query consists of exactly the document's publisher and its slug or title.
+    /// The query names the document: it consists of just the publisher and the slug or title.
     Named,
 }
 
@@ -100,8 +99,7 @@ impl Matches {
         Ok(matches)
     }
 
-    /// Propagates the match of each grouped document to the root document of its group, with a
-    /// reduced score.
+    /// Passes each document's match on to the root document of its group, with a reduced score.
     pub(crate) fn inherit(&mut self, members: &[Member], admitted: &[bool]) {
         for member in members.iter().filter(|member| admitted[member.solution]) {
             let Some(found) = self.by_document[member.document] else {
@@ -195,8 +193,8 @@ impl Matches {
         confident
     }
 
-    /// Whether every non-generic query word reaches `PROMINENT_SHARE` of its best score in
-    /// `document`.
+    /// Whether `document` matches every non-generic query word well. Its score for each word must
+    /// be at least `PROMINENT_SHARE` of the best score for that word.
     fn is_prominent(&self, document: usize) -> bool {
         let mut words = self.words.iter().filter(|word| !word.is_generic);
         words.all(|word| word.scores[document] >= PROMINENT_SHARE * word.best_score)
@@ -204,7 +202,7 @@ impl Matches {
 
     /// Finds the documents that contain only some of the query words.
     ///
-    /// `is_lenient` lowers the bar for a match.
+    /// If `is_lenient` is set, weaker matches are accepted too.
     fn find_partial(&mut self, is_sentence: bool, is_lenient: bool) {
         let is_noun =
             |word: &QueryWord| !word.is_generic && word.token.text.starts_with(char::is_uppercase);

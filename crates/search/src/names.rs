@@ -7,7 +7,8 @@ use crate::document::Document;
 /// Optional prefixes of county names, which are ignored.
 const COUNTY_PREFIXES: [&str; 4] = ["kreis", "landkreis", "lk", "stadt"];
 
-/// Returns the hashes by which a document can be looked up by name.
+/// Returns the index terms for looking up `document` by name. They are hashes of its titles and its
+/// reference.
 pub(crate) fn document_terms(document: &Document) -> Vec<u64> {
     let publisher = document.reference.split('/').next().unwrap_or_default();
     let titles = document.texts.iter().filter(|text| !text.title.is_empty());
@@ -15,12 +16,14 @@ pub(crate) fn document_terms(document: &Document) -> Vec<u64> {
     titles.chain([term('r', &document.reference)]).collect()
 }
 
-/// Hashes the query `text` for a lookup by reference and for a lookup by title.
+/// Returns two index terms for the query `text`. The first matches an entry's reference, the second
+/// its title.
 pub(crate) fn query_terms(text: &str) -> [u64; 2] {
     [term('r', text), term('t', text)]
 }
 
-/// Hashes the set of words in `text`. The hash is cryptographic to prevent forged matches.
+/// Hashes the words in `text`, ignoring their order. A cryptographic hash is used so that
+/// publishers cannot craft collisions.
 fn term(class: char, text: &str) -> u64 {
     let folded = fold(text, Language::German);
     let mut words: Vec<&str> = folded

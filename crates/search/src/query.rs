@@ -39,7 +39,7 @@ pub struct Query {
     pub updated_since: Option<i64>,
     /// Publishers to search, or `None` for all.
     pub allowed_publishers: Option<BTreeSet<PublisherKey>>,
-    /// Groups of publishers that share one limit on hits per page.
+    /// Groups of publishers that count as one when limiting a publisher's hits per page.
     pub allied_publishers: Vec<Vec<PublisherKey>>,
     /// Entries to ignore entirely, including for corrections, suggestions and counts.
     pub excluded: Vec<(PublisherKey, String)>,
@@ -53,15 +53,15 @@ pub struct Query {
     pub offset: usize,
     /// Inactive publishers. Their documents rank lower.
     pub silent_publishers: BTreeSet<PublisherKey>,
-    /// Entries that are still in use although their publisher is inactive, as `(publisher, slug)`.
-    /// They are not ranked lower.
+    /// Entries of inactive publishers that keep their normal rank because they are still in use.
+    /// Each is a `(publisher, slug)` pair.
     pub still_used: Vec<(PublisherKey, String)>,
     /// Whether to omit expired documents and count them in [`SearchResults::hidden_expired`].
     pub hide_expired: bool,
     /// Whether to merge related documents into one hit. See [`crate::Family`].
     pub collapse: bool,
-    /// Groups of documents to show as one hit, each as a list of anchors (see [`crate::Family`]).
-    /// The first document that passes the filters is shown.
+    /// Groups of documents that are each shown as a single hit. A group lists its documents by
+    /// anchor ID (see [`crate::Family`]). The first one that passes the filters is shown.
     ///
     /// Reuse the same `Arc` across queries, because lookups are cached by pointer.
     pub solutions: Arc<Vec<Vec<u64>>>,
@@ -90,8 +90,8 @@ pub struct SearchResults {
     pub total: u64,
     /// Number of matches hidden because they have expired.
     pub hidden_expired: u64,
-    /// Number of hits for each value of each facet, most frequent first. Each facet ignores its own
-    /// filter.
+    /// Number of hits for each value of each facet, most frequent first. A facet is counted as if
+    /// its own filter were not set.
     pub facets: BTreeMap<String, Vec<(String, u64)>>,
     /// The requested page of hits.
     pub hits: Vec<Hit>,
@@ -112,7 +112,8 @@ pub struct Hit {
     pub substitutes: Vec<Substitute>,
     /// Query words that did not match.
     pub missing: Vec<String>,
-    /// Publisher and slug of the related document that matched, if this hit did not match itself.
+    /// Set if the query matched a related document instead of the hit itself. Holds that document's
+    /// publisher and slug.
     pub found_in: Option<(PublisherKey, String)>,
     /// Number of other matching documents collapsed into this hit.
     pub collapsed: u64,
@@ -123,8 +124,8 @@ pub struct Hit {
 pub struct Substitute {
     /// The original query word.
     pub original: String,
-    /// The words that matched in place of `original`. They may be normalized, which
-    /// [`crate::original_spelling`] can undo.
+    /// The words that matched in place of `original`, possibly in normalized form. Use
+    /// [`crate::original_spelling`] to recover their spelling.
     pub found: Vec<String>,
     pub relation: Relation,
 }

@@ -48,7 +48,8 @@ pub(crate) struct QueryWord {
     pub(crate) is_generic: bool,
     /// Whether related words have been added.
     pub(crate) is_widened: bool,
-    /// Whether the word itself or a synonym occurs in some title, keyword or summary.
+    /// Whether the word is the subject of some document, i.e. it or a synonym occurs in a title,
+    /// keyword or summary.
     pub(crate) is_subject: bool,
     /// The interpretations of the word that match at least one document. There are at most 256.
     pub(crate) readings: Vec<Reading>,
@@ -56,7 +57,8 @@ pub(crate) struct QueryWord {
     pub(crate) scores: Vec<f32>,
     /// The highest of the scores.
     pub(crate) best_score: f32,
-    /// Index of the best interpretation for each matching document.
+    /// For each matching document, the index of the interpretation in `readings` that matches it
+    /// best.
     pub(crate) best_reading: Vec<u8>,
 }
 

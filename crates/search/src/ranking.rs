@@ -48,7 +48,8 @@ type Ranked<R> = (Reverse<SortKey>, R, usize);
 /// Reorders the hits of a query so that no publisher takes too large a share of a page.
 struct Dealer<'a> {
     rows: &'a [Row],
-    /// Maps each publisher number to the one that it counts as. Allied publishers all count as one.
+    /// Maps each publisher number to the number of its group. Allied publishers form one group and
+    /// share its limit on hits.
     counted_as: Vec<u32>,
     /// Number of top hits to keep: the query's offset plus its limit.
     keep: usize,
@@ -77,8 +78,8 @@ impl<'a> Dealer<'a> {
         self.counted_as[self.rows[document].publisher as usize]
     }
 
-    /// Sorts `hits` and limits each publisher's share of them. Hits ordered by weight, date or
-    /// adopter count are exempt from the limit.
+    /// Sorts `hits` and limits how many each publisher gets per block of results. The limit does
+    /// not apply to pinned hits, or to hits ranked by date or adopter count.
     fn deal<R: Ord>(&self, mut hits: Vec<Ranked<R>>) -> share::Dealt<Ranked<R>> {
         hits.sort_unstable();
         share::deal(hits, self.keep, |(Reverse(key), _, document)| {
@@ -93,7 +94,7 @@ struct Collector<'a> {
     hits: Vec<Ranked<u32>>,
     /// Hits that rank below this one cannot appear on the result page.
     cutoff: Option<Ranked<u32>>,
-    /// For each publisher, the rank below which its hits cannot reach the page.
+    /// A separate `cutoff` for each publisher's hits.
     publisher_cutoffs: Vec<Option<Ranked<u32>>>,
 }
 

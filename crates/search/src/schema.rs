@@ -22,7 +22,7 @@ pub(crate) struct TextClass {
     pub(crate) typical_words: f32,
 }
 
-/// A bit set of text classes, with the title in the highest bit.
+/// A bit set of text classes, such as title or summary. The title has the highest bit.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub(crate) struct ClassMask(u8);
 
@@ -30,7 +30,7 @@ impl ClassMask {
     /// Number of possible masks.
     pub(crate) const COUNT: usize = 1 << CLASSES;
 
-    /// Returns the mask for the class at index `index` in [`Fields::classes`].
+    /// Returns a mask with only one text class set. `index` is its position in [`Fields::classes`].
     pub(crate) const fn from_class(index: usize) -> Self {
         Self(1 << (CLASSES - 1 - index))
     }
@@ -63,7 +63,7 @@ impl ClassMask {
     }
 }
 
-/// Number of text classes.
+/// Number of separately weighted classes of text, such as title and summary.
 pub(crate) const CLASSES: usize = 4;
 
 /// Handles to the schema's fields.
@@ -77,8 +77,8 @@ pub(crate) struct Fields {
     pub(crate) reference: Field,
     /// The facet values. Each is one term of the form `name U+001F value`.
     pub(crate) facet: Field,
-    /// The document's link keys, for exact lookups. They are not stored as a facet, because so many
-    /// unique values would slow down every search.
+    /// Keys for looking up related entries. They are kept out of the facets, where so many unique
+    /// values would slow down every search.
     pub(crate) link: Field,
     pub(crate) updated: Field,
     pub(crate) expires: Field,

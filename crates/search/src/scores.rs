@@ -17,7 +17,7 @@ use crate::text_index::{StemCount, TextField};
 /// Score multiplier for a match inside a compound.
 const COMPOUND_FACTOR: f32 = 0.9;
 
-/// Weight of a word's additional matches, relative to its best match.
+/// Weight of a word's weaker matches in a document. Its best match has weight 1.
 const TIE_BREAKER: f32 = 0.2;
 
 /// Weight of a match in a document's labels.
@@ -28,7 +28,7 @@ const LABEL_WEIGHT: f32 = 0.5;
 pub(crate) enum Scope {
     /// Title and keywords.
     Heading,
-    /// Title, keywords and summary.
+    /// Search the title, keywords and summary.
     Subject,
     /// All texts and labels.
     All,
@@ -40,8 +40,8 @@ pub(crate) fn combine_scores(one: f32, other: f32) -> f32 {
 }
 
 impl Snapshot {
-    /// Calls `on_match` with the document and score of each match. Includes repeated and deleted
-    /// documents.
+    /// Calls `on_match` with the document and score of each match. A document may be reported more
+    /// than once, and deleted documents are included.
     pub(crate) fn for_each_match(
         &self,
         expr: &TermExpr,

@@ -177,8 +177,8 @@ impl Search<'_> {
         Ok(facets)
     }
 
-    /// Creates a `SearchResults` without hits, filling in only the searched, substituted and
-    /// unknown words.
+    /// Returns results that have no hits yet and only describe the query words: which were searched
+    /// for, which were substituted, and which are unknown.
     fn describe_words(&self) -> SearchResults {
         let mut results = SearchResults::default();
         for word in &self.matches.words {

@@ -19,7 +19,8 @@ use crate::search;
 use crate::snapshot::Snapshot;
 use crate::synonyms::Synonyms;
 
-/// Maximum number of reloads if segments disappear while a snapshot is being opened.
+/// Maximum number of attempts to reload the index. A reload is retried if segments disappear while
+/// the snapshot is being opened.
 const RELOADS_MAX: usize = 8;
 
 /// A handle for searching the last commit. Clones are cheap and share state.
@@ -163,7 +164,8 @@ impl Searcher {
         Ok(self.snapshot().candidates(terms, pools, now, is_admitted)?)
     }
 
-    /// Returns the slugs of a publisher's documents on disk, including removed ones.
+    /// Returns the slugs of a publisher's documents, including removed documents that are still on
+    /// disk.
     ///
     /// `slug` restricts the lookup to one entry.
     ///

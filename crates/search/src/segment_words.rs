@@ -10,8 +10,8 @@ use crate::analysis::ending_filter::EndingFilter;
 use crate::analysis::hashes::{WordHashes, hash, prefix_hash};
 use crate::text_index::{TextField, TextIndex};
 
-/// Minimum length for an indexed word to count as a compound part. Shorter words count only if they
-/// are in the built-in list.
+/// Minimum length of an indexed word that may be treated as part of a compound. Words in the
+/// built-in list may be shorter.
 pub(crate) const UNLISTED_PART_LETTERS_MIN: usize = 5;
 
 const _: () = assert!(
@@ -26,7 +26,7 @@ pub(crate) struct SegmentWords {
     /// Hashes of the German words that can be parts of compounds.
     pub(crate) parts: WordHashes,
     pub(crate) prefixes: WordHashes,
-    /// Endings of the German words that can be compound parts.
+    /// Endings of the German words that can be part of a compound.
     pub(crate) endings: EndingFilter,
 }
 
@@ -89,7 +89,8 @@ impl SegmentWords {
     }
 }
 
-/// Calls `on_line` for each line that contains one of `bases`. The shortest base must come first.
+/// Calls `on_line` for each line that contains one of the substrings in `bases`. The shortest
+/// substring must come first.
 pub(crate) fn for_each_line_with(
     lines: &str,
     bases: &[String],

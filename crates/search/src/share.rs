@@ -10,15 +10,16 @@ use crate::limits::{BLOCK_HITS, PUBLISHER_HITS_PER_BLOCK};
 
 /// Hits in display order, rearranged so that no publisher dominates a page.
 pub(crate) struct Dealt<T> {
-    /// The hits up to the end of the requested page, rounded up to a whole block.
+    /// The leading hits: enough whole blocks to cover the requested page and all earlier ones.
     pub(crate) kept: Vec<T>,
     pub(crate) rest: Vec<T>,
-    /// Whether lower-ranked hits can no longer change the result.
+    /// Whether all blocks in `kept` are full, so that no lower-ranked hit can enter the requested
+    /// page.
     pub(crate) is_full: bool,
 }
 
-/// Distributes `ranked` into blocks, each with a limited number of hits per publisher. The result
-/// is split after the blocks that hold the first `keep` hits.
+/// Rearranges `ranked` into blocks, each with a limited number of hits per publisher. Keeps as many
+/// whole blocks as are needed for `keep` hits, and returns the rest separately.
 ///
 /// Hits for which `publisher` returns `None` are exempt from the limit and must come first.
 pub(crate) fn deal<T>(

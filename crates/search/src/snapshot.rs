@@ -17,7 +17,7 @@ use crate::schema::{CLASSES, Fields};
 use crate::segment_words::SegmentWords;
 use crate::text_index::{TextField, TextIndex};
 
-/// Vocabulary by segment. Segments are immutable, so each is read only once.
+/// Cache of the words in each index segment. Segments are immutable, so each is read only once.
 pub(crate) type WordsBySegment = BTreeMap<SegmentId, Arc<SegmentWords>>;
 
 /// A shared list of groups of documents.
@@ -30,12 +30,12 @@ pub(crate) struct Snapshot {
     /// The text index of each segment.
     pub(crate) texts: Vec<TextIndex>,
     words: OnceLock<WordsBySegment>,
-    /// Filter built from the last letters of all indexed words and built-in compound parts. Used to
-    /// reject unknown words quickly.
+    /// Quickly rules out unknown words by their ending. Covers all indexed words and the built-in
+    /// compound parts.
     endings: OnceLock<EndingFilter>,
     previous_words: WordsBySegment,
     members: OnceLock<Vec<Member>>,
-    /// Cache of recently resolved document groups.
+    /// Cache of recent `solutions` results: groups of anchors, paired with their document numbers.
     solutions: Mutex<Vec<(Groups<u64>, Groups<usize>)>>,
     facet_table: OnceLock<FacetTable>,
     table: OnceLock<Table>,

@@ -32,7 +32,7 @@ static WORD_OFFSETS: LazyLock<Vec<Vec<u32>>> = LazyLock::new(|| {
 });
 const BUCKETS: usize = 2_039;
 
-/// Inflected word endings, each with its dictionary ending.
+/// Suffix replacements that turn an inflected word into its dictionary form.
 const INFLECTIONS: [(&str, &str); 11] = [
     ("", ""),
     ("n", ""),
@@ -83,7 +83,8 @@ pub(crate) fn everyday_with_prefix(prefix: &str) -> impl Iterator<Item = &'stati
         .take_while(move |stem| stem.starts_with(prefix))
 }
 
-/// Whether `text` is the stem of a known everyday word of at least four letters.
+/// Whether `text` is the stem of a colloquial word that has an official equivalent. Stems under
+/// four letters never match.
 pub(crate) fn is_everyday(text: &str) -> bool {
     text.len() >= 4 && OFFICIAL.contains_key(text)
 }

@@ -93,8 +93,8 @@ impl Snapshot {
         ))
     }
 
-    /// Corrects a typo by finding a prefix of an indexed compound word that is one edit away from
-    /// `typed`.
+    /// Corrects a typo in the first part of a compound word. Returns a prefix of an indexed word
+    /// that is one edit away from `typed`.
     fn corrected_first_part(&self, typed: &str) -> tantivy::Result<Option<String>> {
         let is_long = typed.len() >= 2 * PREFIX_LETTERS;
         let Some(prefix) = typed.get(..PREFIX_LETTERS).filter(|_| is_long) else {

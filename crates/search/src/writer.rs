@@ -120,7 +120,7 @@ impl Writer {
             .delete_term(Term::from_field_bytes(self.fields.publisher, publisher));
     }
 
-    /// Removes every document. Also requests a purge if the index was not empty.
+    /// Removes every document. If there were any, marks the index as needing a purge from disk.
     ///
     /// # Errors
     ///
@@ -219,10 +219,10 @@ const _: fn() = || {
     assert_shareable::<Arc<Fields>>();
 };
 
-/// First word of the commit payload.
+/// Marker at the start of the payload that is stored with each index commit.
 pub(crate) const PAYLOAD_MARKER: &str = "kreisnetz-search";
 
-/// Builds the commit payload from the marker, format version and watermark.
+/// Returns the metadata string that is stored with each index commit.
 pub(crate) fn payload(watermark: u64) -> String {
     format!("{PAYLOAD_MARKER} {INDEX_VERSION} {watermark}")
 }

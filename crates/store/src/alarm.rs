@@ -26,7 +26,8 @@ const SLUGS_MAX: usize = 100;
 const LOST_MAX: usize = 1_000;
 const ALARM_BYTES_MAX: usize = LISTED_MAX * (2 * SLUGS_MAX * 66 + 256) + 64;
 
-/// Unacknowledged catalog heads that another machine signed with this node's key.
+/// Catalog heads that another machine signed with this node's key, and that the operator has not
+/// yet acknowledged.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 pub struct ForeignHeads {
     /// Number of heads that another machine signed, or 0 if there is no alarm. Once `listed` is
@@ -48,7 +49,8 @@ pub struct ForeignHead {
     pub issued: Timestamp,
     /// The first 100 slugs that the merge changed.
     pub changed: Vec<Slug>,
-    /// Number of preceding heads that this node never received.
+    /// Number of sequence numbers between the stored head and this one, i.e. heads that this node
+    /// missed.
     pub skipped: u64,
     /// Whether this head's changes have been merged into the local catalog.
     pub is_merged: bool,
@@ -61,10 +63,10 @@ pub struct ForeignHead {
 
 #[derive(Default, Deserialize, Serialize)]
 struct Alarm {
-    /// Number of changes that merges have discarded during this alarm.
+    /// Number of changes that were lost in merges since the alarm was raised.
     lost: usize,
     heads: ForeignHeads,
-    /// Whether the [`TRUSTED`] table holds a copy of the local catalog.
+    /// Whether a copy of the local catalog was saved in the [`TRUSTED`] table for recovery.
     has_trusted: bool,
 }
 
@@ -237,8 +239,8 @@ fn add_trusted(
     entries::release(transaction, &replaced)
 }
 
-/// Marks the given entries as no longer retained in the recovery copy of our catalog, and returns
-/// their leaves.
+/// Drops the given entries from the recovery copy of our catalog. Their leaves stay in the copy and
+/// are returned.
 ///
 /// The caller must decrement the entries' reference counts.
 pub(crate) fn omit_trusted(
@@ -254,7 +256,7 @@ pub(crate) fn omit_trusted(
     Ok(leaves)
 }
 
-/// Removes the given slugs from the list of discarded entries.
+/// Removes the given slugs from the list of entries that a merge discarded.
 pub(crate) fn drop_lost(
     transaction: &WriteTransaction,
     slugs: &BTreeSet<Slug>,
@@ -264,8 +266,8 @@ pub(crate) fn drop_lost(
     release_lost(transaction, &lost)
 }
 
-/// Reads the leaves of the recovery copy of our catalog. The `bool` is `true` if the leaf's entry
-/// is kept in the store.
+/// Reads the copy of our catalog that is kept for recovery. Each leaf is paired with `true` if the
+/// store retains its entry.
 fn trusted_rows(
     table: &impl ReadableTable<&'static str, (&'static [u8], bool)>,
 ) -> Result<Vec<(Leaf, bool)>, StorageError> {

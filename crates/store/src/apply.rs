@@ -30,7 +30,7 @@ pub enum ApplyOutcome {
         sequence: u64,
         /// Number of changed or removed leaves.
         changed: usize,
-        /// Whether the previous catalog was the losing side of a fork and a copy of it was kept.
+        /// Whether the update won a fork and the losing catalog was kept.
         has_loser: bool,
     },
     /// This head was already stored. Nothing was written.

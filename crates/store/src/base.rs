@@ -3,8 +3,8 @@
 use kreisnetz_catalog::{Leaf, LeafTree};
 use kreisnetz_identity::Digest;
 
-/// The stored catalog version that an update was verified against. If that version is still
-/// current, the store can skip a full comparison.
+/// Identifies the stored catalog version that an update was verified against. If that version is
+/// still current, the store can apply the update without comparing the two catalogs in full.
 ///
 /// Obtain a `Base` from [`StoredCatalog`].
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -18,12 +18,13 @@ enum State {
 }
 
 impl Base {
-    /// An unknown base, which forces a full comparison.
+    /// Used when the stored catalog version is not known. The store then compares the update with
+    /// the whole stored catalog.
     pub const UNKNOWN: Self = Self(State::Unknown);
-    /// The base of an update for a publisher that had no stored catalog.
+    /// No catalog of the publisher was stored when the update was verified.
     pub(crate) const EMPTY: Self = Self(State::Empty);
 
-    /// Returns the base that identifies the catalog version with the given encoded `head`.
+    /// Creates a `Base` for the catalog version whose encoded head is `head`.
     pub(crate) fn from_head(head: &[u8]) -> Self {
         Self(State::Head(Digest::of(head)))
     }

@@ -43,7 +43,8 @@ impl<'store> WriteBatch<'store> {
 
     /// Stores a verified catalog, or returns the reason for rejecting it.
     ///
-    /// An outdated `base` only makes the call slower.
+    /// `base` is the version that `update` was verified against. If it is no longer current, the
+    /// call is slower but still correct.
     ///
     /// # Errors
     ///

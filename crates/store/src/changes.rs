@@ -31,7 +31,7 @@ pub struct ChangeRecord {
     /// Revision number of the new entry or withdrawal. `None` if the slug was removed or its
     /// content is unchanged.
     pub rev: Option<u64>,
-    /// Whether a live entry with this slug was stored before.
+    /// Whether the slug had a live entry before this change.
     pub replaces: bool,
     /// The reason for the withdrawal, if the entry is now withdrawn or blocked.
     pub withdrawn: Option<String>,

@@ -57,8 +57,8 @@ impl Store {
     ///
     /// The blocks last until that catalog is deleted.
     ///
-    /// If `erased` gives an erasure time, the data stays in the file until its quarantine ends.
-    /// Otherwise the store [needs a rewrite](Reader::needs_rewrite) immediately.
+    /// If `erased` is set, the data stays in the file for a quarantine period that starts at that
+    /// time. Otherwise the store [needs a rewrite](Reader::needs_rewrite) immediately.
     ///
     /// # Errors
     ///
@@ -165,8 +165,8 @@ impl Reader {
         Ok(table.get((publisher.as_bytes(), slug.as_str()))?.is_some())
     }
 
-    /// Returns the former identities whose entries were blocked by `Store::inherit_blocks`. Each
-    /// comes with the digest of its catalog head at the time of the block.
+    /// Returns the former identities for which `Store::inherit_blocks` has blocked entries. Each is
+    /// paired with the digest of its catalog head at that time.
     ///
     /// # Errors
     ///

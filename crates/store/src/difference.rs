@@ -11,14 +11,14 @@ use crate::StorageError;
 use crate::rows::{decode_leaf, leaf_range};
 use crate::tables::LEAVES;
 
-/// The changes to write for an update.
+/// The differences between an updated catalog and the stored version.
 #[derive(Default)]
 pub(crate) struct Difference<'a> {
     /// New or changed leaves, sorted by slug.
     pub(crate) put: Vec<&'a Leaf>,
     /// Slugs removed from the catalog.
     pub(crate) removed: Vec<Slug>,
-    /// Slugs whose live entry is replaced or removed.
+    /// Slugs that had a live entry, which the update replaces or removes.
     pub(crate) replaced: BTreeSet<Slug>,
     /// Slugs with a new revision number but unchanged content.
     pub(crate) renumbered: BTreeSet<Slug>,
@@ -39,9 +39,10 @@ impl<'a> Difference<'a> {
         }
     }
 
-    /// Computes the difference from the changes listed in `update`.
+    /// Computes the difference between the stored catalog and its new version, using the changes
+    /// listed in `update`.
     ///
-    /// The update must have been verified against the current catalog.
+    /// The update must have been verified against the stored catalog.
     pub(crate) fn from_update(
         transaction: &WriteTransaction,
         update: &'a VerifiedUpdate,
@@ -70,7 +71,7 @@ impl<'a> Difference<'a> {
         })
     }
 
-    /// Computes the difference by comparing all leaves with the stored ones.
+    /// Computes the difference by comparing every leaf in `update` with the stored catalog.
     pub(crate) fn by_comparison(
         transaction: &WriteTransaction,
         update: &'a VerifiedUpdate,
@@ -110,7 +111,8 @@ fn live_slugs(leaves: &[Leaf]) -> BTreeSet<Slug> {
     live.map(|leaf| leaf.slug().clone()).collect()
 }
 
-/// Returns the slugs that have the same content in `new` and `old`. `new` must be sorted by slug.
+/// Returns the slugs of the leaves that were only renumbered: their content is the same in `new`
+/// and `old`. `new` must be sorted by slug.
 fn renumbered(new: &[&Leaf], old: &[Leaf]) -> BTreeSet<Slug> {
     let is_unchanged = |old: &&Leaf| {
         let by_comparison = new.binary_search_by_key(&old.slug(), |leaf| leaf.slug());

@@ -105,12 +105,12 @@ pub(crate) fn retain(
     update_refcounts(transaction, leaves, received, &references(leaves, 1))
 }
 
-/// Removes the references that [`retain`] added.
+/// Decrements the reference counts of the entries in `leaves`, undoing [`retain`].
 pub(crate) fn release(transaction: &WriteTransaction, leaves: &[Leaf]) -> Result<(), StorageError> {
     update_refcounts(transaction, [], &BTreeMap::new(), &references(leaves, -1))
 }
 
-/// Returns the changes to the entries' reference counts. Each leaf adds `delta` to the count of its
+/// Returns how each entry's reference count changes: by `delta` for every leaf that points to the
 /// entry.
 fn references(leaves: &[Leaf], delta: i64) -> BTreeMap<Digest, i64> {
     let mut references = BTreeMap::new();

@@ -25,17 +25,18 @@ use crate::{
 const DAY: u64 = 24 * 60 * 60;
 /// How long an erased entry stays in quarantine before it is destroyed.
 pub const QUARANTINE_SECONDS: u64 = 30 * DAY;
-/// How much earlier a quarantine may end, so that file rewrites can be batched.
+/// How early a quarantine may end. This slack allows file rewrites to be batched.
 pub const QUARANTINE_SLACK_SECONDS: u64 = DAY / 4;
-/// Maximum number of pre-erasure catalog snapshots per publisher.
+/// Maximum number of catalog snapshots per publisher. A snapshot is taken before entries are
+/// erased.
 ///
-/// New snapshots never displace old ones, because an attacker could trigger them.
+/// Old snapshots are never evicted to make room, because an attacker could trigger new ones.
 pub const SNAPSHOTS_MAX: usize = 8;
 /// Earliest plausible Unix time (2020-01-01). An earlier time means that the system clock was not
 /// set.
 const TIME_MIN: u64 = 1_577_836_800;
 
-/// Moves the entries that an update erases into quarantine. Call this before storing the update.
+/// Quarantines the entries that a catalog update erases. Call this before storing the update.
 pub(crate) fn erase(
     transaction: &WriteTransaction,
     previous: &Signed<Head>,

@@ -13,8 +13,8 @@ pub const LOSER_RETENTION_SECONDS: u64 = 30 * 24 * 60 * 60;
 /// Maximum number of losing fork versions kept per publisher.
 pub const LOSERS_MAX: usize = 4;
 
-/// Deletes catalog versions that lost a fork once their retention period is over. Starts that
-/// period for new ones.
+/// Deletes catalog versions that lost a fork and have outlived their retention period. A version's
+/// period starts when this function first sees it.
 ///
 /// Returns the number of periods started and the number of versions deleted.
 pub(crate) fn expire(

@@ -20,8 +20,8 @@ const ITEM_BYTES_MAX: usize = 128;
 /// Lowest and highest possible publisher IDs.
 const BOUNDS: [[u8; 32]; 2] = [[0; 32], [0xff; 32]];
 
-/// The heads that we have seen of one publisher's catalog. Each is paired with the `(epoch, seq)`
-/// of our own catalog at that time.
+/// The heads of one publisher's catalog that we have seen. Each is paired with the `(epoch, seq)`
+/// that our own catalog had when we saw it.
 type ItemHistory = Vec<((u64, u64), FrontierItem)>;
 
 /// A version vector: the newest known catalog head of each publisher.
@@ -96,7 +96,7 @@ fn write_changes(
     Ok(())
 }
 
-/// Merges one head's changes into the base version vector.
+/// Moves the changes recorded for our head `(epoch, seq)` into the base version vector.
 fn merge_into_base(
     transaction: &WriteTransaction,
     (epoch, seq): (u64, u64),
@@ -121,7 +121,7 @@ fn merge_into_base(
     Ok(())
 }
 
-/// Reconstructs the version vector of one of this node's catalog heads.
+/// Reconstructs the version vector that was recorded for our catalog head at `(epoch, seq)`.
 fn frontier_at(
     base: &impl ReadableTable<Id, &'static [u8]>,
     changes: &impl ReadableTable<(u64, u64, Id), &'static [u8]>,
@@ -145,7 +145,8 @@ fn frontier_at(
 }
 
 impl Reader {
-    /// Returns the version vector of this node's catalog version `head`, if it is stored.
+    /// Returns the version vector that this node signed with its catalog head at position `head`,
+    /// if it is stored.
     ///
     /// # Errors
     ///

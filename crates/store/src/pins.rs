@@ -19,7 +19,7 @@ use crate::{StorageError, entries};
 /// One version of an entry: its publisher, slug and digest.
 pub type PinnedVersion = (PublisherId, Slug, Digest);
 
-/// Maximum number of pinned versions, equal to the maximum number of entries in a catalog.
+/// Maximum number of pinned entry versions. It equals a catalog's entry limit.
 pub const PINNED_MAX: usize = kreisnetz_catalog::ENTRIES_MAX;
 
 pub(crate) fn create_table(transaction: &WriteTransaction) -> Result<(), StorageError> {

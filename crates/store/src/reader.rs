@@ -67,8 +67,8 @@ impl Reader {
         })
     }
 
-    /// Returns a reader that hides blocked data that has not been deleted yet. Use this to read the
-    /// store of a stopped node.
+    /// Makes the reader hide data that is blocked but not yet deleted. Use this to read the store
+    /// of a stopped node.
     ///
     /// # Errors
     ///
@@ -395,8 +395,7 @@ impl Reader {
         }
     }
 
-    /// Returns the changes to a catalog like [`delta`](Self::delta), for an already verified
-    /// identity.
+    /// Like [`delta`](Self::delta), but takes an identity that has already been verified.
     ///
     /// If the stored head equals `known_head`, its signatures are not verified again.
     ///

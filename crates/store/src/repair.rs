@@ -32,8 +32,7 @@ pub enum RepairOutcome {
 pub struct HeadInspection {
     /// The conflict with a stored head, if any. The caller must store it.
     pub conflict: Option<Conflict>,
-    /// Whether the head belongs to a version of our own catalog that another machine signed and
-    /// that we have not merged yet.
+    /// Whether another machine signed this version of our catalog and we have not merged it yet.
     pub is_unmerged: bool,
 }
 
@@ -72,8 +71,8 @@ pub fn inspect_head(
 
 /// Verifies a peer's copy of this node's catalog and merges it with the stored one.
 ///
-/// Known versions and those signed with an older key are ignored. If a merge would exceed a limit,
-/// the newer version wins.
+/// Ignores a copy that this node has already signed or merged, or that is signed with an older key.
+/// If the merged catalog would exceed a limit, the newer of the two versions is kept instead.
 ///
 /// # Errors
 ///

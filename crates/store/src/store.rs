@@ -111,9 +111,9 @@ impl Store {
         })
     }
 
-    /// Sets the current time. The quarantine of entries erased after this call starts at `now`.
+    /// Sets the current time. Entries that are erased after this call are quarantined from `now`.
     ///
-    /// If no time is set, the quarantine starts at the next call to
+    /// If the time is never set, their quarantine starts at the next call to
     /// [`expire_erasures`](Self::expire_erasures).
     pub const fn set_time(&mut self, now: Timestamp) {
         self.now = now;
@@ -147,8 +147,8 @@ impl Store {
         self.put_with_base(update, Base::UNKNOWN)
     }
 
-    /// Like [`put`](Self::put), but skips the full comparison if `base` is still the stored catalog
-    /// version.
+    /// Like [`put`](Self::put), but faster if the update was verified against the catalog that is
+    /// still stored. `base` identifies that catalog version.
     ///
     /// # Errors
     ///
@@ -350,7 +350,7 @@ impl Store {
         Ok(transaction.commit()?)
     }
 
-    /// Switches to another database with the same rows and returns the old one.
+    /// Replaces the database and returns the old one. Both must contain the same rows.
     pub(crate) fn replace_database(&mut self, database: Database) -> Arc<Database> {
         let database = Arc::new(database);
         self.reader.replace_database(database.clone());

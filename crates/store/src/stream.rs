@@ -23,9 +23,9 @@ pub struct DeltaStream {
     scan: Scan,
     next: usize,
     omitted: BTreeSet<Slug>,
-    /// Erased entries from the quarantine, yielded last.
+    /// Erased entries that are still kept for recovery. The stream yields them last.
     pub(crate) quarantined: Vec<Vec<u8>>,
-    /// Keeps the file open if the store is rewritten meanwhile.
+    /// Keeps the database file open, even if the store is rewritten while the stream is in use.
     _database: DatabaseHandle,
 }
 
@@ -39,8 +39,7 @@ struct Scan {
     misses: u32,
 }
 
-/// Number of consecutive entries that the scan may fail to find before it restarts at a new
-/// position.
+/// Number of consecutive misses after which the scan restarts at a new position.
 const MISSES_MAX: u32 = 2;
 
 impl Scan {

@@ -126,10 +126,9 @@ pub(crate) fn set_since(
     catalog.write(transaction, table, key)
 }
 
-/// Marks the given entries as omitted in a publisher's superseded catalogs, and returns their
-/// leaves.
+/// Marks the entries in `slugs` as omitted from each of the publisher's superseded catalogs.
 ///
-/// The caller must decrement their reference counts.
+/// Returns the leaves of those entries. The caller must decrement the entries' reference counts.
 pub(crate) fn omit(
     transaction: &WriteTransaction,
     table: SupersededTable,
@@ -186,7 +185,8 @@ pub(crate) fn trim(
         .try_for_each(|(key, _)| remove(transaction, table, *key))
 }
 
-/// Returns the leaves of all entries that `table` protects from deletion.
+/// Returns the leaves of all catalog versions in `table`, except those of blocked or erased
+/// entries.
 pub(crate) fn retained(
     transaction: &ReadTransaction,
     table: SupersededTable,

@@ -36,7 +36,7 @@ pub(crate) const ENTRIES: TableDefinition<'_, u64, &[u8]> = TableDefinition::new
 /// Key of one version of an entry: publisher, slug, digest.
 pub(crate) type Version = (Id, &'static str, Id);
 
-/// The entry versions that are kept for this node's adoptions and evaluations.
+/// Pinned entry versions. They are kept because our adoptions or evaluations refer to them.
 pub(crate) const KEPT: TableDefinition<'_, Version, ()> = TableDefinition::new("kept_entries_1");
 
 /// The blocked entries, as (publisher, slug) pairs. A block is permanent unless it is also listed
@@ -44,8 +44,8 @@ pub(crate) const KEPT: TableDefinition<'_, Version, ()> = TableDefinition::new("
 pub(crate) const BLOCKED: TableDefinition<'_, (Id, &str), ()> =
     TableDefinition::new("blocked_entries_1");
 
-/// Entries that are blocked because a later identity of the same county erased them or had them
-/// blocked.
+/// Entries of a county's former identity that are blocked because they were erased or blocked in
+/// the catalog of a later identity.
 ///
 /// Maps (publisher, slug) to the digest of the catalog head at the time of the block.
 pub(crate) const INHERITED: TableDefinition<'_, (Id, &str), Id> =
@@ -56,8 +56,8 @@ pub(crate) const INHERITED: TableDefinition<'_, (Id, &str), Id> =
 /// A row with an empty slug refers to no entry. It only schedules a rewrite of the database file.
 pub(crate) const ERASURES: TableDefinition<'_, Version, u64> = TableDefinition::new("erasures_1");
 
-/// Maps an erased entry version to its bytes, kept temporarily for recovery. An entry is kept only
-/// if [`SNAPSHOTS`] or [`TRUSTED`] lists it.
+/// Temporarily holds the bytes of erased entry versions for recovery. Only entries listed in
+/// [`SNAPSHOTS`] or [`TRUSTED`] are kept.
 pub(crate) const QUARANTINE: TableDefinition<'_, Version, &[u8]> =
     TableDefinition::new("quarantine_1");
 
@@ -71,7 +71,7 @@ pub(crate) const FORMER: TableDefinition<'_, Id, u64> = TableDefinition::new("fo
 /// Maps each publisher to its signed identity document.
 pub(crate) const IDENTITIES: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("identities_1");
 
-/// Maps a name to opaque state about peers, such as reputation.
+/// Opaque data about peers, such as their reputation, keyed by name.
 pub(crate) const PEER_MEMORY: TableDefinition<'_, &str, &[u8]> =
     TableDefinition::new("peer_memory_1");
 
@@ -79,7 +79,8 @@ pub(crate) const PEER_MEMORY: TableDefinition<'_, &str, &[u8]> =
 /// concerns the publisher's current signing key.
 pub(crate) const CONFLICTS: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("conflicts_1");
 
-/// Maps (publisher, head digest) to a catalog version that lost a fork.
+/// Catalog versions that were replaced by a conflicting version, keyed by publisher and head
+/// digest.
 pub(crate) const LOSERS: TableDefinition<'_, (Id, Id), SupersededRow<'_>> =
     TableDefinition::new("losers_1");
 
@@ -92,11 +93,11 @@ pub(crate) type SupersededRow<'a> = (Option<u64>, &'a [u8], Vec<&'a [u8]>, Vec<&
 /// or merged the head.
 pub(crate) const OWN_HEADS: TableDefinition<'_, Id, bool> = TableDefinition::new("own_heads_1");
 
-/// A copy of this node's catalog without the changes that another machine signed, kept for
-/// recovery.
+/// The trusted copy of this node's catalog, kept for recovery. It omits the changes that another
+/// machine signed.
 ///
-/// Maps each slug to its encoded leaf and whether the entry is retained. Empty unless the key
-/// misuse alarm is active.
+/// Maps each slug to its encoded leaf and a flag that is set if the entry is retained. Empty unless
+/// the key misuse alarm is active.
 pub(crate) const TRUSTED: TableDefinition<'_, &str, (&[u8], bool)> =
     TableDefinition::new("trusted_1");
 
@@ -144,14 +145,14 @@ pub(crate) const WITNESSES: TableDefinition<'_, (Id, Id), &[u8]> =
 pub(crate) const META_FORMAT: &str = "format";
 /// Metadata key for the CBOR-encoded alarm, if one is active.
 pub(crate) const META_ALARM: &str = "alarm";
-/// Metadata key that is present while the file needs a rewrite.
+/// Metadata key that is set while the database file must be rewritten to purge deleted data.
 pub(crate) const META_REWRITE: &str = "rewrite";
 /// Metadata key for the 32-byte network ID.
 pub(crate) const META_NETWORK: &str = "network";
 /// Metadata key for the 32-byte ID of this node's publisher.
 pub(crate) const META_OWN: &str = "own";
-/// Metadata key for the sum of the reference counts in [`ENTRY_PLACES`], a `u64`. If the key is
-/// missing, it is written the next time the sum changes.
+/// Metadata key for the sum of the reference counts in [`ENTRY_PLACES`], a `u64`. The key may be
+/// absent until the sum next changes.
 pub(crate) const META_REFERENCES: &str = "references";
 /// Metadata key for the sequence number of the last change, a `u64` that starts at 0.
 pub(crate) const META_SEQUENCE: &str = "sequence";
@@ -162,7 +163,7 @@ pub const FORMAT: u64 = 1;
 /// Maximum number of heads retained per remote publisher.
 pub const HISTORY_HEADS_MAX: usize = 64;
 
-/// Number of this node's recent version vectors that are kept.
+/// Maximum number of its own version vectors that this node keeps. Older ones are dropped.
 pub const OWN_FRONTIERS_MAX: u64 = 64;
 
 /// Maximum number of witness statements stored per publisher. It exceeds the number of counties in

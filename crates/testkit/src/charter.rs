@@ -14,7 +14,7 @@ pub fn trustee(identity: &Arc<Identity>) -> Trustee {
     }
 }
 
-/// Returns the first charter of a network. `trustees` is the number of founders that are trustees.
+/// Returns the first charter of a network. The first `trustees` founders become its trustees.
 #[must_use]
 pub fn charter(name: &str, founders: &[Arc<Identity>], trustees: usize) -> Chain {
     let (trustees, others) = founders.split_at(trustees);
@@ -27,7 +27,7 @@ pub fn charter(name: &str, founders: &[Arc<Identity>], trustees: usize) -> Chain
     Chain::found(founders[0].network(), terms).expect("valid charter")
 }
 
-/// Founds a new, unsigned charter. Its terms are those of `chain`, modified by `edit`.
+/// Creates an unsigned charter with no history. It has the terms of `chain`, modified by `edit`.
 #[must_use]
 pub fn refounded(chain: &Chain, edit: impl FnOnce(&mut Terms)) -> Chain {
     let mut terms = chain.terms().clone();

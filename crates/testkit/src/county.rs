@@ -115,7 +115,7 @@ impl County {
         self.signer.publisher()
     }
 
-    /// Returns the update that led to the latest head.
+    /// Returns the most recent catalog update.
     #[must_use]
     pub fn update(&self) -> &VerifiedUpdate {
         self.update.as_ref().expect("published catalog")

@@ -50,7 +50,7 @@ pub trait Desk {
     fn list(&self) -> Result<Vec<Summary>, Failure>;
     /// Returns the latest 200 log records, newest first. Only approvers may call this.
     fn log(&self) -> Result<Vec<LogRecord>, Failure>;
-    /// Returns the words of the county's saved searches.
+    /// Returns the query text of each of the county's saved searches.
     fn searches(&self) -> Result<Vec<String>, Failure>;
     /// Adds or removes a saved search. Needs no approval, since nothing is published.
     fn set_search(&self, words: &str, is_saved: bool) -> Result<(), Failure>;
@@ -77,11 +77,11 @@ pub enum Action {
     New { kind: String },
     /// Changes one of our entries, or releases a new version of it.
     Change { slug: String },
-    /// Creates or changes our adoption of the entry `reference`.
+    /// Creates or changes our adoption of the entry named by `reference`.
     ///
-    /// The form has the adoption's fields, plus the checkboxes `update` (we use the current
-    /// version) and `despite_recall`. The node fills in `about`, `confirmed_on` and a missing date
-    /// of the current stage.
+    /// The form contains the adoption's fields and the checkboxes `update` and `despite_recall`.
+    /// `update` means that we use the current version. The node fills in `about` and
+    /// `confirmed_on`, and the date of the current stage if it is missing.
     Use { reference: String },
     /// Confirms that one of our entries is still correct.
     Confirm { slug: String },
@@ -144,7 +144,7 @@ pub struct Proposal {
     /// A fingerprint of the proposal's content, used to detect concurrent edits. The form posts it
     /// back as [`Edit::seen`].
     pub seen: String,
-    /// The uploaded and the already published files.
+    /// The proposal's files, both newly uploaded and already published.
     pub files: Vec<ProposalFile>,
     /// The fields that two people changed in different ways. A conflict counts as resolved once a
     /// user has seen it in the form and saved.
@@ -170,9 +170,10 @@ pub struct Conflict {
 #[derive(Clone, Debug)]
 pub struct Edit {
     pub id: String,
-    /// The action to use if the proposal is new.
+    /// The action for the proposal, used only if this edit creates the proposal.
     pub action: Action,
-    /// [`Proposal::seen`] at the time the form was rendered.
+    /// The proposal's fingerprint ([`Proposal::seen`]) when the form was rendered. Used to detect
+    /// concurrent edits.
     pub seen: String,
     /// The top-level fields that the form contains. Other fields keep their values.
     pub fields: BTreeSet<String>,
@@ -193,8 +194,8 @@ pub struct Submission {
 pub struct Upload {
     /// Name of the form's `<input type="file">` element.
     pub input: String,
-    /// Sanitised file name, without a directory part. The upload replaces any published file of the
-    /// same name, or the same user's earlier upload.
+    /// Sanitised file name, without a directory part. If a published file or an earlier upload by
+    /// the same user has this name, it is replaced.
     pub name: String,
     /// The file's original name, if it was renamed to avoid a name collision.
     pub renamed_from: Option<String>,
@@ -273,7 +274,7 @@ pub struct LogRecord {
     /// References of the changed entries. Only set if the event is an approval.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub entries: Vec<String>,
-    /// The approved [`Preview::digest`].
+    /// The [`Preview::digest`] of the proposal that was approved.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub digest: Option<String>,
 }
@@ -281,7 +282,7 @@ pub struct LogRecord {
 /// Why the node rejected a request below `/edit/`.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Rejection {
-    /// The web server did not identify exactly one user.
+    /// The web server passed no user name, an invalid one, or more than one.
     Login,
     /// The user is neither an editor nor an approver.
     Role,

@@ -26,7 +26,7 @@ pub struct Gallery {
 #[derive(Clone, Debug, serde::Deserialize, serde::Serialize)]
 pub struct Picture {
     pub name: String,
-    /// Path of the original file or folder, as declared in the entry.
+    /// Path of the file or folder that the picture comes from, as declared in the entry.
     pub declared_path: String,
     pub width: u32,
     pub height: u32,

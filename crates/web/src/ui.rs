@@ -77,13 +77,13 @@ impl<'a> Ui<'a> {
         })
     }
 
-    /// Returns a message without arguments.
+    /// Returns the localised message `key`, which must take no arguments.
     pub(crate) fn say(&self, key: &str) -> String {
         self.text(key, &Args::default())
     }
 
-    /// Returns the localised message `key`. A node without a county uses the message `neutral`
-    /// instead.
+    /// Returns the localised message for `key`, or for the fallback key `neutral` if this node has
+    /// no county.
     pub(crate) fn say_ours(&self, key: &str, neutral: &str) -> String {
         self.say(if self.has_county() { key } else { neutral })
     }
@@ -234,8 +234,8 @@ impl<'a> Ui<'a> {
             .map(|_| Link::new(self.say("web-need-join"), href))
     }
 
-    /// Builds the file name of a download, without extension, from the translation of `key` and
-    /// `subject`.
+    /// Builds a file name for a download, without extension. It consists of the translated `key`,
+    /// followed by `subject`.
     pub(crate) fn file_name(&self, key: &str, subject: &str) -> String {
         const CHARS_MAX: usize = 80;
         let mut name = slugify(&format!("{} {subject}", self.say(key)));
@@ -243,7 +243,8 @@ impl<'a> Ui<'a> {
         name.trim_end_matches('-').to_owned()
     }
 
-    /// Like [`Self::file_name`], with the titles of the entries in the URL as the subject.
+    /// Like [`Self::file_name`], but names the file after the titles of the entries that the URL
+    /// refers to.
     pub(crate) fn file_name_by_titles(&self, key: &str) -> String {
         let links = self.all("ref").into_iter();
         let titles = links.filter_map(|reference| Some(self.entry_link(&reference)?.text));

@@ -112,7 +112,8 @@ fn portable_path(path: &str) -> String {
     parts.collect::<Vec<_>>().join("/")
 }
 
-/// Returns the keys of all folders in the archive, so that file names do not collide with them.
+/// Returns a case-insensitive key for each folder in `paths`. The keys are used to detect
+/// collisions with file names.
 fn folders<'a>(paths: impl Iterator<Item = &'a str>) -> BTreeSet<Digest> {
     let mut folders = BTreeSet::new();
     for path in paths.map(portable_path) {

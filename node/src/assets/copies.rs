@@ -45,11 +45,11 @@ const ROUND_PAUSE_MIN: Duration = Duration::from_secs(3);
 const ROUND_PAUSE_MAX: Duration = Duration::from_secs(60);
 /// Maximum number of nodes audited concurrently.
 const CONCURRENT_MAX: usize = 8;
-/// Maximum number of an asset's adopters audited per round.
+/// Maximum number of adopters to audit per asset and round.
 const ADOPTERS_MAX: usize = 8;
 /// Timeout for auditing one peer or fetching one manifest.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(30);
-/// Age in seconds after which an asset that this node is not responsible for is audited again.
+/// Minimum interval in seconds between audits of an asset that this node is not responsible for.
 const UNWATCHED_RENEW_SECONDS: u64 = 21 * RENEW_SECONDS;
 
 /// The assets to audit in one round. The two vectors are parallel.
@@ -67,7 +67,7 @@ struct Auditor {
     /// The publishers with unsaved audit results.
     unsaved: BTreeSet<PublisherId>,
     schedule: Schedule,
-    /// Whether the last round replaced a replica holder.
+    /// Whether the last round changed which members are excluded from keeping a replica.
     has_substitutes: bool,
     unwatched_timer: UnwatchedTimer,
 }

@@ -75,8 +75,8 @@ impl Assets {
         }
     }
 
-    /// Returns whether the manifest's entry has been erased. If so, marks the manifest as erased in
-    /// the store, because a new entry may later reuse the slug.
+    /// Returns whether the asset's entry has been erased. If so, records that in the store, because
+    /// a new entry with the same slug would hide the erasure.
     fn record_erasure(&self, digest: &Digest, record: &RetainedAsset) -> bool {
         if record.is_erased {
             return true;
@@ -90,11 +90,11 @@ impl Assets {
         is_erased
     }
 
-    /// Deletes the manifests in `kept` that are no longer needed, or schedules their deletion.
-    /// Returns whether garbage collection should run. This call blocks.
+    /// Deletes unneeded manifests, either now or after a grace period. Returns whether garbage
+    /// collection should run. This call blocks.
     ///
-    /// `referenced` yields the assets that are published or that this county uses. `needed` lists
-    /// the manifests to keep even if no entry references them.
+    /// A manifest in `kept` is needed if it is listed in `needed` or belongs to an asset in
+    /// `referenced`. Those are the assets that are published or that this county uses.
     pub(super) fn reconcile<'a>(
         &self,
         kept: &BTreeMap<Digest, RetainedAsset>,
@@ -143,8 +143,8 @@ impl Assets {
 
     /// Deletes the manifest of a blocked entry.
     ///
-    /// Also deletes the same publisher's outdated manifests that share a file with it. They may
-    /// contain the blocked content.
+    /// The publisher's outdated manifests may contain the blocked content too. They are also
+    /// deleted if they share a file with this one.
     fn discard_blocked(&self, digest: &Digest, kept: &RetainedAsset) -> Result<bool, WriteError> {
         let files_of = |digest: &Digest| -> Result<BTreeSet<Blob>, WriteError> {
             let manifest = self.store.manifest(digest)?;

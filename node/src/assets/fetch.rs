@@ -508,7 +508,7 @@ impl<'a> Transfer<'a> {
         }
     }
 
-    /// Syncs the completed files in the background.
+    /// Syncs the completed files to disk in the background.
     fn sync_completed(&mut self) {
         let (store, complete) = (
             Arc::clone(&self.assets.store),

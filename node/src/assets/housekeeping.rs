@@ -43,7 +43,7 @@ const ROUND_INTERVAL_MIN: Duration = Duration::from_secs(3);
 const ROUND_INTERVAL_MAX: Duration = Duration::from_secs(120);
 /// Maximum number of failed downloads retried in an idle round.
 const IDLE_RETRIES_MAX: usize = 12;
-/// Maximum backoff for retrying failed downloads, in idle rounds.
+/// Maximum number of idle rounds between two retries of failed downloads.
 const IDLE_BACKOFF_MAX: u64 = 8;
 /// Maximum number of rounds between two garbage collections.
 const GC_EVERY_ROUNDS: u64 = 30;
@@ -53,8 +53,9 @@ const PUBLISHER_TIMEOUT: Duration = Duration::from_secs(120);
 /// Cache of each member's assets, with the catalog version that they were read from.
 pub(super) type AssetCache = BTreeMap<PublisherId, (Rank, Vec<AssetFiles>)>;
 
-/// The members that have dialled this node, each with its catalog version. Their files are fetched
-/// first, because they may not accept inbound connections.
+/// The members with an inbound connection to this node, and their catalog versions.
+///
+/// Their files are fetched first, because we may be unable to dial these members later.
 type Callers = BTreeMap<PublisherId, Option<Rank>>;
 
 /// State kept across housekeeping rounds.
@@ -340,9 +341,10 @@ impl Assets {
         missing
     }
 
-    /// Returns the manifest digests in our catalog, ignoring changes that another machine signed
-    /// with our key. Returns `None` if there are no such changes, or the operator has acknowledged
-    /// them.
+    /// Returns the manifest digests in the trusted copy of our catalog. That copy omits the changes
+    /// that another machine signed with our key.
+    ///
+    /// Returns `None` if there are no such changes, or if the operator has acknowledged them.
     fn trusted_manifests(&self) -> Result<Option<BTreeSet<Digest>>, Failure> {
         let reader = &self.store_view.reader;
         let Some(leaves) = reader.trusted_leaves().map_err(read_failure)? else {
@@ -356,9 +358,9 @@ impl Assets {
         Ok(Some(manifests.collect()))
     }
 
-    /// Records, for each manifest that we use, the epoch of its publisher's signing key. Blocking.
+    /// Records the publisher's key epoch for each manifest that we use. Blocking.
     ///
-    /// If a key turns out to be stolen, these records show which files are suspect.
+    /// If a signing key turns out to be stolen, these records show which files are suspect.
     fn record_sightings(
         &self,
         known: &AssetCache,
@@ -448,8 +450,8 @@ impl Assets {
         Some(assets.collect())
     }
 
-    /// Returns the assets that we have adopted, each with whether our adoption publicly names the
-    /// version.
+    /// Returns the assets that we have adopted. The `bool` is `true` if we have published which
+    /// version we use.
     fn adopted_assets(&self) -> Vec<(AssetFiles, bool)> {
         let (derived, own) = (self.store_view.derived(), self.store_view.membership().own);
         let live = derived

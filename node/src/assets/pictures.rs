@@ -33,11 +33,11 @@ use crate::pictures::{Role, convert};
 const SCREENSHOTS_MAX: usize = 6;
 /// Maximum number of unusable picture files that are listed for one entry.
 const SKIPPED_MAX: usize = 3;
-/// Approximate disk quota for the pictures of each other publisher.
+/// Approximate disk quota for pictures, per remote publisher.
 const PUBLISHER_BYTES_MAX: u64 = 32 << 20;
 const TOTAL_BYTES_MAX: u64 = 1 << 30;
-/// Minimum number of bytes charged to the quotas for an entry's pictures. This bounds the number of
-/// entries and download attempts.
+/// An entry's pictures count as at least this many bytes against the quotas. The quotas therefore
+/// also limit the number of entries and download attempts.
 const CHARGE_BYTES_MIN: u64 = 64 << 10;
 /// Maximum average download rate for one publisher's pictures.
 ///
@@ -89,7 +89,7 @@ struct State {
 
 /// The download state for the pictures of one member.
 struct Queue {
-    /// The catalog and charter versions at the last scan.
+    /// The catalog and charter versions from which `sources` was read.
     read_at: Option<(Rank, Digest)>,
     sources: Vec<PictureSource>,
     /// Time of the next attempt. `None` while a worker is busy with this member.
@@ -98,11 +98,10 @@ struct Queue {
     failures: u32,
     /// The error of the last attempt to write pictures to disk.
     write_error: Option<Failure>,
-    /// Round-robin index into the missing entries. It advances after a failure, so that one entry
-    /// cannot block the others.
+    /// Selects which of the entries with missing pictures to try next. Advances after a failure, so
+    /// that one entry cannot block the others.
     turn: usize,
-    /// Rate limiter state: the time at which all past downloads would have finished at the
-    /// permitted rate.
+    /// The time until which past downloads have used up the rate limit.
     paid_until: Instant,
 }
 
@@ -284,7 +283,8 @@ impl State {
         });
     }
 
-    /// Returns the next entry whose pictures are due for download, or else the time to try again.
+    /// Returns the next entry whose pictures should be downloaded. If none is due, `Err` holds the
+    /// time to try again.
     fn take_next(&mut self, own: PublisherId, is_own: bool) -> Result<PictureSource, Instant> {
         let now = Instant::now();
         let idle = now + RETRY_MAX;

@@ -56,8 +56,8 @@ impl FileServer {
         }
     }
 
-    /// Returns the sender used to update the set of files that must not be served. No file is
-    /// served until the first set has been sent.
+    /// Returns a sender for updating the set of withheld files, which are not served. Until the
+    /// first update, all files are withheld.
     pub(crate) fn withheld(&self) -> withheld::WithheldSender {
         self.withheld.clone()
     }
@@ -114,7 +114,7 @@ struct Slots {
     for_guests: Arc<Semaphore>,
 }
 
-/// The permits for one response. The second is only needed for non-members.
+/// The permits held while sending one response. Responses to non-members need a second permit.
 type Slot = (OwnedSemaphorePermit, Option<OwnedSemaphorePermit>);
 
 impl Slots {

@@ -7,7 +7,7 @@ use kreisnetz_identity::{Digest, PublisherId};
 
 use kreisnetz_replica::files::AssetFiles;
 
-/// Maximum number of assets in the cache of replica holders.
+/// Maximum number of assets whose preferred replica holders are cached.
 const CACHED_MAX: usize = 1 << 18;
 
 #[derive(Debug, Default)]
@@ -44,7 +44,7 @@ impl Stewardship {
         members.cloned().unwrap_or_default()
     }
 
-    /// Excludes members from keeping a replica of `asset`. Returns whether the excluded set
+    /// Sets the members that must not be assigned a replica of `asset`. Returns whether the set
     /// changed.
     pub(super) fn set_excluded(
         &mut self,

@@ -19,8 +19,8 @@ pub(crate) struct Withheld {
 }
 
 impl Withheld {
-    /// Withholds `manifests` and their files. Files that also belong to another retained manifest
-    /// are still served.
+    /// Creates a set of `manifests` and their files that must not be served. Files shared with any
+    /// other retained manifest are exempt.
     pub(super) fn new(store: &BlobStore, manifests: BTreeSet<Digest>) -> Self {
         let files_of = |digest: &Digest| -> Vec<Blob> {
             let manifest = store.manifest(digest).ok().flatten();

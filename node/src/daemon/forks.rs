@@ -34,7 +34,7 @@ pub(super) async fn offer_losers(store_view: StoreView, net: NetworkHandle) {
     }
 }
 
-/// Saves our entries that were overwritten in a merge as drafts. Never returns.
+/// Creates a draft from each of our entries that a merge overwrites. Runs forever.
 pub(super) async fn save_lost_entries(home: Home, store_view: StoreView, storage: StorageHandle) {
     let mut changes = store_view.fork_changes();
     loop {

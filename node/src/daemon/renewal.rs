@@ -14,15 +14,16 @@ const CHECK_INTERVAL: Duration = Duration::from_secs(60);
 
 /// Tracks how long ago our catalog was last signed.
 ///
-/// A version that appears after startup is aged from when it was first seen, not from its
-/// timestamp. Otherwise two copies of a node with different clocks could keep re-signing each
+/// For a version that appears after startup, the age counts from when it was first seen, not from
+/// its timestamp. Otherwise two copies of a node with different clocks could keep re-signing each
 /// other's version.
 #[derive(Debug, Default)]
 struct HeadAge(Option<(Rank, Timestamp)>);
 
 impl HeadAge {
-    /// Returns the age of the current head in seconds. If its timestamp is in the future, returns
-    /// the absolute difference.
+    /// Returns the age of the current head in seconds. The first head observed is dated by
+    /// `issued`, and later heads by when they were first observed. A date in the future yields the
+    /// absolute difference.
     fn observe(&mut self, rank: Rank, issued: Timestamp, now: Timestamp) -> u64 {
         let since = match self.0 {
             None => issued,

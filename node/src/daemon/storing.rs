@@ -246,7 +246,8 @@ impl CatalogServer {
         }
     }
 
-    /// Returns our earliest signed confirmation of having seen the publisher's latest catalog.
+    /// Returns our earliest witness statement for the publisher's latest catalog. If there is none,
+    /// returns our newest statement for any version of that catalog.
     fn earliest_witness(
         &self,
         publisher: &PublisherId,

@@ -25,7 +25,7 @@ const PROBES_PER_ROUTE_MAX: usize = 4;
 /// Timeout for requests that should complete immediately.
 const SHORT_TIMEOUT: Duration = Duration::from_secs(12);
 
-/// Timeout for a 25 s long poll or an upload over a slow link.
+/// Timeout for slow requests: a long poll (25 s) or an upload over a slow link.
 const LONG_TIMEOUT: Duration = Duration::from_secs(33);
 
 /// A way of connecting from the local network to another node.

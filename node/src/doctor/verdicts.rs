@@ -20,7 +20,6 @@ const LISTED_MAX: usize = 3;
 /// Clock skew tolerated without a warning.
 const SKEW_TOLERANCE_SECONDS: u64 = 60;
 
-/// Collects the checks.
 struct CheckBuilder {
     language: Language,
     /// Whether the node has not been set up yet.

@@ -52,12 +52,12 @@ pub(super) struct Section {
     pub(super) origin: Option<Origin>,
 }
 
-/// The source of the text that a section quotes.
+/// Where the text quoted in a mail section comes from.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 pub(super) enum Origin {
     /// The id of an inbox item.
     Inbox(String),
-    /// The reference of an entry.
+    /// A reference to an entry.
     Entry(String),
 }
 
@@ -76,8 +76,8 @@ impl Outbox {
 
     /// Queues a message. Returns `false` if the outbox is full.
     ///
-    /// A partly delivered message may be dropped to make room. This keeps one broken mailbox from
-    /// blocking all mail.
+    /// To make room, it may drop a message that has reached only some of its recipients. This keeps
+    /// one broken mailbox from blocking all mail.
     pub(super) fn push(&mut self, message: Message) -> bool {
         let is_rival = |other: &Message| other.audience == message.audience;
         if self.0.iter().filter(|it| is_rival(it)).count() >= MESSAGES_MAX {

@@ -30,7 +30,7 @@ use super::compose;
 use super::outbox::{Audience, Message};
 
 const PASSWORD_BYTES_MAX: u64 = 4 * 1024;
-/// Port on which TLS starts before SMTP (RFC 8314).
+/// The SMTP port that uses implicit TLS instead of STARTTLS (RFC 8314).
 const IMPLICIT_TLS_PORT: u16 = 465;
 const QUIT_TIMEOUT: Duration = Duration::from_secs(2);
 const EXIT_POLL_INTERVAL: Duration = Duration::from_millis(20);

@@ -16,19 +16,19 @@ const HOUR: u64 = 60 * 60;
 const DAY: u64 = 24 * HOUR;
 /// Time of day for the summary mail, in seconds after midnight UTC.
 const DIGEST_TIME: u64 = 5 * HOUR;
-/// Number of urgent messages about one county that may be sent per day before throttling starts.
+/// Number of urgent messages about a county that are sent each day without throttling.
 pub(super) const ALERT_BURST: usize = 5;
 /// Minimum number of seconds between urgent messages about a county, once it has used up
 /// `ALERT_BURST`.
 const ALERT_INTERVAL: u64 = 6 * HOUR;
 /// Maximum number of inbox items in one message.
 const ITEMS_MAX: usize = 60;
-/// Maximum number of inbox items per county in a digest.
+/// Maximum number of inbox items per county in the summary mail.
 const ITEMS_PER_VOICE: usize = 10;
 /// Maximum number of hits per saved search in the summary mail.
 const HITS_MAX: usize = 10;
 const HITS_PER_VOICE: usize = 3;
-/// Number of seconds for which a health check's result must stay the same to count as stable.
+/// Time in seconds after which an unchanged health check result counts as stable.
 const SETTLE_TIME: u64 = 15 * 60;
 /// Health checks that may fail briefly in normal operation.
 const TRANSIENT: [CheckId; 7] = [
@@ -51,7 +51,7 @@ const COVERED: [CheckId; 4] = [
 /// The result of a saved search.
 pub(super) struct Hits {
     pub(super) entries: Vec<Entry>,
-    /// Update time of the oldest listed hit, if the list was truncated.
+    /// The earliest modification time among the hits. `None` unless the list of hits was truncated.
     pub(super) horizon: Option<Moment>,
 }
 
@@ -149,8 +149,8 @@ impl Schedule {
         }
     }
 
-    /// Queues alerts for new urgent inbox items, one message per county. The very first call only
-    /// alerts about recalls.
+    /// Queues alerts for new urgent inbox items, one message per county. The very first call skips
+    /// everything but recalls.
     pub(super) fn alert(&mut self, composer: &Composer, items: &[InboxItem]) {
         let now = composer.now;
         if self.last_digest.is_none() {
@@ -237,7 +237,7 @@ impl Schedule {
         self.searches.contains_key(words)
     }
 
-    /// Marks the current hits of newly saved searches as already known.
+    /// Starts tracking newly saved searches. Their current hits will not be reported as new.
     pub(super) fn start_searches(&mut self, searches: &BTreeMap<String, Hits>) {
         for (words, hits) in searches {
             (self.searches.entry(words.clone())).or_insert_with(|| hits.into());
@@ -270,7 +270,8 @@ fn ids<'a>(items: impl Iterator<Item = &'a InboxItem>) -> BTreeSet<String> {
     items.map(|item| item.id.clone()).collect()
 }
 
-/// Selects up to `total` items, at most `per_voice` per county. Also returns the number omitted.
+/// Selects up to `total` items, with at most `per_voice` from any one county. Also returns how many
+/// items were left out.
 fn fair_share<'a, T: 'a>(
     items: impl Iterator<Item = &'a T>,
     voice: impl Fn(&'a T) -> &'a str,

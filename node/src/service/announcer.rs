@@ -22,8 +22,8 @@ use kreisnetz_replica::storage::{PublishedHead, StoreView};
 const HEADS_MAX: usize = 64;
 /// Delay before the first check of which peers have received an update.
 const CHECK_DELAY_MIN: Duration = Duration::from_secs(5);
-/// Maximum delay between two checks of which peers have received an update. The delay doubles after
-/// each check, and checking stops once it would exceed this limit.
+/// Maximum delay before checking again which peers have received an update. The delay doubles each
+/// time, and the checks stop once it exceeds this limit.
 const CHECK_DELAY_MAX: Duration = Duration::from_secs(80);
 /// Interval for polling peers while a caller waits for an update to spread.
 const RECONCILE_INTERVAL: Duration = Duration::from_secs(1);

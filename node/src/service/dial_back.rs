@@ -24,8 +24,9 @@ const PEER_SIDE_FAILURES: [DialFailure; 8] = [
     DialFailure::Unreachable,
 ];
 
-/// Asks a few peers to dial this node, and returns the result for each address. An address counts
-/// as untested if all failures were on the peers' side.
+/// Asks a few peers to dial this node, and returns the result for each address.
+///
+/// An address is reported as untested if every attempt failed because of a problem at the peer.
 pub(super) async fn test_reachability(net: &NetworkHandle) -> Result<ReachData, NetworkStopped> {
     let mut peers = net.peers().await?;
     peers.retain(|peer| matches!(peer.link, Link::Connected { .. }));

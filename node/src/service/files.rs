@@ -63,7 +63,7 @@ impl Node {
         self.assets.open_archive(asset).await
     }
 
-    /// Looks up the asset `reference`. `entry` optionally selects a revision by digest.
+    /// Looks up an asset by `reference`. If given, `entry` is the digest of the revision to use.
     async fn asset(&self, reference: String, entry: Option<String>) -> Result<NamedAsset, Failure> {
         let digest = entry
             .map(|digest| {

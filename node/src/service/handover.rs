@@ -21,8 +21,8 @@ use crate::assets::Uploads;
 const COMPARE_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long to wait for further peers after the first confirmation.
 const COMPARE_GRACE: Duration = Duration::from_millis(300);
-/// Minimum interval between the handshakes that prompt peers to download our catalog. Peers accept
-/// ten per minute.
+/// Minimum interval between the handshakes that we send to make peers download our catalog. A peer
+/// accepts at most ten handshakes per minute.
 const GREET_INTERVAL: Duration = Duration::from_secs(15);
 
 /// The progress of copying our catalog and its files to other members.
@@ -69,7 +69,8 @@ impl Handler for HandoverRequest {
 }
 
 impl Node {
-    /// Publishes changed addresses, and re-signs the catalog if it is a week old.
+    /// Publishes this node's addresses if they have changed, and re-signs the catalog if it is at
+    /// least a week old.
     async fn sign_automatic_heads(&self) -> Result<(), Failure> {
         self.update_node_entry().await?;
         if let Some(head) = self.own_head()
@@ -80,7 +81,7 @@ impl Node {
         Ok(())
     }
 
-    /// Prompts the peers to download our latest catalog, unless one already has it.
+    /// Prompts peers to download our latest catalog, unless one of them already has it.
     async fn offer_head(&self, handover: &mut Handover) -> Result<(), NetworkStopped> {
         // Until the engine has the new head, a confirmation would refer to the previous one.
         let own = self.store_view.membership().own;

@@ -81,7 +81,8 @@ impl Node {
         .await
     }
 
-    /// Opens a stored file that the public page offers.
+    /// Opens one of an asset's files, for download from the public page. The file must already be
+    /// stored on this node.
     pub(crate) async fn public_file(
         &self,
         views: &Arc<PublicViews>,

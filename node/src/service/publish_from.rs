@@ -23,7 +23,8 @@ use kreisnetz_replica::storage::StoreView;
 const RETRY_TIMEOUT: Duration = Duration::from_secs(20);
 const RETRY_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Downloads the files and writes the drafts for `publish --from`. Returns failures as warnings.
+/// Finishes `publish --from` by downloading the entries' files and writing their drafts. Failures
+/// are returned as warnings.
 pub(super) async fn complete(
     entries: Vec<Entry>,
     assets: &Assets,

@@ -10,7 +10,7 @@ use tokio::sync::watch;
 use super::{Handler, Node, publish_from};
 
 impl Handler for PublishRequest {
-    /// Maximum size of the request body. Fits the drafts of a full catalog.
+    /// Maximum size of the request body. Large enough for the drafts of a full catalog.
     const BODY_BYTES_MAX: usize = 2 * CATALOG_BYTES_MAX as usize;
 
     async fn handle(self, node: &Node) -> ApiResult<PublishData> {

@@ -36,8 +36,8 @@ const PATIENCE_MAX: Duration = Duration::from_secs(1);
 const STALL_TIMEOUT: Duration = Duration::from_secs(30);
 /// Maximum duration, so that peers cannot prolong a sync forever.
 const TOTAL_TIMEOUT: Duration = Duration::from_mins(30);
-/// Minimum number of peers that must report nothing new before a sync can complete despite a failed
-/// download.
+/// If a download has failed, a sync completes only once at least this many peers report nothing
+/// new.
 const QUORUM: usize = 2;
 /// Interval between syncs on a long-running read-only node.
 const READER_INTERVAL: Duration = Duration::from_mins(15);
@@ -53,7 +53,7 @@ pub(super) struct SyncState {
 struct Progress {
     /// The version of each stored catalog before the sync started.
     baseline: BTreeMap<PublisherId, Rank>,
-    /// Whether `baseline` was recorded at startup, in which case the next sync must not reset it.
+    /// Whether `baseline` was recorded at startup. If so, the next sync must not reset it.
     has_preset_baseline: bool,
     is_embedded: bool,
     peers: usize,
@@ -86,7 +86,7 @@ struct Tally {
     delivering: usize,
     /// Number of peers that failed to deliver what they offered.
     failed: usize,
-    /// Number of distinct catalogs on offer.
+    /// Number of distinct catalogs that peers offer and that this node still has to fetch.
     missing: usize,
 }
 
@@ -112,8 +112,8 @@ impl Tally {
 
     /// Whether the sync is complete.
     ///
-    /// A peer may offer a catalog that does not exist. Failed downloads are therefore ignored if
-    /// most peers have nothing new.
+    /// Failed downloads are ignored if most peers have nothing new, because a peer may offer a
+    /// catalog that does not exist.
     fn is_complete(&self) -> bool {
         let needed = match self.failed {
             0 => 1,

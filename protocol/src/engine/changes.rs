@@ -74,7 +74,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Announces this node's new catalog head, together with `change` if that is small.
+    /// Announces this node's new catalog head. The announcement includes `change` if it is small
+    /// enough.
     ///
     /// Call this before recording the new head.
     pub(super) fn announce_own(&mut self, head: &Verified<Head>, change: Option<SmallDelta>) {

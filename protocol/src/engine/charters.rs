@@ -64,7 +64,8 @@ impl<P: Ord> Charters<P> {
         digests.any(|digest| prefix_of(digest) == Some(prefix))
     }
 
-    /// Builds a response with the charter versions that are missing from `held`.
+    /// Builds a response with the charter versions that a peer lacks. `held` lists the versions
+    /// that it has.
     pub(super) fn response(&self, held: &[Digest]) -> Response {
         // The list and each version take up to five bytes of framing.
         let mut size = 5;
@@ -130,7 +131,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Returns when a queue may send its next charter request, or `None` if it is empty or busy.
+    /// Returns the time at which the queue at `index` may send its next charter request. Returns
+    /// `None` if the queue is empty or has a request in flight.
     fn next_charter_request(&self, index: usize) -> Option<u64> {
         let queue = &self.charters.queues[index];
         let can_send = !queue.waiting.is_empty() && self.requests.is_idle(Pool::Charter(index));

@@ -24,7 +24,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.own() != Some(*publisher) && self.is_member(publisher)
     }
 
-    /// Sends the scheduled clock requests to members.
+    /// Asks members for their current time, if such a request is due.
     pub(super) fn start_clocks(&mut self) {
         let has_slot = |peer: &P| self.requests.has_small_slot(peer);
         for peer in self.clocks.take_due(has_slot) {

@@ -40,10 +40,10 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Starts a timer after which a catalog is requested from members, in case an untrusted source
-    /// stalls.
+    /// Schedules a fallback request to the members, in case an untrusted source fails to deliver
+    /// the catalog.
     ///
-    /// After a publisher's key change, all sources count as untrusted, because a thief with the old
+    /// After the publisher has changed its key, no source is trusted, because a thief with the old
     /// key could pose as a member.
     pub(super) fn plan_fallback(&mut self, publisher: PublisherId, peer: &P, not_before: u64) {
         let has_guest = self

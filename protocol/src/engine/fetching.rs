@@ -175,7 +175,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Passes a small catalog update to the store. Returns `false` if the update is skipped.
+    /// Passes a small catalog update to the store. Returns whether the update was passed on.
     pub(super) fn store_small(&mut self, peer: &P, delta: Box<Delta>) -> bool {
         let now = self.now.millis;
         let is_accepted = self.is_pulling_enabled

@@ -111,7 +111,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Handles a peer's offer to send us a fork of our own catalog.
+    /// Handles a peer's offer of a fork of our own catalog. `bytes` is the signed head of the fork.
     pub(super) fn offered(&mut self, peer: &P, bytes: &[u8]) {
         let head = match self.validator().validate(bytes) {
             Ok(head) => head,

@@ -76,7 +76,8 @@ impl<P: Clone + Ord> Engine<P> {
         Ok(Flow::Close)
     }
 
-    /// Notifies the caller if `inquiry` was the last open request for witnesses.
+    /// Emits `WitnessesGathered` if `inquiry` was the last pending request for a publisher's
+    /// witnesses.
     pub(super) fn inquiry_ended(&mut self, inquiry: Inquiry) {
         if inquiry.kind == InquiryKind::Witness
             && !self.inquiries.contains(inquiry)

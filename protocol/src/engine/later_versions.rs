@@ -97,8 +97,8 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Handles a catalog response whose signed head has an unsupported format.
     ///
-    /// The fetch is cancelled only if the head is exactly the wanted one. Otherwise any peer could
-    /// cancel a fetch by sending unreadable data.
+    /// The fetch is cancelled only if this is the exact head that we asked for. Otherwise, any peer
+    /// could cancel a fetch by sending unreadable data.
     pub(super) fn unreadable_received(&mut self, publisher: PublisherId, peer: &P, head: &[u8]) {
         let digest = Digest::of(head);
         self.unreadable.heads.insert(digest);

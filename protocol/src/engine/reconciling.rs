@@ -121,8 +121,8 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Whether a peer has our latest catalog, according to its version vector `theirs`.
     ///
-    /// For a partial vector, `of` lists the buckets that it covers. All other buckets are assumed
-    /// to match ours.
+    /// If the vector is partial, the `of` argument lists the buckets it covers. The other buckets
+    /// are assumed to match ours.
     fn holds_own(&self, theirs: &[FrontierItem], of: Option<Buckets>) -> bool {
         let Some(own) = self.own().filter(|_| self.is_own_listed()) else {
             return false;

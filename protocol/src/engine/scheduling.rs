@@ -21,7 +21,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.start_loser_pull();
     }
 
-    /// Advances the startup phase if this was the first completed reconciliation.
+    /// Records a completed reconciliation. The first one moves startup to its next phase.
     pub(super) fn record_comparison(&mut self) {
         if matches!(self.startup, Startup::Comparing) {
             self.startup = Startup::Pulling(self.now.millis + CAUGHT_UP_MS_MAX);

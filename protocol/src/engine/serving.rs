@@ -187,7 +187,8 @@ impl<P: Clone + Ord> Engine<P> {
         });
     }
 
-    /// Returns the base version of the delta to send to a peer, or `None` if we have nothing newer.
+    /// Returns the version at which a delta for a peer should start. `theirs` is the peer's version
+    /// of the catalog. Returns `None` if we have nothing newer.
     pub(super) fn served_since(
         &self,
         publisher: &PublisherId,

@@ -25,7 +25,7 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Counts `bytes` against the publisher's daily download quota.
     ///
-    /// The catalog must be verified, so that fake data cannot use up the quota.
+    /// Call this only after verifying the catalog, so that forged data cannot use up the quota.
     pub(super) fn count_intake(&mut self, head: &Head, bytes: u64) {
         let publisher = head.publisher;
         if self
@@ -66,8 +66,8 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Handles a catalog that failed verification.
     ///
-    /// Penalises the sender only if `is_certain` is set or it sent the full catalog. An incremental
-    /// update may fail through no fault of the sender, because our copy may have forked.
+    /// Penalises the sender if it sent the full catalog, or if `is_certain` says that it is at
+    /// fault. Otherwise it gets no penalty, because a valid delta can fail if our copy has forked.
     fn verification_failed(&mut self, publisher: PublisherId, is_certain: bool) {
         if let Some((peer, was_full)) = self.fetches.not_stored(&publisher, self.now.millis)
             && (was_full || is_certain)

@@ -177,7 +177,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Schedules fetching the offered member catalogs that match `is_wanted`.
+    /// Schedules fetches of the member catalogs that peers have offered. `is_wanted` filters by
+    /// publisher.
     pub(super) fn want_offered(&mut self, is_wanted: impl Fn(&Self, &PublisherId) -> bool) {
         let mut wanted = Vec::new();
         for (peer, state) in self.syncing.iter() {

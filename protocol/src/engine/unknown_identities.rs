@@ -32,7 +32,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.unknown_identities.want(unknown);
     }
 
-    /// Called at startup to mark the stored identities of non-members as evictable.
+    /// Marks the stored identities of non-members as evictable. Called at startup.
     pub(super) fn restore_newcomers(&mut self) {
         let strangers: Vec<_> = self.knowledge.identities.keys().copied().collect();
         for publisher in strangers {

@@ -79,7 +79,7 @@ struct WantedFile {
     size: u64,
     /// The groups (16 KiB pieces) of the file that have not been received yet.
     missing: Groups,
-    /// The missing groups of the file that have not been requested yet.
+    /// The missing groups (16 KiB pieces) that have not been requested yet.
     unrequested: Groups,
 }
 
@@ -88,7 +88,7 @@ struct WantedFile {
 pub struct Download<P> {
     files: Vec<WantedFile>,
     holders: BTreeMap<P, Holder>,
-    /// The files left to request, as `(number of sources, file index)`.
+    /// The files left to request, rarest first, as `(number of sources, file index)`.
     rarest: BTreeSet<(usize, usize)>,
     rarity: Vec<usize>,
     missing: u64,
@@ -99,7 +99,7 @@ pub struct Download<P> {
 }
 
 impl<P: Copy + Ord> Download<P> {
-    /// Creates a download from the size and the missing pieces of each file.
+    /// Creates a download. `files` gives the size and the missing pieces of each file.
     #[must_use]
     pub fn new(files: impl IntoIterator<Item = (u64, Groups)>) -> Self {
         let files: Vec<WantedFile> = files
@@ -155,7 +155,7 @@ impl<P: Copy + Ord> Download<P> {
         self.outbox.pop_front()
     }
 
-    /// Returns when [`DownloadInput::DeadlineReached`] is due.
+    /// Returns the time at which the caller should pass in [`DownloadInput::DeadlineReached`].
     #[must_use]
     pub fn deadline(&self) -> u64 {
         let of = |holder: &Holder| match holder.state {

@@ -169,8 +169,8 @@ impl TransferResponse {
 }
 
 impl Have {
-    /// Returns the pieces of a file that the peer has. `file` is its index in the manifest, and
-    /// `size` is its size in bytes.
+    /// Returns which chunk groups of a file the peer has. `file` is the file's index in the
+    /// manifest, and `size` is its size in bytes.
     #[must_use]
     pub fn groups(&self, file: u64, size: u64) -> Groups {
         if self.whole.contains(file) {
@@ -182,7 +182,7 @@ impl Have {
             .unwrap_or_default()
     }
 
-    /// Removes groups that the peer turned out not to have.
+    /// Marks the given chunk groups of `file` as unavailable from this peer.
     pub(super) fn remove(&mut self, file: u64, size: u64, groups: &Groups) {
         let left = self.groups(file, size).difference(groups);
         self.whole = self

@@ -669,14 +669,14 @@ fn parked_request_is_answered_as_absent_after_timeout() {
     assert!(all.iter().any(|output| matches!(output, Output::Respond { stream: StreamToken(9), frames } if absent(frames))), "{all:?}");
 }
 
-/// Returns the input that makes an engine follow `publisher` through `peer`.
+/// Returns the input that tells an engine to follow `publisher`, whose node is `peer`.
 fn following(publisher: PublisherId, peer: usize) -> Input<usize> {
     Input::Followed {
         nodes: BTreeMap::from([(publisher, BTreeSet::from([peer]))]),
     }
 }
 
-/// Answers each handshake in `sent` as a peer with the same catalogs would.
+/// Answers each handshake in `sent`, acting as a peer that has the same catalogs.
 fn answer_in_step(engine: &mut Engine<usize>, now: u64, sent: &[Output<usize>]) {
     for output in sent {
         let Output::Request { request, bytes, .. } = output else {

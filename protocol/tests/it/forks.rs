@@ -225,7 +225,7 @@ fn dialling_stops_after_offers_are_acknowledged() {
     assert!(outputs_at(&mut uelzen, OFFER_MS_MIN, Input::DeadlineReached).is_empty());
 }
 
-/// Offers the engine a fork of its own catalog.
+/// Simulates a peer that offers the engine a fork of the engine's own catalog.
 fn offered(coesfeld: &mut Engine<usize>, loser: &County, is_unmerged: bool) -> Outputs {
     connect(coesfeld, UELZEN);
     let offer = Request::Offer(head(loser).bytes().to_vec());

@@ -141,7 +141,8 @@ fn uelzen(members: usize, held: &[Published]) -> Engine<usize> {
     engine
 }
 
-/// Returns an engine with one stored catalog, and the next change to that catalog.
+/// Returns an engine that stores one catalog, and an update to that catalog that the engine has not
+/// seen yet.
 fn before_a_change(text: &str) -> (Engine<usize>, Published) {
     let mut first = first_catalogs(1, "first");
     (
@@ -161,7 +162,7 @@ fn hear(engine: &mut Engine<usize>, peer: usize, bytes: &[u8]) -> Outputs {
     )
 }
 
-/// Answers the first request among the outputs.
+/// Responds with `frame` to the first request in `asked`.
 fn answer(engine: &mut Engine<usize>, asked: &Outputs, frame: &Response) -> Outputs {
     let request: Option<RequestId> = asked.iter().find_map(|output| match output {
         Output::Request { request, .. } => Some(*request),
@@ -221,7 +222,8 @@ fn offences(all: &Outputs) -> Vec<(usize, Reason)> {
         .collect()
 }
 
-/// Asserts that the engine relays only the head of `change`, at exactly `millis`.
+/// Asserts that at exactly `millis` the engine relays the head of `change` instead of the full
+/// change.
 fn assert_head_alone(engine: &mut Engine<usize>, change: &Published, millis: u64) {
     assert_eq!(
         verdict(&outputs_at(engine, millis - 1, Input::DeadlineReached)),
@@ -528,7 +530,8 @@ fn catalogs_missing_from_batch_are_requested_elsewhere() {
     assert!(requests(&came).contains(&(LOERRACH, batch_of(&all[1..]))));
 }
 
-/// Returns an engine that has requested two changes in a batch, with its outputs and the changes.
+/// Returns an engine that is waiting for a batch of two changes. Also returns the engine's outputs
+/// and the two changes.
 fn awaiting_two_changes() -> (Engine<usize>, Outputs, Vec<Published>) {
     let first = first_catalogs(2, "first");
     let mut uelzen = uelzen(2, &first);

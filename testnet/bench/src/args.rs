@@ -125,7 +125,7 @@ pub(crate) enum Transport {
     Quic,
     /// TCP only, with TLS and yamux.
     Tcp,
-    /// QUIC and TCP. The node chooses.
+    /// Both QUIC and TCP, leaving the choice to the node.
     Both,
 }
 

@@ -52,7 +52,7 @@ impl Own {
 /// Internal subcommands, only invoked by this program.
 #[derive(Debug, Subcommand)]
 pub(crate) enum LocalFile {
-    /// Measures the redb and SHA-256 baselines.
+    /// Measures the throughput of plain redb and SHA-256, as a baseline.
     Line(Material),
     /// Stores the catalogs of the synthetic publishers in the given home directories.
     Fill(Rebuilding),

@@ -25,7 +25,7 @@ use crate::{args, table};
 /// Time allowed for the processes to become idle before a measurement.
 const REST: Duration = Duration::from_secs(2);
 
-/// Cost of one transfer.
+/// Time and resources used by one transfer.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Carried {
     pub(crate) time: Duration,
@@ -120,7 +120,8 @@ enum Side {
     Kreisnetz,
 }
 
-/// Runs `work` and measures its cost for the sender and receiver `processes`.
+/// Runs `work` and measures its duration, CPU time and memory use. `processes` are the PIDs of the
+/// sender and the receiver.
 pub(crate) fn watched<T>(
     processes: [u32; 2],
     workspace: &Workspace,

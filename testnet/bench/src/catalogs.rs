@@ -20,7 +20,8 @@ impl Sizes {
         Ok(Self((0..catalogs).map(size).collect()))
     }
 
-    /// Splits a total of `held` entries into catalogs, with `own` of them in the first catalog.
+    /// Creates a first catalog with `own` entries, and further catalogs that bring the total to
+    /// `held`.
     pub(crate) fn beside(own: usize, held: usize) -> anyhow::Result<Self> {
         let rest = held.saturating_sub(own);
         let others = if rest == 0 {

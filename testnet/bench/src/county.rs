@@ -33,7 +33,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::args::Transport;
 
-/// Timeout for events and search results.
+/// How long to wait for an event, or for an entry to appear in search results.
 const PATIENCE: Duration = Duration::from_secs(600);
 
 /// Handle of the network task. It must be awaited on shutdown, so that no stale connections count

@@ -139,7 +139,7 @@ impl Translations {
     }
 }
 
-/// Appends word `number` of the vocabulary, which has three to ten letters.
+/// Appends a pseudorandom word of three to ten letters, derived from `number`.
 fn push_word(text: &mut String, number: u64) {
     let mut letters = Translations(number).next();
     for _ in 0..3 + letters % 8 {

@@ -24,7 +24,7 @@ pub(crate) struct Node {
 }
 
 impl Node {
-    /// Picks a free port for the node in `home`, without starting the node.
+    /// Creates a node for `home` with a free port. Does not start it.
     pub(crate) fn at(home: PathBuf) -> anyhow::Result<Self> {
         Ok(Self {
             home,

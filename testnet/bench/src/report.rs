@@ -158,7 +158,8 @@ pub(crate) struct Row {
     pub(crate) kreisnetz_payload_bytes: u64,
     #[serde(flatten)]
     pub(crate) line: Line,
-    /// Sync rate as a fraction of redb's bulk insert rate for the same entries in random order.
+    /// Sync throughput divided by the throughput of bulk-inserting the same entries into redb in
+    /// random order.
     pub(crate) share_of_redb_bulk: f64,
     pub(crate) one_change_kreisnetz_ms: f64,
     /// Milliseconds until a stored change becomes searchable.

@@ -22,8 +22,8 @@ pub(crate) struct StoreCost {
     pub(crate) transaction: Duration,
 }
 
-/// Stores `changes` single-entry changes and returns their mean cost. `home` must already contain
-/// the publisher's catalog.
+/// Measures the mean cost of storing a change to one entry, averaged over `changes` runs. `home`
+/// must already contain the publisher's catalog.
 pub(crate) fn measure(
     home: &Home,
     publisher: &mut Publisher,

@@ -27,10 +27,10 @@ const QUOTAS_FULL: Duration = Duration::from_secs(10);
 pub(crate) struct Outcome {
     pub(crate) first: Cost,
     pub(crate) first_traffic: Pair,
-    /// Cost of the change with the median duration.
+    /// Cost of syncing one change. Taken from the sample with the median duration.
     pub(crate) change: Cost,
     pub(crate) change_traffic: Pair,
-    /// Median delay between storing a change and finding the entry in a search.
+    /// Median time from storing a change until it shows up in search results.
     pub(crate) found: Duration,
 }
 
@@ -39,9 +39,9 @@ pub(crate) struct Outcome {
 pub(crate) struct Pair {
     /// Number of streams opened by the pulling node.
     pub(crate) asked: u64,
-    /// Stream payload in both directions.
+    /// Payload bytes sent and received on streams.
     pub(crate) stream_bytes: u64,
-    /// Gossip payload received by the pulling node.
+    /// Bytes of gossip payload received by the node that pulls the catalog.
     pub(crate) gossip_bytes: u64,
 }
 
@@ -99,11 +99,12 @@ fn iroh(folder: &Path, sizes: &Sizes, runs: usize) -> anyhow::Result<Vec<iroh_do
 /// Results of all kreisnetz runs for one size.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Runs {
-    /// Runs with indexing enabled.
+    /// Results of the runs with indexing enabled.
     pub(crate) indexed: Vec<Outcome>,
-    /// Runs with indexing paused. `unindexed[i]` was run directly after `indexed[i]`.
+    /// Results of the runs with indexing paused. `unindexed[i]` was run directly after
+    /// `indexed[i]`.
     pub(crate) unindexed: Vec<Outcome>,
-    /// The redb and SHA-256 baselines, measured just before each run.
+    /// Baseline throughput of redb and SHA-256, measured just before each run.
     pub(crate) lines: Vec<Line>,
 }
 

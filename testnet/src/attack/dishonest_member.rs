@@ -23,8 +23,8 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 /// Number of evaluations per attacking identity. The three identities together exceed the inbox
 /// limit of 1,000 messages.
 const STUDIES: usize = 350;
-/// Number of evaluations per attacking identity in a short attack. It still exceeds the
-/// per-publisher limits.
+/// Number of evaluations per attacking identity in a short attack. This is still enough to exceed
+/// the per-publisher limits.
 const STUDIES_SHORT: usize = 12;
 const SHORT_BELOW: Duration = Duration::from_secs(10);
 const PORTAL: &str = "uelzen/portal";

@@ -103,8 +103,8 @@ impl<'a> Downloads<'a> {
         })
     }
 
-    /// Waits until exactly `expected` download methods work. Returns the number that worked in the
-    /// last attempt, even on timeout.
+    /// Retries downloading `asset` until exactly `expected` download methods succeed, or until the
+    /// timeout. Returns how many succeeded in the last attempt.
     pub(super) fn settle(&self, asset: &Asset, expected: u64) -> Result<u64, Failure> {
         let deadline = Instant::now() + GRACE;
         loop {

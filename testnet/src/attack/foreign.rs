@@ -24,7 +24,7 @@ pub(crate) type Id = [u8; 32];
 /// A bidirectional stream with a negotiated protocol.
 pub(crate) type Stream = Negotiated<yamux::Stream>;
 
-/// The node to dial and its network id.
+/// The address and network ID of the node under attack.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Target {
     pub(crate) address: SocketAddr,

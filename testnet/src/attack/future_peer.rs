@@ -175,8 +175,8 @@ impl Peer {
         }
     }
 
-    /// Signs and serves a catalog of `member`. Returns the digest of the new head. `prev` is the
-    /// digest of the first head, or `None` to sign the first head.
+    /// Signs and serves a catalog for `member`, and returns the digest of the new head. `prev` is
+    /// `None` for the first version. For the second version, it is the digest of the first head.
     fn publish(
         &mut self,
         target: &Target,
@@ -252,7 +252,7 @@ impl Peer {
     }
 }
 
-/// Adds unknown elements and unknown frames to a response.
+/// Extends a response with unknown frames, and appends unknown elements to its existing frames.
 fn extended(frames: sync::Frames) -> sync::Frames {
     let unknown = sync::message(UNKNOWN_TYPE, "later".into());
     Box::new(frames.flat_map(move |frame| [unknown.clone(), extend_frame(&frame)]))

@@ -19,7 +19,7 @@ use crate::wait::retry;
 
 const REQUESTS: usize = 660;
 const HELD: Duration = Duration::from_secs(25);
-/// Timeout for the first warning in the log.
+/// How long to wait for the first warning to appear in the log.
 const TIMEOUT: Duration = Duration::from_secs(60);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {

@@ -17,7 +17,7 @@ use super::stage::Stage;
 use super::victims::Victims;
 use crate::failure::Failure;
 
-/// The host names for which the proxy has a certificate (RFC 2606).
+/// The host names in the proxy's certificate. RFC 2606 reserves them for examples.
 pub(super) const NAMES: [&str; 2] = ["a.example.org", "b.example.org"];
 
 /// The decrypted stream inside a tunnel.

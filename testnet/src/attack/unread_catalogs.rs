@@ -21,9 +21,9 @@ const GUESTS: u16 = 30;
 const STREAMS: usize = 10;
 /// Number of entries in the catalog, enough to overflow a stream's receive window.
 const ENTRIES: u64 = 48;
-/// Number of padding bytes that almost fill yamux's receive window.
+/// Size of the padding sent after a request. It almost fills yamux's receive window.
 const FILLER_BYTES: usize = 250 * 1024;
-/// The node's timeout for stalled readers.
+/// How long the node waits for a peer that has stopped reading.
 const HOLD: Duration = Duration::from_secs(15);
 const TIMEOUT: Duration = Duration::from_secs(60);
 

@@ -95,7 +95,7 @@ const CHARACTERISTICS: [Characteristic; 10] = [
     },
 ];
 
-/// Demonstrates each characteristic of the funding programme.
+/// Demonstrates each of the ten characteristics of the Smarte.Land.Regionen funding programme.
 pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
     for county in AUTHORS {
         let drafts = story.member(county)?.home.join("drafts");

@@ -16,7 +16,7 @@ use crate::wait::STALL_MAX;
 use crate::{content, join};
 
 const DAYS: u32 = 3 * 365 + 1;
-/// The county that searches the network three years later in the demo.
+/// The county that runs its first search after the demo has skipped three years ahead.
 const LATECOMER: &str = "heidekreis";
 
 pub(super) fn run(story: &mut Story) -> Result<(), Failure> {

@@ -47,7 +47,7 @@ const THROTTLE_ENV: [(&str, &str); 2] = [
 ];
 const ADOPT: [&str; 4] = ["adopt", REFERENCE, "--yes", "--no-input"];
 
-/// Runs the file transfer step, then restores the nodes' normal settings.
+/// Runs the demo's file transfer step, then restarts the nodes with their normal settings.
 pub(super) fn run(story: &mut Story) -> Result<String, StepError> {
     let target = tempfile::tempdir().map_err(Failure::at_file(std::env::temp_dir()))?;
     let author = story.network.find(AUTHOR)?;

@@ -22,7 +22,7 @@ const SLUG: &str = "kuubu-schulung";
 const MATERIAL: &str = "material";
 const BYTES: u64 = 50_000_000;
 const LARGE_BYTES: u64 = 200_000_000;
-/// Time limit from publication to completed adoption.
+/// Maximum time between publishing an asset and completing its adoption.
 const ADOPT_TIMEOUT: Duration = Duration::from_secs(180);
 
 /// Transfers an asset in each direction through the proxy, optionally restarting the proxy midway.

@@ -14,7 +14,7 @@ const REQUIRED: [(&str, &str); 5] = [
     ("/usr/lib/squid/security_file_certgen", "squid-openssl"),
     ("/usr/sbin/nginx", "nginx"),
 ];
-/// Additional requirements of the web application firewall.
+/// Files that the web application firewall needs, each with the package that provides it.
 const WEB_FIREWALL: [(&str, &str); 2] = [
     (MODSECURITY_MODULE, "libnginx-mod-http-modsecurity"),
     ("/usr/share/modsecurity-crs/rules", "modsecurity-crs"),

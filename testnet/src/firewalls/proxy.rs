@@ -38,7 +38,8 @@ pub(super) struct Proxy {
 }
 
 impl Proxy {
-    /// Starts Squid on `host`. It signs with the CA `own` and verifies servers against `trusted`.
+    /// Starts Squid on `host`. Squid issues its certificates with the CA `own`, and trusts servers
+    /// certified by the CA `trusted`.
     ///
     /// # Errors
     ///

@@ -170,8 +170,8 @@ pub(crate) fn publish_timed(
     Ok((change, stored.duration_since(started).unwrap_or_default()))
 }
 
-/// Returns two latencies in milliseconds for each node except the publisher. The first ends when
-/// the node received the head, and the second when it stored the entry.
+/// Returns how long a change took to reach each node other than its publisher, in milliseconds.
+/// Each pair is `(head received, entry stored)`.
 ///
 /// # Errors
 ///

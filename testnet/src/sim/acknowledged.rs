@@ -49,7 +49,7 @@ impl Acknowledged {
             .extend(lost.iter().map(|leaf| (county, leaf.clone())));
     }
 
-    /// Returns the number of changes that merges have discarded and reported.
+    /// Returns the number of changes that were reported as discarded by a merge.
     pub(crate) fn reported_count(&self) -> usize {
         self.reported.len()
     }

@@ -21,8 +21,9 @@ const NODE_BITS: u32 = 20;
 /// The epoch number that is reserved for deriving root keys.
 const ROOT: u64 = 0;
 
-/// The index of a simulated node, which also serves as its peer ID. In a peer ID, the high bits
-/// count how often the transport key has changed.
+/// The index of a simulated node, or one of its peer IDs.
+///
+/// A peer ID is the index with the number of transport key changes in the high bits.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) struct NodeId(pub(crate) u32);
 

@@ -38,7 +38,7 @@ pub(crate) fn difference(hostile: &World, honest: &World) -> Option<Difference> 
         .map(|(node, publisher)| Difference { node, publisher })
 }
 
-/// Returns whether a publisher signs conflicting heads in the hostile run.
+/// Returns whether the scenario makes `publisher` sign conflicting catalog heads.
 fn contradicts(world: &World, publisher: NodeId) -> bool {
     let name = world.cast.name(publisher);
     world

@@ -56,7 +56,7 @@ pub(crate) enum Event {
         run: u32,
         delta: Box<Delta>,
     },
-    /// A store finishes checking a catalog head for a fork.
+    /// A node's store has finished checking whether a head belongs to a fork.
     Examined {
         node: NodeId,
         run: u32,
@@ -78,7 +78,7 @@ pub(crate) enum Event {
     },
     /// A partition begins or ends.
     Cut { number: usize, active: bool },
-    /// The connections across a partition time out.
+    /// Connections that cross a network partition time out.
     CutNoticed { number: usize },
     /// A node stops or crashes.
     Stop {
@@ -92,13 +92,13 @@ pub(crate) enum Event {
     Strand { node: NodeId, away: u64 },
     /// A county replaces its signing key with the `recover` command.
     Recover { node: NodeId },
-    /// A new node's grace period for catching up ends.
+    /// A new node has had enough time to catch up and must now be up to date.
     Informed { node: NodeId },
     /// A county recalls one of its entries.
     Recall { node: NodeId },
     /// A node restarts.
     Back { node: NodeId },
-    /// A hostile node gets its periodic chance to send messages.
+    /// A periodic tick on which a hostile node may send messages.
     Action { node: NodeId },
     /// A running node is cloned and the copy starts.
     Copy { copy: NodeId },
@@ -106,7 +106,7 @@ pub(crate) enum Event {
     Retire { copy: NodeId },
     /// A node recomputes membership from its stored data.
     Admit { node: NodeId },
-    /// A store extends its charter with the versions that the engine received.
+    /// A node stores the charter versions that its engine received.
     Charter {
         node: NodeId,
         run: u32,

@@ -53,7 +53,7 @@ pub(crate) struct Node {
     pub(crate) snapshots: Vec<Store>,
     /// Whether the next start restores a snapshot.
     pub(crate) restores_snapshot: bool,
-    /// Whether the node should have caught up by now.
+    /// Whether the node is expected to have caught up with the network by now.
     pub(crate) is_informed: bool,
     /// Number of steps until the node crashes.
     pub(crate) crash_in: Option<u32>,
@@ -144,7 +144,7 @@ impl Node {
         self.deadline = Micros::MAX;
     }
 
-    /// Queues `bytes` on the uplink and returns when their transmission completes.
+    /// Queues `bytes` on the uplink. Returns the time at which they will have been sent.
     pub(crate) fn send(&mut self, now: Micros, bytes: u64) -> Micros {
         self.uplink_free = self.uplink_free.max(now) + bytes * 8_000 / self.kbit;
         self.uplink_free

@@ -16,7 +16,7 @@ pub(crate) struct Recall {
     had: BTreeMap<NodeId, Micros>,
 }
 
-/// A user of the recalled entry that did not receive the recall in time.
+/// An adopter that did not receive the recall in time.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Late {
     pub(crate) adopter: NodeId,
@@ -59,11 +59,11 @@ impl Recall {
         self.had.len()
     }
 
-    /// Returns the first adopter that did not receive the recall within `at_most` after it was
-    /// signed.
+    /// Returns the first adopter that the recall did not reach in time.
     ///
-    /// If `since_query` is set, the time is instead measured from the adopter's first query to an
-    /// honest node that has the recall. Adopters that made no such query are ignored.
+    /// The time limit `at_most` starts when the recall is signed. With `since_query`, it starts
+    /// when the adopter first queries an honest node that has the recall. Adopters that never did
+    /// so are then ignored.
     pub(crate) fn late(&self, at_most: Micros, since_query: bool) -> Option<Late> {
         let (signed, _) = self.signed?;
         let begun = |adopter: &NodeId| {

@@ -51,7 +51,8 @@ pub(crate) struct Report {
     pub(crate) merges: u64,
     /// Number of times that a county fetched a fork of its own catalog.
     pub(crate) losers_pulled: u64,
-    /// Number of changes that a merge discarded and reported to their county.
+    /// Number of changes that were discarded in a merge and reported as lost to the county that
+    /// made them.
     pub(crate) drafts: usize,
     /// Number of forged catalogs that honest nodes stored.
     pub(crate) forgeries_stored: u64,

@@ -84,7 +84,7 @@ pub(crate) struct Scenario {
     /// Number of hostile non-member peers. They know all former and stolen signing keys.
     #[serde(default)]
     pub(crate) guests: usize,
-    /// Number of recalls per thousand changes to existing entries.
+    /// How many of every thousand changes to existing entries are recalls.
     #[serde(default)]
     pub(crate) recalls: u32,
     /// Overrides the daily download quota per publisher, in bytes.
@@ -236,7 +236,7 @@ pub(crate) struct Links {
     pub(crate) lost: u32,
     /// Gossip duplication rate, per thousand messages.
     pub(crate) doubled: u32,
-    /// Share of streams that fail or stall, per thousand.
+    /// Number of streams per thousand that fail or stall.
     pub(crate) broken: u32,
     /// Uplink bandwidth in kbit/s.
     pub(crate) kbit: u64,
@@ -296,7 +296,7 @@ pub(crate) enum Direction {
     Both,
     /// Isolated nodes can send but not receive.
     Inward,
-    /// Isolated nodes can receive but not send.
+    /// Outgoing traffic is dropped: isolated nodes can receive but not send.
     Outward,
 }
 
@@ -340,7 +340,8 @@ pub(crate) struct Hostile {
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Crowd {
-    /// Each kind of attack is run by one node out of this many.
+    /// Number of publishers per attacker of each kind. For example, 100 means that each kind of
+    /// attack is run by 1% of the publishers.
     pub(crate) one_each_among: usize,
     pub(crate) from_s: u64,
 }
@@ -382,11 +383,12 @@ pub(crate) struct Requirements {
     /// Maximum time, in seconds, that a county behind a firewall may have fewer than three
     /// connections.
     pub(crate) lonely_s: Option<u64>,
-    /// Seconds after the last disturbance by which connections must be stable.
+    /// Maximum time, in seconds, that evictions may continue after the last disturbance.
     pub(crate) calm_s: Option<u64>,
     /// Whether all honest nodes must store the same proof of each conflict.
     pub(crate) conflict_shown: bool,
-    /// Length of the final period in which no honest node may sign or fetch a catalog, in seconds.
+    /// Number of seconds at the end of the run during which no honest node may sign or fetch a
+    /// catalog.
     pub(crate) at_rest_s: Option<u64>,
     /// Grace period, in seconds, for a new node to catch up. It starts when the node first meets an
     /// honest peer. Afterwards, the node must not show any catalog signed with a replaced key.

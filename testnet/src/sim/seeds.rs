@@ -9,8 +9,8 @@ use std::thread;
 use super::report::Report;
 use super::run::{Failed, Setup};
 
-/// Maximum number of publishers for running several seeds in parallel. Larger simulations run one
-/// at a time to save memory.
+/// Seeds run in parallel only if the simulation has at most this many publishers. Otherwise they
+/// run one at a time to save memory.
 const PARALLEL_PUBLISHERS_MAX: usize = 2_000;
 
 /// Combined result of all seeds.

@@ -112,7 +112,7 @@ impl SignedCatalog {
         })
     }
 
-    /// Builds the catalog that results from applying a verified update to `before`.
+    /// Applies `update` to the previous catalog, if any, and returns the new catalog.
     pub(crate) fn of(update: &VerifiedUpdate, before: Option<&Self>) -> Self {
         let kept = |digest: &Digest| {
             before

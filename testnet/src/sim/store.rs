@@ -38,8 +38,8 @@ pub(crate) struct Store {
     catalogs: BTreeMap<NodeId, VecDeque<Arc<SignedCatalog>>>,
     identities: BTreeSet<NodeId>,
     conflicts: BTreeMap<NodeId, Conflict>,
-    /// The losing catalogs of forks, by publisher and oldest first. Expiry is not simulated,
-    /// because runs are too short to reach it.
+    /// Catalogs that lost a fork, by publisher, oldest first. They never expire here, because
+    /// simulations are shorter than the retention period.
     losers: BTreeMap<NodeId, VecDeque<Arc<SignedCatalog>>>,
     /// Digests of the catalog versions that this machine has signed or merged.
     merged: BTreeSet<Digest>,
@@ -47,8 +47,7 @@ pub(crate) struct Store {
     deleted: BTreeSet<NodeId>,
     /// The stored charter, if the scenario uses one.
     pub(crate) charter: Option<Arc<Chain>>,
-    /// Former members with a stored catalog, each with the time at which this node noticed the end
-    /// of its membership.
+    /// Former members whose catalog is still stored, and when this node noticed that each had left.
     pub(crate) former: BTreeMap<NodeId, Timestamp>,
     pub(crate) files: BTreeMap<Digest, Holding>,
 }
@@ -300,7 +299,7 @@ impl Store {
     }
 }
 
-/// Appends a catalog, and drops the oldest one beyond the limit.
+/// Appends `catalog` to `list`. Drops the oldest catalog if the list then exceeds `limit`.
 fn push(list: &mut VecDeque<Arc<SignedCatalog>>, catalog: Arc<SignedCatalog>, limit: usize) {
     list.push_back(catalog);
     if list.len() > limit {

@@ -19,7 +19,7 @@ pub(crate) struct TracedEvent {
     pub(crate) detail: u64,
 }
 
-/// The running digest, the step count and the most recent steps.
+/// A record of a simulation run: a digest of all steps, their number and the most recent ones.
 #[derive(Debug, Default)]
 pub(crate) struct Trace {
     digest: Digest,

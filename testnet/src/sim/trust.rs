@@ -8,7 +8,7 @@ use kreisnetz_catalog::{Admission, Charter};
 use kreisnetz_entries::Vouch;
 use kreisnetz_identity::{Digest, Identity, PublisherId};
 
-/// Maximum number of cached outcomes.
+/// Maximum number of cached membership results.
 const OUTCOMES_MAX: usize = 256;
 
 /// One node's view of membership.
@@ -94,7 +94,7 @@ impl Trust {
         true
     }
 
-    /// Admits a publisher without vouches, as a deliberate bug for tests.
+    /// Admits a publisher that nobody has vouched for. Tests use this to inject a bug.
     #[cfg(test)]
     pub(crate) fn allow(&mut self, publisher: PublisherId) {
         let policy = kreisnetz_catalog::admission::Policy::default().allowing([publisher]);

@@ -100,7 +100,7 @@ pub(crate) struct World {
     check: Arc<CachedHeadCheck>,
     rngs: Rngs,
     side: Side,
-    /// Fault injected by a test of the checker.
+    /// A deliberate bug, for testing that the invariant checker detects it.
     #[cfg(test)]
     pub(crate) injected_bug: Option<InjectedBug>,
 }

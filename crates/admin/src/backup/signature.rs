@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use super::archive::Checksums;
 
-/// The signed part of a backup.
+/// The payload of a backup's signature. It contains the digest of the checksum list.
 #[derive(Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
 struct BackupSums {

@@ -21,7 +21,7 @@ use kreisnetz_home::{
 
 /// Separator between the paths in the journal.
 const SEPARATOR: u8 = 0;
-/// Maximum size of the journal. It fits about thirty paths of 4 KiB.
+/// Maximum size of the journal. Enough for about thirty paths of 4 KiB each.
 const JOURNAL_BYTES_MAX: u64 = 256 * 1024;
 
 pub struct Journal;

@@ -28,7 +28,7 @@ pub struct InitRequest {
     pub language: Language,
     /// Charter file. Not needed if the home already has a charter.
     pub network: Option<PathBuf>,
-    /// The node's addresses, if the node is founding a new network.
+    /// Set if this node founds a new network. Contains the node's addresses.
     pub found: Option<Founder>,
     /// The proxy: `env`, `none` or an address.
     pub proxy: String,

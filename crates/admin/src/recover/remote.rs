@@ -45,14 +45,16 @@ pub(super) struct Fetched {
     pub(super) responded: usize,
     /// The newest valid catalog that a peer sent.
     pub(super) catalog: Option<Catalog>,
-    /// Highest signing key generation among the heads whose catalog could not be downloaded.
+    /// Highest signing key generation seen in a head. Only heads whose catalog could not be
+    /// downloaded count.
     pub(super) epoch: Option<u64>,
-    /// A private address that the settings did not allow us to dial.
+    /// A peer's private IP address that was not dialled because the settings forbid it.
     pub(super) private_address: Option<IpAddr>,
 }
 
 impl Fetched {
-    /// Adds a catalog from a peer. Keeps the newest catalog, and fills its gaps from older ones.
+    /// Adds a catalog received from a peer. Only the newest version is kept. Entries that it lists
+    /// but that were not received with it are taken from older versions.
     pub(super) fn add(&mut self, mut catalog: Catalog) {
         self.responded += 1;
         if let Some(mut other) = self.catalog.take() {

@@ -11,7 +11,7 @@ use crate::Problem;
 use crate::i18n::Language;
 use crate::schema::one_of;
 
-/// Name and version of the error document.
+/// Value of the `schema` field in an error document.
 pub const ERROR_SCHEMA: &str = "kreisnetz.error/1";
 
 #[derive(Deserialize, JsonSchema, Serialize)]
@@ -37,7 +37,7 @@ struct Body {
     help: String,
     /// Arguments of the message.
     context: BTreeMap<String, String>,
-    /// Validation problems of drafts.
+    /// The problems found while validating drafts.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     problems: Vec<Problem>,
     /// Up to five entry references that the user may have meant, most likely first.

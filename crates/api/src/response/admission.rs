@@ -34,8 +34,8 @@ pub struct IssuedVouch {
     pub reference: String,
     /// How the operator verified the check digits: any of `meeting`, `phone` and `letter`.
     pub methods: Vec<String>,
-    /// Id of another identity with the same municipality code, if this vouch revokes an earlier
-    /// vouch for that identity.
+    /// If this vouch revokes an earlier one for another identity with the same municipality code,
+    /// the id of that identity.
     pub replaces: Option<String>,
     /// Members that lose their membership because of this change.
     pub lapsing: Vec<Publisher>,
@@ -99,7 +99,7 @@ pub struct PendingItem {
     pub id: String,
     /// The publisher's self-declared details, if this node has received them.
     pub publisher: Option<Publisher>,
-    /// Check digits to compare by telephone.
+    /// Check digits for verifying the publisher's id over the telephone.
     pub check_digits: String,
     pub standing: PendingStatus,
     /// Id of the member that already has the claimed municipality code, if any.
@@ -128,7 +128,7 @@ pub enum PendingStatus {
     BlockedByCharter,
     /// The local policy blocks the publisher.
     Blocked,
-    /// A vouch names the publisher, but this node does not know its identity.
+    /// The publisher is named in a vouch, but this node does not have its identity document.
     Unknown,
 }
 
@@ -136,7 +136,7 @@ pub enum PendingStatus {
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct UnmetCondition {
     pub what: AdmissionCondition,
-    /// Current count.
+    /// The count that the publisher has reached so far.
     pub have: u64,
     /// Required count.
     pub need: u64,

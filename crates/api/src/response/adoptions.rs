@@ -46,7 +46,8 @@ pub struct AdoptionItem {
     pub held_bytes: u64,
     /// Total size of the entry's files.
     pub total_bytes: u64,
-    /// Whether the files were published under a replaced key and may be forged.
+    /// Whether the files may be forged, because they were published under a key that has since been
+    /// replaced.
     pub files_unconfirmed: bool,
     /// Lifecycle state of the adopted entry, or one of these values:
     ///
@@ -58,7 +59,8 @@ pub struct AdoptionItem {
     /// `null`.
     #[serde(default)]
     pub silent_since: Option<Moment>,
-    /// Read and unread notices about the entry's end of support or its successor.
+    /// Notices that support for the entry is ending or that it has a successor. Includes both read
+    /// and unread notices.
     #[serde(default)]
     pub notices: Vec<InboxItem>,
 }

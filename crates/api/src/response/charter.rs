@@ -59,8 +59,8 @@ pub struct CharterProposal {
 pub struct ApplyCharter {
     /// The file, in hexadecimal.
     pub contents: String,
-    /// Confirms that the node's current charter should be replaced. Must be that charter's digest,
-    /// see [`CharterEffect::held`].
+    /// Confirms that the node's current charter should be replaced. Must be the digest of the
+    /// current charter. See [`CharterEffect::held`].
     pub replaces: Option<String>,
     /// Whether to accept the file even if it is not signed by a majority of the trustees.
     pub without_majority: bool,
@@ -142,15 +142,15 @@ pub struct CharterPredecessor {
     pub charter: CharterVersion,
     /// Changes relative to the predecessor.
     pub changes: Vec<CharterChange>,
-    /// Trustees of the previous charter version that have signed.
+    /// Trustees of the previous charter version who have signed this one.
     pub signed: Vec<CharterParty>,
-    /// Trustees of the predecessor that have not signed.
+    /// Trustees of the previous charter version that have not signed.
     pub unsigned: Vec<CharterParty>,
     /// Number of signatures required for a majority.
     pub needed: u64,
 }
 
-/// A difference between two versions.
+/// A difference between two versions of the charter.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CharterChange {
     /// Type of the change: `name`, `trustee_added`, `trustee_removed`, `address_added`,

@@ -22,7 +22,7 @@ pub struct CompareData {
     pub rows: Vec<CompareRow>,
     /// Number of rows omitted because all cells are equal.
     pub equal: u64,
-    /// The population used to convert prices per inhabitant.
+    /// The population used to convert per-inhabitant prices to totals.
     pub population: Option<u64>,
 }
 
@@ -52,7 +52,7 @@ impl Document for CompareData {
 }
 
 impl CompareData {
-    /// Returns the schema field behind the row `key`, if there is one.
+    /// Returns the schema field that the row named `key` displays, if any.
     #[must_use]
     pub fn field(&self, key: &str) -> Option<(Kind, &'static Field)> {
         use Kind::{Asset, County, Programme, Service, Strategy};

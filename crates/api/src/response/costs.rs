@@ -43,7 +43,7 @@ pub struct MissingCosts {
     pub once: bool,
     /// Whether the yearly costs are missing.
     pub year: bool,
-    /// Whether a price per unit is missing from the sum.
+    /// Whether the total leaves out a cost that is priced per unit.
     pub units: bool,
 }
 
@@ -85,8 +85,8 @@ pub struct UnitPrice {
 pub struct Costs {
     /// One-off cost.
     pub once: Option<Amount>,
-    /// Yearly cost, including any price per inhabitant. That price is multiplied by this county's
-    /// population.
+    /// Yearly cost. Any price per inhabitant is multiplied by this county's population and
+    /// included.
     pub year: Option<Amount>,
     /// Total cost over five years: the one-off cost plus five times the yearly cost. From 100 euros
     /// upwards, it is rounded to a multiple of 100 euros.
@@ -114,7 +114,7 @@ pub struct CostRange {
     /// Which types of cost are not included in the amounts.
     #[serde(default)]
     pub missing: MissingCosts,
-    /// Number of amounts, including outliers. At least 1.
+    /// Number of reported amounts that this range summarises, including outliers. At least 1.
     pub sources: u64,
     /// Number of amounts outside the range.
     pub outliers: u64,
@@ -122,7 +122,8 @@ pub struct CostRange {
     pub only: Option<CostSource>,
     /// Whether the range is the sum of one-off and yearly costs.
     ///
-    /// If so, `sources` is the smaller of the two parts' source counts, or 1 if a part is missing.
+    /// If so, `sources` is taken from whichever of the two has fewer sources. It is 1 if either is
+    /// missing.
     #[serde(default)]
     pub is_total: bool,
 }
@@ -196,13 +197,13 @@ pub struct ProposedBudget {
     pub year_cents: Option<u64>,
 }
 
-/// Summary of the costs that a solution's current and former adopters report.
+/// Summary of the costs reported by a solution's current and former adopters.
 ///
-/// The publisher's own figures are included while fewer than three adopters report costs. They also
-/// fill in any type of cost that no adopter reports.
+/// The publisher's own figures are included if fewer than three adopters report costs. They are
+/// also used for any type of cost that no adopter reports.
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct CostSummary {
-    /// The population used to convert prices per inhabitant, if any.
+    /// The population used to convert per-inhabitant prices to totals, if any.
     pub population: Option<u64>,
     /// The costs according to the solution's publisher.
     pub publisher: Costs,
@@ -210,8 +211,8 @@ pub struct CostSummary {
     pub once: Option<CostRange>,
     /// Yearly cost.
     pub year: Option<CostRange>,
-    /// Total cost over five years: `once` plus five times `year`. Where `once` or `year` has at
-    /// least three sources, its median is used.
+    /// Total cost over five years: `once` plus five times `year`. For each of the two, the median
+    /// is used if there are at least three sources.
     pub five_years: Option<CostRange>,
     /// The median price for each kind of unit.
     pub unit_prices: Vec<UnitPrice>,

@@ -74,7 +74,7 @@ pub struct DraftItem {
     pub warnings: u64,
 }
 
-/// The problems in drafts.
+/// The result of checking drafts for problems.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct LintData {
     /// Number of drafts checked.

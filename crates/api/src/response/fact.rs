@@ -40,8 +40,7 @@ pub enum FactValue {
     /// A range of person-days.
     Effort(ReportedRange),
     Adoptions(AdoptionCounts),
-    /// A label and the number of a strategy's goals or measures. In JSON, it is written like
-    /// `goals:3`.
+    /// A labelled count of a strategy's goals or measures. In JSON, it is written like `goals:3`.
     Tally(String, u64),
     /// A reference to an equivalent entry, with the [reason](crate::Equivalence::why). In JSON, it
     /// is written as `why:county/slug`.

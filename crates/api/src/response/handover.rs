@@ -17,7 +17,7 @@ pub struct HandoverData {
     pub connected: u64,
     /// Members whose nodes have confirmed that they store the current local catalog.
     pub held_by: Vec<Publisher>,
-    /// Local assets that had no known copy on another node.
+    /// Progress of each local asset that was not known to have a copy on another node.
     pub assets: Vec<HandoverAsset>,
 }
 
@@ -26,9 +26,10 @@ pub struct HandoverData {
 pub struct HandoverAsset {
     pub slug: String,
     pub total_bytes: u64,
-    /// Largest number of bytes that any one member reports having stored so far.
+    /// Number of bytes stored so far by the member that is furthest along, as reported by that
+    /// member.
     pub sent_bytes: u64,
-    /// Members that claim to store all files. Each has proved this by sending a sample.
+    /// Members that claim to store all files and have sent a sample as evidence.
     pub held_by: Vec<Publisher>,
     /// Number of connected storage nodes that still lack the files.
     pub waiting: u64,

@@ -13,7 +13,7 @@ pub struct InboxData {
     pub items: Vec<InboxItem>,
     /// Number of unread messages.
     pub unread: u64,
-    /// Number of read messages omitted from `items`.
+    /// Number of messages that are omitted from `items` because they have already been read.
     pub read: u64,
 }
 
@@ -96,7 +96,7 @@ pub enum InboxKind {
     Unavailable,
     /// The maintenance of an adopted entry has ended.
     MaintenanceEnded,
-    /// The maintenance of an adopted entry ends within 180 days.
+    /// An adopted entry will stop being maintained within 180 days.
     MaintenanceEnding,
     /// The publisher of an adopted entry has signed nothing for 30 days.
     PublisherSilent,
@@ -112,7 +112,7 @@ pub enum InboxKind {
     ConfirmDue,
     /// An adopted entry has a new version.
     NewVersion,
-    /// An unverified recall names a product that this county uses.
+    /// A product that this county uses is the subject of an unverified recall.
     RecallClaimed,
     /// The content of an adopted entry changed without a new version number.
     Revised,
@@ -122,7 +122,7 @@ pub enum InboxKind {
     VouchRequest,
     /// Another county has joined this county's support request.
     SameNeed,
-    /// This county's support request or offer has a match or a response.
+    /// A match or a response exists for one of this county's support requests or support offers.
     Support,
     /// Another publisher adopted a local entry or updated its adoption.
     Adoption,

@@ -62,7 +62,7 @@ pub enum MirrorOutcome {
     New,
     /// The file has changed.
     Changed,
-    /// The file is unchanged or was rejected.
+    /// The file is unchanged, or it was rejected and the existing draft is kept.
     #[default]
     Unchanged,
     /// The source directory no longer lists the software.

@@ -52,7 +52,7 @@ pub struct MatchInfo {
     pub until: Option<Day>,
 }
 
-/// The kind of a match.
+/// The kind of item that matches a request.
 #[derive(
     Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Ord, PartialEq, PartialOrd, Serialize,
 )]

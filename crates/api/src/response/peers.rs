@@ -32,9 +32,10 @@ pub struct PeerItem {
     pub since: Option<Moment>,
     /// Round-trip time in milliseconds.
     pub rtt_ms: Option<u64>,
-    /// Number of catalogs for which the peer was ahead at the last comparison.
+    /// Number of catalogs for which the peer had a newer version than this node at the last
+    /// comparison.
     pub heads_behind: Option<u64>,
-    /// Number of catalogs of which this node had a newer version than the peer at the last
+    /// Number of catalogs for which this node had a newer version than the peer at the last
     /// comparison.
     pub heads_ahead: Option<u64>,
     /// Time of the last catalog comparison with the peer.

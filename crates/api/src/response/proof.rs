@@ -24,8 +24,8 @@ pub struct VerifyData {
     pub valid: u64,
     /// Number of invalid files.
     pub invalid: u64,
-    /// Number of proof files for which another county saw a conflicting catalog version. They are
-    /// not counted in `valid`.
+    /// Number of proof files that are contradicted, because another county saw a conflicting
+    /// catalog version. These files are not counted in `valid`.
     pub contradicted: u64,
 }
 
@@ -52,7 +52,7 @@ pub enum ProofState {
     Invalid,
 }
 
-/// Whether the given check digits match those of the proof's publisher.
+/// Result of comparing the given check digits with those of the publisher in the proof.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum CheckDigitsMatch {
@@ -67,8 +67,8 @@ pub enum CheckDigitsMatch {
 pub struct ProofRejection {
     /// Error code, with the same values as in error responses.
     pub slug: String,
-    /// The invalid part of the proof file. The localised message has the Fluent key
-    /// `proof-fault-<part>`.
+    /// Which part of the proof file is invalid. The Fluent key `proof-fault-<part>` gives the
+    /// localised error message.
     pub part: String,
     /// Details in English.
     pub message: String,
@@ -147,8 +147,8 @@ pub struct ProofHead {
     pub root: String,
     /// Signing time.
     pub issued: Moment,
-    /// Whether the signing key is known to have been replaced since it signed this head. Always
-    /// false if the proof is verified without a node.
+    /// Whether the key that signed this head is known to have been replaced since. Always false if
+    /// the proof is verified without a node.
     pub superseded: bool,
 }
 

@@ -23,7 +23,8 @@ pub struct PublishData {
     /// Number of entries in the catalog, including withdrawn ones.
     pub count: u64,
     pub changes: Vec<Change>,
-    /// Digest of the changes. Pass it back as `shown` to confirm a dry run.
+    /// Digest of the changes. To approve the changes of a dry run, pass this value as `shown` in
+    /// the real request.
     pub shown: String,
     /// Problems found in the drafts.
     pub problems: Vec<Problem>,

@@ -10,7 +10,8 @@ use crate::{Moment, PendingStatus, Publisher, UnmetCondition};
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PublisherData {
     pub publisher: Publisher,
-    /// When the publisher last signed its catalog; `null` if that was within the last 30 days.
+    /// When the publisher last signed its catalog, if that was more than 30 days ago; otherwise
+    /// `null`.
     #[serde(default)]
     pub silent_since: Option<crate::Moment>,
     /// Check digits to compare by telephone.
@@ -66,7 +67,7 @@ pub struct HeadInfo {
     /// Number of entries in the catalog, including withdrawn ones.
     pub count: u64,
     pub link: HeadLink,
-    /// Time at which this node stored the head; `null` after a restart.
+    /// Time at which this node stored the head; `null` if that was before the node last started.
     pub received_unix_ms: Option<u64>,
     /// Time at which the head arrived by gossip; `null` if it arrived in another way or before the
     /// node last started.
@@ -81,7 +82,7 @@ pub enum HeadLink {
     First,
     /// The head directly follows the previous stored head.
     Linked,
-    /// The head follows a head that this node does not have.
+    /// This node does not have the preceding head.
     Gap,
     /// The head is the oldest one that this node stores.
     Oldest,

@@ -9,7 +9,7 @@ use crate::UnreachablePeer;
 /// Reachability of this node's addresses, as reported by peers.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ReachData {
-    /// Number of peers that responded.
+    /// Number of peers that were asked and responded.
     pub asked: u64,
     /// Addresses that at least one peer reached.
     pub reached: Vec<String>,

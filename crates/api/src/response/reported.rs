@@ -14,7 +14,7 @@ pub struct ReportedCosts {
     pub once_cents: Option<u64>,
     /// Lower median of the yearly cost in cents.
     pub year_cents: Option<u64>,
-    /// Number of counties that state any of the figures.
+    /// Number of counties that report an effort or a cost.
     pub adopters: u64,
     /// Range of the effort in person days.
     pub effort_days_range: Option<ReportedRange>,
@@ -24,7 +24,7 @@ pub struct ReportedCosts {
     pub year_cents_range: Option<ReportedRange>,
 }
 
-/// The lowest and the highest value that several counties state, without outliers.
+/// The range of the values reported by several counties, excluding outliers.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct ReportedRange {
     pub min: u64,

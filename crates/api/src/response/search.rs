@@ -103,7 +103,7 @@ pub struct HitReason {
     pub folded: u64,
 }
 
-/// A query word, and the words that matched instead.
+/// A query word, and the words that were matched in its place.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Substitute {
     /// The query word.

@@ -36,7 +36,7 @@ pub struct ShowData {
     /// Reported costs.
     #[serde(default)]
     pub costs: CostSummary,
-    /// Offers to operate the solution, and documents that help to procure it.
+    /// Service offers and procurement documents for the solution.
     #[serde(flatten)]
     pub sourcing: Sourcing,
     /// `county/slug` of another entry that is worth comparing with this one.
@@ -61,8 +61,8 @@ pub struct ShowData {
     pub measures_list: Vec<MeasureInfo>,
     /// The matches for an open support request or offer.
     pub matches_list: Vec<crate::MatchInfo>,
-    /// For an open support request, the counties that have made or joined it. If the request itself
-    /// joins another request, this field describes that other request.
+    /// The counties that have made or joined this support request, if it is open. If the request
+    /// has itself joined another one, the field describes that other request instead.
     pub need: Option<crate::Need>,
     /// Entries and URLs that describe the same asset.
     ///
@@ -93,8 +93,8 @@ impl ShowData {
         self.adopters_list.iter().chain(&self.ended_list)
     }
 
-    /// Returns the adopter that is most similar to this node's county. Only other counties that
-    /// operate or are rolling out the solution count.
+    /// Returns the adopter that is most similar to this node's county. Considers only other
+    /// counties that are operating or rolling out the solution.
     #[must_use]
     pub fn closest_adopter(&self) -> Option<&Adopter> {
         let distance = |adopter: &Adopter| adopter.distance.unwrap_or(f64::INFINITY);
@@ -254,7 +254,7 @@ pub enum DeclaredBy {
     Other,
 }
 
-/// A link of an entry.
+/// A URL that an entry links to.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Link {
     /// Link relation type.
@@ -273,7 +273,7 @@ pub struct Adopter {
     pub stage: String,
     /// Day on which this stage began.
     pub since: Option<Day>,
-    /// The publisher's version string for the version in use.
+    /// The version that the adopter uses, as named by the entry's publisher.
     pub version: Option<UntrustedText>,
     /// How much the adopter differs from this node's county; `null` unless the two are similar.
     pub distance: Option<f64>,
@@ -351,7 +351,7 @@ pub struct JudgementInfo {
     pub independent: Option<bool>,
     /// For a pilot, its recommendation.
     pub recommendation: Option<String>,
-    /// For feedback, the surveyed group.
+    /// The group that was surveyed. Applies only to feedback.
     pub audience: Option<String>,
     /// For feedback, the number of responses.
     pub responses: Option<u64>,
@@ -370,8 +370,8 @@ pub struct JudgementInfo {
     pub digest: String,
     /// Replies by the publisher of the assessed entry.
     pub replies: Vec<ReplyInfo>,
-    /// Number of this county's assessments that were omitted from the list. It is set on only one
-    /// of the county's listed assessments.
+    /// Number of further assessments by the same county that were omitted from the list. If the
+    /// county has several listed assessments, only one of them carries this number.
     #[serde(default)]
     pub more: u64,
 }
@@ -400,14 +400,14 @@ pub struct SimilarCounty {
     pub size: Option<CountySize>,
 }
 
-/// The size of a county, compared with another one.
+/// A county's population and density, both absolute and relative to another county.
 #[derive(Clone, Copy, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CountySize {
     /// Number of inhabitants.
     pub population: u64,
     /// Inhabitants per km².
     pub density: f64,
-    /// Population as a percentage of the other county's.
+    /// Population as a percentage of the other county's population.
     pub population_percent: u64,
     /// Population density as a percentage of the other county's density.
     pub density_percent: u64,
@@ -420,7 +420,7 @@ pub struct DistanceComponents {
     pub population: f64,
     /// Distance due to the difference in population density.
     pub density: f64,
-    /// Distance due to being in different federal states.
+    /// Distance added if the counties are in different federal states.
     pub land: f64,
     /// Distance due to different types of rural area; `null` if they are not comparable.
     pub rural_type: Option<f64>,
@@ -460,7 +460,8 @@ pub struct SigningHead {
     pub root: String,
     /// Signing time.
     pub issued: Moment,
-    /// Number of other counties that confirm having seen this head, if counted.
+    /// Number of other counties that confirm having seen this head; `null` if they were not
+    /// counted.
     pub witnesses: Option<u64>,
 }
 

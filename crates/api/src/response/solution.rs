@@ -61,12 +61,12 @@ pub struct KnownSolution {
 /// The group of similar counties that the `like` search filter selects.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PeerGroup {
-    /// Name of the county that the group is compared with.
+    /// Name of the reference county, for which similar counties were selected.
     pub county: UntrustedText,
     /// Names of the counties, the most similar first.
     pub peers: Vec<UntrustedText>,
-    /// Whether the counties meet the similarity threshold. If none does, the group contains the
-    /// closest counties instead.
+    /// Whether the counties in `peers` meet the similarity threshold. If `false`, no county meets
+    /// it, and `peers` lists the closest ones instead.
     pub is_similar: bool,
 }
 

@@ -42,7 +42,7 @@ pub struct OperationOffer {
     pub until: Option<Day>,
 }
 
-/// An asset whose files help to procure or introduce a solution.
+/// An asset with documents that help a county buy or roll out a solution.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PaperSource {
     /// `county/slug` of the asset.

@@ -173,7 +173,8 @@ pub struct KeysStatus {
     pub epoch: Option<u64>,
     /// Whether another signing key has taken over the catalog. If so, this machine no longer signs.
     pub moved: bool,
-    /// Unacknowledged catalog heads that another machine signed for this county.
+    /// Catalog heads that another machine has signed for this county and that the operator has not
+    /// acknowledged yet.
     pub foreign_heads: ForeignHeads,
 }
 
@@ -201,7 +202,7 @@ pub struct ForeignHead {
     pub seen: Moment,
     /// Whether this head's changes have been merged into the local catalog.
     pub merged: bool,
-    /// Number of preceding heads that this machine never received.
+    /// Number of heads directly before this one that this machine never received.
     pub skipped: u64,
     /// Slugs of the first 100 entries that this head changed.
     pub changed: Vec<String>,
@@ -213,7 +214,8 @@ pub struct ForeignHead {
     pub recalled: Vec<String>,
     /// Slugs of the first 100 changes that the merge discarded.
     pub lost: Vec<String>,
-    /// Number of changes that the merge discarded. An alarm counts at most 1,000 of them.
+    /// Number of changes that the merge discarded. The total over all heads of an alarm is capped
+    /// at 1,000.
     pub lost_count: u64,
 }
 

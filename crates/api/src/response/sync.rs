@@ -8,7 +8,7 @@ use super::Document;
 /// The progress or the result of a sync.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct SyncData {
-    /// Number of peers whose catalogs were compared with the stored ones.
+    /// Number of peers with which this node has compared catalogs.
     pub peers: u64,
     /// Number of members' catalogs stored.
     pub catalogs: u64,

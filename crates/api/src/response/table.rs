@@ -21,7 +21,7 @@ pub struct KnownData {
 pub struct TableImportData {
     pub dry_run: bool,
     pub sheets: Vec<TableSheet>,
-    /// The result for each row, followed by the drafts that no longer have a row.
+    /// One result per spreadsheet row, followed by one for each draft whose row no longer exists.
     pub items: Vec<TableItem>,
 }
 
@@ -74,7 +74,7 @@ pub enum TableOutcome {
     Skipped,
     /// The row has an error.
     Refused,
-    /// The table no longer lists the product as used. The draft is kept.
+    /// The table no longer lists the product as being in use. Its draft is kept.
     Vanished,
 }
 

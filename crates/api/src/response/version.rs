@@ -17,7 +17,7 @@ pub struct VersionData {
     pub target: String,
     /// Version of the signed formats.
     pub format: u64,
-    /// Date of the built-in county list, given as a day or a year.
+    /// Date of the built-in list of counties: either a full date or just a year.
     pub counties: String,
     /// SPDX identifier of the program's licence.
     pub licence: String,

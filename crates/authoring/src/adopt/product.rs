@@ -46,7 +46,8 @@ fn complete(product: KnownRequest, other: KnownRequest) -> KnownRequest {
     }
 }
 
-/// Whether `wanted` and `ours` describe the same product.
+/// Whether `wanted` and `ours` describe the same product. If `wanted` has no name, only the URLs
+/// are compared.
 fn means(wanted: &KnownRequest, ours: &KnownRequest) -> bool {
     if !wanted.name.is_empty() {
         return is_same(wanted, ours);
@@ -179,7 +180,7 @@ pub(crate) fn parse_url(input: &str) -> Result<Option<String>, Failure> {
     Ok(Some(format!("https://{input}")).filter(|url| has_domain && scalar::is_url(url)))
 }
 
-/// Loads the adoption that `input` refers to. The `bool` is true if the adoption is ours.
+/// Loads the adoption that `input` refers to. Also returns whether it is our own.
 fn referenced_entry(
     reader: &Reader,
     view: &View,

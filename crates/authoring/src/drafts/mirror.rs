@@ -37,8 +37,8 @@ use super::{DraftsFolder, update};
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::Repository;
 
-/// Number of days after which an unchanged draft gets a new import date. Each new date makes every
-/// node download the entry again.
+/// Number of days after which the import date of an unchanged draft is refreshed. A refresh makes
+/// every node download the entry again.
 const REDATE_AFTER_DAYS: i32 = 90;
 
 /// Parameters of a mirror import.
@@ -159,8 +159,8 @@ pub fn import(
 
 /// Deletes the drafts that were mirrored from `source`. Call this after withdrawing their entries.
 ///
-/// `before` is our catalog before the withdrawal. If an entry was already withdrawn in `before`,
-/// its draft is kept so that a later import does not bring the entry back.
+/// `before` describes our catalog prior to that withdrawal. Entries that had been withdrawn earlier
+/// keep their drafts, so that a later import does not bring them back.
 ///
 /// # Errors
 ///
@@ -196,9 +196,9 @@ fn candidates(
     (candidates, refused)
 }
 
-/// Keeps one file per repository: the one that is most likely the original.
+/// Keeps only the most likely original among the files of each repository.
 ///
-/// Different files with equally strong [`Evidence`] are all rejected. Release dates are ignored,
+/// If different files tie on [`Evidence`], all of them are rejected. Release dates are ignored,
 /// because a fork can claim any date.
 fn without_duplicates(
     candidates: Vec<Candidate>,
@@ -273,8 +273,9 @@ impl Evidence {
     }
 }
 
-/// Returns the repositories that are still listed in the source, but have an invalid file. Their
-/// entries are kept, so that a typo in the source does not remove an entry.
+/// Returns the repositories that the source still lists, but whose file was rejected.
+///
+/// Their entries are kept, so that a typo in the source cannot remove an entry.
 fn still_listed(
     members: &[Member],
     refused: &[Problem],

@@ -61,12 +61,12 @@ pub fn read_drafts(home: &Path, folder: &Path) -> Result<Vec<DraftText>, Failure
     Ok(drafts)
 }
 
-/// Hex-encoded SHA-256 digests of the published drafts and their entries.
+/// Checksums of the published drafts and of the entries made from them, as hex-encoded SHA-256.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct PublishedDrafts {
     /// SHA-256 of each draft, by file name.
     drafts: BTreeMap<String, String>,
-    /// Digest of each draft's entry, by slug.
+    /// Digest of the published entry that each draft is based on, by slug.
     entries: BTreeMap<String, String>,
 }
 
@@ -171,8 +171,8 @@ impl PublishedDrafts {
         }
     }
 
-    /// Forgets which published entries the `named` drafts are based on, in case publishing is
-    /// interrupted. If `named` is empty, this applies to all edited drafts.
+    /// Marks the base entry of each draft in `named` as unknown, so that an interrupted `publish`
+    /// leaves no stale record. If `named` is empty, marks all edited drafts.
     ///
     /// # Errors
     ///
@@ -196,7 +196,8 @@ impl PublishedDrafts {
         }
     }
 
-    /// Records a draft that was generated from the published entry with the digest `entry`.
+    /// Records that the draft `slug` was generated from a published entry. `entry` is that entry's
+    /// digest.
     pub fn insert(&mut self, slug: &str, text: &str, entry: Digest) {
         self.drafts.insert(
             format!("{slug}.toml"),
@@ -210,7 +211,8 @@ impl PublishedDrafts {
         self.entries.get(slug) == Some(&entry.to_string())
     }
 
-    /// Records that the draft `slug` is based on `entry`, unless its base is already known.
+    /// Records `entry` as the version that the draft `slug` is based on, unless one is already
+    /// known.
     pub(crate) fn assume_base(&mut self, slug: &str, entry: Digest) {
         if self.entries.get(slug).is_none_or(|base| base == UNKNOWN) {
             self.entries.insert(slug.to_owned(), entry.to_string());

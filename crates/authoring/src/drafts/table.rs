@@ -49,10 +49,10 @@ use self::stamp::Stamp;
 use super::offline_context::OfflineContext;
 use super::{DraftsFolder, schema_files, update};
 
-/// Number of days after which an import renews the confirmation date of an unchanged product.
-/// Confirmations are due once a year.
+/// Number of days after which an import reconfirms that an unchanged product is still in use. Such
+/// a confirmation is due once a year.
 const RECONFIRM_AFTER_DAYS: i32 = 300;
-/// Maximum slug length before a numeric suffix is appended.
+/// Slugs are truncated to this length, leaving room for a numeric suffix.
 const STEM_MAX: usize = 58;
 
 /// Whether `path` has the file extension of a spreadsheet.

@@ -11,7 +11,7 @@ pub(super) struct MergeResult {
     pub(super) text: String,
     /// Changes applied to the draft.
     pub(super) changes: Vec<Difference>,
-    /// The imported changes that were skipped because of manual edits.
+    /// Imported changes that were skipped in order to keep the user's manual edits.
     pub(super) kept: Vec<Difference>,
 }
 
@@ -38,7 +38,8 @@ pub(super) fn is_same_origin(draft: &str, before: &Imported, after: &Imported) -
     }
 }
 
-/// Applies the changes between the imports `before` and `after` to `draft`.
+/// Updates `draft` with the differences between the old import (`before`) and the new one
+/// (`after`).
 ///
 /// # Errors
 ///

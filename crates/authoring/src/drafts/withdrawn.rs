@@ -109,8 +109,8 @@ fn list(folder: &Path) -> Result<Vec<PathBuf>, Failure> {
     ignore_not_found(paths).map_err(|error| io_failure(folder, &error))
 }
 
-/// Removes a file or folder without following symlinks. An asset folder may link to a user's
-/// working copy.
+/// Removes a file or folder. Does not follow symlinks, because an asset folder may be a link to a
+/// user's working copy.
 fn remove(dir: &Path) -> Result<(), Failure> {
     ignore_not_found(fs::remove_dir_all(dir)).map_err(|error| io_failure(dir, &error))?;
     tracing::info!(event = "draft_deleted", path = %dir.display(), "deleted draft of withdrawn or blocked entry");

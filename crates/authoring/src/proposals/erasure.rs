@@ -12,8 +12,9 @@ use super::store::Proposals;
 impl Proposals {
     /// Removes erased and blocked entries from the proposals. This call blocks.
     ///
-    /// Proposals that contain a copy of such an entry are deleted. Log records and proposals that
-    /// only refer to it lose their comments, and show its slug instead of its title.
+    /// A proposal that contains a copy of such an entry is deleted. If a proposal or log record
+    /// only refers to the entry, its comments are removed and the entry's title is replaced by the
+    /// slug.
     ///
     /// # Errors
     ///
@@ -91,7 +92,7 @@ impl Proposals {
     }
 }
 
-/// Returns the slug or reference of the entry that gives a proposal its title.
+/// Returns the slug or reference of the existing entry that `action` applies to, if any.
 fn subject(action: &Action) -> Option<&str> {
     match action {
         Action::Use { reference } => Some(reference),

@@ -13,11 +13,11 @@ use super::store::Record;
 
 /// Number of hexadecimal digits in the fingerprint of a field.
 const HASH_DIGITS: usize = 12;
-/// Key under which a form's fingerprint stores the random form ID.
+/// Key of the random form ID within a form's fingerprint.
 const FORM: &str = "!form";
-/// Fingerprint key for a conflict that the form showed.
+/// Key that marks each displayed conflict in a form's fingerprint.
 const CONFLICT: &str = "!conflict";
-/// Key that marks each displayed upload in a form's fingerprint.
+/// Fingerprint key for an upload that the form showed.
 const UPLOAD: &str = "!upload";
 /// The field that lists an entry's files.
 const FILES: &str = "files";
@@ -73,8 +73,8 @@ pub(super) fn checksum(files: &[ManifestFile], name: &str) -> Option<[u8; 32]> {
     Some(*file.sha256())
 }
 
-/// Adds the uploads that the submitted form did not show to `files`. The user never saw them, so
-/// their absence does not mean removal.
+/// Adds to `files` any uploads that were not shown on the submitted form. The user never saw them,
+/// and so cannot have meant to remove them.
 fn keep_unseen_uploads(record: &Record, rendered: &[(&str, &str)], files: &mut Values) {
     let stored = select(&record.values, FILES);
     for (input, name) in &stored {
@@ -130,7 +130,8 @@ pub(super) fn apply(record: &mut Record, edit: &Edit) -> bool {
     before.0 != record.values || before.1 != record.conflicts
 }
 
-/// Returns a fingerprint of what the user sees in the form for `record`. `form` is a random ID.
+/// Returns a fingerprint of the values, conflicts and uploads that the user sees when editing
+/// `record`. `form` is a random ID for the form.
 pub(super) fn seen(record: &Record, form: &str) -> String {
     let conflicts = record.conflicts.iter();
     let conflicts = conflicts.map(|it| format!(" {CONFLICT}:{}", conflict_hash(it)));

@@ -38,7 +38,7 @@ use crate::{Announce, Authoring, DraftContext, PlanSources, problems, recall, vo
 
 /// Maximum length of a generated slug, excluding any numeric suffix.
 const STEM_MAX: usize = 48;
-/// Error context key that names the invalid form input.
+/// Key under which an error's context stores the name of the invalid form input.
 const INPUT: &str = "form_input";
 
 /// The command that is run when a proposal is approved.
@@ -71,7 +71,8 @@ impl Order {
 #[derive(Debug, Default)]
 struct Extras {
     warnings: Vec<Warning>,
-    /// The version in use, to be recorded privately: adoption slug, adopted entry and version name.
+    /// The version in use, as (adoption slug, adopted entry, version name). It is recorded locally
+    /// and not published.
     version: Option<(Slug, EntryRef, Option<String>)>,
     table: Option<(TableImportData, PlannedImport)>,
     created: Option<Slug>,
@@ -143,7 +144,8 @@ impl<N: Announce> Planner<'_, N> {
         Ok((preview, prepared))
     }
 
-    /// Signs a proposal and updates the local files. Fails if the plan has changed.
+    /// Signs a prepared proposal and updates the local files. Fails if the changes to sign no
+    /// longer match the preview.
     pub(super) fn sign(&self, prepared: Prepared<N>) -> Result<(), Failure> {
         let (authoring, order) = (prepared.authoring, prepared.order);
         if let Order::Withdraw(slug, reason) = &*order {
@@ -422,8 +424,10 @@ fn withdrawal(slug: &Slug, reason: &str) -> WithdrawRequest {
     }
 }
 
-/// Builds the vouch command from the form `values`. Fails if the entered check digits are wrong.
-/// The digits rule out an impostor that claims the same county.
+/// Builds a vouch command from the submitted form.
+///
+/// Fails if the entered check digits do not match the publisher's. This prevents vouching for an
+/// impostor that claims the same county.
 fn vouch_order(sources: &PlanSources, values: &Values) -> Result<Order, Failure> {
     let (county, view) = (required(values, "county")?, sources.view());
     let known = vouch::resolve(&view, &county).map_err(|it| it.with(INPUT, "county"))?;
@@ -584,8 +588,8 @@ fn adoption(
     publish(Kind::Adoption, &slug, draft)
 }
 
-/// Checks the product in a form with the same rules as the `adopt` command. Removes any version
-/// number from its name and URL.
+/// Validates the product entered in a form, using the same rules as the `adopt` command. Removes
+/// any version number from the product's name and URL.
 fn check_product(
     sources: &PlanSources,
     typed: &mut toml::Table,

@@ -56,7 +56,8 @@ pub(super) struct Record {
 pub(super) struct UploadOrigin {
     /// Login name of the uploader.
     pub(super) user: String,
-    /// SHA-256 of the published file that this upload replaces, as of the last merge.
+    /// SHA-256 of the published file that this upload replaces. Updated whenever the proposal is
+    /// rebased.
     pub(super) replaces: Option<[u8; 32]>,
 }
 
@@ -168,10 +169,10 @@ impl Proposals {
         ReceivedFile::create(&folder, name, earlier, quota)
     }
 
-    /// Renames files whose name is already used by another user's upload or by an earlier item of
+    /// Renames each file whose name clashes with another user's upload or with an earlier item of
     /// `files`.
     ///
-    /// `is_taken` rules out further names. This call blocks.
+    /// New names also avoid those for which `is_taken` returns `true`. This call blocks.
     pub fn assign_names(
         &self,
         (id, user): (&str, &str),

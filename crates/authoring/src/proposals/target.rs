@@ -29,7 +29,7 @@ const TITLE_CHARS_MAX: usize = 120;
 pub(super) struct Target {
     /// Kind of the entry. Empty if the proposal imports a table.
     pub(super) kind: String,
-    /// Our published entry.
+    /// Our published entry that the proposal applies to, if there is one.
     pub(super) entry: Option<Entry>,
     /// The form values of the published entry, if one is being edited.
     pub(super) values: Option<Values>,
@@ -42,8 +42,8 @@ pub(super) struct Target {
 }
 
 impl Target {
-    /// Looks up the entry that `action` applies to. `created` is the slug chosen by an interrupted
-    /// approval.
+    /// Looks up the entry that `action` applies to. If an earlier approval was interrupted,
+    /// `created` is the slug that it chose for the new entry.
     pub(super) fn find(
         sources: &PlanSources,
         context: &Context<'_>,
@@ -152,7 +152,7 @@ impl Target {
         })
     }
 
-    /// Looks up our adoption of the entry or product that `reference` names.
+    /// Looks up our adoption of `reference`, which may be an entry or a product.
     fn adoption(sources: &PlanSources, reference: &str) -> Result<Self, Failure> {
         let request = AdoptRequest {
             reference: reference.to_owned(),

@@ -21,7 +21,7 @@ const REQUEST_BYTES_MAX: u64 = 256 * MIB;
 const REQUEST_FILES_MAX: usize = 32;
 /// Maximum total size of the uploads of all proposals.
 const TOTAL_BYTES_MAX: u64 = 2048 * MIB;
-/// Minimum quota usage of one file, in bytes. This limits the number of files.
+/// Each file counts as at least this many bytes against the quota. This limits the number of files.
 const FILE_COST_MIN: u64 = 256 * 1024;
 
 /// Returns the quota usage of a file, in bytes.
@@ -54,12 +54,12 @@ pub(super) struct Quota {
     pub(super) blobs: Arc<BlobStore>,
     /// Total size of all uploads in progress.
     pub(super) incoming: Arc<AtomicU64>,
-    /// Quota usage of the stored uploads, in bytes.
+    /// Number of bytes that the stored uploads count against the quota.
     pub(super) stored: u64,
 }
 
-/// An upload in a temporary file, which is deleted on drop. The file is kept if a proposal has
-/// taken it.
+/// An upload stored in a temporary file. The file is deleted on drop, unless it has been added to a
+/// proposal.
 #[derive(Debug)]
 pub struct ReceivedFile {
     name: String,

@@ -40,7 +40,7 @@ pub struct RetainedAsset {
     pub publisher: PublisherId,
     /// The reasons for keeping the asset. There is always at least one.
     pub reasons: BTreeSet<RetentionReason>,
-    /// The asset's quota usage, in bytes.
+    /// Number of bytes that the asset counts towards the storage quota.
     pub bytes: u64,
     /// Whether the SHA-256 sums in the manifest are correct. `None` until checked.
     pub valid: Option<bool>,

@@ -111,7 +111,8 @@ impl BlobStore {
         Ok(())
     }
 
-    /// Removes one reason for keeping an asset. An asset without reasons is garbage collected.
+    /// Removes `reason` from the reasons for keeping an asset. Once none is left, the asset is
+    /// garbage collected.
     ///
     /// # Errors
     ///

@@ -13,7 +13,8 @@ use crate::WriteError;
 type Records = BTreeMap<Digest, RetainedAsset>;
 
 impl BlobStore {
-    /// Records which catalog entry `manifest` belongs to, and clears its erased flag.
+    /// Records that `manifest` belongs to the given catalog entry, and marks the asset as not
+    /// erased.
     ///
     /// # Errors
     ///
@@ -77,8 +78,8 @@ impl BlobStore {
         })
     }
 
-    /// Stops retaining an asset if `condition` returns `true`. Returns whether the asset was
-    /// discarded.
+    /// Stops retaining an asset if its record satisfies `condition`. Returns whether the record was
+    /// removed.
     ///
     /// # Errors
     ///

@@ -64,7 +64,8 @@ fn appended_bytes_mark_bundle_as_altered() {
     );
 }
 
-/// Builds a bundle with a valid checksum, but applies `change` to the catalog at `forged_index`.
+/// Builds a bundle with a valid checksum, in which `change` has tampered with the catalog at
+/// `forged_index`.
 fn forged(honest: &[County], forged_index: usize, change: impl Fn(&mut Vec<Vec<u8>>)) -> Vec<u8> {
     let mut bytes = Vec::new();
     let mut writer = Writer::new(&mut bytes, network()).unwrap();

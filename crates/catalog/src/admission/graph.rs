@@ -31,7 +31,7 @@ struct Support {
     tally: Tally,
     /// Indices of the members that vouch for the publisher, one per county.
     vouchers: Vec<usize>,
-    /// Number of vouchers at the time of admission. `None` if not admitted.
+    /// Number of vouches that the publisher had when it was admitted. `None` if not admitted.
     admitted_with: Option<usize>,
 }
 
@@ -83,7 +83,7 @@ impl Graph {
         Admission::from_rows(rows.collect())
     }
 
-    /// Returns the members without which `publisher` would lose its membership.
+    /// Returns each member whose removal would cost `publisher` its membership.
     pub(super) fn critical_vouchers(&self, publisher: &PublisherId) -> Vec<PublisherId> {
         let Ok(target) = self.nodes.binary_search_by_key(publisher, |node| node.id) else {
             return Vec::new();

@@ -32,7 +32,7 @@ impl Membership {
 /// The reason for a publisher's [`Membership`] status.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum MembershipReason {
-    /// A current or former trustee of the charter.
+    /// The charter lists the publisher as a current or former trustee.
     Founding,
     /// On the local allowlist.
     Allowed,

@@ -13,8 +13,8 @@ use super::profile::Profile;
 use super::rule::{MUNICIPALITY_VOUCHES_MAX, VOUCHES_MAX};
 use crate::charter::Terms;
 
-/// Whether a vouch counts towards membership, and if not, why. The status assumes that the author
-/// of the vouch is a member.
+/// Whether a vouch counts towards membership, or the reason why it does not. Assumes that the
+/// author of the vouch is a member.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum VouchStatus {
     Effective,
@@ -202,7 +202,8 @@ impl Register {
         }
     }
 
-    /// Returns the status of a publisher if it does not depend on vouches.
+    /// Returns the status of a blocked, founding or explicitly allowed publisher. Returns `None` if
+    /// the status depends on vouches.
     fn fixed_status(&self, id: &PublisherId) -> Option<MembershipReason> {
         let by_charter = self.blocked.contains(id);
         if by_charter || self.policy.blocks(id) {
@@ -216,7 +217,7 @@ impl Register {
 }
 
 impl Admission {
-    /// Returns an admission in which the charter's current and former trustees are the only
+    /// Returns a membership state in which the charter's current and former trustees are the only
     /// members.
     #[must_use]
     pub fn from_charter(charter: &Terms) -> Self {

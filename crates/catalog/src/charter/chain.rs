@@ -13,7 +13,7 @@ use super::version::{Charter, CharterError};
 
 /// Maximum size of an encoded charter history. The oldest versions are dropped to stay within it.
 pub const CHAIN_BYTES_MAX: usize = 16 * 1024 * 1024;
-/// Maximum amount by which a competing charter's version number may exceed the current one.
+/// Maximum number of versions that a competing charter may be ahead of the current one.
 ///
 /// The limit stops former trustees from using up all version numbers.
 const RIVAL_LEAD_MAX: u64 = 1 << 20;
@@ -209,7 +209,7 @@ impl Chain {
         Ok(Self::from_versions(proposal, known.cloned(), None))
     }
 
-    /// Whether the current version is a valid result of [`Self::propose`]. Trustees should check
+    /// Whether [`Self::propose`] could have produced the current version. Trustees should check
     /// this before signing.
     #[must_use]
     pub fn is_well_formed_proposal(&self) -> bool {
@@ -239,8 +239,8 @@ impl Chain {
         Ok(())
     }
 
-    /// Returns one approval for each direct predecessor of the current version. It lists the
-    /// predecessor's trustees who signed the current version.
+    /// Returns, for each direct predecessor of the current version, which of its trustees signed
+    /// the current version.
     #[must_use]
     pub fn approvals(&self) -> Vec<Approval<'_>> {
         self.known_predecessors(&self.current)

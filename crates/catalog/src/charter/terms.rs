@@ -49,7 +49,8 @@ pub struct Terms {
 }
 
 impl Terms {
-    /// Returns the current and former trustees. They are members without needing vouches.
+    /// Returns the publishers that are members without needing vouches: the current and former
+    /// trustees.
     pub fn starting_points(&self) -> impl Iterator<Item = PublisherId> + '_ {
         let trustees = self.trustees.iter().map(Trustee::publisher);
         trustees.chain(self.former_trustees.iter().copied())

@@ -39,7 +39,7 @@ enum Kind {
     Proof,
 }
 
-/// A county's identity and its evidence that it has seen the catalog.
+/// A witness statement that a county has seen the catalog, together with that county's identity.
 #[derive(Debug, Deserialize, Serialize)]
 pub(super) struct WitnessRecord {
     pub(super) witness: ByteBuf,
@@ -129,8 +129,8 @@ impl ProofFile {
     }
 }
 
-/// Selects up to [`PROOF_WITNESSES_MAX`] witnesses. Those that contradict the head are preferred,
-/// followed by the oldest.
+/// Selects up to [`PROOF_WITNESSES_MAX`] witness statements for a proof. Prefers statements that
+/// contradict the catalog head, then older ones.
 fn select_witnesses(
     mut candidates: Vec<(HeadRelation, VerifiedWitness, Identity)>,
 ) -> Vec<WitnessRecord> {

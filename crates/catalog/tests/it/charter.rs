@@ -54,7 +54,7 @@ fn merged(a: &Chain, b: &Chain, signers: &[u8]) -> Chain {
     signed(a.propose(terms, Some(b)).unwrap(), signers)
 }
 
-/// Returns the chain `local` after syncing with `peer`.
+/// Returns a copy of `local`, extended with the versions that only `peer` has.
 fn synced(local: &Chain, peer: &Chain) -> Chain {
     let mut chain = local.clone();
     chain.extend(peer.missing(&local.digests().collect::<Vec<_>>()).cloned());
@@ -180,7 +180,7 @@ fn blocked_entry_cannot_be_unblocked() {
 
 type Fields = Vec<(Value, Value)>;
 
-/// Edits the payload and the signatures of a version as plain CBOR.
+/// Applies `edit` to the CBOR payload and signatures of `charter`. Returns the re-encoded charter.
 fn edited(charter: &Charter, edit: impl FnOnce(&mut Fields, &mut Vec<Value>)) -> Vec<u8> {
     let mut sign: Value = ciborium::from_reader(charter.bytes()).unwrap();
     let parts = sign.as_tag_mut().unwrap().1.as_array_mut().unwrap();

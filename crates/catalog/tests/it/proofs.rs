@@ -70,7 +70,8 @@ fn frontier(counties: &[&County]) -> Vec<FrontierItem> {
     items
 }
 
-/// Makes one county sign evidence that it has seen the first county in `seen`.
+/// Returns a witness statement for the catalog of `seen[0]`, together with the identity of the
+/// county that signed it.
 fn witness_by(by: &mut County, seen: &[&County], day: u64) -> (VerifiedWitness, Identity) {
     let head = by.publish_seeing(Vec::new(), seen, day);
     (

@@ -23,7 +23,7 @@ use tokio::sync::{mpsc, watch};
 use super::{Client, http_request, malformed_response, read_body};
 
 const UPLOAD_CHUNK_BYTES: usize = 128 * 1024;
-/// Maximum length of a line in a streamed response. It fits 10,000 files with their digests.
+/// Maximum length of a line in a streamed response. Enough to list 10,000 files with their digests.
 const LINE_BYTES_MAX: usize = 16 * 1024 * 1024;
 
 /// Streaming requests. These methods return the same errors as [`Client::call`].

@@ -332,7 +332,7 @@ async fn take(
     send(session, &CharterOperation::Take(request)).await
 }
 
-/// Writes the charter to a new file. Never overwrites a file. An existing file may contain
+/// Writes the charter to a new file. Fails if the file exists, because overwriting it could destroy
 /// collected signatures.
 fn write(session: &Session<'_>, path: &Path, data: &mut CharterData) -> Result<(), Failure> {
     let contents = hex::decode(data.contents.take().unwrap_or_default());

@@ -153,7 +153,8 @@ pub fn render(response: &ApiResponse<CompareData>, screen: &Screen) -> String {
     out
 }
 
-/// Returns a sort key for a row. Rows that sort last are dropped first.
+/// Returns a sort key that decides which rows are dropped to fit the screen. The row with the
+/// highest key is dropped first.
 fn drop_order(key: &str) -> (bool, usize) {
     let position = ROW_PRIORITY.iter().position(|important| *important == key);
     (

@@ -253,8 +253,8 @@ fn draft_state(planned: &PublishData, slug: &str, path: &str) -> DraftState {
     }
 }
 
-/// Asks whether to import the images of a `publiccode.yml`. Non-interactive use imports them
-/// without asking.
+/// Asks the user whether to import the images listed in a `publiccode.yml`. In a non-interactive
+/// session, returns `true` without asking.
 fn confirm_images(
     session: &mut Session<'_>,
     request: &DraftImportRequest,

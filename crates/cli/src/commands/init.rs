@@ -136,8 +136,8 @@ fn network_file(session: &Session<'_>, args: &InitArgs) -> Option<PathBuf> {
     args.network.clone().or(system.filter(|_| !is_chosen))
 }
 
-/// Builds the `init` request, prompting for missing values. Also returns the host name that a
-/// founder entered.
+/// Builds the `init` request, prompting for missing values. When founding a network, also returns
+/// the host name that the user entered.
 fn request(
     session: &mut Session<'_>,
     args: &InitArgs,

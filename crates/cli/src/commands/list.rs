@@ -191,8 +191,9 @@ fn offers(mut query: Query) -> Query {
     query
 }
 
-/// Restricts `query` to the entries that counties offer, plus third-party products. Products are
-/// not included if `query` filters by publisher.
+/// Excludes county profiles and adoptions from `query`, and includes third-party products.
+///
+/// Does nothing if `query` filters by kind. Products are not added if it filters by publisher.
 fn offers_and_products(query: Query) -> Query {
     let adds_products = query.kind.is_empty() && query.publisher.is_empty();
     let mut query = offers(query);

@@ -43,7 +43,7 @@ const FILES_SHOWN_MAX: usize = 20;
 /// Maximum number of slugs in a suggested command.
 const SLUGS_SHOWN_MAX: usize = 50;
 
-/// Number of folder levels by which files are grouped when a long file list is summarised.
+/// Maximum folder depth shown when a long file list is summarised by folder.
 const FOLDER_DEPTH: usize = 2;
 
 #[derive(clap::Parser, Debug)]
@@ -182,8 +182,9 @@ pub(super) async fn hand_over(
     Some(handover)
 }
 
-/// Returns a nonzero exit code if `--wait` was given and replication is incomplete. Scripts treat 0
-/// as a sign that this machine can shut down.
+/// Returns the exit code, which is nonzero if `--wait` was given and replication is incomplete.
+///
+/// Scripts rely on this to decide whether it is safe to shut down the machine.
 fn exit_code(args: &PublishArgs, handover: Option<&Handover>) -> u8 {
     let is_incomplete = handover.is_some_and(|handover| !handover.is_complete());
     if is_incomplete && args.wait.is_some_and(|wait| wait > 0) {
@@ -441,7 +442,7 @@ fn changes(changes: &[Change], screen: &Screen) -> String {
     lines.map(|line| line + "\n").collect()
 }
 
-/// Returns the catalog version that the plan in `data` is based on, in the format of `--expect`.
+/// Returns the `--expect` value that names the catalog version before the changes in `data`.
 pub(super) fn expect_value(data: &PublishData) -> String {
     let (epoch, seq) = (data.epoch, data.seq_before);
     kreisnetz_api::ExpectedHead::Position { epoch, seq }.to_string()

@@ -25,7 +25,8 @@ use crate::render::screen::{Mark, Screen};
 use crate::secret_screen::SecretScreen;
 use crate::session::Session;
 
-/// Maximum length of each list in the preview. A key thief can add up to 20,000 entries.
+/// Maximum number of items shown per list in the preview. An attacker with a stolen key may have
+/// added up to 20,000 entries.
 const LISTED_MAX: usize = 200;
 
 #[derive(clap::Parser, Debug)]

@@ -449,7 +449,7 @@ fn same_solution(hit: &SearchHit, screen: &Screen) -> String {
     }
 }
 
-/// Formats a note about the publishers of equivalent entries.
+/// Formats a note saying who else publishes the same asset.
 fn other_publishers(notes: &[Equivalence], screen: &Screen) -> String {
     let names: Vec<String> = notes
         .iter()

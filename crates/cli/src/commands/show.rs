@@ -25,7 +25,7 @@ use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
 use crate::shell::shell_quote;
 
-/// Minimum number of rows that the overview is laid out for, even on a smaller terminal.
+/// Minimum terminal height that the overview assumes, in rows.
 const ROWS_MIN: usize = 24;
 
 /// Maximum number of lines that the overview reserves for warnings.
@@ -37,8 +37,8 @@ const COLUMNS_MIN: usize = 80;
 /// Maximum number of items per list in an entry's overview.
 const ITEMS_MAX: usize = 6;
 
-/// Bounds on the length, in characters, to which values are truncated so that the overview fits the
-/// screen.
+/// Range of length limits, in characters, to try when truncating values. The largest limit at which
+/// the overview fits the screen is used.
 const FACT_CHARS: std::ops::RangeInclusive<usize> = 50..=600;
 
 #[derive(clap::Parser, Debug)]

@@ -47,7 +47,8 @@ pub(super) async fn run(session: &mut Session<'_>, args: TrustArgs) -> Result<u8
 
 /// Sets the local trust policy for a publisher.
 ///
-/// Asks the user first if `rule` is `confirm` or other publishers would lose their membership.
+/// Prompts the user first when marking the publisher as confirmed, or if the change would end the
+/// membership of other publishers.
 async fn set_rule(session: &mut Session<'_>, county: String, rule: &str) -> ApiResult<TrustData> {
     let client = node_or_embedded(session).await?;
     let mut request = SetTrustRequest {

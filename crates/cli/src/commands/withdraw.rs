@@ -125,7 +125,7 @@ fn request(args: &WithdrawArgs, dry_run: bool) -> Result<WithdrawRequest, Failur
     })
 }
 
-/// Renders a warning about the limits of erasure.
+/// Renders a warning that erasure cannot reach every copy of an entry.
 fn erasure_limits(screen: &Screen) -> String {
     let key = "warning-erasure_limits";
     marked_line(screen, Mark::Warning, key, &Args::default())

@@ -11,7 +11,7 @@ use super::screen::{Layout, Screen};
 
 /// Number of spaces between cells.
 const GAP: usize = 2;
-/// Maximum width of a text cell, unless half the terminal width is larger.
+/// Maximum width of a text cell. On wide terminals, the limit is half the terminal width instead.
 const TEXT_MAX: usize = 48;
 /// Minimum width to which a text column is shrunk.
 const TEXT_MIN: usize = 8;
@@ -55,7 +55,7 @@ impl Column {
         Self::new(screen, key, ColumnKind::Text)
     }
 
-    /// Creates a text column whose heading is the entry reference `reference`.
+    /// Creates a text column with an entry's reference as its heading.
     pub(crate) fn named(reference: &str) -> Self {
         Self {
             heading: terminal::line(reference),

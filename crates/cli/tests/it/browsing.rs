@@ -17,7 +17,7 @@ fn column(items: &Value, field: &str) -> Value {
     items.map(|item| item[field].clone()).collect()
 }
 
-/// Returns a command that runs the program through `wrapper`.
+/// Returns a command that runs `wrapper` with the `kreisnetz` binary on its `PATH`.
 fn with_path(node: &Node, wrapper: &[&str]) -> Command {
     let inner = node.command(&[]);
     let folder = std::path::Path::new(inner.get_program()).parent().unwrap();

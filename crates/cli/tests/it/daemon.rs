@@ -185,8 +185,8 @@ fn root_can_run_commands_but_cannot_start_the_node() {
     assert_eq!(foreign, []);
 }
 
-/// Checks that the group has read-only access. The test recreates systemd's default paths in a
-/// mount namespace.
+/// Checks that members of the node's Unix group get read-only access. Recreates systemd's default
+/// paths in a mount namespace.
 #[test]
 #[ignore = "needs root and namespaces"]
 fn group_has_read_only_access_under_systemd() {

@@ -20,7 +20,8 @@ struct State {
 }
 
 impl Forwarder {
-    /// Starts forwarding to a loopback port. The threads run until the process exits.
+    /// Starts forwarding connections to the loopback port `node`. Forwarding continues until the
+    /// process exits.
     pub(crate) fn start(node: u16) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let (port, state) = (

@@ -11,7 +11,7 @@ struct Fault {
     id: &'static str,
     settings: &'static [(&'static str, &'static str)],
     clock: &'static str,
-    /// Clock offset of the only peer. `None` leaves the peer stopped.
+    /// Clock offset of the node's only peer. If `None`, the peer is not started.
     peer: Option<&'static str>,
 }
 

@@ -10,7 +10,7 @@ use crate::town::{CommandOutput, Node, Town, wait_for, wait_until};
 
 const MIRROR: &str = "uelzen/rufbus";
 
-/// The original publisher's draft for a piece of software that is also mirrored.
+/// Draft of a mirrored piece of software, as written by its original publisher.
 const ORIGINAL: &str = r#"
 kind = "asset"
 title = "Rufbus"

@@ -12,7 +12,8 @@ use crate::town::wrap_command;
 /// The master side of the pseudo-terminal.
 pub(crate) struct Terminal {
     master: File,
-    /// Raw bytes, because a read can end inside a character.
+    /// Buffered terminal output. It is kept as bytes because a read can end in the middle of a
+    /// character.
     buffered: Vec<u8>,
 }
 

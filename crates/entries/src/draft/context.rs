@@ -62,7 +62,7 @@ pub enum RefError {
     /// The publisher has no such entry.
     #[error("no such entry")]
     NotFound,
-    /// There is no such entry. Contains a similar reference to suggest.
+    /// The entry does not exist, but a similar one does. Contains the reference to suggest instead.
     #[error("no such entry (a similar one exists)")]
     Similar(String),
     /// No publisher has this name.

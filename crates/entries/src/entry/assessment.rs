@@ -122,7 +122,7 @@ impl<'a> FeedbackView<'a> {
         audience: text;
         /// Returns the number of responses.
         responses: uint;
-        /// Returns the summary of the responses, or the text of the reply.
+        /// Returns the feedback text, which is either a summary of the responses or a reply.
         text: lang;
     }
 }

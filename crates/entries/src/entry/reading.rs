@@ -6,7 +6,7 @@ use crate::schema::{self, Issue, ValidationContext, tolerant};
 /// A received entry with unknown and invalid fields removed.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct SanitisedEntry {
-    /// The sanitised entry. It keeps its original bytes and digest.
+    /// The sanitised entry. Its encoded bytes and digest are still those of the original.
     pub entry: Entry,
     /// Whether this node can use the entry in search results and statistics.
     pub status: Status,
@@ -18,7 +18,7 @@ pub struct SanitisedEntry {
 pub enum Status {
     /// The entry is included in search results and statistics.
     Readable {
-        /// Errors that caused optional values to be removed.
+        /// Validation errors in optional fields. The invalid values were removed from the entry.
         hidden: Vec<Issue>,
     },
     /// The entry requires a newer version of the program.

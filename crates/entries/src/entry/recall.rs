@@ -16,7 +16,7 @@ impl<'a> RecallView<'a> {
         /// Returns the affected versions. An empty list means all versions.
         versions: texts;
         reason: lang;
-        /// Returns the text that lifts the recall.
+        /// Returns the explanation of why the recall was lifted.
         all_clear: lang;
         /// Returns the title of the recalled entry at the time of the recall.
         product: text;

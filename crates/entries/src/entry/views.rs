@@ -107,7 +107,7 @@ impl<'a> Cost<'a> {
     }
 
     getters! {
-        /// Returns the description of the item.
+        /// Returns what the cost is for.
         what: lang;
         /// Returns the billing basis (vocabulary `cost-basis`).
         basis: text;
@@ -226,8 +226,8 @@ impl<'a> NodeView<'a> {
 }
 
 impl<'a> PeerView<'a> {
-    /// Returns the node's signed [statement](crate::LocalNode::statement) that it belongs to the
-    /// publisher.
+    /// Returns the node's signature over the [statement](crate::LocalNode::statement) that the node
+    /// belongs to the publisher.
     #[must_use]
     pub fn proof(&self) -> Option<Signature> {
         let Tree::Bytes(bytes) = self.0.get("proof")? else {
@@ -356,7 +356,7 @@ impl<'a> AssetView<'a> {
         based_on: refs;
     }
 
-    /// Returns the URLs that describe the same asset.
+    /// Returns the URLs at which this asset is also published.
     #[must_use]
     pub fn same_as_urls(&self) -> Vec<&'a str> {
         self.0.texts("same_as").collect()

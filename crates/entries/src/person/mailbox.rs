@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use super::role::is_office_in_mailbox;
 
-/// Domains of consumer email providers. Offices use their own domain.
+/// Domains of consumer email providers. Public offices do not use these.
 const CONSUMER_DOMAINS: &[&str] = &[
     "1und1.de",
     "arcor.de",
@@ -43,11 +43,11 @@ const CONSUMER_NAMES: &[&str] = &["aol", "gmx", "hotmail", "live", "outlook", "y
 /// The likely owner of an email address.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Owner {
-    /// An office, recognised by a keyword in the address.
+    /// An office rather than a person, recognised by a keyword in the address.
     Role,
     /// A person, recognised by the form `first.last`.
     Person,
-    /// A person, because the domain belongs to a consumer email provider.
+    /// A person, recognised by the domain of a consumer email provider.
     Consumer,
     /// The owner cannot be determined, as with `muster@kreis.example`.
     Unknown,

@@ -288,9 +288,9 @@ pub(super) fn is_role(word: &str) -> bool {
     ROLE_WORDS.contains(&word) || ROLE_SUFFIXES.iter().any(|suffix| word.ends_with(suffix))
 }
 
-/// Returns whether `part` of an email address contains an office keyword.
+/// Returns whether `part` of an email address contains a word that denotes an office or role.
 ///
-/// Substrings match too, so this test is unsuitable for surnames.
+/// Such words also match inside longer ones, so do not use this to check surnames.
 pub(super) fn is_office_in_mailbox(part: &str) -> bool {
     is_role(part)
         || ROLE_WORDS

@@ -78,7 +78,7 @@ impl<'a> Check<'a> {
         self.context.author
     }
 
-    /// Whether the entry was received from a peer.
+    /// Whether the entry is being read from a peer's catalog, which relaxes some validation rules.
     pub(super) const fn is_reader(&self) -> bool {
         self.context.is_reader
     }
@@ -102,15 +102,16 @@ impl<'a> Check<'a> {
         self.report_at(self.path.clone(), slug, args);
     }
 
-    /// Returns the latest date allowed for a past event.
+    /// Returns the latest date that still counts as past: the day after the entry's `modified`
+    /// date.
     pub(super) fn latest_past_date(&self) -> Option<Date> {
         self.modified?.checked_add(1.day()).ok()
     }
 
     /// Returns whether `ags` is the code of a current or former county.
     ///
-    /// Without a list of former counties, every code is accepted. Received entries are checked
-    /// without that list, because their validity must not depend on other catalogs.
+    /// Accepts any code if the context has no list of former counties. This is the case for
+    /// received entries, whose validity must not depend on other catalogs.
     pub(super) fn is_known_ags(&self, ags: Ags) -> bool {
         crate::county::by_ags(ags).is_some()
             || self

@@ -42,7 +42,7 @@ impl Facet {
         }
     }
 
-    /// Creates a facet that matches entries in the state `open`.
+    /// Creates a facet whose value is `yes` if the entry's state is `open`.
     pub(super) const fn if_open(name: &'static str) -> Self {
         Self {
             name,

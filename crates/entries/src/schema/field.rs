@@ -34,8 +34,10 @@ pub enum Presence {
     ExactlyWhen(Condition),
 }
 
-/// A condition on the value of another field. The field is looked up in the same table, then in the
-/// body, then at the top level.
+/// A condition on the value of another field.
+///
+/// That field is looked up first in the same table, then in the entry's body, and finally among the
+/// entry's top-level fields.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Condition {
     /// Name of the field to test.
@@ -77,7 +79,7 @@ pub enum Shape {
         /// Maximum length in grapheme clusters.
         max: usize,
     },
-    /// The multilingual name of an office (`l(max)`). Personal names are not allowed (rule R6).
+    /// The multilingual name of an office (`l(max)`). Personal names are not allowed.
     Role {
         /// Maximum length in grapheme clusters.
         max: usize,
@@ -216,7 +218,7 @@ impl Field {
         label(self.de)
     }
 
-    /// Returns the English label without the hint for authors.
+    /// Returns the field's English label, without the hint for authors that may follow it.
     #[must_use]
     pub fn label_en(&self) -> &'static str {
         label(self.en)

@@ -6,7 +6,8 @@ use super::{Expiry, Facet, Field, Kind, Label, Presence, Schema, Shape, Targets,
 use crate::lifecycle;
 use crate::vocabulary::{AUDIENCE, METHOD};
 
-/// Minimum reported number of participants. Smaller numbers could identify individuals.
+/// Smallest number of participants that an entry may state. A smaller number could identify
+/// individuals.
 const PARTICIPANTS_MIN: u64 = 5;
 /// States in which all responses have been collected.
 const CLOSED: &[&str] = &["closed", "answered"];

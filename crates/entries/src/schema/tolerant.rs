@@ -24,8 +24,8 @@ pub(crate) const ANY_KIND: Schema = Schema {
     ..Schema::DEFAULT
 };
 
-/// Problems that block publishing but are ignored in received entries, because these checks may
-/// differ between program versions.
+/// Problems that block publishing but are ignored in received entries. The checks that report them
+/// may differ between program versions.
 const AUTHORS_ONLY: &[&str] = &[
     slug::PERSON_MAILBOX,
     slug::PERSON_DOMAIN,

@@ -429,7 +429,7 @@ const fn is_text(shape: &Shape) -> bool {
     )
 }
 
-/// Returns the TOML type name of a shape, as used in translated messages.
+/// Returns the name of the TOML type that `shape` expects, for use in translated messages.
 pub(crate) const fn type_name(shape: &Shape) -> &'static str {
     match shape {
         Shape::Uint { .. } => "integer",

@@ -524,7 +524,7 @@ pub const AUTHORITY: Vocabulary = Vocabulary {
     ],
 };
 
-/// Types of eligible applicant for a programme.
+/// Types of applicant that can be eligible for a funding programme.
 pub const TARGET: Vocabulary = Vocabulary {
     name: "target",
     terms: &[

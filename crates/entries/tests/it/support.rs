@@ -24,7 +24,7 @@ pub(crate) struct Author {
     pub(crate) predecessors: BTreeSet<Ags>,
     /// Size reported for every file, in bytes.
     pub(crate) file_size: u64,
-    /// Sequence number of the newest version of every referenced entry.
+    /// Sequence number reported as the latest version of any referenced entry.
     pub(crate) newest_seq: u64,
     /// Whether references and files can be looked up.
     pub(crate) connected: bool,

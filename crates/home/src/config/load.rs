@@ -78,7 +78,7 @@ pub struct ReloadOutcome {
 
 /// Loads the settings from the defaults, the config files and the environment.
 ///
-/// Root does not read the config file in another user's home.
+/// When running as root, skips the home's config file if the home belongs to another user.
 ///
 /// # Errors
 ///

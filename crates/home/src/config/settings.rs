@@ -84,7 +84,7 @@ settings! {
         reconcile_every: Span = "5min", Duration("1s", "1d"), Reload;
     }
 
-    /// Files of assets.
+    /// Storage of asset files.
     assets: Assets {
         /// Storage quota per publisher.
         quota_per_publisher: Size = "2GiB", Text(SIZE), Restart;
@@ -106,8 +106,8 @@ settings! {
         read_socket: PathBuf = "run/read.sock", Text(NON_EMPTY), Restart;
     }
 
-    /// The web server for the staff pages, the public page and the catalog export to data portals.
-    /// The staff pages have no login and are only served on the intranet.
+    /// The web server. It serves the staff pages, the public page and the catalog export for data
+    /// portals. The staff pages have no login and are only served on the intranet.
     web: Web {
         /// Whether to serve the pages at the address in `listen`.
         enabled: bool = false, Bool, Restart;

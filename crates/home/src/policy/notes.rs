@@ -49,7 +49,7 @@ impl Notes {
     }
 }
 
-/// Returns the date until which a request is hidden if it is postponed `today`.
+/// Returns the date until which a membership request postponed today stays hidden.
 pub(super) fn postponed_until(today: Date) -> Date {
     today.saturating_add(Span::new().days(POSTPONE_DAYS))
 }

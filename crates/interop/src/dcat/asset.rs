@@ -34,8 +34,8 @@ impl Distribution {
 
 /// Adds the catalog and its datasets to the graph.
 ///
-/// Entries without a public file or repository are skipped. The `Full` profile exports every asset
-/// regardless.
+/// Entries without a public file or repository are skipped, except that the `Full` profile includes
+/// all assets.
 pub(super) fn add(graph: &mut Graph, catalog: &Catalog<'_>, profile: Profile) {
     let iri = names::catalog(catalog);
     let is_exported = |item: &Item<'_>, found: &[Distribution]| {
@@ -332,7 +332,7 @@ fn add_status(graph: &mut Graph, catalog: &Catalog<'_>, entry: &Entry) {
     graph.concept(&status, state, "en");
 }
 
-/// Whether the entry has a public file or repository, which makes it a dataset.
+/// Whether the entry counts as a DCAT dataset, i.e. has a public file or repository.
 pub(super) fn is_dataset(catalog: &Catalog<'_>, item: &Item<'_>) -> bool {
     !distributions(catalog, item).is_empty()
 }
@@ -416,7 +416,7 @@ fn all_distributions(catalog: &Catalog<'_>, item: &Item<'_>) -> Vec<Distribution
         .collect()
 }
 
-/// Builds the distribution for a referenced asset file.
+/// Builds the DCAT distribution for a document that is stored as a file in an asset.
 fn document_distribution(iri: &str, document: &Document) -> Option<Distribution> {
     let (slug, part) = (document.target.slug(), document.target.part()?);
     let asset = names::entry(

@@ -2,7 +2,7 @@
 
 use super::language::Translations;
 
-/// Imported asset fields. Missing values are empty or `None`.
+/// The asset fields imported from a `publiccode.yml`. Missing values are empty or `None`.
 #[derive(Debug, Default)]
 pub(crate) struct Draft {
     pub(crate) title: Translations,

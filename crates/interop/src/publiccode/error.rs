@@ -27,7 +27,7 @@ pub enum ParseErrorKind {
     },
     #[error("the file is not UTF-8")]
     NotUtf8,
-    /// Lists and mappings deeper than [`DEPTH_MAX`].
+    /// Lists and mappings are nested deeper than [`DEPTH_MAX`].
     #[error("lists and mappings are nested deeper than {DEPTH_MAX}")]
     TooDeep,
     /// An anchor (`&x`) or alias (`*x`). Rejected because a few bytes can expand to gigabytes.

@@ -212,7 +212,7 @@ slugs! {
     KEY_UNWANTED = "key_unwanted",
     /// Error: the value requires a newer version of the standard. Args: `value`, `since`.
     VALUE_NEWER = "value_newer",
-    /// Warning: the value is deprecated. Args: `value`, `used`.
+    /// Warning: the value is deprecated. Args: `value`, `used` (its replacement).
     VALUE_DEPRECATED = "value_deprecated",
     /// Warning: further findings were omitted. Args: `count`.
     FINDINGS_MORE = "findings_more",

@@ -50,7 +50,8 @@ pub(super) enum ScalarFormat {
     File(&'static [&'static str]),
     MediaType,
     Email,
-    /// Any string that YAML does not parse as a number.
+    /// A phone number. Any string is valid, but it must be quoted if YAML would parse it as a
+    /// number.
     Phone,
     /// A URI.
     Uri,
@@ -166,7 +167,7 @@ const AUDIENCE: &[Key] = &[
     key("unsupportedCountries", List(ScalarFormat::Country)),
 ];
 
-/// The keys of the description in one language.
+/// The keys allowed in each language's `description` section.
 ///
 /// `longDescription` and `features` are not marked as required, because only one language needs
 /// them.

@@ -45,7 +45,7 @@ pub struct Mailbox {
 }
 
 impl Origin {
-    /// Creates an origin with a file name such as `publiccode.yml` or `-`.
+    /// Creates an origin. `label` is the file name, such as `publiccode.yml` or `-`.
     #[must_use]
     pub fn new(label: &str) -> Self {
         Self {
@@ -81,9 +81,9 @@ impl Origin {
         self
     }
 
-    /// Marks the import as an unreviewed copy of third-party software.
+    /// Marks the import as mirrored, i.e. an unreviewed description of third-party software.
     ///
-    /// The draft then contains no guessed values and no files.
+    /// The resulting draft contains no guessed values and no files.
     #[must_use]
     pub const fn mirrored(mut self) -> Self {
         self.is_mirrored = true;

@@ -178,8 +178,8 @@ impl PersonalData {
         }
     }
 
-    /// Marks the owner's name for redaction if it looks like a person's name. It may still be an
-    /// organisation's, so other occurrences in the file are kept.
+    /// Marks the owner's name for redaction if it looks like a person's name. Other occurrences in
+    /// the file are kept, because the name may belong to an organisation after all.
     fn collect_owner(&mut self, node: &Node) {
         if node
             .text()

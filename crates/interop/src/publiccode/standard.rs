@@ -11,7 +11,7 @@ pub(super) const VERSIONS: std::ops::RangeInclusive<u32> = 2..=7;
 pub(super) const YAML_1_2: u32 = 3;
 /// First version with uppercase country codes, as in ISO 3166-1.
 pub(super) const UPPERCASE_COUNTRIES: u32 = 5;
-/// First version that allows `contractors` only for the maintenance type `contract`.
+/// The version since which `contractors` requires the maintenance type to be `contract`.
 pub(super) const CONTRACTORS_REQUIRE_CONTRACT: u32 = 5;
 
 /// Maximum length of `shortDescription`, in grapheme clusters.
@@ -26,8 +26,8 @@ pub(super) fn long_min(minor: u32) -> usize {
     if minor == 2 { 500 } else { 150 }
 }
 
-/// Returns the maximum length of a `features` item in grapheme clusters. There is no limit since
-/// publiccode.yml 0.3.
+/// Returns the maximum length of a `features` item in grapheme clusters. Returns `None` for
+/// publiccode.yml 0.3 and later, which have no limit.
 pub(super) fn feature_max(minor: u32) -> Option<usize> {
     (minor == 2).then_some(100)
 }
@@ -80,7 +80,8 @@ pub(super) const SCOPES: &[&str] = &[
     "welfare",
 ];
 
-/// Valid `alias:` names in `supports`, with their URLs.
+/// The aliases allowed in the `supports` key of a publiccode.yml, each with the URL that it stands
+/// for.
 pub(super) const ALIASES: &[(&str, &str)] = &[
     ("gdpr", "https://eur-lex.europa.eu/eli/reg/2016/679/oj"),
     ("eidas", "https://eur-lex.europa.eu/eli/reg/2014/910/oj"),

@@ -166,7 +166,8 @@ impl Linter {
         }
     }
 
-    /// Reports an unknown key. Extensions and country sections get only a warning.
+    /// Reports an unknown key as an error, or as a warning if it names an extension or a country
+    /// section.
     fn unknown(&mut self, key: &Node, path: &str, name: &str, keys: &[Key]) {
         let upper = name.to_ascii_uppercase();
         let is_country =
@@ -428,7 +429,8 @@ impl Linter {
         }
     }
 
-    /// Checks that `contacts` or `contractors` is present, as required by the maintenance type.
+    /// Checks the `maintenance` section. Its type determines whether `contacts` or `contractors` is
+    /// required.
     fn maintenance(&mut self, root: &Node) {
         let Some(node) = root.child("maintenance") else {
             return;

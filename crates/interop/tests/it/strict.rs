@@ -235,8 +235,8 @@ fn full_description_is_required_in_one_language() {
 /// Table of test cases: versions, a YAML line and the expected findings.
 const RULES: &str = include_str!("../data/standard.txt");
 
-/// Returns an otherwise valid file for version `0.minor` in which the YAML line `key` is added or
-/// replaced.
+/// Builds a valid file of version `0.minor`, then inserts the YAML line `key`. The line replaces
+/// any existing one with the same key.
 fn with_key(minor: u32, key: &str) -> String {
     let generic = if minor == 2 {
         "genericName: Portal, "

@@ -16,9 +16,9 @@ use libp2p::swarm::ConnectionId;
 
 use crate::limits::HANDSHAKE_OUT_MAX;
 
-/// Maximum time between two connections for them to count as both peers dialling simultaneously.
+/// Two connections opened within this time count as a simultaneous dial by both peers.
 const CROSSED_WITHIN: Duration = Duration::from_secs(2);
-/// Maximum gap between the TCP and QUIC connections of a single dial.
+/// Maximum time between a peer's TCP and QUIC connections for them to count as one dial.
 const ONE_DIAL_WITHIN: Duration = HANDSHAKE_OUT_MAX;
 /// Grace period for the peer to close a redundant connection.
 const DROPPED_WITHIN: Duration = Duration::from_secs(3);
@@ -39,8 +39,8 @@ struct Held {
 }
 
 impl Held {
-    /// Returns whether this connection should be presumed dead, given that a new connection to the
-    /// same peer was established at `now`.
+    /// Whether this connection is presumed dead when a new connection to the same peer opens at
+    /// `now`.
     fn is_dead(&self, now: Duration) -> bool {
         let together = if self.is_inbound {
             ONE_DIAL_WITHIN

@@ -42,7 +42,7 @@ struct Attempt {
 }
 
 impl Driver {
-    /// Handles a peer's request to test its reachability. Responds with `Busy` until the result is
+    /// Tests whether `peer` is reachable, at its request. Responds with `Busy` until the result is
     /// available.
     pub(super) fn dial_back(&mut self, peer: PeerId, stream: StreamToken) {
         let now = self.clocks.waiting.now();

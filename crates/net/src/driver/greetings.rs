@@ -46,8 +46,8 @@ impl Greetings {
         self.is_pending = true;
     }
 
-    /// Returns whether it is time to compare catalogs with all peers. If so, clears the pending
-    /// request.
+    /// Returns whether a comparison of catalogs with all peers is pending and due. If so, clears
+    /// the pending request.
     pub(super) fn take_greet_all(&mut self, now: Duration) -> bool {
         let is_due = self.is_pending
             && self.last_greet_all.is_none_or(|last_greet_all| {

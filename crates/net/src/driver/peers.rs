@@ -36,7 +36,7 @@ pub(super) struct PeerTable {
     members: BTreeSet<PeerId>,
     /// When we last compared catalogs with another member's node.
     reconciled_at: Option<Timestamp>,
-    /// Maps each count of connected members to the last time that the count dropped to that value.
+    /// For each number `n`, when the number of connected members last dropped to `n`.
     dropped_to: BTreeMap<usize, Duration>,
 }
 

@@ -17,8 +17,8 @@ use super::deadlines::Deadlines;
 /// How long a dialled peer may take to subscribe to gossip before we disconnect it.
 const SUBSCRIBED_WITHIN: Duration = Duration::from_secs(15);
 
-/// Deadlines by which dialled peers must subscribe to gossip. The connection limits bound their
-/// number.
+/// Deadlines by which dialled peers must subscribe to gossip. The size of this collection is
+/// bounded by the connection limits.
 #[derive(Debug, Default)]
 pub(super) struct SubscriptionTimeouts(Deadlines);
 

@@ -16,11 +16,12 @@ use libp2p::gossipsub::{MessageAcceptance, MessageId};
 use crate::gossip::VERDICT_HEARTBEATS;
 use crate::translate;
 
-/// Maximum time for which a message's validation is postponed. It must be shorter than the time for
-/// which gossipsub caches the message.
+/// Maximum delay before a message is validated. The delay must end before gossipsub drops the
+/// message from its cache.
 const HELD_MAX: Duration = Duration::from_secs(VERDICT_HEARTBEATS as u64 - 3);
 
-/// Maximum number of tracked gossip messages in each state: awaited, held or lapsed.
+/// Maximum number of gossip messages tracked in each state: awaiting validation, postponed or timed
+/// out.
 const MESSAGES_MAX: usize = 1_024;
 
 /// The result of validating a gossip message.
@@ -45,8 +46,8 @@ pub(super) struct Verdicts {
     /// catalog head.
     awaited: BTreeMap<u64, (MessageId, bool)>,
     held: VecDeque<Held>,
-    /// Messages whose postponed validation timed out. gossipsub rejects them as duplicates if we
-    /// publish them later.
+    /// Messages that timed out while their validation was postponed. We cannot publish them later,
+    /// because gossipsub would reject them as duplicates.
     lapsed: VecDeque<MessageId>,
 }
 
@@ -59,9 +60,10 @@ impl Verdicts {
         }
     }
 
-    /// Converts a `verdict` into a report for gossipsub.
+    /// Converts the `verdict` on the message `token` into a validation result for gossipsub.
     ///
-    /// Returns `None` if `token` is unknown or the report is postponed.
+    /// Returns `None` if `token` is unknown, or if the result is postponed because the publisher's
+    /// identity is not known yet.
     pub(super) fn resolve(
         &mut self,
         now: Duration,
@@ -86,8 +88,7 @@ impl Verdicts {
         })
     }
 
-    /// Completes the postponed validation of `message` by accepting it. Returns `None` if it was
-    /// not postponed.
+    /// Accepts `message` if its validation was postponed, and returns `None` otherwise.
     ///
     /// The caller must report the result to gossipsub instead of publishing the message.
     pub(super) fn announced(&mut self, message: &MessageId) -> Option<Validation> {

@@ -14,10 +14,10 @@ use super::Driver;
 /// Minimum time for which a temporary connection stays open.
 const VISIT: Duration = Duration::from_secs(60);
 
-/// When to retry a failed dial, measured from the first attempt.
+/// Time window for retrying a failed dial, measured from the first attempt.
 ///
-/// A peer at its connection limit accepts a prompt retry by evicting another connection (see
-/// [`crate::eviction`]).
+/// A peer that is at its connection limit makes room for a quick retry by evicting another
+/// connection (see [`crate::eviction`]).
 const RETRY_WINDOW: std::ops::Range<Duration> = Duration::from_secs(2)..Duration::from_secs(10);
 
 #[derive(Debug, Default)]

@@ -7,7 +7,7 @@ use std::time::Duration;
 use kreisnetz_identity::PublisherId;
 use tokio::sync::oneshot;
 
-/// Maximum number of publishers for which witnesses can be gathered at the same time.
+/// Maximum number of publishers for which we collect witness statements concurrently.
 const PUBLISHERS_MAX: usize = 16;
 
 #[derive(Debug, Default)]

@@ -70,7 +70,7 @@ impl Hello {
     }
 }
 
-/// Error reaching a node at a web address. Dials return it wrapped in an [`io::Error`].
+/// Error connecting to a node over HTTPS. A failed dial returns it wrapped in an [`io::Error`].
 #[derive(Debug, thiserror::Error)]
 pub enum HttpsError {
     /// The host name could not be resolved.
@@ -375,7 +375,7 @@ impl Link {
         }
     }
 
-    /// Sends a request, retrying until the session would have timed out.
+    /// Sends a request, retrying for up to `TCP_SILENCE_MAX`.
     async fn send(
         &mut self,
         direction: &str,

@@ -59,10 +59,10 @@ const ARRIVALS_MAX: usize = 16;
 /// A new inbound connection.
 #[derive(Debug)]
 pub(super) struct Arrival {
-    /// The client's address, as reported by the web servers.
+    /// The client's IP address, as forwarded by the county's web server.
     pub(super) from: IpAddr,
     pub(super) stream: SessionStream,
-    /// Removes the session unless the connection is accepted.
+    /// Removes the session when dropped. It must be disarmed once the connection is accepted.
     pub(super) guard: SessionGuard,
 }
 

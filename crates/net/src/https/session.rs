@@ -22,7 +22,7 @@ use crate::limits::{CONNECTIONS_IN_MAX, HANDSHAKE_IN_MAX, PENDING_IN_MAX, TCP_SI
 /// Maximum number of sessions, including those that are closing.
 const SESSIONS_MAX: usize = 2 * (CONNECTIONS_IN_MAX as usize + PENDING_IN_MAX);
 
-/// How long the remaining data of a closed connection can still be fetched.
+/// How long a client can still fetch buffered data after its connection has closed.
 const LINGERS: Duration = Duration::from_secs(5);
 
 /// Age at which an open connection is assumed to have passed its handshake.
@@ -34,7 +34,7 @@ pub(super) enum Refused {
     /// The session has ended or never existed.
     #[error("this session has ended")]
     Ended,
-    /// The offset does not match the position in the stream.
+    /// The request's byte offset is outside the range from which the stream can continue.
     #[error("bytes are missing before this place")]
     Misplaced,
     /// A newer request has replaced this one.
@@ -274,10 +274,8 @@ impl Session {
 }
 
 impl Sessions {
-    /// Returns the session with this `number`. A missing session is created if the offset `at` is
-    /// 0.
-    ///
-    /// The stream is returned only for a newly created session.
+    /// Looks up a session by its number. If there is none and the offset is 0, creates the session
+    /// and also returns its stream.
     pub(super) fn get(
         &self,
         number: u128,

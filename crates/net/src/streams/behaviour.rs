@@ -24,7 +24,7 @@ pub struct Streams {
     kind: StreamKind,
     /// Established connections per peer, with the most recently active one last.
     connections: BTreeMap<PeerId, Vec<ConnectionId>>,
-    /// For each peer, a reference count of its open streams.
+    /// Counts the open streams per peer. Each stream holds a clone of its peer's `Arc`.
     used: BTreeMap<PeerId, Arc<()>>,
     /// Outbound streams that are being opened, up to [`Bounds::opened`] per connection.
     opening: BTreeMap<OpenId, ConnectionId>,

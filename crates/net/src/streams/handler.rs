@@ -27,7 +27,7 @@ use crate::traffic::Traffic;
 pub enum HandlerEvent {
     /// An inbound stream to serve.
     Arrived(SyncStream),
-    /// An inbound stream to refuse.
+    /// An inbound stream that exceeds the concurrency limit and must be refused.
     Excess(SyncStream),
     /// An outbound stream is ready.
     Opened(OpenId, SyncStream),

@@ -283,7 +283,7 @@ fn long_term_peer_is_exempt_from_total_connection_limit() {
     assert!(!arrives(&mut limits, "127.0.0.9", 54, peer(COESFELD)));
 }
 
-/// Returns limits filled with 40 member connections, and the test clock.
+/// Returns a `ConnectionLimits` that 40 connected members have filled, and its clock in seconds.
 fn full_of_members() -> (ConnectionLimits, Arc<AtomicU64>) {
     let seconds = Arc::new(AtomicU64::new(0));
     let source = Arc::clone(&seconds);

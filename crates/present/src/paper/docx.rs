@@ -179,8 +179,8 @@ fn replace(xml: &[u8], from: &str, to: &str) -> Vec<u8> {
     String::from_utf8_lossy(xml).replace(from, to).into_bytes()
 }
 
-/// Returns the document's metadata file, `docProps/core.xml`. The default of docx-rs would give
-/// "unknown" as the author and 1970 as the year.
+/// Returns the document's metadata file, `docProps/core.xml`. It replaces the file from docx-rs,
+/// which gives the author as "unknown" and the year as 1970.
 fn properties(title: &str, locale: &str) -> String {
     let title = (terminal::line(title).replace('&', "&amp;"))
         .replace('<', "&lt;")

@@ -9,7 +9,7 @@ use kreisnetz_api::{Admission, Adopter, Contract, Costs, Moment, ShowData};
 
 /// Maximum number of quotations in a paper, across all solutions.
 const QUOTES_MAX: usize = 4;
-/// Lower bound on the number of quotations allowed per solution.
+/// Each solution may have this many quotations, even if the total then exceeds `QUOTES_MAX`.
 const QUOTES_MIN: usize = 2;
 /// Maximum length of a quotation, in characters.
 const QUOTE_CHARS_MAX: usize = 200;
@@ -23,7 +23,8 @@ const FIGURE_SOURCES_MAX: usize = 12;
 #[derive(Default)]
 pub(super) struct Quotations {
     pub(super) points: Vec<String>,
-    /// Sources of the quotations and figures. The solutions' own entries are not included.
+    /// The citations for the quotations and figures, excluding the entries that describe the
+    /// solutions themselves.
     pub(super) sources: Vec<String>,
     /// References of all cited entries.
     cited: BTreeSet<String>,
@@ -123,7 +124,8 @@ impl Quotations {
         points
     }
 
-    /// Adds up to `max` adoptions of `solution` to the paper's list of sources.
+    /// Cites up to `max` adoptions of `solution` as sources for the paper's costs, contracts and
+    /// notes.
     fn cite_figures(&mut self, language: Language, name: &str, solution: &ShowData, max: usize) {
         let mut reports: Vec<_> = solution.all_adopters().map(|it| &it.experience).collect();
         reports.retain(|it| {

@@ -14,7 +14,7 @@ use rust_xlsxwriter::{
 use super::{Cell, Sheet};
 use crate::wording::text::truncate_words;
 
-/// Maximum number of characters per cell. The format allows 32,767 UTF-16 code units.
+/// Maximum number of characters per cell. Stays within the XLSX limit of 32,767 UTF-16 code units.
 const CELL_CHARS_MAX: usize = 16_000;
 /// Minimum and maximum column width in characters. Longer text wraps.
 const COLUMN_CHARS: (usize, usize) = (11, 42);

@@ -36,7 +36,7 @@ pub fn usage_summary(
     join_nonempty([running, other_counts(language, counts)], ", ")
 }
 
-/// Describes the adoptions that are unconfirmed, under way or ended.
+/// Formats the numbers of unconfirmed, in-progress and ended adoptions.
 #[must_use]
 pub fn other_counts(language: Language, counts: AdoptionCounts) -> String {
     let parts = [

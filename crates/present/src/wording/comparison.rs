@@ -21,7 +21,7 @@ const MACHINE_ONLY: [&str; 11] = [
     "maintained_until",
 ];
 
-/// A localised row, with one value and one text for each entry.
+/// A localised row of the comparison table. Each compared entry has a value and its display text.
 #[derive(Clone, Debug)]
 pub struct Row<'a> {
     pub key: &'a str,

@@ -367,7 +367,8 @@ fn signature_text(language: Language, data: &ShowData) -> String {
     )
 }
 
-/// Whether an asset claims to be in use without any evidence.
+/// Whether the entry is an asset that claims to be in use, but has no evidence to support the
+/// claim.
 fn is_unproven(data: &ShowData) -> bool {
     let claims = matches!(data.entry.state.as_deref(), Some("piloted" | "operation"));
     data.entry.kind == "asset"

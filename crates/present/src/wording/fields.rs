@@ -74,8 +74,8 @@ pub fn field_fact(language: Language, kind: &str, name: &str, raw: &Value) -> Op
 
 /// Returns the entry's `maintenance` field, adjusted for display.
 ///
-/// If the asset was not made by a county, the type `internal` becomes `maker`, because `internal`
-/// would be displayed as "by the county".
+/// The type `internal` is displayed as "by the county". It is therefore replaced with `maker` if no
+/// county made the asset.
 pub(super) fn maintenance(entry: &Entry, raw: &Value) -> Value {
     let is_county_made = entry.publisher.kind == PublisherKind::County && entry.mirror.is_none();
     let mut field = raw.clone();
@@ -239,7 +239,7 @@ fn field_of_use(language: Language, known: Option<&FieldOfUse>, word: &str) -> S
     )
 }
 
-/// Lists the software's categories and scopes as its "fields of use".
+/// Builds the "fields of use" line from the software's categories and scopes.
 pub(super) fn fields_of_use(language: Language, body: &Map<String, Value>) -> Option<Fact> {
     let software = body.get("software")?;
     let names = ["categories", "scopes"].into_iter().flat_map(|name| {

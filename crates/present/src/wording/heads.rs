@@ -8,7 +8,8 @@ use super::Fact;
 /// Describes a version of our catalog that another machine signed. Returns a title and a list of
 /// changes.
 ///
-/// `unsaved` is the value of [`ForeignHeads::unsaved`].
+/// `unsaved` is the number of entries that a merge discarded and that are not yet saved in
+/// `conflicts/`.
 #[must_use]
 pub fn foreign(language: Language, head: &ForeignHead, unsaved: u64) -> (String, Vec<String>) {
     let title = args![

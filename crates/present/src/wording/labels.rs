@@ -170,7 +170,7 @@ pub fn link(language: Language, link: &Link) -> String {
     (link.label.as_ref()).map_or_else(|| term(&REL, language, &link.rel), line)
 }
 
-/// Returns the source of a mirrored entry. Empty for other entries.
+/// Returns a label that names the source of a mirrored entry, or an empty string for other entries.
 #[must_use]
 pub fn mirror(language: Language, entry: &Entry) -> String {
     entry.mirror.as_ref().map_or_else(String::new, |mirror| {

@@ -9,7 +9,8 @@ use super::text::{entry_name, join_nonempty, line, quoted};
 const REASON_CHARS_MAX: usize = 500;
 const NOTES_CHARS_MAX: usize = 400;
 
-/// Describes each recall of an entry. The flag is `true` for a verified, active recall.
+/// Returns a description of each recall of an entry, paired with `true` if the recall is verified
+/// and still in force.
 pub fn of_entry(language: Language, data: &ShowData) -> impl Iterator<Item = (String, bool)> {
     data.recalls.iter().map(move |recall| {
         let entry = entry_name(language, recall.title.as_ref(), &recall.reference);
@@ -24,8 +25,10 @@ pub fn of_entry(language: Language, data: &ShowData) -> impl Iterator<Item = (St
     })
 }
 
-/// Describes an entry's recalls for display next to the entry. Omits a recall that would only
-/// repeat that the entry is withdrawn.
+/// Describes an entry's recalls for display next to the entry. The flag is `true` for a verified,
+/// active recall.
+///
+/// Omits a recall that says no more than that the entry is withdrawn.
 pub fn beside_entry(language: Language, data: &ShowData) -> impl Iterator<Item = (String, bool)> {
     let is_repeated = data.entry.freshness == Freshness::Withdrawn
         && data.recalls.first().is_some_and(|it| it.reason.is_none());

@@ -136,7 +136,7 @@ pub fn equivalents(language: Language, data: &ShowData) -> Vec<Fact> {
         .collect()
 }
 
-/// Returns similar counties and their adoptions.
+/// Formats each similar county with the entries that it has adopted.
 #[must_use]
 pub fn similar(language: Language, data: &ShowData) -> Vec<Fact> {
     data.similar_list

@@ -99,11 +99,11 @@ fn other_assets<'a>(
     entries.filter(|it| it.role != SolutionRole::Use && it.reference != shown.reference)
 }
 
-/// Returns a sentence that lists the counties that use `solution`, and a reference to one of their
-/// adoptions.
+/// Returns a sentence listing the counties that use `solution`, together with a reference to one
+/// county's adoption.
 ///
-/// Returns `None` if `shown` is itself the adoption of a product, because its statistics already
-/// include those counties.
+/// Returns `None` if `shown` is an adoption of a third-party product, because its statistics
+/// already include those counties.
 fn uses<'a>(
     language: Language,
     solution: &'a Solution,

@@ -11,7 +11,7 @@ use super::{Fact, labels};
 use kreisnetz_api::i18n::{Language, args, day};
 use kreisnetz_api::{Contract, OperationOffer, PaperSource, ShowData};
 
-/// Maximum number of providers named.
+/// Maximum number of providers to list by name.
 const PROVIDERS_MAX: usize = 5;
 /// Adoption stages in which a county has already chosen its provider.
 const CONTRACTED_STAGES: [&str; 3] = ["agreed", "rollout", "operation"];

@@ -171,7 +171,8 @@ impl<'a> NameResolver<'a> {
 
 type ListItemsFn = fn(&Terms) -> BTreeSet<(PublisherId, Option<String>)>;
 
-/// The charter's lists to compare, each with its labels for added and removed items.
+/// The lists that are compared between two charters. Each comes with a label for added items and
+/// one for removed items.
 const LISTS: [([&str; 2], ListItemsFn); 5] = [
     (["blocked", "unblocked"], |terms| {
         terms.blocked.iter().map(|id| (*id, None)).collect()

@@ -13,7 +13,7 @@ use kreisnetz_identity::PublisherId;
 use super::{Cells, count, term, terms, texts};
 use crate::QueryView;
 
-/// Keys of the rows that count a strategy's measures by state.
+/// Keys of the comparison rows that show how many of a strategy's measures are in each state.
 const MEASURE_STATE_KEYS: [&str; 4] = [
     "measures_planned",
     "measures_running",
@@ -96,7 +96,7 @@ impl QueryView {
     }
 }
 
-/// Counts the goals for `topic`, and how many of their measures are in each state.
+/// Counts a strategy's goals on `topic`. Also counts the measures for those goals, by state.
 fn topic_tallies(topic: &str, goals: &[&TreeMap], measures: &[&TreeMap]) -> Option<FactValue> {
     let goals: Vec<&str> = goals
         .iter()

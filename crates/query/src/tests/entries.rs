@@ -236,7 +236,7 @@ pub(super) fn with_keywords(change: Change, keywords: &[&str]) -> Change {
     put_tree(slug.as_str(), root)
 }
 
-/// A service that runs on an asset.
+/// Returns a change that publishes a service entry which uses `asset`.
 pub(super) fn service_on(slug: &str, asset: &EntryRef, state: &str) -> Change {
     let description =
         "Wer etwas kann, bietet es an; wer Hilfe sucht, findet sie in der Nähe. ".repeat(3);
@@ -287,8 +287,8 @@ pub(super) fn strategy_with(
     put_tree(slug, root)
 }
 
-/// Returns a change that publishes a pilot project for `measure`, which is part of the strategy
-/// `about`.
+/// Returns a change that publishes a pilot project. `measure` is the measure being piloted, and
+/// `about` is the strategy that contains it.
 pub(super) fn pilot_of(slug: &str, root: &Value, about: &EntryRef, measure: &EntryRef) -> Change {
     let Tree::Map(mut root) = tree(root) else {
         unreachable!()

@@ -12,8 +12,10 @@ use super::demo;
 use super::entries::adoption;
 use super::world::{LUECHOW, UELZEN, references, search};
 
-/// Runs two sets of search queries. Returns their success rates, and the nonsense queries that had
-/// hits. A query succeeds if an expected entry is among the top three hits.
+/// Runs two sets of search queries. Returns the success rate of each set, and any nonsense queries
+/// that found something.
+///
+/// A query succeeds if an expected entry is among the top three hits.
 #[expect(clippy::print_stdout, reason = "the figures are read with --nocapture")]
 fn evaluate(sets: [&str; 2]) -> (Vec<f64>, Vec<&str>) {
     let world = demo::world();

@@ -178,7 +178,7 @@ impl World {
         self.store.put(&update).unwrap();
     }
 
-    /// Makes the store keep the adopted entry versions.
+    /// Pins the adopted versions of entries, so that the store keeps them.
     fn pin_adopted(&mut self) {
         let derived = derive(self.store.reader()).unwrap();
         let adopted = kreisnetz_replica::storage::pinned_versions(&derived, self.id(self.own));

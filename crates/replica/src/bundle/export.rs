@@ -22,8 +22,8 @@ pub struct ExportPlan {
     /// Publishers of the catalogs, sorted by id.
     #[serde(skip)]
     pub publishers: Vec<PublisherId>,
-    /// Digest of the head of an older catalog version to export. Only valid with a single
-    /// publisher.
+    /// Selects an older catalog version to export, identified by its head digest. Only valid with a
+    /// single publisher.
     #[serde(skip)]
     pub snapshot: Option<Digest>,
     /// Number of catalogs.

@@ -22,7 +22,8 @@ use crate::derived::{Derived, MembershipView};
 use crate::storage::{ImportOutcome, ImportPart};
 use kreisnetz_home::store::read_failure;
 
-/// Total size of entries, in bytes, at which a batch is stored. Each batch is one transaction.
+/// Size threshold for a batch. Once its entries total this many bytes, the batch is stored in one
+/// transaction.
 const BATCH_BYTES: u64 = 8 * 1024 * 1024;
 /// Maximum number of catalogs per batch.
 const BATCH_CATALOGS: usize = 64;
@@ -45,7 +46,7 @@ pub struct Importer<'a> {
     derived: &'a Derived,
     membership: &'a MembershipView,
     store_batch: Option<&'a mut StoreBatch<'a>>,
-    /// The imported charter in a dry run, where it is not installed.
+    /// The imported charter. Only set in a dry run, which does not install it.
     charter: Option<Chain>,
     batch: Vec<(ImportPart, Pending)>,
     batch_bytes: u64,

@@ -22,8 +22,8 @@ impl MembershipView {
         self.publishers(derived, lapsed(self.current_register(derived), change))
     }
 
-    /// Returns the publishers that would lose their membership if `vouches` replaced our current
-    /// ones. This is checked both with and without our local policy.
+    /// Returns the publishers that would lose their membership if we replaced our vouches with
+    /// `vouches`, under either the default policy or our local one.
     pub fn lapsing_with_vouches(&self, derived: &Derived, vouches: &[Vouch]) -> Vec<Publisher> {
         let under = |policy| {
             lapsed(derived.register(&self.charter, policy), |register| {

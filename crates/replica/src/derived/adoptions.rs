@@ -46,7 +46,7 @@ pub struct Adoption {
     pub effort: Effort,
 }
 
-/// The status of an adoption, from strongest to weakest.
+/// The status of an adoption. The variants are ordered from strongest to weakest evidence of use.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum AdoptionClass {
     /// In operation, confirmed within 12 months.
@@ -174,7 +174,7 @@ impl AdoptionIndex {
         newest.into_values().collect()
     }
 
-    /// Returns the key of the entry that `adoption` adopts.
+    /// Returns the publisher and slug of the entry adopted by `adoption`.
     #[must_use]
     pub fn subject_of(&self, adoption: &Subject) -> Option<&Subject> {
         self.by_entry.get(adoption)

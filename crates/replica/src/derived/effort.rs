@@ -103,9 +103,10 @@ impl Effort {
         }
     }
 
-    /// Returns the rounded total cost over five years: `once` plus five times `year`.
+    /// Returns the rounded total cost over five years: the one-off cost plus five times the yearly
+    /// cost.
     ///
-    /// Set `missing_units` if the yearly cost omits some per-unit prices.
+    /// `missing_units` indicates that the yearly cost omits some per-unit prices.
     #[must_use]
     pub fn five_years(
         once: Option<Amount>,
@@ -201,8 +202,8 @@ fn projected(amount: Amount) -> Amount {
     }
 }
 
-/// Rounds to a multiple of `step` cents. A lower bound is rounded down. Amounts below `step` stay
-/// unchanged.
+/// Rounds to the nearest multiple of `step` cents, or down for an "at least" amount. Amounts below
+/// `step` stay unchanged.
 fn rounded(mut amount: Amount, step: u64) -> Amount {
     if amount.cents > step {
         let half = if amount.at_least { 0 } else { step / 2 };

@@ -24,7 +24,7 @@ pub fn is_deletion(reason: &str) -> bool {
     is_erasure(reason) || reason == BLOCKED_REASON
 }
 
-/// Whether an entry has been erased by its publisher or by the publisher's new identity.
+/// Whether an entry has been erased by its publisher, possibly under a newer identity.
 pub fn is_erased(reader: &Reader, (publisher, slug): &Subject) -> Result<bool, Failure> {
     let leaf = reader.leaf(publisher, slug).map_err(read_failure)?;
     Ok(leaf.is_some_and(|leaf| leaf.is_erased())
@@ -49,8 +49,8 @@ impl MembershipView {
         }
     }
 
-    /// Returns the entries that the charter blocks, including those under a member's former
-    /// identities.
+    /// Returns the entries that the charter blocks. A block on a member's entry also covers the
+    /// same slug under that member's former identities.
     pub fn blocked_entries(&self, derived: &Derived) -> BTreeSet<Subject> {
         let named = &self.charter.blocked_entries;
         let mut blocked = named.clone();
@@ -63,10 +63,10 @@ impl MembershipView {
         blocked
     }
 
-    /// Whether an entry is blocked, either individually or with its whole catalog.
+    /// Whether an entry is blocked, either individually or because its whole catalog is.
     ///
-    /// A block on an entry also covers the publisher's former identities. Our own catalog is never
-    /// blocked as a whole.
+    /// Blocking an entry also blocks the same slug under the publisher's former identities. Our own
+    /// catalog is never blocked as a whole.
     #[must_use]
     pub fn blocks(&self, (publisher, slug): &Subject) -> bool {
         let is_named = |publisher: &PublisherId| self.charter.blocks_entry(publisher, slug);

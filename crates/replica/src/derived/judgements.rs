@@ -15,7 +15,7 @@ use super::Subject;
 /// The party that commissioned an evaluation, according to its author.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Client {
-    /// A publisher, identified by a reference to one of its entries.
+    /// The client is a publisher. The evaluation identifies it by referring to one of its entries.
     Publisher(PublisherId),
     /// A free-text name, used if no entry is referenced.
     Named(String),
@@ -38,7 +38,7 @@ impl Client {
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Judgement {
     pub author: PublisherId,
-    /// Slug of the judgement's own entry.
+    /// Slug of the entry that contains the judgement.
     pub slug: Slug,
     /// Sequence number of the catalog version that last changed the judgement.
     pub rev: u64,
@@ -95,8 +95,8 @@ impl Judgement {
     }
 }
 
-/// Returns the assets of `author` that a service entry uses. Returns `None` if there are none or
-/// the service is not in operation.
+/// Returns the assets that the service `entry` uses and that `author` publishes. Returns `None` if
+/// there are none or the service is not in operation.
 fn own_assets(author: PublisherId, entry: &Entry) -> Option<Vec<EntryRef>> {
     let mut assets = entry
         .service()
@@ -175,8 +175,7 @@ impl Judgements {
         judged
     }
 
-    /// Returns the judgement (evaluation, pilot, feedback or service) that was published as
-    /// `entry`.
+    /// Looks up a judgement (evaluation, pilot, feedback or service) by the entry that contains it.
     #[must_use]
     pub fn by_entry(&self, entry: &Subject) -> Option<&Judgement> {
         self.by_entry.get(entry)

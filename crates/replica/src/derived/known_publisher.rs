@@ -32,7 +32,7 @@ const OFFICES: [&str; 7] = [
     "stadtverwaltung",
 ];
 
-/// The party that a publisher speaks for. A county and its municipalities are one party.
+/// The county or partner that a publisher belongs to. Municipalities belong to their county.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Voice {
     County(Ags),
@@ -101,7 +101,8 @@ impl KnownPublisher {
         self.head = Some(head);
     }
 
-    /// Records a conflict between two catalog versions, unless it is outdated.
+    /// Records a conflict between two catalog versions. Ignores it if it belongs to another key
+    /// epoch or does not supersede the known conflict.
     pub fn set_conflict(&mut self, conflict: Conflict) {
         let replaces = (self.conflict.as_ref()).is_none_or(|known| conflict.supersedes(known));
         if replaces && self.epoch() == Some(conflict.position().epoch) {
@@ -124,7 +125,8 @@ impl KnownPublisher {
             .map(|head| self.corrected_time(head.seq, head.issued))
     }
 
-    /// Returns the signing time `claimed`, or the arrival time if `claimed` was in the future.
+    /// Returns when catalog version `seq` was signed. This is `claimed`, unless the version was
+    /// dated in the future, in which case it is the arrival time.
     pub fn corrected_time(&self, seq: u64, claimed: Timestamp) -> Timestamp {
         let postdated = self.postdated.zip(self.epoch());
         postdated.map_or(claimed, |(postdated, epoch)| {
@@ -157,7 +159,8 @@ impl KnownPublisher {
         Claim::from_identity(&self.identity)
     }
 
-    /// Returns the publisher's slug for display. A disputed publisher's slug is marked.
+    /// Returns the publisher's slug for display. If the identity is disputed, the slug has a suffix
+    /// that says so.
     #[must_use]
     pub fn slug(&self) -> String {
         if self.is_disputed {
@@ -181,7 +184,7 @@ impl KnownPublisher {
         format!("{}-{id}", self.stable_slug())
     }
 
-    /// Whether `slug` names exactly this identity, as in `uelzen-3e579776`.
+    /// Whether `slug` is this publisher's slug with its id suffix, such as `uelzen-3e579776`.
     #[must_use]
     pub fn has_exact_slug(&self, slug: &str) -> bool {
         slug == self.slug_with_id() || slug == self.disputed_slug()
@@ -265,7 +268,8 @@ impl KnownPublisher {
 
     /// Whether this publisher may vouch for `other`.
     ///
-    /// Only counties can vouch. Only its own county can vouch for a municipality.
+    /// Only counties can vouch. If `other` is a municipality, only the county that it belongs to
+    /// can.
     #[must_use]
     pub fn may_vouch_for(&self, other: &Self) -> bool {
         let municipality = other.identity.ags().filter(Ags::is_municipality);

@@ -9,8 +9,7 @@ use kreisnetz_interop::publiccode::normalise_url;
 
 use super::Subject;
 
-/// The role in which one entry refers to another. An entry has a separate search index id for each
-/// role.
+/// The role in which an entry is referenced. An entry has a separate search index id for each role.
 #[derive(Clone, Copy)]
 pub(crate) enum AnchorRole {
     Entry,
@@ -20,8 +19,8 @@ pub(crate) enum AnchorRole {
     Material,
 }
 
-/// Returns the numeric id by which other documents in the search index refer to an entry. Each
-/// `role` has its own id.
+/// Returns a numeric id for linking to an entry in the search index. An entry has a different id
+/// for each `role`.
 pub(crate) fn anchor(role: AnchorRole, publisher: PublisherId, slug: &Slug) -> u64 {
     let parts = [
         &[role as u8][..],
@@ -58,7 +57,7 @@ pub fn same_as_key((publisher, slug): &Subject) -> String {
     format!("same {publisher}/{slug}")
 }
 
-/// Returns the index keys that link a service, document or offer to its solution.
+/// Returns the index keys used to look up a solution's services, documents and hosting offers.
 pub(crate) fn sourcing_keys(entry: &Entry, resolve: impl Fn(&EntryRef) -> Subject) -> Vec<String> {
     if let Some(service) = entry.service() {
         let used = service.uses().into_iter();
@@ -104,7 +103,8 @@ pub(crate) fn funding_key((publisher, slug): &Subject) -> String {
     format!("funding {publisher}/{slug}")
 }
 
-/// Returns the index key for assets that claim to be identical to the project at `url`.
+/// Returns the index key for finding assets that declare themselves identical to the project at
+/// `url`.
 pub fn same_as_url_key(url: &str) -> Option<String> {
     repository_url(url).map(|address| format!("same {address}"))
 }

@@ -78,8 +78,8 @@ impl MembershipView {
         failure.with("publisher", slug)
     }
 
-    /// Returns the members that could each end our membership by no longer vouching for us. The
-    /// result is expensive to compute and is cached.
+    /// Returns the members whose vouches we depend on: losing any one of them would end our
+    /// membership. The result is cached because it is expensive to compute.
     pub fn sole_supports(&self) -> &[PublisherId] {
         self.sole_supports
             .get_or_init(|| self.register.critical_vouchers(&self.own))

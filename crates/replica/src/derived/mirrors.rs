@@ -5,8 +5,10 @@ use kreisnetz_entries::entry::Entry;
 
 use super::{Derived, Subject};
 
-/// Returns the original (non-mirrored) assets for the same software as `subject`, most adopted
-/// first. A publisher's claim to be the maker is not verified.
+/// Returns the members' own assets that describe the same software as `subject`, most adopted
+/// first. Mirrors are excluded.
+///
+/// Publishing such an asset does not prove that the member made the software.
 #[must_use]
 pub fn originals<'a>(subject: &'a Subject, derived: &'a Derived) -> Vec<&'a Subject> {
     let mut entries = derived.solutions.entries(subject);
@@ -14,7 +16,7 @@ pub fn originals<'a>(subject: &'a Subject, derived: &'a Derived) -> Vec<&'a Subj
     entries
 }
 
-/// Whether `entry` mirrors software that its public directory no longer lists and that nobody uses.
+/// Whether `entry` mirrors software that is unused and no longer listed in its public directory.
 /// Such entries are left out of searches and exports.
 #[must_use]
 pub fn is_retired(subject: &Subject, entry: &Entry, derived: &Derived) -> bool {

@@ -23,8 +23,8 @@ pub enum NamingError {
     /// Several publishers match.
     #[error("several publishers have this name")]
     Ambiguous {
-        /// The slugs of the matching publishers. If the slugs are not unique, ids are used to tell
-        /// them apart.
+        /// The slugs of the matching publishers. Publishers that share a slug are told apart by
+        /// their ids.
         slugs: Vec<String>,
     },
 }
@@ -127,7 +127,7 @@ fn has_slug(known: &KnownPublisher, slug: &str) -> bool {
         .is_some_and(|rest| rest.is_empty() || known.has_exact_slug(slug))
 }
 
-/// Whether `known` lists the municipality code `name` as a predecessor.
+/// Whether `name` is the municipality code of one of the publisher's declared predecessors.
 fn declares_predecessor(derived: &Derived, known: &KnownPublisher, name: &str) -> bool {
     let publisher = known.identity.publisher();
     let mut former = derived.succession.predecessors(&publisher);

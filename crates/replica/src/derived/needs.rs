@@ -10,7 +10,7 @@ use kreisnetz_entries::tree::{Tree, TreeMap};
 
 /// Search index key under which all open support requests are listed.
 pub const REQUESTS: &str = "open request";
-/// Search index key under which all open support offers are listed.
+/// Key used to look up all open support offers in the search index.
 pub const OFFERS: &str = "open offer";
 /// Search index key for all assets and services that are not discontinued.
 pub const SOLUTIONS: &str = "available solution";
@@ -25,14 +25,15 @@ pub fn about_key(slug: &Slug) -> String {
     format!("about {slug}")
 }
 
-/// Returns the search index key for requests that have accepted the offer `slug`.
+/// Returns the search index key that lists the support requests that have accepted the offer
+/// `slug`.
 #[must_use]
 pub fn accepted_key(slug: &Slug) -> String {
     format!("accepted {slug}")
 }
 
-/// Returns the search index key of the pool in which the entry is matched, such as open requests or
-/// open offers. Returns `None` if the entry takes no part in matching.
+/// Returns the index key of the entry's matchmaking pool, such as open requests or open offers.
+/// Returns `None` if the entry is not eligible for matchmaking.
 #[must_use]
 pub fn pool(entry: &Entry) -> Option<&'static str> {
     let is_open = entry.state() == Some("open");

@@ -12,7 +12,7 @@ use kreisnetz_home::system::clock::EARLIEST_PLAUSIBLE;
 /// Maximum time that a timestamp may be ahead of the local clock.
 const TOLERANCE_SECONDS: u64 = 24 * 60 * 60;
 
-/// The arrival time of a catalog version that was dated in the future.
+/// A catalog version that was dated in the future, and the time at which it arrived.
 #[derive(Clone, Copy, Debug, Deserialize, Serialize)]
 pub(crate) struct Postdated {
     epoch: u64,
@@ -21,7 +21,8 @@ pub(crate) struct Postdated {
 }
 
 impl Postdated {
-    /// Creates a record if `head` is dated in the future and the local clock is plausible.
+    /// Creates a record if `head` is dated in the future when it is received, unless the local
+    /// clock is implausibly early.
     pub(crate) fn from_head(head: &Head, received: Timestamp) -> Option<Self> {
         let (epoch, seq) = (head.epoch, head.seq);
         let is_ahead = head.issued > received.plus(TOLERANCE_SECONDS);
@@ -37,10 +38,10 @@ impl Postdated {
         format!("postdated/{publisher}")
     }
 
-    /// Corrects a signing time that was in the future, by replacing it with the arrival time.
+    /// Returns the arrival time if the `claimed` signing time was in the future on arrival, and
+    /// `claimed` otherwise.
     ///
-    /// Applies only to the recorded head and earlier heads of the same epoch. Otherwise returns
-    /// `claimed` unchanged.
+    /// Only the recorded head and earlier heads of the same epoch are corrected.
     pub(super) fn correct(self, epoch: u64, seq: u64, claimed: Timestamp) -> Timestamp {
         let applies = epoch == self.epoch && seq <= self.seq;
         if applies && claimed > self.received.plus(TOLERANCE_SECONDS) {

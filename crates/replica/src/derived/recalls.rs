@@ -26,8 +26,8 @@ pub fn in_use<'d>(
         .find(|adoption| adoption.adopter == own && adoption.stage != ENDED)
 }
 
-/// Returns the withdrawal record of `subject` and the version that we adopted. Returns `None`
-/// unless we still use the entry and it was withdrawn with a recall.
+/// Returns the tombstone of a recalled entry, together with the version that we adopted. Returns
+/// `None` if we do not use the entry, or if it was not withdrawn by a recall.
 pub fn recalled(
     reader: &Reader,
     derived: &Derived,

@@ -53,7 +53,7 @@ pub(super) struct Grouping {
     solutions: Vec<Solution>,
     /// Maps each entry to the index of its solution.
     by_entry: HashMap<Subject, usize>,
-    /// Groups of search index ids that are shown as one hit.
+    /// Groups of document ids in the search index. Each group is shown as a single hit.
     hits: Arc<Vec<Vec<u64>>>,
 }
 
@@ -61,8 +61,8 @@ pub(super) struct Grouping {
 struct Solution {
     /// The entries in order of precedence. The first one represents the solution.
     entries: Vec<Subject>,
-    /// Whether the solution's main entry inherits the adoptions and reviews of its mirrors and
-    /// product adoptions.
+    /// Whether the main entry is credited with the adoptions and reviews of its mirrors and product
+    /// adoptions.
     is_backed: bool,
     /// Hash of the product's domain, if the counties agree on one.
     origin: Option<u64>,
@@ -72,15 +72,15 @@ struct Solution {
 
 /// Information about publishers and entries that is needed for grouping.
 pub(super) trait Standing {
-    /// Whether the publisher is a member or our own.
+    /// Whether `publisher` is a member or is this node's own publisher.
     fn is_member(&self, publisher: &PublisherId) -> bool;
-    /// Whether a successor has taken over the entry.
+    /// Whether a successor of `publisher` has taken over the entry.
     fn is_continued(&self, publisher: PublisherId, slug: &Slug) -> bool;
     /// Returns the code of the publisher's county, or `None` for a partner organisation.
     fn county(&self, publisher: &PublisherId) -> Option<Ags>;
     /// Whether the entry has an adoption that has not ended.
     fn is_adopted(&self, subject: &Subject) -> bool;
-    /// Returns the counties that have the entry in operation.
+    /// Returns the counties whose adoption of the entry is in the operation stage.
     fn operators(&self, subject: &Subject) -> BTreeSet<Ags>;
     /// Whether a recall is in force for `version` of the entry.
     fn is_recalled(&self, subject: &Subject, version: Option<&str>) -> bool;
@@ -162,9 +162,9 @@ impl Solutions {
     /// Returns the entries whose adoptions and reviews count towards `subject`, including `subject`
     /// itself.
     ///
-    /// For a product adoption, these are all entries of its solution. For a solution's main entry,
-    /// they are the mirrors and product adoptions, provided that several counties publish or use
-    /// the entry. Other entries are not pooled.
+    /// A product adoption is pooled with all entries of its solution. A solution's main entry is
+    /// pooled with its mirrors and product adoptions, but only if several counties publish or use
+    /// it. Any other entry stands alone.
     #[must_use]
     pub fn pooled<'a>(&'a self, subject: &'a Subject) -> Vec<&'a Subject> {
         if self.role(subject) == Some(SolutionRole::Use) {
@@ -179,9 +179,10 @@ impl Solutions {
         entries
     }
 
-    /// Groups a product's adoptions by the domain of their URL, largest group first.
+    /// Groups the adoptions of a product by the domain of the URL that they give, largest group
+    /// first.
     ///
-    /// The result is empty if the URL of `subject` is confirmed.
+    /// The result is empty if the counties agree on the domain that `subject` gives.
     #[must_use]
     pub fn unconfirmed_addresses(&self, subject: &Subject) -> Vec<Vec<&Subject>> {
         let origin = |entry: &Subject| {
@@ -206,7 +207,8 @@ impl Solutions {
         groups
     }
 
-    /// Returns the topics of the solution that `subject` represents.
+    /// Returns the combined topics of all entries in a solution. Yields nothing unless `subject` is
+    /// the solution's lead entry.
     pub(crate) fn topics(&self, subject: &Subject) -> impl Iterator<Item = &'static str> + use<> {
         let led = (self.solution(subject)).filter(|it| it.entries.first() == Some(subject));
         let topics = led.map_or(0, |solution| solution.topics);
@@ -221,8 +223,8 @@ impl Solutions {
         Arc::clone(&self.grouping.hits)
     }
 
-    /// Scans all entries for products with the given name or URL. Each result is paired with `true`
-    /// if the maker also matches.
+    /// Finds all entries for a product with the given name or URL. The flag in each result is
+    /// `true` if the maker matches too.
     #[must_use]
     pub fn resembling(
         &self,
@@ -296,7 +298,8 @@ impl Solutions {
         grouping
     }
 
-    /// Replaces the grouping. Returns the main entries of the solutions that changed.
+    /// Installs a new grouping of entries into solutions. Returns the main entry of each solution
+    /// that changed.
     pub(super) fn replace(&mut self, grouping: Grouping) -> Vec<Subject> {
         let before = std::mem::replace(&mut self.grouping, Arc::new(grouping));
         self.is_stale = false;
@@ -314,11 +317,11 @@ impl Solutions {
     }
 }
 
-/// Moves the entry that represents the solution to the front of `ranked`. Returns `false` if no
-/// entry qualifies.
+/// Chooses the entry that represents the solution and moves it to the front of `ranked`. Returns
+/// `false` if no entry qualifies.
 ///
-/// A recalled entry never qualifies. An asset qualifies only if more counties publish or use it
-/// than any asset of another publisher.
+/// Recalled entries never qualify. Assets are compared by the number of counties that publish or
+/// use them. An asset qualifies only if it beats every asset of the other publishers.
 fn choose_lead(ranked: &mut [Ranked<'_>]) -> bool {
     let is_asset = |it: &Ranked<'_>| it.entry.claim.role == SolutionRole::Asset;
     let is_rivalled = |asset: &Ranked<'_>| {
@@ -333,8 +336,8 @@ fn choose_lead(ranked: &mut [Ranked<'_>]) -> bool {
     true
 }
 
-/// Groups a solution's entries into search hits. Each hit is a list of search index ids. The first
-/// entry of each list is shown.
+/// Groups a solution's entries so that each group appears as one search hit. Returns each group as
+/// a list of search index ids, starting with the entry to show.
 fn fold(ranked: &[Ranked<'_>], is_backed: bool) -> Vec<Vec<u64>> {
     let mut groups: Vec<(&Ranked<'_>, Vec<u64>)> = Vec::new();
     for (at, other) in ranked.iter().enumerate() {
@@ -369,8 +372,8 @@ fn may_fold(shown: &Ranked<'_>, other: &Ranked<'_>, inherits: bool) -> bool {
     }
 }
 
-/// Returns the hash of the domain that the entries give for the product. If they disagree, the
-/// domain named by the most counties wins. It needs at least two counties, and a tie yields `None`.
+/// Returns the hash of the product's domain. If the entries disagree, returns the domain that the
+/// most counties name, or `None` if there is a tie or only one county names it.
 fn agreed_origin(members: &[Candidate<'_>]) -> Option<u64> {
     let origin = |it: &Candidate<'_>| it.claim.wording.origin;
     let first = origin(members.first()?);

@@ -25,7 +25,7 @@ const STALE_AFTER_SECONDS: u64 = 9 * 24 * 60 * 60;
 #[derive(Clone, Debug, Default)]
 pub struct Derived {
     pub publishers: BTreeMap<PublisherId, KnownPublisher>,
-    /// All live adoptions.
+    /// All adoptions that have not been withdrawn.
     pub adoptions: AdoptionIndex,
     /// All live judgements.
     pub judgements: Judgements,
@@ -41,7 +41,7 @@ pub struct Derived {
     pub unsupported: BTreeSet<Subject>,
     /// The publishers' declared predecessors and successors.
     pub succession: Succession,
-    /// The members' entries that a successor has taken over.
+    /// Members' entries that have been taken over by their publisher's successor.
     pub(super) continued: BTreeSet<Subject>,
 }
 
@@ -107,7 +107,7 @@ impl Derived {
         }
     }
 
-    /// Resolves a signed reference, following mergers and identity changes.
+    /// Returns the entry that `reference` points to, following county mergers and identity changes.
     #[must_use]
     pub fn resolve(&self, reference: &EntryRef) -> Subject {
         let resolver = self.resolver();
@@ -116,7 +116,8 @@ impl Derived {
         (publisher, slug.clone())
     }
 
-    /// Resolves an entry's key, following mergers and identity changes.
+    /// Returns the current publisher and slug of an entry, taking county mergers and identity
+    /// changes into account.
     #[must_use]
     pub fn resolve_subject(&self, subject: &Subject) -> Subject {
         let (publisher, slug) = self.resolver().resolve(subject.0, None, &subject.1);
@@ -134,8 +135,8 @@ impl Derived {
         self.resolver().successors(county)
     }
 
-    /// Returns the entries that another entry names as its predecessor, with or without their
-    /// publisher's consent.
+    /// Returns all entries that are named as the predecessor of another entry, whether or not their
+    /// publisher has agreed.
     pub(crate) fn continuation_targets(&self) -> impl Iterator<Item = Subject> {
         self.succession.continuation_targets().map(|named| {
             let publisher = (self.resolver()).current_identity(named.publisher(), named.ags());
@@ -332,8 +333,8 @@ impl Derived {
         })
     }
 
-    /// Returns the recalled entries that claim to be the same product as `subject`. This includes
-    /// withdrawn entries and those whose recall has been lifted.
+    /// Returns the other entries that claim to be the same product as `subject` and were ever
+    /// recalled. Includes withdrawn entries and lifted recalls.
     #[must_use]
     pub fn recall_candidates<'a>(&'a self, subject: &'a Subject) -> Vec<&'a Subject> {
         let mut found = self.solutions.entries(subject);
@@ -354,10 +355,9 @@ impl Derived {
             .any(|judgement| judgement.kind == Kind::Service && judgement.author == subject.0)
     }
 
-    /// Whether an evaluation is independent.
+    /// Whether an evaluation is independent of the publishers whose entries it evaluates.
     ///
-    /// Neither its author nor the client who commissioned it may be an evaluated publisher. The
-    /// author also must not be in the same county as one.
+    /// It is not if one of them wrote it, commissioned it, or is in the same county as its author.
     #[must_use]
     pub fn is_independent(&self, judgement: &Judgement) -> bool {
         let area = |id: &PublisherId| self.publisher(id)?.identity.ags().map(|ags| ags.county());

@@ -40,9 +40,9 @@ impl Lineage {
 #[derive(Clone, Debug, Default)]
 pub struct Succession {
     lineages: BTreeMap<PublisherId, Lineage>,
-    /// Maps each entry to the entry that it claims to continue.
+    /// Maps each entry to the entry that it names as its predecessor.
     continues: BTreeMap<Subject, EntryRef>,
-    /// The entries that claim to continue another entry, indexed by the original's slug.
+    /// Reverse index of `continues`, keyed by the slug of the original entry.
     by_target_slug: BTreeMap<Slug, BTreeSet<Subject>>,
     /// The current membership. `None` at startup. No references are redirected until it is set.
     membership: Option<Arc<MembershipView>>,
@@ -157,8 +157,9 @@ impl<'a> Resolver<'a> {
             .unwrap_or(publisher)
     }
 
-    /// Returns the confirmed successors of `publisher`, in declaration order. Both sides must be
-    /// members and must declare the succession.
+    /// Returns the successors of `publisher`, in declaration order.
+    ///
+    /// A succession counts only if both publishers are members and both declare it.
     pub(super) fn successors(self, publisher: PublisherId) -> impl Iterator<Item = PublisherId> {
         let named = self.succession.successors(&publisher).iter();
         named.filter_map(move |ags| {

@@ -252,10 +252,10 @@ fn update_continues(
     Ok(())
 }
 
-/// Updates an entry's product description in `derived`, and records whether reading the entry
+/// Updates what `derived` knows about an entry: which product it describes, and whether reading it
 /// requires a newer program version.
 ///
-/// Validation is unnecessary here, because invalid entries are never shown.
+/// The entry is not validated here, because invalid entries are never shown.
 pub(crate) fn update_claim(
     subject: &Subject,
     leaf: Option<&Leaf>,

@@ -12,7 +12,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{Adoption, Subject};
 
-/// Maximum size of the versions file. It is enough for a full catalog of adoptions.
+/// Maximum size of the versions file. Large enough even if every entry of a full catalog is an
+/// adoption.
 const FILE_BYTES_MAX: usize = 512 * kreisnetz_catalog::ENTRIES_MAX;
 
 /// The adopted version, as far as it is known.
@@ -26,7 +27,7 @@ pub struct VersionInUse {
     pub name: Option<String>,
 }
 
-/// The version that we use of each adopted solution. This record is never published.
+/// Records which version of each adopted solution this county uses. It is never published.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct PrivateVersions(BTreeMap<Subject, (Subject, VersionInUse)>);
 
@@ -54,7 +55,8 @@ impl PrivateVersions {
         replace(path, SECRET_MODE, &bytes)
     }
 
-    /// Returns the recorded version for our adoption of `target`.
+    /// Returns the version recorded for `adoption`, or `None` if there is no record or it belongs
+    /// to an entry other than `target`.
     #[must_use]
     pub fn get(&self, adoption: &Subject, target: &Subject) -> Option<&VersionInUse> {
         let (recorded, version) = self.0.get(adoption)?;
@@ -69,8 +71,8 @@ impl PrivateVersions {
         self.0.remove(adoption);
     }
 
-    /// Returns the version in use for `adoption`. A version stated in the adoption itself takes
-    /// precedence over the private record.
+    /// Returns which version of the adopted entry is in use. If `adoption` states a version, that
+    /// overrides the privately recorded one.
     #[must_use]
     pub fn of(&self, adoption: &Adoption) -> VersionInUse {
         let key = (adoption.adopter, adoption.slug.clone());

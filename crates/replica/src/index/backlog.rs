@@ -21,8 +21,7 @@ use crate::derived::Subject;
 const QUIET_PERIOD: Duration = Duration::from_millis(400);
 /// Maximum indexing delay while changes keep arriving.
 const DELAY_MAX: Duration = Duration::from_secs(10);
-/// Maximum number of pending changes that count as a small batch. A search waits for a small batch
-/// to be indexed.
+/// Searches wait for pending changes to be indexed if there are at most this many.
 const SMALL_BATCH_MAX: u64 = 128;
 /// Maximum delay before a small batch of changes is indexed.
 const SMALL_BATCH_DELAY_MAX: Duration = Duration::from_secs(120);
@@ -52,7 +51,7 @@ struct State {
     visible: u64,
     /// Whether a new index is still being filled.
     is_filling: bool,
-    /// When searches started waiting for the index.
+    /// When a search first had to wait for the index to catch up. Reset after each commit.
     awaited_since: Option<Instant>,
     /// Arrival times of the newest and the oldest pending change.
     arrivals: Option<(Instant, Instant)>,
@@ -106,7 +105,8 @@ impl Backlog {
         self.0.1.notify_one();
     }
 
-    /// Prioritises indexing of `touched` and calls `callback` once those entries are searchable.
+    /// Queues the entries in `touched` for priority indexing. Calls `callback` once they are
+    /// searchable.
     pub(crate) fn on_indexed(
         &self,
         touched: impl IntoIterator<Item = Subject>,
@@ -159,7 +159,8 @@ impl Backlog {
         }
     }
 
-    /// Returns the sequence number of the last pending change, if the backlog is small.
+    /// Returns the sequence number of the last pending change, or `None` unless the backlog is
+    /// small and indexing is not paused.
     pub(crate) fn small_batch_end(&self) -> Option<u64> {
         let state = self.lock();
         (state.has_small_batch() && !state.paused).then_some(state.upto)
@@ -187,7 +188,7 @@ impl Backlog {
         self.0.1.notify_one();
     }
 
-    /// Pauses background indexing. Waiting callers are still served.
+    /// Pauses background indexing. Changes are still indexed when a caller waits for them.
     pub(crate) fn pause(&self) {
         self.lock().paused = true;
     }
@@ -355,8 +356,8 @@ impl State {
         }
     }
 
-    /// Returns the next task during shutdown. Flushes the entries in `touched` first, because they
-    /// are not in the change log and would be lost.
+    /// Returns the next task during shutdown. Entries in `touched` are flushed first, because the
+    /// change log does not list them and their updates would be lost.
     fn shutdown_work(&mut self) -> Work {
         if self.touched.is_empty() {
             Work::Shutdown

@@ -20,7 +20,7 @@ use kreisnetz_search::{Document, LocalText};
 use crate::derived::evidence::EVALUATED;
 use crate::derived::{Derived, KnownPublisher, Subject, links};
 
-/// Largest supported value for the minimum-adopters filter.
+/// Largest threshold allowed when filtering by number of adopters.
 pub const MIN_ADOPTERS_MAX: u64 = 100;
 
 /// Facets that are used for filtering but never displayed.
@@ -56,7 +56,7 @@ pub(crate) struct AdoptionSummary {
     pub has_costs: bool,
     /// Whether the entry has been evaluated.
     pub evaluated: bool,
-    /// Names of the `Evidence` values that apply to the entry.
+    /// The kinds of evidence that the entry has, as names of `Evidence` variants.
     pub evidence: Vec<&'static str>,
     /// Whether the entry is an independent evaluation. `None` if it is not an evaluation.
     pub independent: Option<bool>,
@@ -221,7 +221,7 @@ fn facets(publisher: &KnownPublisher, entry: &Entry) -> BTreeMap<String, Vec<Str
     facets
 }
 
-/// Returns the Unix timestamp of the last second of the entry's last day in UTC.
+/// Returns when the entry expires, as a Unix timestamp. This is 23:59:59 UTC on its expiry date.
 fn expires(entry: &Entry) -> Option<i64> {
     let next = entry
         .expiry_date()?

@@ -7,7 +7,8 @@ use std::path::{Path, PathBuf};
 
 use kreisnetz_home::FOLDER_MODE;
 
-/// Maximum number of old index folders that could not be deleted.
+/// Limit on leftover index folders that cannot be deleted. Once it is reached, clearing the index
+/// fails.
 const LEFTOVERS_MAX: usize = 16;
 
 /// Replaces `folder` with an empty folder, even if another user owns its files.

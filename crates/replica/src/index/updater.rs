@@ -33,7 +33,7 @@ use kreisnetz_home::{decode, is_absent, read_file};
 /// Batch size for reading changes from the store.
 const BATCH_SIZE: usize = 256;
 
-/// Maximum number of entries to reindex when the programme that funds them changes.
+/// Maximum number of funded entries to reindex when their funding programme changes.
 const FUNDED_MAX: usize = 4_096;
 
 /// Error updating the index.
@@ -94,7 +94,8 @@ pub(crate) struct IndexUpdater {
     synonyms: Synonyms,
     /// Sequence number of the last change processed.
     seen: u64,
-    /// Sequence number at which a new index is complete. 0 for an existing index.
+    /// Sequence number of the last change that a new index must process to be complete. 0 for an
+    /// existing index.
     complete_at: u64,
     /// Remaining work, if a rebuild is in progress.
     rebuilding: Option<RebuildProgress>,
@@ -102,7 +103,7 @@ pub(crate) struct IndexUpdater {
     uncommitted: u64,
     /// Whether there are uncommitted changes.
     is_dirty: bool,
-    /// Entries indexed since the last commit, keyed by the programmes that fund them.
+    /// For each funding programme, the funded entries that were indexed since the last commit.
     funded: BTreeMap<Subject, BTreeSet<Subject>>,
 }
 
@@ -153,8 +154,9 @@ pub(crate) struct IndexContext<'a> {
 }
 
 impl IndexUpdater {
-    /// Opens the index in `folder`, replacing it if it is unusable. `sequence` is the store's last
-    /// change.
+    /// Opens the index in `folder`, replacing it if it is unusable.
+    ///
+    /// `sequence` is the sequence number of the latest change in the store.
     pub(crate) fn open(folder: &Path, sequence: u64, is_reader: bool) -> Result<Self, IndexError> {
         Self::open_with(None, folder, sequence, is_reader)
     }
@@ -550,8 +552,10 @@ pub fn index_in_memory(
     Ok(updater.searcher())
 }
 
-/// Returns the version of an entry to index, if any. For a recalled entry that we still use, this
-/// is the version that we adopted, so that our users can find the recall.
+/// Returns the version of the entry that should be indexed, if any.
+///
+/// If the entry was recalled while we still use it, the version that we adopted is indexed. This
+/// lets our users find the recall.
 fn indexable_entry(
     known: &KnownPublisher,
     subject: &Subject,
@@ -577,7 +581,8 @@ fn indexable_entry(
     }
 }
 
-/// Whether `subject` is a product adoption that another entry represents in search results.
+/// Whether `subject` is a product adoption that search results show under another entry of the same
+/// solution.
 fn is_represented_use(subject: &Subject, derived: &Derived) -> bool {
     derived.solutions.lead(subject) != subject && derived.is_product_use(subject)
 }

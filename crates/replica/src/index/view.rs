@@ -31,7 +31,7 @@ pub struct IndexView {
     state: IndexState,
     /// Handle to the index thread. `None` for a stopped node.
     backlog: Option<Backlog>,
-    /// The lazily opened index of a stopped node.
+    /// The search index, opened on first use. Only set if the node is not running.
     on_demand: Option<Arc<OnDemand>>,
     /// Whether this view has already waited for pending changes to be indexed.
     caught_up: OnceLock<()>,
@@ -60,7 +60,7 @@ impl IndexView {
         self.state = IndexState::Failed;
     }
 
-    /// Wraps the index of a stopped node.
+    /// Creates a view of an index that is not being updated because the node is stopped.
     pub const fn from_searcher(searcher: Searcher) -> Self {
         Self {
             searcher: Some(searcher),
@@ -117,7 +117,8 @@ impl IndexView {
         }
     }
 
-    /// Returns the sequence number of the last searchable change, or `None` for a stopped node.
+    /// Returns the sequence number of the latest change that is visible to searches, or `None` for
+    /// a stopped node.
     pub fn visible(&self) -> Option<u64> {
         self.backlog.as_ref().map(Backlog::visible)
     }

@@ -33,7 +33,8 @@ impl AdmissionTracker {
         self.changes.subscribe()
     }
 
-    /// Updates the tracked identities and vouches of `publishers` from `derived`.
+    /// Copies the current identities and vouches of `publishers` from `derived` into the membership
+    /// register.
     pub(crate) fn update<'a>(
         &mut self,
         publishers: impl IntoIterator<Item = &'a PublisherId>,
@@ -99,7 +100,8 @@ impl AdmissionTracker {
     }
 }
 
-/// Computes the membership without a storage thread, and marks disputed members in `derived`.
+/// Computes the network's membership and marks disputed members in `derived`. For use when no
+/// storage thread is running.
 pub fn compute_membership(
     own: PublisherId,
     charter: Arc<Chain>,

@@ -12,7 +12,7 @@ use tokio::sync::oneshot;
 use super::command::{Put, PutIdentity};
 use crate::storage::verify::VerifiedCatalog;
 
-/// Maximum number of identities, and of catalogs, in one batch.
+/// Maximum number of catalogs in one batch. The same limit applies separately to identities.
 const PUTS_PER_COMMIT: usize = 64;
 /// Total size of entries, in bytes, at which a batch is full.
 const BYTES_PER_COMMIT: u64 = 32 * 1024 * 1024;

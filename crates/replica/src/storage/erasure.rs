@@ -75,8 +75,8 @@ impl Storage {
         Ok(!entries.is_empty() || !catalogs.is_empty())
     }
 
-    /// Deletes members' erased and blocked entries from the catalogs of their former identities.
-    /// Returns `false` if the disk is full.
+    /// If a member's entry is erased or blocked, deletes it from the catalogs of the member's
+    /// former identities too. Returns `false` if the disk is full.
     pub(super) fn inherit_blocks(&mut self) -> Result<bool, Failure> {
         let (derived, membership) = (
             self.derived.borrow().clone(),
@@ -118,7 +118,8 @@ impl Storage {
         Ok(true)
     }
 
-    /// Returns the slugs of a publisher's listed or pinned entries that are not blocked.
+    /// Returns the slugs of all entries of `publisher` that are in its catalog or pinned, except
+    /// blocked ones.
     fn unblocked_slugs(&self, publisher: &PublisherId) -> Result<BTreeSet<Slug>, Failure> {
         let reader = self.store.reader();
         let pinned = pinned_versions(&self.derived.borrow(), self.own()).into_iter();

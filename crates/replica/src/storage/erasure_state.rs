@@ -13,18 +13,19 @@ use kreisnetz_store::{Reader, ReplacedFile};
 use kreisnetz_home::Home;
 use kreisnetz_home::store::read_failure;
 
-/// The state that is kept between two runs of the periodic deletion.
+/// State that the periodic deletion of entries keeps between runs.
 #[derive(Debug)]
 pub(crate) struct ErasureState {
     pub(super) home: Home,
     /// Digest of the last charter whose list of blocked entries was applied.
     pub(super) charter: Option<Digest>,
-    /// For each replaced identity, the inputs last used to decide which of its entries to delete.
+    /// For each former identity, the state when its replacement's erasures and blocks were last
+    /// applied to it. Used to skip repeated work.
     pub(super) inherited: BTreeMap<PublisherId, Inheritance>,
-    /// A time range in which no erased entry is due for final deletion. It is reset when the store
-    /// changes.
+    /// The period during which no erased entry is due for final deletion. Valid only until the
+    /// store changes.
     pub(super) quiet: Range<Timestamp>,
-    /// The store's sequence number at the last deletion run.
+    /// The store's sequence number when `quiet` was computed.
     pub(super) sequence: u64,
     pub(super) former_members: BTreeMap<PublisherId, Timestamp>,
     /// Deleted catalogs that the network task has not been told about yet.
@@ -34,7 +35,8 @@ pub(crate) struct ErasureState {
     pub(super) is_overdue: Arc<AtomicBool>,
 }
 
-/// The state at the time a member's erasures and blocks were last applied to its former identity.
+/// The inputs that decide which erasures and blocks a member's former identity inherits. The work
+/// is only repeated when they change.
 #[derive(Debug, Eq, PartialEq)]
 pub(super) struct Inheritance {
     pub(super) member: PublisherId,

@@ -117,8 +117,8 @@ impl Storage {
         Ok(())
     }
 
-    /// Deletes the catalog versions that lost a fork and whose retention period has ended. Starts
-    /// that period for versions that lost since the last call.
+    /// Deletes catalog versions that lost a fork, once their retention period has ended. The period
+    /// starts with the first call after the loss.
     pub(super) fn expire_losers(&mut self) -> Result<(), Failure> {
         if self.disk_space.can_write() {
             self.store
@@ -156,9 +156,9 @@ impl Storage {
         }
     }
 
-    /// Logs a warning if `head` was recorded as signed by another machine. Returns whether it was.
+    /// Logs a warning and returns `true` if `head` was just found to be signed by another machine.
     ///
-    /// `known` is the number of such heads before `head` was processed.
+    /// `known` is the number of foreign heads on record before `head` was processed.
     fn warn_if_foreign(&self, head: &Verified<Head>, known: u64) -> Result<bool, Failure> {
         let is_new = self.foreign_count()? > known;
         if is_new {

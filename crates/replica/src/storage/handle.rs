@@ -82,8 +82,8 @@ impl StorageHandle {
         )
     }
 
-    /// Verifies a downloaded catalog and stores it durably. A version of our own catalog is merged
-    /// instead.
+    /// Verifies a downloaded catalog and stores it durably. If it is our own catalog, merges it
+    /// with the local version instead.
     ///
     /// # Errors
     ///
@@ -126,7 +126,7 @@ impl StorageHandle {
             .await
     }
 
-    /// Queues writes. They become durable before any command sent later.
+    /// Queues a group of writes. They become durable before the writes of any later command.
     pub async fn send(&self, WriteGroup(commands): WriteGroup) -> Result<(), StorageStopped> {
         if commands.is_empty() {
             return Ok(());
@@ -178,7 +178,7 @@ impl StorageHandle {
             .await?
     }
 
-    /// Deletes entries that were overwritten in a merge. Save them as drafts first.
+    /// Deletes entries that were overwritten in a merge. The caller must save them as drafts first.
     ///
     /// # Errors
     ///
@@ -274,8 +274,8 @@ impl StorageHandle {
             .await?
     }
 
-    /// Records which version of an adopted entry we use, without publishing it. `slug` identifies
-    /// our adoption.
+    /// Privately records which version of an adopted entry we use. `slug` is the slug of our
+    /// adoption.
     ///
     /// # Errors
     ///
@@ -337,11 +337,11 @@ impl StorageHandle {
             .await?
     }
 
-    /// Runs all due deletions. Returns the publishers whose catalogs were deleted since the last
-    /// call.
+    /// Performs the deletions that are due. Returns the publishers whose catalogs were deleted
+    /// since the last call.
     ///
-    /// The catalogs of former members are only deleted once membership is stable, as indicated by
-    /// `is_settled`.
+    /// Set `is_settled` once membership is stable. Until then, the catalogs of former members are
+    /// kept.
     ///
     /// # Errors
     ///

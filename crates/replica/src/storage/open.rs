@@ -165,8 +165,8 @@ fn open_store_and_index(home: &Home) -> Result<(Store, Option<Index>), Failure> 
     })
 }
 
-/// Opens the index and catches up with the store if it is at most `lag_max` changes behind. A
-/// larger backlog is left to the index thread.
+/// Opens the index and brings it up to date. If it is more than `lag_max` changes behind the store,
+/// updating is left to the index thread.
 fn open_index(
     index: Option<Index>,
     folder: &Path,

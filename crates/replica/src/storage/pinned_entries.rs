@@ -130,8 +130,8 @@ impl Storage {
         Ok(pinned)
     }
 
-    /// Records which version of an adopted entry we use, without publishing it. `slug` identifies
-    /// our adoption.
+    /// Privately records which version of an adopted entry we use. `slug` is the slug of our
+    /// adoption.
     pub(super) fn record_version(
         &mut self,
         slug: Slug,

@@ -27,7 +27,7 @@ pub struct PublishCommand {
 #[derive(Clone, Debug)]
 pub struct PublishedHead {
     pub head: Verified<Head>,
-    /// The changes, if they can be included in the announcement.
+    /// The catalog changes, if they are small enough to send with the announcement.
     pub change: Option<SmallDelta>,
 }
 

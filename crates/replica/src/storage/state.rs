@@ -121,7 +121,8 @@ impl Storage {
         Ok(())
     }
 
-    /// Saves the arrival time of a future-dated catalog version. Errors are only logged.
+    /// Records when we received a catalog version that is dated in the future. Errors are only
+    /// logged.
     fn store_postdated(
         &mut self,
         publisher: &PublisherId,

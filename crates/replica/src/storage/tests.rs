@@ -33,7 +33,7 @@ fn sign(county: &mut County, changes: Vec<Change>, issued: Timestamp) -> Box<Del
     Box::new(county.delta(Since::Start))
 }
 
-/// Returns a first catalog with one entry, signed on another machine.
+/// Publishes the entry `slug` as `county` and returns the resulting catalog.
 fn catalog(mut county: County, slug: &str) -> Box<Delta> {
     sign(&mut county, vec![put(slug, slug)], NOW)
 }

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use super::{Language, Word, fold, for_each_raw_word, is_indexable, stem, words};
 use crate::limits::WORD_BYTES_MAX;
 
-/// Maximum length of a spelling that is stored inline, in bytes.
+/// Maximum length of a word that is stored inline as a cache key, in bytes.
 const SPELLING_BYTES_MAX: usize = 24;
 
 /// Index of a word in a [`WordList`].
@@ -18,11 +18,13 @@ impl WordId {
     }
 }
 
-/// Folded words with their stems. A word is listed once for each of its spellings.
+/// A list of normalised words and their stems. Spellings that normalise to the same word are listed
+/// separately.
 #[derive(Debug, Default)]
 pub(crate) struct WordList {
     text: String,
-    /// For each word, the offsets in `text` of its surface form, its stem and its end.
+    /// Three offsets into `text` per word: the start of the word as written, the start of its stem,
+    /// and the end of the stem.
     offsets: Vec<[u32; 3]>,
 }
 

@@ -20,14 +20,14 @@ const ENDINGS: [&str; 12] = [
     "", "e", "n", "s", "en", "er", "es", "em", "ern", "se", "sen", "ses",
 ];
 
-/// Minimum `(word, prefix)` lengths at which a word counts as the last part of a compound, even if
-/// the prefix is unknown.
+/// Pairs of minimum lengths for a word and the unknown prefix before it. If both minimums of a pair
+/// are met, the word can count as the last part of a compound.
 const TRUSTED_HEAD_LENGTHS: [(usize, usize); 2] = [(6, 3), (5, 5)];
 
-/// Minimum length of a known word at the start of a compound whose remainder is unknown.
+/// Minimum length for a word to match at the start of a compound, if unknown text follows it.
 const TRUSTED_FIRST_PART_MIN: usize = 7;
 
-/// Minimum length for a word to match in the middle of a compound, if unknown text follows it.
+/// Minimum length of a known word in the middle of a compound whose remainder is unknown.
 const TRUSTED_MIDDLE_PART_MIN: usize = 5;
 
 /// German verb prefixes. A word with one of these prefixes is not a compound.
@@ -65,8 +65,8 @@ pub(crate) trait Lexicon {
     /// Whether `word` is in the lexicon.
     fn contains(&self, word: &str) -> bool;
 
-    /// Whether `text` may start with a known word of at least [`PREFIX_LETTERS`] letters. There are
-    /// no false negatives.
+    /// Fast check whether `text` starts with a known word of at least [`PREFIX_LETTERS`] letters.
+    /// It can give false positives, but no false negatives.
     fn may_contain_prefix(&self, text: &str) -> bool {
         let _ = text;
         true
@@ -113,7 +113,7 @@ pub(crate) struct Matcher<'a> {
     lexicon: &'a dyn Lexicon,
     /// Caches whether the text before the word consists of known words.
     prefix_cache: RefCell<HashMap<&'a str, bool>>,
-    /// Caches whether the text after the word consists of known words.
+    /// For each suffix seen so far, whether it can be split into known words.
     suffix_cache: RefCell<HashMap<&'a str, bool>>,
     /// Cached results of `is_other_word`.
     other_word_cache: RefCell<HashMap<(&'a str, &'static str), bool>>,
@@ -156,7 +156,7 @@ impl<'a> Matcher<'a> {
     }
 }
 
-/// A compound, split around the searched word.
+/// A compound word, split into the word being searched for and the text before and after it.
 struct Split<'s, 'a> {
     matcher: &'s Matcher<'a>,
     prefix: &'a str,
@@ -173,7 +173,7 @@ impl<'a> Split<'_, 'a> {
         is_prefix_known && (self.has_known_suffix() || self.has_trusted_suffix())
     }
 
-    /// Whether the text before the searched word consists of known words.
+    /// Whether the part of the compound before the query word consists of known words.
     fn is_prefix_known(&self) -> bool {
         let before_link = |link: &&str| self.prefix.strip_suffix(*link);
         LINKING_ELEMENTS
@@ -240,8 +240,8 @@ impl<'a> Split<'_, 'a> {
             .or_insert_with(|| is_segmentable(suffix, &ENDINGS, self.matcher.lexicon))
     }
 
-    /// Whether the unknown suffix that follows the query word is plausibly another part of a
-    /// compound.
+    /// Whether the query word is followed by text that could be part of a compound, even though the
+    /// lexicon does not know it.
     fn has_trusted_suffix(&self) -> bool {
         let letters = if self.prefix.is_empty() {
             TRUSTED_FIRST_PART_MIN

@@ -96,7 +96,7 @@ pub(crate) fn surfaces(text: &str, language: Language) -> Vec<String> {
     surfaces
 }
 
-/// Calls `visit` for each word of `text`. Its second argument is a closure that returns whether to
+/// Calls `visit` for each word of `text`. `visit` also receives a closure that tells it whether to
 /// keep the word even if it is a stop word.
 fn for_each_raw_word(text: &str, mut visit: impl FnMut(&str, &dyn Fn() -> bool)) {
     let text: Cow<'_, str> = if text.is_ascii() || is_nfc(text) {

@@ -63,12 +63,12 @@ pub(crate) fn is_listed(word: &str) -> bool {
     PARTS.contains(word)
 }
 
-/// Whether `prefix` is the hash of the first letters of a known compound part.
+/// Whether a known compound part starts with the letters whose hash is `prefix`.
 pub(crate) fn is_part_prefix(prefix: u64) -> bool {
     PART_PREFIX_HASHES.contains(&prefix)
 }
 
-/// Returns a filter over the endings of all known compound parts.
+/// Returns a filter that quickly rules out unknown compound parts by their last three letters.
 pub(crate) fn part_endings() -> &'static EndingFilter {
     &PART_ENDINGS
 }

@@ -104,7 +104,7 @@ impl LanguageBuffer {
         self.cache.bytes() + self.classes.iter().map(FieldBuffer::bytes).sum::<usize>()
     }
 
-    /// Writes the fields in the order of [`TextField::prefix`].
+    /// Writes the fields to `file`, ordered by [`TextField::prefix`].
     fn write(self, labels: Option<&FieldBuffer>, file: &mut FileWriter) -> io::Result<()> {
         let words = self.cache.into_words();
         let stems = SortedTerms::new(&words, WordList::stem);
@@ -120,7 +120,8 @@ impl LanguageBuffer {
     }
 }
 
-/// Returns the part of `text` that is indexed in [`crate::schema::Fields::classes`] at `index`.
+/// Returns the title, other text, summary or description, selected by its `index` in
+/// [`crate::schema::Fields::classes`].
 fn class_text(text: &LocalText, index: usize) -> &str {
     match index {
         0 => &text.title,
@@ -134,7 +135,7 @@ fn class_text(text: &LocalText, index: usize) -> &str {
 #[derive(Default)]
 struct FieldBuffer {
     words: Vec<WordId>,
-    /// End offset in `words` of each document.
+    /// For each document, the offset in `words` at which it ends.
     ends: Vec<usize>,
 }
 
@@ -234,8 +235,8 @@ impl<'a> SortedTerms<'a> {
         Self { terms, indices }
     }
 
-    /// Groups `(word, value)` pairs by term with a stable counting sort. Calls `visit` with each
-    /// term that occurs and its values.
+    /// Groups `(word, value)` pairs by term, using a stable counting sort. Calls `visit` once for
+    /// each term that has values.
     fn group(
         &self,
         occurrences: impl Iterator<Item = (WordId, u32)> + Clone,

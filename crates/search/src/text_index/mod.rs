@@ -24,14 +24,14 @@ use file::{EXTENSION, FileWriter};
 /// A field of the text index. Each posting has a `u32` value, whose meaning depends on the field.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum TextField {
-    /// Word stems from one class of text, such as titles. The `usize` selects the class. The
-    /// posting value is an encoded [`StemCount`].
+    /// Word stems from one class of text, such as titles. The `usize` is the index of the class.
+    /// Each posting stores an encoded [`StemCount`].
     Stems(Language, usize),
-    /// Stems of the document's labels. Excluded from the vocabulary, so that *Wald* does not match
-    /// everything published by the county of Waldeck.
+    /// Stems of the document's labels. Labels are not added to the vocabulary. Otherwise, a search
+    /// for *Wald* would match everything published by the county of Waldeck.
     Labels,
-    /// Folded, unstemmed words, used to look up compounds and corrections. The value is a
-    /// [`ClassMask`](crate::schema::ClassMask).
+    /// Normalized, unstemmed words, used to find compounds and spelling corrections. The posting
+    /// value is a [`ClassMask`](crate::schema::ClassMask).
     Vocabulary(Language),
 }
 

@@ -932,7 +932,7 @@ pub(crate) fn from_rows(rows: &[Row]) -> Vec<Document> {
         .collect()
 }
 
-/// Returns the county name, zero-padded, as a publisher key.
+/// Builds a publisher key by padding the county name with zeros.
 pub(crate) fn publisher(county: &str) -> [u8; 32] {
     let mut key = [0; 32];
     key[..county.len()].copy_from_slice(county.as_bytes());

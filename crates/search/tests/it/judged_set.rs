@@ -12,7 +12,7 @@ const RANK_CUTOFF: usize = 10;
 /// Minimum recall within the top ten hits.
 const RECALL_MIN: f64 = 0.95;
 const PRECISION_MIN: f64 = 0.90;
-/// Minimum size of the data set.
+/// Minimum number of titles in the data set.
 const TITLES_MIN: usize = 390;
 const QUERIES_MIN: usize = 150;
 

@@ -51,8 +51,8 @@ pub(crate) enum InjectedFault {
     OnceAfter(u64),
 }
 
-/// The state of the disk after a simulated power cut, with the last sequence number committed
-/// before it.
+/// A disk image after a simulated power cut, and the last sequence number that was committed before
+/// the cut.
 pub(crate) struct Image {
     pub(crate) machine: Machine,
     pub(crate) acknowledged: u64,

@@ -124,7 +124,7 @@ pub(super) struct Builder<'a> {
     searches: usize,
     controls: Vec<Control>,
     open_groups: Vec<String>,
-    /// Names of the values that have a control.
+    /// Names of the form values for which a control has been added.
     shown: BTreeSet<String>,
 }
 
@@ -323,7 +323,8 @@ impl<'a> Builder<'a> {
         self.rows_of("goals", true).into_iter().map(goal).collect()
     }
 
-    /// Returns the id of a goal or measure, or an unused one if the row is new.
+    /// Returns the id of a goal or measure from the form input `name`. For a new row, returns an
+    /// unused id.
     fn id_of(&self, name: &str) -> String {
         let values = &self.proposal.values;
         let letter = if name.starts_with("goals") { 'z' } else { 'm' };
@@ -515,7 +516,7 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// Adds the controls for a map of scores or dates.
+    /// Adds the controls for a field that maps vocabulary terms to scores or dates.
     fn keyed(&mut self, control: Control, shape: &Shape) {
         let (Shape::DateOf(terms) | Shape::ScoreOf(terms)) = shape else {
             return;

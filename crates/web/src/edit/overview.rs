@@ -28,7 +28,7 @@ struct Start<'a> {
     /// A message that confirms the user's last action, such as an approval.
     done: Option<String>,
     published: Vec<Link>,
-    /// Links to the three main tasks.
+    /// Links for starting the three main tasks.
     tasks: Vec<Link>,
     proposals: Table,
     others: Vec<Link>,

@@ -7,7 +7,7 @@ use crate::table::Detail;
 
 /// Maximum estimated size of the items on one page, in bytes of HTML.
 const PAGE_BYTES: usize = 24_000;
-/// Estimated size of the markup and label around one line or value.
+/// Estimated bytes of HTML that markup and a label add to each line or value.
 const LINE_BYTES: usize = 90;
 /// Estimated size of the heading and markup for one entry, in bytes.
 const ENTRY_BYTES: usize = 500;
@@ -22,14 +22,14 @@ pub(super) struct Items<'a> {
 
 #[derive(Clone, Copy)]
 pub(super) struct Position {
-    /// Counted from 1.
+    /// The page number, starting at 1.
     pub(super) page: usize,
     pub(super) pages: usize,
 }
 
 impl Items<'_> {
-    /// Removes all items that are not on page `wanted`, clamped to the valid range. The preview of
-    /// a single entry is never split into pages.
+    /// Keeps only the items on the `wanted` page. The page number is clamped to the valid range. A
+    /// preview of a single entry always has one page.
     pub(super) fn select(&mut self, preview: &Preview, wanted: usize) -> Position {
         if preview.table.is_none() && preview.changes.len() <= 1 {
             return Position { page: 1, pages: 1 };

@@ -34,7 +34,7 @@ struct Page<'a> {
     user: String,
     task: String,
     title: String,
-    /// Authors, state and time of the last change.
+    /// The proposal's authors, its state, and when it was last changed.
     meta: Vec<String>,
     /// An introductory sentence that tells this user what to do next.
     lead: String,

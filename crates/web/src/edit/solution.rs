@@ -19,7 +19,7 @@ const HITS_MAX: u64 = 20;
 struct Page<'a> {
     ui: &'a Ui<'a>,
     words: &'a str,
-    /// The solutions found, each as a link and the language of its title.
+    /// A link to each solution found, paired with the language of its title.
     solutions: Vec<(Link, String)>,
     /// URL of the form for reporting an unlisted product.
     product: String,

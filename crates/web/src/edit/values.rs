@@ -254,7 +254,7 @@ pub(super) fn rows(values: &Values, name: &str) -> BTreeSet<u16> {
         .collect()
 }
 
-/// Returns the index that follows the last row of the list `name`.
+/// Returns the index for a row appended to the list called `name`.
 pub(super) fn next_row(values: &Values, name: &str) -> u16 {
     let last = rows(values, name).pop_last();
     last.map_or(0, |last| last.saturating_add(1))

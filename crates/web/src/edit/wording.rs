@@ -178,8 +178,8 @@ pub(super) fn editors(ui: &Ui<'_>, summary: &Summary) -> String {
     join_nonempty(summary.editors.iter().map(|name| user(ui, name)), ", ")
 }
 
-/// Formats a problem for form users, avoiding messages that mention TOML or its keys where
-/// possible.
+/// Formats a problem for display in a web form. Where possible, the message does not mention TOML
+/// or its keys.
 pub(super) fn problem(ui: &Ui<'_>, problem: &Problem) -> String {
     let slug = match problem.slug.as_str() {
         "missing" | "empty" | "missing_when" | "no_stage_date" => "missing",

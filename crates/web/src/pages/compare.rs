@@ -179,7 +179,7 @@ fn load_comparison(ui: &Ui<'_>) -> Result<CompareData, Failure> {
     Ok(data)
 }
 
-/// Returns the index of a row's group, and the row's index within it.
+/// Returns the position of the row `key` as `(group index, index within the group)`.
 fn position(key: &str) -> (usize, usize) {
     let mut groups = GROUPS.iter().enumerate();
     groups

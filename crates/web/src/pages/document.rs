@@ -111,8 +111,8 @@ struct Open {
     end: &'static str,
     /// The target of a link.
     url: Option<String>,
-    /// The writer's `visible` count when this element was opened. If it is unchanged at the end,
-    /// the empty element is filled with a dash. `None` if the element may stay empty.
+    /// The value of `Writer::visible` when this element was opened, used to detect an empty element
+    /// and fill it with a dash. `None` if the element may stay empty.
     visible: Option<usize>,
 }
 

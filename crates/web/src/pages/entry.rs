@@ -45,7 +45,7 @@ struct Page<'a> {
     adopters: Table,
     costs: Table,
     findings: Vec<Finding>,
-    /// Contacts for adopting the entry; `None` if this county cannot adopt it.
+    /// Whom to contact about adopting the entry. `None` if this county cannot adopt it.
     contact: Option<Vec<Detail>>,
     files_summary: Option<String>,
     files: super::files::FileList<'a>,
@@ -65,7 +65,7 @@ struct Notice {
 struct Finding {
     text: String,
     source: Link,
-    /// The limitations of the result, and the publisher's replies to it.
+    /// Lines of context for the finding, such as its limitations and the publisher's replies.
     notes: Vec<String>,
 }
 
@@ -83,8 +83,8 @@ impl Page<'_> {
         }
     }
 
-    /// Whether the user has to report adoptions on the command line, because they cannot edit in
-    /// the browser.
+    /// Whether the user must use the command line to report an adoption, because editing in the
+    /// browser is unavailable.
     fn needs_command(&self) -> bool {
         self.ui.has_county() && !self.ui.can_edit()
     }

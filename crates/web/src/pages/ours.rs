@@ -24,7 +24,7 @@ const OVERVIEW_ROWS: usize = 6;
 const PAGE_ROWS: usize = 30;
 /// Maximum length of a quotation or a message.
 const TEXT_CHARS_MAX: usize = 200;
-/// How long a review is listed as unanswered.
+/// Maximum age of a review in the list of unanswered reviews.
 const UNANSWERED_SECONDS: i64 = 90 * 24 * 60 * 60;
 
 /// The content of a table: the message keys of its column headings, and its rows.

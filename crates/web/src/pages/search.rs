@@ -38,7 +38,8 @@ struct Page<'a> {
     orders: Vec<Link>,
     chosen: Vec<Link>,
     hits: Vec<Teaser>,
-    /// Pagination links, and a link that also shows the expired hits.
+    /// Links to the other result pages, and a link to repeat the search with expired entries
+    /// included.
     more: Vec<Link>,
     table: Link,
     facets: Vec<facets::Group>,

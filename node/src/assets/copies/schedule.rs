@@ -23,7 +23,7 @@ pub(super) const RENEW_SECONDS: u64 = 24 * 60 * 60;
 /// Average interval between rounds that recheck the copies of assets. This allows for 8,640 assets
 /// per day.
 const RENEW_PAUSE: Duration = Duration::from_secs(2 * 60);
-/// Number of re-audit rounds that may run back to back before `RENEW_PAUSE` applies.
+/// Number of rounds that may recheck copies back to back, without waiting for `RENEW_PAUSE`.
 const RENEW_BURST: u32 = 4;
 /// Initial back-off after a failure. Doubles up to [`RETRY_MAX`].
 const RETRY_MIN: Duration = Duration::from_secs(5);
@@ -35,7 +35,8 @@ const UNREACHABLE_GRACE: Duration = Duration::from_secs(60);
 const MISSING_FILES_GRACE: Duration = Duration::from_secs(15 * 60);
 /// Minimum interval between audits of assets that this node is not responsible for.
 const UNWATCHED_INTERVAL: Duration = Duration::from_secs(5 * 60);
-/// Number of nodes that may audit a new asset at the same time.
+/// Network size up to which a node audits a new asset without a random delay. Each further member
+/// adds one second to the maximum delay.
 const UNWATCHED_BURST: usize = 32;
 
 /// An asset's publisher and manifest digest.
@@ -44,7 +45,7 @@ pub(super) type Members = BTreeSet<PublisherId>;
 /// For each member that was reached, whether it proved that it has the files.
 pub(super) type ChallengeResults = BTreeMap<PublisherId, bool>;
 
-/// An asset whose copies this node checks daily.
+/// An asset for which this node checks daily that its replicas still exist.
 #[derive(Clone, Debug)]
 pub(super) struct WatchedAsset {
     pub(super) key: AssetKey,
@@ -68,10 +69,10 @@ pub(super) struct DueAudit {
     pub(super) is_full: bool,
 }
 
-/// Timer for audits of the assets that this node is not responsible for.
+/// Timer that delays audits of assets for which this node is not responsible.
 ///
-/// All nodes learn of a new asset at once. A random delay of about one second per member keeps them
-/// from all dialling its holders together.
+/// All nodes learn of a new asset at the same time. The delay is random, up to about one second per
+/// member, so that they do not all dial the asset's holders at once.
 #[derive(Debug, Default)]
 pub(super) struct UnwatchedTimer {
     last_audit: Option<Instant>,
@@ -79,8 +80,8 @@ pub(super) struct UnwatchedTimer {
 }
 
 impl UnwatchedTimer {
-    /// Starts the timer if necessary, and returns whether it has expired. Call this only while an
-    /// audit is pending.
+    /// Returns whether the timer has expired, starting it first if it is not running. Call this
+    /// only while an audit is pending.
     pub(super) fn poll(&mut self, now: Instant, members: usize, random: u64) -> bool {
         let due = *self.due.get_or_insert_with(|| {
             let spread = members.saturating_sub(UNWATCHED_BURST) as u64;
@@ -100,7 +101,8 @@ pub(super) struct Schedule {
     assets: BTreeMap<AssetKey, AssetState>,
     peers: BTreeMap<PublisherId, PeerState>,
     connected: Members,
-    /// When the rate limit for repeat audits is fully replenished.
+    /// State of the rate limiter for repeat audits: the time at which its full burst is available
+    /// again.
     renewals_until: Option<Instant>,
     retry_at: Option<Instant>,
 }
@@ -268,12 +270,13 @@ impl Schedule {
         self.retry_at
     }
 
-    /// Returns the members whose copy is confirmed.
+    /// Returns the members that are confirmed to have a copy of the asset.
     pub(super) fn holders(&self, key: &AssetKey) -> Members {
         self.members(key, |replica| replica.is_confirmed)
     }
 
-    /// Returns the members that have failed an asset's audits for too long.
+    /// Returns the members that are excluded from storing an asset because they have failed its
+    /// audits for too long.
     pub(super) fn excluded(&self, key: &AssetKey) -> Members {
         self.members(key, |replica| replica.is_excluded)
     }
@@ -288,7 +291,7 @@ impl Schedule {
         self.peers.get(id).is_some_and(PeerState::is_unreachable)
     }
 
-    /// Updates the tracked copies to match `watched`.
+    /// Updates the set of tracked replicas to match the assets in `watched`.
     fn synchronize(&mut self, watched: &[WatchedAsset]) {
         let mut before = std::mem::take(&mut self.assets);
         for WatchedAsset {
@@ -330,8 +333,8 @@ impl Schedule {
 
     /// Returns the members to include in a full audit of `asset`.
     ///
-    /// Unreachable members are skipped during their back-off. The exception is an asset that we
-    /// have just published, because they may be unable to fetch it until we connect to them.
+    /// Unreachable members are skipped during their back-off, unless we have just published the
+    /// asset. In that case, they may need a connection from us to fetch it.
     fn all_reachable(&self, asset: &WatchedAsset, now: Instant) -> Members {
         let is_new = asset.is_own && asset.age.is_none();
         let is_skipped = |peer: &PeerState| peer.is_unreachable() && peer.backoff.until > Some(now);
@@ -341,7 +344,8 @@ impl Schedule {
             .collect()
     }
 
-    /// Returns the members whose copy of `asset` needs a check, and their lowest failure count.
+    /// Returns the members whose copy of `asset` needs a check. Also returns the lowest failure
+    /// count among those copies.
     fn unconfirmed(&mut self, asset: &WatchedAsset, now: Instant) -> (u32, Members) {
         let holders = self.holders(&asset.key);
         let is_complete = asset.stewards.iter().all(|id| holders.contains(id))

@@ -21,10 +21,9 @@ use tracing_subscriber::layer::Context;
 const EXTERNAL_LINES_MAX: u64 = 3;
 /// Maximum number of similar log lines per minute for events that originate in this node.
 const OWN_LINES_MAX: u64 = 60;
-/// Maximum number of kinds of log lines that are counted separately. All further kinds share one
-/// counter.
+/// Maximum number of separate log line counters. Beyond this, new kinds of lines share one counter.
 const KINDS_MAX: usize = 256;
-/// Maximum length of the example line in a summary, in characters.
+/// Maximum length in characters of the sample line quoted in a summary of repeated log lines.
 const EXAMPLE_MAX: usize = 160;
 /// Length of the rate-limiting window.
 const WINDOW: Duration = Duration::from_secs(60);

@@ -17,7 +17,7 @@ use tracing_subscriber::fmt::MakeWriter;
 use super::recent::RecentLog;
 use kreisnetz_home::config::LogAddresses;
 
-/// Environment variable in which systemd identifies the journal's stream.
+/// Environment variable that systemd sets when output goes to the journal.
 const JOURNAL_VARIABLE: &str = "JOURNAL_STREAM";
 
 /// Escape sequence that resets the terminal colour (ECMA-48, section 8.3.117).
@@ -31,7 +31,7 @@ pub(super) struct Stderr {
     recent: Arc<Mutex<RecentLog>>,
 }
 
-/// Writes one line.
+/// A writer for a single log line.
 #[derive(Debug)]
 pub(super) struct LineWriter {
     addresses: LogAddresses,
@@ -48,7 +48,7 @@ impl Stderr {
         }
     }
 
-    /// Sets the address masking for subsequent lines.
+    /// Sets how IP addresses are masked in subsequent log lines.
     pub(super) fn set_addresses(&self, addresses: LogAddresses) {
         *self
             .addresses
@@ -114,8 +114,8 @@ impl Write for LineWriter {
 
 /// Whether stderr is connected to the systemd journal (systemd.exec(5)).
 ///
-/// The presence of `JOURNAL_STREAM` is not enough, because a process with a redirected stderr also
-/// inherits it.
+/// It is not enough to check that `JOURNAL_STREAM` is set, because a child process inherits the
+/// variable even if its stderr is redirected.
 pub(super) fn is_journal() -> bool {
     let Ok(connected) = std::env::var(JOURNAL_VARIABLE) else {
         return false;

@@ -37,7 +37,7 @@ pub(super) struct Call {
     pub(super) headers: HeaderMap,
     /// The request body if the route expects JSON. Otherwise empty.
     json: Bytes,
-    /// The unread body if the route does not expect JSON.
+    /// The request body as a stream, for routes that do not expect JSON.
     pub(super) stream: Body,
 }
 

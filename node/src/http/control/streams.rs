@@ -22,7 +22,7 @@ use crate::http::download;
 use crate::http::reply::{self, IntoReply, Reply};
 use crate::service::Node;
 
-/// Response header that describes the contents of an exported bundle, as JSON.
+/// Name of the response header that describes an exported bundle's contents in JSON.
 pub const PLAN_HEADER: HeaderName = HeaderName::from_static("kreisnetz-plan");
 
 const PROGRESS_INTERVAL: Duration = Duration::from_millis(500);
@@ -58,9 +58,10 @@ impl Serve<Stream> for ImportRequest {
     }
 }
 
-/// Forwards the request body to `chunks`.
+/// Forwards the request body to `chunks`, stopping at a read error or the size limit.
 ///
-/// Always drains the body, because clients read the response only after sending.
+/// Keeps reading even if `chunks` is closed, because clients only read the response once they have
+/// sent the whole body.
 async fn forward_bundle(body: Body, chunks: mpsc::Sender<Chunk>) {
     let (mut body, mut size) = (body.into_data_stream(), 0);
     while let Some(chunk) = body.next().await {

@@ -106,7 +106,7 @@ async fn page(State(node): State<Node>, mut request: Request) -> Reply {
     }
 }
 
-/// A response body that counts against the limit on large pages until its last byte is sent.
+/// The body of a large page. It holds a `LARGE_PAGES` permit until its last byte is sent.
 struct LargePage {
     body: Vec<u8>,
     _permit: SemaphorePermit<'static>,
@@ -132,7 +132,7 @@ fn bounded_reply(mut page: kreisnetz_web::Response) -> Reply {
     pages::to_reply(page).map(|_| body.into())
 }
 
-/// `GET /edit/proposals/{id}/files/{name}`.
+/// Serves a file that was uploaded to a proposal (`GET /edit/proposals/{id}/files/{name}`).
 async fn upload(
     State(node): State<Node>,
     Path((id, name)): Path<(String, String)>,

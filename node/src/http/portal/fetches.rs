@@ -15,15 +15,15 @@ use crate::service::Node;
 /// Maximum number of concurrent downloads for web users. This is half of the node's limit, which
 /// leaves capacity for commands such as `adopt`.
 const FETCHES_MAX: usize = 2;
-/// Timeout for each download step. It is short enough for two steps to fit into a typical
-/// one-minute proxy timeout.
+/// Timeout for listing an asset's files, and again for downloading them. Both steps together must
+/// fit within a typical one-minute proxy timeout.
 const FETCH_TIMEOUT: Duration = Duration::from_secs(25);
 /// Maximum total size of the assets downloaded for web users per day. An asset counts with its full
 /// size, even if only one file is requested.
 const DAILY_BYTES_MAX: u64 = 1024 * 1024 * 1024;
 const DAY: Duration = Duration::from_secs(86_400);
 
-/// Limits the downloads from peers that web users can trigger.
+/// Limits how much web users can make this node download from its peers.
 #[derive(Debug)]
 pub(crate) struct Fetches {
     permits: Semaphore,

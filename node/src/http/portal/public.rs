@@ -24,8 +24,8 @@ use crate::service::Node;
 
 /// Maximum number of concurrent connections. Further ones wait.
 const CONNECTIONS_MAX: usize = 256;
-/// Number of responses computed concurrently. It is one, so that the other cores stay free for the
-/// node.
+/// Number of responses that are computed at the same time. A single worker leaves the other cores
+/// free for the node.
 const WORKERS: usize = 1;
 /// Maximum time to wait for a worker.
 const QUEUE_TIMEOUT: Duration = Duration::from_secs(10);

@@ -16,7 +16,7 @@ use super::SharedState;
 use crate::http::reply;
 use kreisnetz_query::{PageRequest, QueryView, page};
 
-/// Maximum lengths of `title` and `detail`, in characters.
+/// Maximum length of a problem's `title`, in characters. `DETAIL_MAX` is the limit for `detail`.
 const TITLE_MAX: usize = 255;
 const DETAIL_MAX: usize = 2048;
 

@@ -22,7 +22,7 @@ use crate::beside::PROGRAM;
 /// Number of runtime threads, the same as in a kreisnetz node.
 const WORKERS: usize = 2;
 
-/// Serves the files in a directory.
+/// Arguments of the command that serves the files in a directory.
 #[derive(Args, Debug)]
 pub(crate) struct Give {
     #[arg(long)]

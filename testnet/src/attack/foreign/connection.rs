@@ -42,10 +42,12 @@ pub(crate) struct Connection {
 impl Connection {
     /// Dials a node and negotiates TLS and yamux.
     ///
+    /// This succeeds even if the node is at its connection limit, but the node then closes the
+    /// connection.
+    ///
     /// # Errors
     ///
-    /// Fails if a handshake fails or times out. A node at its connection limit completes the
-    /// handshakes and closes the connection shortly afterwards.
+    /// Fails if a handshake fails or times out.
     pub(crate) async fn open(
         target: &Target,
         visitor: &Visitor,

@@ -41,7 +41,7 @@ pub(crate) struct Asset {
 }
 
 impl Asset {
-    /// Creates a valid asset. Its file contains the slug.
+    /// Creates a valid asset with one file, whose content is `slug`.
     pub(crate) fn new(slug: &'static str) -> Self {
         Self {
             slug,

@@ -13,7 +13,7 @@ use super::publisher::Summary;
 use super::sync::{self, Handler};
 use super::{Connection, Publisher, Target, Visitor};
 
-/// Time that the node gets to request the identity documents.
+/// How long to wait for the node to request the identity documents.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(3);
 /// Time that the node gets to read the last identity document.
 const READ_WITHIN: Duration = Duration::from_millis(100);

@@ -3,8 +3,9 @@
 use super::Claims;
 use crate::sim::scenario::SybilPlan;
 
-/// Returns the names and municipality codes of the fake identities. Municipalities come last. Any
-/// three consecutive counties cover at least two federal states.
+/// Returns the names and municipality codes of the fake identities, with municipalities last.
+///
+/// Any three counties in a row come from at least two federal states.
 pub(crate) fn claims(plan: &SybilPlan, real: &[Claims]) -> Vec<Claims> {
     let others = (0..plan.identities).map(|number| match real.get(number / 4) {
         Some(county) if number % 4 == 0 => county.ags.clone(),

@@ -20,7 +20,8 @@ const PACE: Micros = 20 * SECOND;
 pub(super) struct Equivocator {
     branches: [Vec<SignedCatalog>; 2],
     heads: usize,
-    /// The node index at which the network is split. `None` splits it into even and odd nodes.
+    /// Nodes below this index see one branch of the fork, and the rest see the other. If `None`,
+    /// even and odd nodes see different branches.
     border: Option<NodeId>,
     next: Micros,
     /// Length of the branch last announced to each peer.
@@ -28,7 +29,7 @@ pub(super) struct Equivocator {
 }
 
 impl Equivocator {
-    /// Creates an attacker whose two branches have one head each.
+    /// Creates an attacker that forks its catalog into two branches of one head each.
     pub(super) const fn single_head() -> Self {
         Self {
             branches: [Vec::new(), Vec::new()],
@@ -39,7 +40,7 @@ impl Equivocator {
         }
     }
 
-    /// Creates an attacker whose two branches have three heads each.
+    /// Creates an attacker that forks its catalog into two branches of three heads each.
     pub(super) fn several_heads(nodes: usize) -> Self {
         Self {
             branches: [Vec::new(), Vec::new()],

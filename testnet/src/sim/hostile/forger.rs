@@ -139,7 +139,8 @@ impl Forger {
         ResponseFrames::frontier(&Vec::from_iter(self.claimed.values().copied()))
     }
 
-    /// Serves the `forged` catalog. Without one, refuses or stalls at random.
+    /// Answers a catalog request with `forged`. If that is `None`, randomly either stalls or
+    /// reports the catalog as absent.
     fn serve(
         context: &mut AttackContext<'_>,
         publisher: &PublisherId,

@@ -11,7 +11,7 @@ use serde::Deserialize;
 pub(crate) struct Vouching {
     /// Number of trustees in the first charter.
     pub(crate) founders: usize,
-    /// Period over which the other publishers arrive.
+    /// Number of days over which the publishers that are not founders join the network.
     #[serde(default)]
     pub(crate) arrive_over_days: u64,
     /// Interval between vouching rounds.
@@ -27,7 +27,7 @@ pub(crate) struct SybilPlan {
     pub(crate) identities: usize,
     /// Number of fake municipalities. They all claim to belong to the first county in `quorum`.
     pub(crate) municipalities: usize,
-    /// The federal state in which the first attack steals keys, and the number of keys stolen.
+    /// The target of the first attack: a federal state, and the number of keys to steal there.
     pub(crate) one_land: (String, usize),
     /// The counties whose keys are stolen in the second attack.
     pub(crate) quorum: Vec<String>,
@@ -48,15 +48,14 @@ pub(crate) struct DecadePlan {
     pub(crate) restores: u64,
     /// Rate at which signing keys are stolen.
     pub(crate) thefts: u64,
-    /// Maximum number of mergers, lost root keys, restores and thefts per period, counted
-    /// separately. Each of these incidents makes all nodes reconcile, which is expensive to
+    /// Maximum number of incidents of each type per period. The types are mergers, lost root keys,
+    /// restores and thefts. Every incident makes all nodes reconcile, which is expensive to
     /// simulate.
     pub(crate) incidents_max: usize,
     /// Rate at which counties publish a new file.
     pub(crate) publications: u64,
-    /// Rate at which counties with fewer vouches than recommended ask for another one.
+    /// Rate at which counties ask for another vouch when they have fewer than recommended.
     pub(crate) follow_advice: u64,
-    /// Number of files that a county can store for others per GiB of disk space. Each county offers
-    /// 1 to 4 GiB.
+    /// Storage capacity for other counties' files, in files per GiB. Each county offers 1 to 4 GiB.
     pub(crate) files_per_gib: u64,
 }

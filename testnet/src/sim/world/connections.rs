@@ -287,7 +287,7 @@ impl World {
         }
     }
 
-    /// Closes all connections across the partition `number`.
+    /// Closes all connections that cross the network partition with index `number`.
     pub(super) fn cut_noticed(&mut self, number: usize) {
         let cut = self.cuts[number];
         for a in self.cast.all() {

@@ -35,7 +35,7 @@ struct Decade<'a> {
     replaced: Vec<NodeId>,
     /// Identities that the trustees have been asked to block.
     to_block: BTreeSet<NodeId>,
-    /// Counties that have merged into another in this period.
+    /// Counties that were merged into another county during the current period.
     merged: Vec<NodeId>,
 }
 
@@ -99,8 +99,9 @@ impl Decade<'_> {
         self.clean_up()
     }
 
-    /// Randomly picks the `nodes` that an event affects in one period. `rate` is in events per
-    /// thousand nodes per year.
+    /// Randomly picks which of `nodes` are affected by an event in one period.
+    ///
+    /// `rate` is the yearly number of events per thousand nodes.
     fn draw(&mut self, rate: u64, nodes: &[NodeId]) -> Vec<NodeId> {
         let (rng, scale) = (&mut self.operators.rng, 1_000 * self.plan.periods_per_year);
         let count = (nodes.len() as u64 * rate + rng.below(scale)) / scale;
@@ -139,8 +140,8 @@ impl Decade<'_> {
         }
     }
 
-    /// Restores the nodes that are due in `period` from their snapshots. Each one publishes before
-    /// it reconnects, which forks its catalog.
+    /// Restores nodes from their snapshots if their restore is due by `period`. Each node then
+    /// forks its catalog by publishing before it reconnects.
     fn restore(&mut self, period: u64) -> Result<(), Violation> {
         let due = self.broken.extract_if(.., |(due, _)| *due <= period);
         for (_, node) in due.collect::<Vec<_>>() {
@@ -282,7 +283,8 @@ impl Decade<'_> {
         self.operators.expect_members()
     }
 
-    /// Makes `voucher` vouch for `new` instead of `old`, unless that would exclude another county.
+    /// Makes `voucher` vouch for `new` instead of `old`, unless another county would lose its
+    /// membership as a result.
     fn move_vouch(&mut self, voucher: NodeId, old: NodeId, new: NodeId) -> Result<(), Violation> {
         let (before, after) = (vouches::of(&self.cast, old), vouches::of(&self.cast, new));
         let own = self.operators.catalog(voucher, voucher)?;

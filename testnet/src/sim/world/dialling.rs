@@ -10,7 +10,8 @@ use crate::sim::firewalls::Connector;
 const TICK: u64 = SECOND;
 
 impl World {
-    /// Creates a starting node's dialler, if the scenario has firewalls.
+    /// Creates the dialler for a node that is starting. Does nothing unless the scenario has
+    /// firewalls.
     pub(super) fn create_connector(&mut self, node: NodeId) {
         let Some(firewalls) = self.scenario.firewalls else {
             return;

@@ -13,7 +13,7 @@ use crate::sim::cast::NodeId;
 use crate::sim::clock::moment;
 use crate::sim::store::Holding;
 
-/// Maps each published file to whether all of its publishers have been inactive for a long time.
+/// The published files. The value is `true` if all publishers of the file have long been inactive.
 type Live = BTreeMap<Digest, bool>;
 
 impl World {
@@ -70,8 +70,8 @@ impl World {
         })
     }
 
-    /// Deletes the files that are no longer published, and makes the nodes responsible for each
-    /// published file fetch it.
+    /// Deletes files that are no longer published. Each remaining file is then fetched by the nodes
+    /// responsible for it.
     pub(super) fn keep_files(&mut self, observer: NodeId, files_per_gib: u64) {
         let (assets, candidates) = (self.live_files(observer), self.candidates(observer));
         let mut live = Live::new();

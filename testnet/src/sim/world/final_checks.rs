@@ -36,7 +36,8 @@ impl World {
         }
     }
 
-    /// Checks that forks have lost no data.
+    /// Checks that no acknowledged change was lost, and that each cloned node has the same heads as
+    /// its original.
     fn check_changes(&mut self) {
         let running = (0..self.nodes.len()).map(NodeId::of);
         for node in running.filter(|node| self.nodes[node.index()].is_up()) {

@@ -24,7 +24,7 @@ use crate::sim::vouches;
 
 /// Maximum time for all running nodes to converge after a step.
 const CONVERGED_WITHIN: Micros = 2 * HOUR;
-/// Time between convergence and the next step.
+/// Pause before the next step, once the nodes have converged.
 const PAUSE: Micros = 30 * SECOND;
 
 pub(super) struct Operators<'a> {
@@ -151,8 +151,8 @@ impl<'a> Operators<'a> {
         self.rng.pick(&candidates).copied()
     }
 
-    /// Collects vouches until all `subjects` would be members according to `register`. Returns
-    /// whether that succeeded.
+    /// Has members vouch for `subjects` until `register` admits all of them. Returns whether that
+    /// succeeded.
     pub(super) fn secure(
         &mut self,
         mut register: Register,
@@ -190,8 +190,8 @@ impl<'a> Operators<'a> {
         Ok(is_secured)
     }
 
-    /// Publishes extra vouches for the counties that would lose their membership in the register
-    /// `changed`. Returns `true` on success.
+    /// Publishes extra vouches so that no county loses its membership once the register is replaced
+    /// by `changed`. Returns `true` on success.
     pub(super) fn prevent_lapses(
         &mut self,
         node: NodeId,
@@ -220,11 +220,10 @@ impl<'a> Operators<'a> {
         self.expect_members()
     }
 
-    /// Makes the trustees sign a new charter version with `terms`. First publishes any extra
-    /// vouches that honest counties need to stay members.
+    /// Amends the charter to `terms` and has the trustees sign it. If honest counties would lose
+    /// their membership, vouches for them are published first.
     ///
-    /// Returns `false` if the running trustees have no majority, or if the extra vouches are not
-    /// enough.
+    /// Returns `false` if no majority of the trustees is running, or if the vouches are not enough.
     pub(super) fn amend(&mut self, terms: Terms) -> Result<bool, Violation> {
         let (cast, chain) = (
             Arc::clone(&self.world.cast),

@@ -85,8 +85,8 @@ impl World {
         }
     }
 
-    /// Builds the content of the publication `number`. Its random choices depend only on the seed,
-    /// the county and `number`.
+    /// Builds the content of a publication. Random choices depend only on the seed, the county and
+    /// the publication's `number`.
     fn draft(&mut self, node: NodeId, number: u64, held: Option<&SignedCatalog>) -> Draft {
         let name = self.cast.name(node);
         let mut rng = SimRng::of(self.seed, &format!("{name} {number}"));

@@ -10,10 +10,10 @@ use crate::sim::clock::{Micros, SECOND};
 use crate::sim::event::Event;
 use crate::sim::recall::Recall;
 
-/// Reserved publication ID that identifies the scenario's recall.
+/// Special publication number that makes a node publish the scenario's recall.
 pub(super) const RECALL: u64 = u64::MAX;
-/// Safety margin, in seconds, added to both ends of an adopter's downtime so that it misses the
-/// recall.
+/// Margin in seconds by which an adopter's downtime is extended at each end. This ensures that the
+/// adopter misses the recall.
 const LATE_S: u64 = 20;
 /// A downtime longer than any run.
 const FOREVER: Micros = 1_000_000 * SECOND;
@@ -92,8 +92,8 @@ impl World {
         self.feed(node, Input::Unannounced);
     }
 
-    /// Records a query from node `from`, provided that the queried node `to` is honest and has the
-    /// recall.
+    /// Records that node `from` queried node `to`. Does nothing unless `to` is honest and has
+    /// stored the recall.
     pub(super) fn record_query(&mut self, from: NodeId, to: NodeId) {
         let now = self.now;
         let Some((publisher, signed)) = self

@@ -11,11 +11,13 @@ use crate::sim::store::Store;
 const SNAPSHOTS_MAX: usize = 6;
 /// Minimum and maximum number of changes that an isolated node publishes before it is restored.
 const STRANDED_CHANGES: (u64, u64) = (1, 3);
-/// Minimum and maximum downtime of the only peer that has a restored node's changes.
+/// Minimum and maximum time that the only peer with a restored node's lost changes stays offline
+/// after that node restarts.
 const STRANDED_AWAY: (Micros, Micros) = (20 * SECOND, 120 * SECOND);
 
 impl World {
-    /// Makes `node` publish to a single peer, then restores `node` from a snapshot.
+    /// Lets `node` publish changes that reach only one peer, then schedules its restore from a
+    /// snapshot.
     pub(super) fn strand(&mut self, node: NodeId, away: Micros) {
         let peers = self.node(node).connections.iter().copied();
         let peers: Vec<NodeId> = peers.filter(|peer| self.never_loses_data(*peer)).collect();
@@ -38,8 +40,10 @@ impl World {
         self.plan(self.now + 2 * SECOND, Event::StopForRestore { node, away });
     }
 
-    /// Stops a node so that it can restart from a snapshot. Waits until its catalog has been
-    /// replicated, because the restore would lose any unreplicated change.
+    /// Stops a node so that it can restart from a snapshot.
+    ///
+    /// The stop is postponed until the node's catalog has been replicated. Otherwise, the restore
+    /// would lose changes.
     pub(super) fn stop_for_restore(&mut self, node: NodeId, away: Micros) {
         if !self.node(node).is_up() || !self.is_replicated(node) {
             return self.plan(self.now + SECOND, Event::StopForRestore { node, away });

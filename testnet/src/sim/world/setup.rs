@@ -29,7 +29,7 @@ use crate::sim::trust::Outcomes;
 use crate::sim::vouch_schedule::grown;
 use crate::sim::vouches;
 
-/// Nodes start at random times within a period that is at least this long.
+/// Minimum length of the period over which the nodes' start times are randomly spread.
 const AT_ONCE: Micros = SECOND;
 
 /// Whether the scenario's hostile nodes misbehave, or act honestly for the control run.

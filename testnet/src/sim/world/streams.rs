@@ -132,8 +132,8 @@ impl World {
         );
     }
 
-    /// Sends `frames` at intervals of `pace`. The simulated size of the second-to-last frame is
-    /// increased by `more` bytes.
+    /// Sends `frames`, waiting `pace` between them. The second-to-last frame is simulated as `more`
+    /// bytes larger than it is.
     pub(super) fn send_frames(
         &mut self,
         node: NodeId,

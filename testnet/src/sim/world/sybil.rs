@@ -42,8 +42,10 @@ pub(super) fn run(world: &mut World, plan: &SybilPlan) -> Result<(), Violation> 
 }
 
 impl Attack<'_> {
-    /// Signs the catalogs of the fake identities and starts the attacker's node. Earlier fakes
-    /// vouch for later ones, so the stolen keys only have to vouch for the first 24.
+    /// Signs the catalogs of the fake identities and starts the attacker's node.
+    ///
+    /// Only the first 24 fake identities need vouches from stolen keys. The rest get theirs from
+    /// earlier fake identities.
     fn prepare(&mut self) -> Result<(), Violation> {
         let (cast, attacker) = (Arc::clone(&self.cast), self.attacker);
         let mut given = vec![Vec::new(); cast.len()];

@@ -94,8 +94,8 @@ pub(super) fn rejection(file: &str, slug: &str, args: &[(&str, &str)]) -> Proble
     Problem::error(file, slug, args.collect())
 }
 
-/// Returns the error for a missing required field. This is the problem with the most recently
-/// dropped field, or `fallback` if `left_out` is empty.
+/// Returns the error for a missing required field. Reports why the last field in `left_out` was
+/// dropped, or `fallback` if none was dropped.
 fn missing_field_error(mut left_out: Vec<Problem>, fallback: Problem) -> Box<Problem> {
     Box::new(Problem {
         level: ProblemLevel::Error,
@@ -126,7 +126,8 @@ fn without_comments(draft: &str) -> Result<DocumentMut, toml_edit::TomlError> {
     Ok(draft)
 }
 
-/// Returns the first problem that `publish` would report. Outdated licence names are ignored.
+/// Returns the first problem that `publish` would report for `draft`. Ignores warnings about the
+/// licence.
 fn first_problem(file: &str, draft: &str, context: &OfflineContext) -> Option<Problem> {
     let diagnostics = Draft::parse("mirror.toml", draft)
         .map_or_else(|diagnostics| diagnostics, |draft| draft.lint(context));

@@ -23,7 +23,7 @@ const PACKED_MAX: u64 = 128 * MIB;
 const UNPACKED_MAX: u64 = 1024 * MIB;
 /// Maximum total size of all YAML files and their paths.
 const BUFFERED_MAX: u64 = 128 * MIB;
-/// Maximum number of files and folders of any type.
+/// Maximum number of files and folders in a collection, including files that are not imported.
 const MEMBERS_MAX: usize = 1_000_000;
 /// Maximum header size of one file in a tar archive. The `tar` crate buffers headers in memory.
 const TAR_HEADERS_MAX: u64 = 64 * 1024;

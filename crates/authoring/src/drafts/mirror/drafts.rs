@@ -27,7 +27,7 @@ const GENERATED_BYTES_MAX: u64 = 8 * CATALOG_BYTES_MAX;
 /// Name of the file that lists the erased mirror entries. Each line has a repository digest and a
 /// slug.
 pub(super) const ERASED_FILE: &str = "mirrored-erased.txt";
-/// Maximum slug length before a numeric suffix is appended.
+/// Maximum length of a generated slug, excluding any numeric suffix.
 const STEM_MAX: usize = 56;
 
 /// The draft that the last import generated, kept to detect manual edits.
@@ -165,7 +165,8 @@ fn read_generated(folder: &Path) -> Result<BTreeMap<String, Generated>, Failure>
     }
 }
 
-/// Returns the slugs of erased mirrors, keyed by repository digest.
+/// Reads the list of mirrored entries that were erased. Returns a map from repository digest to
+/// slug.
 pub(super) fn read_erased(folder: &Path) -> Result<BTreeMap<String, String>, Failure> {
     let path = folder.join(ERASED_FILE);
     let text = match read_text(&path, GENERATED_BYTES_MAX) {
@@ -179,8 +180,8 @@ pub(super) fn read_erased(folder: &Path) -> Result<BTreeMap<String, String>, Fai
         .collect())
 }
 
-/// Marks the entries `slugs` as erased, so that later imports skip them. Also deletes the copies of
-/// their drafts that the last import saved.
+/// Records the entries in `slugs` as erased, so that later imports skip them. Also deletes the
+/// draft copies saved by the last import.
 ///
 /// Must be called before the drafts themselves are deleted.
 pub(crate) fn record_erased(folder: &Path, slugs: &BTreeSet<Slug>) -> Result<(), Failure> {

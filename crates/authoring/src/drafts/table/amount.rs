@@ -34,7 +34,7 @@ enum Word {
     Estimate,
     Total,
     Neutral,
-    /// An unsupported currency or scale.
+    /// A currency or unit that is not supported, such as "USD" or "million".
     Unsupported,
 }
 

@@ -12,12 +12,12 @@ use super::grid::{Cell, Row, Sheet};
 use super::heading::{Field, candidates, clearance, is_private, mentions};
 use super::values;
 
-/// Maximum number of non-empty rows above the headings.
+/// Maximum number of non-empty rows to skip when looking for the heading row.
 const TITLE_ROWS_MAX: usize = 30;
 /// Maximum number of columns that are examined.
 const COLUMNS_MAX: usize = 200;
-/// Maximum length of a heading in characters. Matches the limit for cost labels, since a heading
-/// can be used as one.
+/// Maximum length of a heading in characters. A heading can become a cost label, so both have the
+/// same limit.
 const HEADING_CHARS_MAX: usize = 80;
 /// Number of rows sampled to guess what a column contains.
 const SAMPLE_ROWS: usize = 100;
@@ -58,8 +58,8 @@ impl Mapping {
         }
     }
 
-    /// Finds the column that this mapping names. Returns its position and the field that it is
-    /// mapped to, if any.
+    /// Finds the column that this `--map` argument refers to. Returns its index in `columns` and
+    /// the field assigned to it. The field is `None` if the column is to be ignored.
     pub(super) fn find(&self, columns: &[Column]) -> Option<(usize, Option<Field>)> {
         self.readings.iter().find_map(|(heading, field)| {
             let heading = slugify(heading);

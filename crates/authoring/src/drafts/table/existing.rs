@@ -98,9 +98,9 @@ impl Identity {
 }
 
 impl Pairing {
-    /// Matches each row to an existing draft by product name, URL and vendor.
+    /// Pairs each row with an existing draft by comparing product name, URL and vendor.
     ///
-    /// If a draft was imported from the same table, only some of these need to match.
+    /// A partial match is enough if the draft was imported from the same table.
     pub(super) fn new(file: &str, rows: &[Row], existing: &[Existing]) -> Self {
         let identity = |name, product| Identity {
             name,
@@ -149,9 +149,9 @@ impl Pairing {
     }
 }
 
-/// Returns the name under which the table was first imported, or `file` for a new table.
+/// Returns the file name under which this table was first imported, or `file` if it is new.
 ///
-/// A renamed table is recognised by the products that it lists.
+/// If the file has been renamed since, the table is recognised by the products in its rows.
 fn table_name(
     file: &str,
     rows: &[Identity],

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 /// Maximum number of non-empty cells in a file. The node parses uploaded tables, so they must fit
 /// into its memory.
 const CELLS_MAX: usize = 150_000;
-/// Number of cells that each row adds to the cell count, to account for its memory overhead.
+/// Memory overhead of a row, counted as this many cells towards `CELLS_MAX`.
 const CELLS_PER_ROW: usize = 8;
 /// Maximum total size of the text in all cells. Repeated cells and shared strings count each time.
 const TEXT_BYTES_MAX: usize = 8 * 1024 * 1024;
@@ -83,7 +83,7 @@ pub(super) struct Sheet {
     pub(super) is_hidden: bool,
     /// The non-empty rows, by 0-based index.
     pub(super) rows: BTreeMap<u32, Row>,
-    /// The ranges of hidden columns, as first and last index.
+    /// Maps the first index of each range of hidden columns to its last index.
     pub(super) hidden_columns: BTreeMap<u32, u32>,
 }
 

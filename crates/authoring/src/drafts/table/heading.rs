@@ -16,11 +16,10 @@ const PRIVATE_WORDS: &str = "ansprech kontakt contact verantwortlich responsible
 /// Word fragments that mark content as confidential.
 const SECRET_WORDS: &str =
     "vertraulich confidential geheim secret nfd dienstgebrauch sensib sensitive restricted";
-/// Ambiguous word fragments that may mark content as confidential.
+/// Word fragments that mark content as internal, but can also have a harmless meaning.
 const INTERNAL_WORDS: &str = "intern privat nichtoeffentlich";
 const NEGATIONS: &str = "nicht not kein keine non";
-/// Words to ignore in the heading of a column that marks rows for publication, such as "publish
-/// (yes/no)".
+/// Filler words in the heading of a "publish (yes/no)" column. They are ignored.
 const CLEARANCE_FILLERS: &str = "ja nein j n yes no y x vs nur only zur zum fuer den im for do darf \
     werden freigabe freigegeben erlaubt ok kreisnetz eintrag zeile";
 /// Words that do not change the meaning of a heading.
@@ -213,7 +212,8 @@ fn by_parts(parts: &[&str]) -> Vec<(usize, Field)> {
     fields.filter_map(rank).collect()
 }
 
-/// Returns the field for a heading such as "public" or "confidential".
+/// Recognises a column heading that says whether a row may be published, such as "public" or
+/// "confidential".
 ///
 /// Matching is more lenient if the column contains yes/no values (`is_yes_no`).
 pub(super) fn clearance(heading: &str, is_yes_no: bool) -> Option<Field> {

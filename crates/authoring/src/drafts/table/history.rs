@@ -22,7 +22,7 @@ type Record = [String; 3];
 #[derive(Debug)]
 pub(super) struct History {
     records: BTreeSet<Record>,
-    /// Checksums of the product names whose drafts were deleted.
+    /// The products whose drafts were deleted, as checksums of their names.
     deleted: BTreeSet<String>,
     stored: String,
 }

@@ -114,7 +114,8 @@ pub(super) fn toml_date(day: Date) -> Value {
     })
 }
 
-/// Whether the cell `text` allows publishing its row. Returns `None` if the text is unclear.
+/// Whether a row may be published, given the `text` in its "public" or "confidential" column.
+/// Returns `None` if the text is ambiguous.
 pub(super) fn is_cleared(field: Field, text: &str) -> Option<bool> {
     if values::is_one_of(text, "oeffentlich public normal") {
         Some(true)
@@ -136,7 +137,7 @@ pub(super) struct RowReader<'a> {
     pub(super) cells: &'a grid::Row,
     /// The county that runs the import.
     pub(super) county: Option<&'a County>,
-    /// Indices of the columns that must be filled in for a row to be published.
+    /// Indices of the opt-in columns. A row is not published if it is blank in one of them.
     pub(super) opt_in: &'a [u32],
     pub(super) row: Row,
 }
@@ -297,7 +298,7 @@ impl<'a> RowReader<'a> {
     }
 
     /// Reads the URL in `field`, rejecting internal URLs. The county's own domain counts as
-    /// internal unless `is_own` is set.
+    /// internal, unless the county made the product itself (`is_own`).
     fn url(&mut self, field: Field, is_own: bool) -> Option<String> {
         let (column, text) = self.text(field)?;
         let text = self.cell(column)?.link.as_deref().unwrap_or(&text);

@@ -19,7 +19,7 @@ type Reader<'a> = quick_xml::Reader<&'a [u8]>;
 /// How a number is displayed.
 enum Format {
     Date,
-    /// The text around the number, such as `€/Monat` or `%`.
+    /// A number with a unit. Contains the text around the number, such as `€/Monat` or `%`.
     Unit(String),
 }
 

@@ -59,7 +59,7 @@ impl Statements {
         }
     }
 
-    /// Returns the vouches of `author` that are within its limits.
+    /// Returns the vouches by `author`, without duplicates and without those that exceed its quota.
     fn within_limits(&self, author: &PublisherId, county: &str) -> Vec<Vouch> {
         let mut distinct: Vec<Vouch> = Vec::new();
         for vouch in self.vouches.get(author).into_iter().flatten() {

@@ -12,7 +12,7 @@ use crate::session::Session;
 /// Shell expression that selects the user's editor.
 const EDITOR: &str = "${VISUAL:-${EDITOR:-$(command -v editor || command -v nano || echo vi)}}";
 
-/// Opens a draft in the user's editor, waits for it to exit, and returns the draft's path.
+/// Opens a draft in the user's editor. Returns the draft's path once the editor exits.
 pub(super) fn run(session: &mut Session<'_>, name: &str) -> Result<PathBuf, Failure> {
     session.global.reject_dry_run("draft edit")?;
     let slug = name.trim_end_matches(".toml");

@@ -19,7 +19,8 @@ use crate::session::Session;
 
 /// Maximum number of items in each list of the report.
 const LISTED_MAX: usize = 30;
-/// Maximum number of occurrences of the same problem in one column that are reported in full.
+/// Maximum number of times that the same problem is printed in full for one column. Further
+/// occurrences list only the cell.
 const REPEATED_MAX: usize = 3;
 
 pub(super) async fn run(

@@ -59,7 +59,8 @@ pub(super) async fn run(
     Ok(0)
 }
 
-/// Splits `text` into a leading county name and the rest. The county defaults to `self`.
+/// Splits `text` into a leading county name and the rest. If `text` does not start with a county
+/// name, the county is `"self"`.
 async fn split_county(backend: &Backend, text: &str) -> (String, String) {
     let words: Vec<&str> = text.split_whitespace().collect();
     for length in (1..=words.len().min(NAME_WORDS_MAX)).rev() {
@@ -79,7 +80,7 @@ async fn split_county(backend: &Backend, text: &str) -> (String, String) {
     ("self".to_owned(), words.join(" "))
 }
 
-/// Returns the "no results" message if the search was empty even though there are similar counties.
+/// Returns the "no results" message if similar counties exist but the search found nothing.
 fn no_hits(data: &SearchData, language: Language) -> Option<String> {
     let has_peers = data.like.as_ref().is_some_and(|it| !it.peers.is_empty());
     let words = search::shell_safe(&data.query);

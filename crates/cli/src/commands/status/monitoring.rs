@@ -129,7 +129,7 @@ pub(crate) fn line(
     }
 }
 
-/// Adds a failed check to `data` if a publisher's node is not running.
+/// Adds a failed check to `data` if the node is not running. Does nothing for a read-only home.
 pub(super) fn require_node(data: &mut StatusData, language: Language) {
     if data.uptime_s.is_none() && data.reader.is_none() && !data.is_stopped() {
         let mut checks = Checks::new(language);

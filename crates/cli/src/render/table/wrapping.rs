@@ -28,9 +28,10 @@ impl Table<'_> {
         }
     }
 
-    /// Returns column widths that fit the terminal without splitting words, if possible.
+    /// Returns column widths that fit the terminal without splitting words, or `None` if there are
+    /// none.
     ///
-    /// `heading` returns the minimum width of a heading.
+    /// `heading` computes the minimum width of a heading.
     fn column_widths(&self, heading: impl Fn(&str) -> usize) -> Option<Vec<usize>> {
         let full: Vec<usize> = self.widest(UnicodeWidthStr::width, UnicodeWidthStr::width);
         let word = |text: &str| {

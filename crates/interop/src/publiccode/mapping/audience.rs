@@ -20,7 +20,7 @@ const GEOCODING_SEGMENTS: [&str; 2] = [
 /// Result of comparing the file's organisation with the publisher.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum OrganisationMatch {
-    /// The organisation is the publisher.
+    /// The organisation named in the file is the publisher.
     Match,
     /// The file has no organisation URI, or the publisher's municipality code is unknown.
     Unknown,

@@ -17,7 +17,7 @@ const LANGUAGES_MAX: usize = 30;
 const DEPENDENCY: LengthLimits = LengthLimits::max(60);
 const DEPENDENCIES_MAX: usize = 20;
 
-/// Imports predefined and free-form platforms.
+/// Imports the list of platforms. Names that the standard does not define are accepted too.
 pub(crate) fn platforms(reader: &mut Reader<'_>, software: &mut Software, entry: &Entry<'_>) {
     let items = reader.one_or_more(entry);
     software.platforms = items

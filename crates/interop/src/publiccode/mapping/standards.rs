@@ -52,7 +52,7 @@ fn standard_id(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {
         .filter(|standard| !standard.is_empty())
 }
 
-/// Imports the public service ids from the file's section for Germany.
+/// Imports the German section of the file, which lists public services by their LeiKa key.
 pub(crate) fn german_section(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) {
     for key in reader.section(entry) {
         match key.name {

@@ -8,7 +8,7 @@ pub(crate) fn used_by(reader: &mut Reader<'_>, entry: &Entry<'_>) -> usize {
     count_items(reader, entry, slug::USED_BY)
 }
 
-/// Reports the number of listed funders.
+/// Records the number of listed funders as a finding.
 pub(crate) fn funded_by(reader: &mut Reader<'_>, entry: &Entry<'_>) {
     count_items(reader, entry, slug::FUNDED_BY);
 }

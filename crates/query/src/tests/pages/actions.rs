@@ -54,7 +54,8 @@ fn entry_page_links_to_applicable_forms() {
     }
 }
 
-/// Returns the query string that the search form sends with `reference` ticked.
+/// Returns the query string that the search form submits when the checkbox for `reference` is
+/// ticked.
 fn submit(page: &Element, reference: &str) -> String {
     let inputs = page.all("input").into_iter();
     let ticked = inputs

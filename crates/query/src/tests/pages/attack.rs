@@ -35,7 +35,7 @@ pub(super) enum Attack {
 pub(super) struct Attacker<'a> {
     pub(super) attack: Attack,
     pub(super) writer: Writer,
-    /// The entries that references may point to, each with its kind.
+    /// The entries that generated references can point to, as `(kind, reference)`.
     pub(super) targets: &'a [(&'a str, EntryRef)],
 }
 
@@ -101,7 +101,7 @@ impl Attacker<'_> {
         table
     }
 
-    /// Returns a hostile replacement for a field's value, if there is an acceptable one.
+    /// Returns a hostile value to replace `old`, or `None` if no such value passes `accepts`.
     fn hostile_value(
         &self,
         old: Option<&Tree>,

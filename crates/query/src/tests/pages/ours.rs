@@ -30,7 +30,7 @@ fn world() -> World {
     world
 }
 
-/// Returns the text of a list's rows.
+/// Returns the text of each table row on the page `/ours?list={list}`.
 fn rows(site: &Site, list: &str) -> Vec<String> {
     let page = site.page(&format!("/ours?list={list}"), "en");
     let rows = page.all("tbody tr").into_iter();

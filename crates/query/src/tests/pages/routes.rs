@@ -12,7 +12,7 @@ use crate::tests::demo;
 use crate::tests::entries::{adoption, kuubu};
 use crate::tests::world::{LUECHOW, UELZEN, World};
 
-/// URL of a comparison page, which no other page links to.
+/// URL of a comparison page. No other page links to it.
 pub(super) const COMPARISON: &str =
     "/compare?ref=uelzen/kuubu&ref=coesfeld/huhu-plattform&ref=coesfeld/landraeume-software";
 

@@ -83,7 +83,7 @@ fn assert_shows(view: &str, shown: &str, signed: &str) {
     );
 }
 
-/// Publishes one entry for each description.
+/// Creates a test world with one entry for each description.
 fn world(descriptions: &[String]) -> World {
     let mut world = World::with_kuubu();
     let entry = |(number, text)| {

@@ -6,7 +6,7 @@ use kreisnetz_entries::text::slugify;
 const FLAT_FORGES: &str = "github.com bitbucket.org codeberg.org gitea.com git.sr.ht";
 /// Code hosting sites whose repositories can be in nested groups.
 const NESTED_FORGES: &str = "gitlab.com gitlab.opencode.de code.europa.eu framagit.org";
-/// Subdomains that indicate a self-hosted code hosting site.
+/// Subdomains that suggest a self-hosted Git server.
 const FORGE_SUBDOMAINS: &str = "git gitlab gitea forgejo forge code";
 /// URL path segments that name a page within a repository, such as `issues`.
 const FORGE_VIEWS: &str = "- tree blob src raw releases tags issues wiki wikis commits pulls \
@@ -36,7 +36,7 @@ pub(super) fn is_in(list: &str, word: &str) -> bool {
 /// The parts of a URL that identify a maker or a product, as slugs.
 #[derive(Debug, Eq, PartialEq)]
 pub(super) struct Address {
-    /// The registered domain. On a shared host, it includes the account.
+    /// The registered domain, plus the account name if the host is shared.
     pub(super) origin: String,
     pub(super) place: Place,
 }
@@ -52,7 +52,7 @@ pub(super) enum Place {
     /// The website of a maker or a product. `label` is the main part of the domain, such as
     /// `example` in `www.example.org`.
     Site { label: String, page: Option<String> },
-    /// A page in a software directory. Does not identify the maker.
+    /// A product's page in a software directory. The URL does not identify the product's maker.
     Listing(String),
 }
 

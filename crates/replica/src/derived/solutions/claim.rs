@@ -26,7 +26,7 @@ fn key(maker: &str, product: &str) -> u64 {
     hash(&[&fold(maker), &fold(product)])
 }
 
-/// Returns the hash that identifies the product `name` of `maker`.
+/// Hashes a maker and a product name into a key that identifies the product.
 fn key_at(maker: &Maker, name: &[String]) -> u64 {
     let joined = name.concat();
     if maker.is_called(&joined) {
@@ -69,7 +69,7 @@ pub(super) struct Keys {
     /// Hashes that identify the product, most reliable first. They are derived from the URLs and
     /// vendor stated in the entry.
     pub(super) stated: Vec<u64>,
-    /// Product hashes guessed by dropping words such as "Pro" from the name. Used only for
+    /// Hashes of guessed product names, obtained by dropping words such as "Pro". Used only for
     /// suggestions and recalls.
     pub(super) guessed: Vec<u64>,
     pub(super) has_address: bool,
@@ -181,8 +181,8 @@ impl Keys {
         keys
     }
 
-    /// Adds the hashes that identify the product under each of `makers`. `name` is the full product
-    /// name, and `own` is that name without the vendor.
+    /// Adds the keys that identify the product, for each of its possible `makers`. `name` is the
+    /// full product name, and `own` is that name without the vendor.
     fn add_makers(&mut self, makers: &[Maker], name: &[String], own: &[String]) {
         for maker in makers {
             let is_called = maker.is_called(&name.concat());
@@ -248,11 +248,11 @@ pub(super) struct Wording {
     pub(super) details: u64,
     /// Whether the name or the vendor has additions such as a version or a remark.
     pub(super) has_extras: bool,
-    /// Combined length of the name and the vendor. Ties go to the shorter wording, so that a
+    /// Combined length of the name and the vendor. The shorter wording wins a tie, so that a
     /// publisher cannot add words to the displayed text.
     pub(super) length: usize,
-    /// An arbitrary number that breaks ties. A publisher can change it only by renaming the
-    /// product.
+    /// A pseudo-random tie-breaker. It is a hash of the publisher and the product name, so a
+    /// publisher can change it only by renaming the product.
     pub(super) lot: u64,
 }
 

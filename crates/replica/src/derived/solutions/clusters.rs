@@ -17,10 +17,9 @@ use super::claim::Keys;
 use super::groups::{Entry, Fit, Group};
 use super::support::{Counties, QUORUM, Sets, Witness};
 
-/// Maximum number of groups that are compared per shared term.
+/// Among the groups that share a lookup key, each is compared with at most this many others.
 const CANDIDATES_MAX: usize = 6;
-/// Maximum number of groups to compare per county, counting only groups that no other county is
-/// part of.
+/// Maximum number of single-county groups that are compared for each county.
 const LONE_GROUPS_MAX: usize = 1_000;
 
 /// An entry's product hashes and its publisher's county. The county is `None` for a partner

@@ -6,7 +6,8 @@ use super::claim::{Clue, Keys};
 use super::likeness::Phrase;
 use super::support::{Counties, QUORUM, Witness};
 
-/// Maximum number of clues to a product's identity (vendor, web page or alias) per group.
+/// Maximum number of clues per group. A clue is a vendor, web page or alias that helps identify the
+/// product.
 const CLUES_MAX: usize = 16;
 
 pub(super) struct Entry<'a> {
@@ -22,9 +23,10 @@ pub(super) enum Fit {
     Name,
     /// The groups link to the same web page and have related names.
     Page,
-    /// The name only adds generic words, like "Nova Enterprise" compared with "Nova".
+    /// The name only adds generic words to the other group's name, as "Nova Enterprise" does to
+    /// "Nova".
     Longer,
-    /// The name is a shortened form, like "Nova" compared with "Nova Server".
+    /// One name is a shortened form of the other, like "Nova" and "Nova Server".
     Shorter,
 }
 
@@ -41,8 +43,8 @@ pub(super) struct Group<'a> {
     has_address: bool,
     pub(super) has_repository: bool,
     clues: Vec<(&'a Clue, Witness)>,
-    /// The trusted clues. If the group spans several counties, a clue must be stated by at least
-    /// two of them or by every entry, so that no single member can make it up.
+    /// The clues that are trusted. In a group with several counties, a clue is only trusted if two
+    /// counties or all entries state it. This keeps a single county from inventing one.
     facts: Vec<&'a Clue>,
 }
 
@@ -93,7 +95,8 @@ impl<'a> Group<'a> {
         self.facts.iter().copied()
     }
 
-    /// Returns the hashes used as lookup keys for finding similar groups.
+    /// Returns the hashes under which this group is indexed. Groups that share a hash may be
+    /// similar.
     pub(super) fn terms(&self) -> Vec<u64> {
         let aliases = self.clues.iter().filter_map(|(clue, _)| match clue {
             Clue::Alias(alias) => Some(alias.text()),
@@ -119,8 +122,8 @@ impl<'a> Group<'a> {
         terms
     }
 
-    /// Looks for clues that both groups have and that pass `accept`. Returns the most reliable
-    /// source of any such clue.
+    /// Returns the most reliable source of any clue that both groups share. Only clues that satisfy
+    /// `accept` are considered.
     fn shares(&self, other: &Self, accept: impl Fn(&Clue) -> bool) -> Option<Witness> {
         let own = self.clues.iter().filter(|it| accept(it.0));
         let both = own.filter_map(|(clue, witness)| {
@@ -134,30 +137,31 @@ impl<'a> Group<'a> {
         both.max()
     }
 
-    /// Returns the bit set of the words that this group's name has in addition to the name of
-    /// `other`.
+    /// Returns the words of this group's name that are not in the name of `other`, as a bit set.
     ///
-    /// Returns `None` if this name does not contain the other one. As an exception, all words count
-    /// if the other name is that of this group's maker.
+    /// If this name does not contain the other name, returns `None`. The exception is when `other`
+    /// is named after this group's maker: then all words are returned.
     pub(super) fn added_to(&self, other: &Self) -> Option<u8> {
         let is_maker = || self.facts().any(|it| *it == Clue::Maker(other.as_maker));
         (self.name.added_to(other.name)).or_else(|| is_maker().then(|| self.name.all()))
     }
 
-    /// If this group has the name of `other` as an alias, returns the source of that claim.
+    /// Returns the source that lists `other`'s name as an alias of this group, if any.
     fn alias_for(&self, other: &Self) -> Option<Witness> {
         let is_name =
             |clue: &Clue| matches!(clue, Clue::Alias(it) if it.text() == other.name.text());
         self.clues.iter().find(|it| is_name(it.0)).map(|it| it.1)
     }
 
-    /// Whether `page` is named after this product and not after `other`.
+    /// Whether the name of `page` matches a part of this product's name that the name of `other`
+    /// lacks.
     fn owns(&self, page: &Phrase, other: &Self) -> bool {
         let is_number = (self.name.words().next()).is_some_and(|it| it.parse::<u32>().is_ok());
         !is_number && self.name.shared_with(page) & !self.name.shared_with(other.name) != 0
     }
 
-    /// Returns the source of each web page that is named after this product and not after `other`.
+    /// Finds the web pages that are named after this product but not after `other`, and returns who
+    /// reported each one.
     pub(super) fn own_pages(&self, other: &Self) -> impl Iterator<Item = Witness> {
         let pages = self.clues.iter().filter(|(clue, _)| {
             matches!(clue, Clue::Page(_, page) if self.owns(page, other))
@@ -176,8 +180,8 @@ impl<'a> Group<'a> {
         makers.any(|own| other.facts().any(|it| it == own))
     }
 
-    /// Checks whether the two groups have equivalent names. If so, returns the source of the
-    /// evidence.
+    /// Checks whether the two groups have equivalent product names. If so, returns whether a single
+    /// publisher or a quorum of counties supports the match.
     fn same_name(&self, other: &Self) -> Option<Witness> {
         if self.name.text() != other.name.text() {
             let witness = self.alias_for(other).max(other.alias_for(self));
@@ -196,8 +200,8 @@ impl<'a> Group<'a> {
         maker.max(is_brand.then_some(Witness::Quorum))
     }
 
-    /// Returns how many counties must use `other` for this group to be merged into it. `own` is the
-    /// number of counties that use this group. Both counts include the groups merged so far.
+    /// Returns the minimum number of users that `other` needs to absorb this group, which has `own`
+    /// users. Users are counties, including those of groups merged earlier.
     pub(super) fn support_needed(&self, other: &Self, fit: Fit, own: u32) -> u32 {
         let is_generic = |added| other.name.are_generic(added);
         match fit {

@@ -60,7 +60,7 @@ impl Phrase {
         self.text.starts_with(&*other.text) && (is_abbreviation || self.ends.iter().any(is_end))
     }
 
-    /// Returns the bit set of this phrase's words that also occur in `other`.
+    /// Returns the words of this phrase that also occur in `other`, as a bit set.
     pub(super) fn shared_with(&self, other: &Self) -> u8 {
         let prefix = usize::from(self.begins_with(other)) * other.text.len();
         let (mut shared, mut start) = (0, 0);
@@ -81,7 +81,8 @@ impl Phrase {
         is_contained.then(|| self.all() & !self.shared_with(other))
     }
 
-    /// Whether this phrase ends with `other`, as "Amtsfix Nova" ends with "Nova".
+    /// Whether this phrase is `other` with an optional prefix. For example, "Amtsfix Nova" is a
+    /// qualified form of "Nova".
     pub(super) fn is_qualified(&self, other: &Self) -> bool {
         self.text.ends_with(&*other.text)
     }

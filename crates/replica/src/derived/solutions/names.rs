@@ -23,7 +23,8 @@ const MAKER_SUFFIXES: [&str; 7] = [
     "gmbh",
     "group",
 ];
-/// Words that start an institution's name. Long names of this kind are reduced to their initials.
+/// Typical first words of an institution's name. Such a name is reduced to its initials if it has
+/// more than three words.
 const INSTITUTIONS: &str = "anstalt gesellschaft institut zentrum bundesamt landesamt";
 /// Placeholders that people enter instead of a vendor, such as "unknown". They are written without
 /// spaces or punctuation.
@@ -36,7 +37,7 @@ const COMMUNITY: &str = "opensource oss community opensourcecommunity opensource
 pub(super) const CONJUNCTIONS: &str = "and und fuer for";
 /// Words that join a product's name to its maker's.
 const CONNECTORS: &str = "von by der fa firma";
-/// Words that always name an edition of a product.
+/// Words that always denote an edition of a product, such as "premium".
 const EDITIONS: &str = "edition version release community ce ee lts ltr ltsc esr standard basic \
     premium professional onpremise onpremises onprem saas";
 /// Words that may name an edition of a product, such as "pro".
@@ -193,8 +194,10 @@ impl Maker {
         name == self.id || name == self.full
     }
 
-    /// Returns the maker's short names, such as `prosoz` for "PROSOZ Herten". A county's name is
-    /// not reduced to a single word, because that word may also be the name of a city.
+    /// Returns the vendor's short names, such as `prosoz` for "PROSOZ Herten".
+    ///
+    /// If the vendor is a county, no single word of its name is returned, because a city may have
+    /// the same name.
     pub(super) fn short_names(&self) -> impl Iterator<Item = &str> {
         let has_some = self.significant.len() > 1 && !self.id.starts_with("kreis");
         let ends = [self.significant.first(), self.significant.last()];
@@ -241,7 +244,7 @@ pub(super) fn is_community(vendor: &str) -> bool {
 /// The name of a product.
 #[derive(Debug)]
 pub(super) struct Name {
-    /// The words without remarks, version and edition.
+    /// The words of the name, excluding any remark, version or edition.
     pub(super) words: Vec<String>,
     /// The leading words of the name, up to the first generic word.
     pub(super) brand: Vec<String>,
@@ -252,8 +255,8 @@ pub(super) struct Name {
 }
 
 impl Name {
-    /// Parses a product name, dropping any version or remark. `page` is the last segment of the
-    /// product's URL. A version or remark is kept if `page` also ends with it.
+    /// Parses a product name. Drops any version or remark, unless `page` ends with the name
+    /// including that part. `page` is the last segment of the product's URL.
     pub(super) fn parse(text: &str, page: Option<&str>) -> Self {
         let (outside, remark) = split_remarks(text);
         let bare = without_version(&outside);
@@ -284,7 +287,8 @@ impl Name {
         }
     }
 
-    /// Whether the URL part `label` could be another name for this product.
+    /// Whether `label`, a part of a URL, could be an abbreviation or a variant of this product
+    /// name.
     pub(super) fn may_mean(&self, label: &str) -> bool {
         let (name, label) = (self.words.concat(), label.replace('-', ""));
         let is_prefixed = |long: &str, short: &str| {
@@ -362,7 +366,7 @@ pub(super) fn before_subtitle(text: &str) -> Option<&str> {
     (subtitle.split_whitespace().count() > 2).then_some(head)
 }
 
-/// Whether `name` only describes the product's purpose.
+/// Whether `name` is a generic description of a product, such as one that ends in "portal".
 pub(super) fn is_descriptive(name: &[String]) -> bool {
     name.last().is_none_or(|last| is_purpose(last))
 }

@@ -35,7 +35,8 @@ fn cluster(rows: &[Row]) -> Vec<usize> {
     numbers
 }
 
-/// Generates the rows of 20 random inventories, each row with its product's number.
+/// Generates random software inventories for 20 counties. Returns each row with the index of the
+/// product that it describes.
 fn tables(seed: u64, percent: usize) -> Vec<(usize, Row)> {
     let mut state = Digest::of(&seed.to_be_bytes());
     let mut below = move |bound: usize| {

@@ -97,8 +97,8 @@ fn measure(ui: &Ui<'_>, data: &ShowData) -> Option<(String, String)> {
     Some((format!("{strategy}#{id}"), line(&found.title)))
 }
 
-/// Renders `facts` with entry references as links. `lookups` limits the number of references
-/// resolved.
+/// Renders `facts`, turning entry references into links. Each lookup consumes one item of
+/// `lookups`. Once it is empty, references stay plain text.
 fn details(
     ui: &Ui<'_>,
     facts: &[Fact],

@@ -11,10 +11,10 @@ use crate::ui::Ui;
 /// Number of values shown while a facet is collapsed.
 const VALUES_SHOWN: usize = 6;
 
-/// Name of the URL parameter that filters by adopters or evidence.
+/// URL parameter that filters by number of adopters or by type of evidence, such as `piloted`.
 const PROVEN_PARAMETER: &str = "proven";
 
-/// Value of the parameter `kind` that selects all [`solution_kinds`].
+/// Value of the `kind` URL parameter that stands for all [`solution_kinds`].
 pub(crate) const SOLUTIONS: &str = "solution";
 
 /// Maps URL parameters to index facets.

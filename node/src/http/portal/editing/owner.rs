@@ -35,7 +35,7 @@ const COOKIE: &str = "kreisnetz";
 
 /// The secrets of one session.
 struct Secrets {
-    /// Path of the one-time link.
+    /// URL path of the single-use login link.
     link: String,
     is_link_used: AtomicBool,
     base_path: String,
