@@ -170,7 +170,7 @@ fn rejects_newer_layout() {
 /// Child process of another test. It publishes until it is killed.
 #[test]
 #[ignore = "the child process of another test"]
-fn child_publishes_until_killed() {
+fn helper_process_publishes_in_a_loop() {
     let folder = std::path::PathBuf::from(std::env::var_os(CHILD_HOME_VAR).unwrap());
     let mut store = Store::open(&folder.join("store.redb")).unwrap();
     for number in 0_u64.. {
@@ -201,7 +201,7 @@ fn committed_catalogs_survive_a_killed_process() {
                 "--exact",
                 "--ignored",
                 "--nocapture",
-                "files::child_publishes_until_killed",
+                "files::helper_process_publishes_in_a_loop",
             ])
             .env(CHILD_HOME_VAR, home.0.path())
             .stdout(Stdio::null())
