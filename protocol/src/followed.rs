@@ -67,7 +67,7 @@ mod tests {
     }
 
     #[test]
-    fn next_round_starts_with_the_publishers_left_out() {
+    fn skipped_publishers_are_first_in_the_next_round() {
         let mut followed = Followed::new();
         let most = u8::try_from(FOLLOWED_PER_ROUND_MAX).unwrap_or(u8::MAX);
         followed.set(

@@ -163,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn key_changes_have_a_daily_limit_on_quota_renewals() {
+    fn quota_renewals_by_key_change_are_limited_per_day() {
         let mut intake = Intake::new(INTAKE_BYTES_PER_DAY);
         let fresh = (1..100).filter(|epoch| intake.charge(LOUD, *epoch, INTAKE_BYTES_PER_DAY, 0));
         assert_eq!(fresh.count(), 1 + QUOTA_RENEWALS_PER_DAY as usize);

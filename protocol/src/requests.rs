@@ -245,7 +245,7 @@ mod tests {
     }
 
     #[test]
-    fn small_requests_are_limited_per_peer() {
+    fn each_peer_has_a_limit_on_pending_small_requests() {
         let inquiry = || {
             Purpose::Inquiry(Inquiry {
                 publisher: COUNTY,
@@ -266,7 +266,7 @@ mod tests {
     }
 
     #[test]
-    fn removing_a_peer_keeps_requests_to_other_peers() {
+    fn removing_a_peer_cancels_only_its_own_requests() {
         let mut requests = Requests::new();
         requests.start("uelzen", Purpose::UnknownIdentity(COUNTY), 0);
         requests.start("uelzen", Purpose::Charter(0), 0);

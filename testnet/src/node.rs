@@ -411,7 +411,7 @@ mod tests {
     }
 
     #[test]
-    fn returns_data_field() {
+    fn json_helper_returns_only_the_data_field() {
         let (_folder, node) = scripted_node(
             r#"echo '{"schema":"kreisnetz.status/1","data":{"home":"'$KREISNETZ_HOME'"}}'"#,
         );
@@ -480,7 +480,7 @@ mod tests {
     }
 
     #[test]
-    fn follows_progress_events() {
+    fn progress_events_are_passed_to_the_callback() {
         let (_folder, node) = scripted_node(
             r#"echo '{"done":1,"total":3}'; echo '{"done":2,"total":3}'; echo '{"data":7}'"#,
         );

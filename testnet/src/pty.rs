@@ -108,7 +108,7 @@ mod tests {
     const TIMEOUT: Duration = crate::wait::STALL_MAX;
 
     #[test]
-    fn command_sees_terminal_and_width() {
+    fn child_process_has_a_terminal_with_a_known_width() {
         let shell = Node::new(Path::new("/bin/sh"), Path::new("/nowhere"));
         let script = "test -t 1 && echo terminal; echo $COLUMNS; echo talk >&2";
         let output = capture(&shell, &["-c", script], Terminal::detect(), TIMEOUT).unwrap();

@@ -400,7 +400,7 @@ mod tests {
     }
 
     #[test]
-    fn removing_deletes_homes_and_folder() {
+    fn removing_a_testnet_deletes_its_folder() {
         let dir = tempfile::tempdir().unwrap();
         let folder = Folder(dir.path().join("net"));
         let testnet = network(&folder);

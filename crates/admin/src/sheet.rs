@@ -270,7 +270,7 @@ mod tests {
     }
 
     #[test]
-    fn reports_typo_without_leaking_key() {
+    fn typo_error_does_not_reveal_the_key() {
         with_sheet(Language::English, |sheet| {
             let key = sheet.key.to_text();
             let mut typo = key.to_string();

@@ -411,7 +411,7 @@ mod tests {
     }
 
     #[test]
-    fn read_only_document_omits_post() {
+    fn read_only_spec_has_no_post_operations() {
         let document = document(&[Method::Get]);
         let paths = &document["paths"];
         assert!(paths["/v1/vouch"]["get"].is_object());

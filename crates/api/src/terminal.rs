@@ -155,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn limits_combining_marks() {
+    fn excess_combining_marks_are_removed() {
         assert_eq!(
             line(&format!("a{}b\u{301}", "\u{301}".repeat(9))),
             "a\u{301}\u{301}\u{301}\u{301}b\u{301}"

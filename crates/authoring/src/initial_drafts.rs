@@ -135,7 +135,7 @@ mod tests {
     use super::IdentityOwner;
 
     #[test]
-    fn county_draft_matches_official_list() {
+    fn initial_profile_contains_the_official_county_data() {
         let draft = super::profile(
             &IdentityOwner::County(county::find("uelzen").unwrap()),
             "digital@uelzen.example",

@@ -467,7 +467,7 @@ fn problem_codes(data: &kreisnetz_api::PublishData) -> Vec<(&str, &str)> {
 }
 
 #[tokio::test]
-async fn publishing_all_drafts_does_not_undo_an_adoption() {
+async fn stale_draft_does_not_revert_the_adoption_stage() {
     let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
@@ -1263,7 +1263,7 @@ async fn adopt_shows_requirements_in_requested_language() {
 }
 
 #[tokio::test]
-async fn adopt_records_dates_and_rejects_invalid_transitions() {
+async fn adopt_saves_the_date_of_each_stage() {
     let [_, luechow] = with_bus().await;
     for stage in ["interest", "alignment", "agreed", "rollout", "operation"] {
         let before = luechow.seq();
@@ -1437,7 +1437,7 @@ async fn older_version_can_be_adopted_explicitly() {
 }
 
 #[tokio::test]
-async fn updating_privately_recorded_version_does_not_change_the_catalog() {
+async fn adopting_a_newer_version_privately_does_not_change_the_catalog() {
     let [uelzen, mut luechow] = network(["uelzen", "luechow-dannenberg"]);
     for (version, now) in [
         ("2.1.0", "2026-11-23T13:00:00Z"),

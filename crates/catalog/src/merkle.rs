@@ -87,7 +87,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn root_matches_definition(leaves in proptest::collection::vec(proptest::collection::vec(any::<u8>(), 0..8), 0..70)) {
+        fn merkle_root_equals_that_of_the_reference_implementation(leaves in proptest::collection::vec(proptest::collection::vec(any::<u8>(), 0..8), 0..70)) {
             prop_assert_eq!(merkle_root(&leaves), reference_root(&leaves));
         }
     }

@@ -228,7 +228,7 @@ mod tests {
     }
 
     #[test]
-    fn other_counties_stay_selected_when_one_leaves() {
+    fn remaining_stewards_are_kept_when_a_member_leaves() {
         for number in 0..100 {
             let before = stewards(&asset(number), &member(0), equal_members(60));
             let after = stewards(

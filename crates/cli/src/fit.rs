@@ -157,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn description_is_below_its_flag_in_a_narrow_window() {
+    fn narrow_help_puts_the_description_below_its_flag() {
         let help =
             "  --all              auch veraltete\n                     Einträge\n  -n  nur planen";
         assert_eq!(paragraphs(help, 80), help);

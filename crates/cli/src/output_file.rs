@@ -129,7 +129,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn extension_selects_format() {
+    fn output_format_is_chosen_by_file_extension() {
         let format_for = |name: &str| Format::from_path(Some(Path::new(name)));
         assert_eq!(format_for("Treffer Uelzen.XLSX").unwrap(), Format::Workbook);
         assert_eq!(

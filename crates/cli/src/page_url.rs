@@ -118,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn rejects_other_urls_and_ignores_plain_references() {
+    fn non_entry_url_is_an_error_but_plain_reference_is_not() {
         assert!(reference("https://x/entries?q=a/entries/b/c").is_err());
         for text in ["uelzen/kuubu@2.1#a/entries/b/c", "entries/kuubu", "3"] {
             assert_eq!(reference(text), Ok(None), "{text}");

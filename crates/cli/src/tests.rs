@@ -429,7 +429,7 @@ fn dcat_export_defaults_to_own_catalog() {
 }
 
 #[test]
-fn dcat_export_warns_without_export_url() {
+fn dcat_export_warns_if_the_export_url_is_missing() {
     let home = mock_node();
     let stderr = piped_in(&home, &["export", "dcat"]).err;
     assert!(
@@ -504,7 +504,7 @@ fn init_asks_for_missing_answers() {
 }
 
 #[test]
-fn recover_needs_a_valid_sheet() {
+fn recover_command_requires_a_valid_recovery_sheet() {
     let bare = piped(&["recover"]).err;
     assert!(bare.contains("--network is missing"), "{bare}");
     assert!(bare.contains("--sheet"), "{bare}");

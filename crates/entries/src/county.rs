@@ -476,7 +476,7 @@ mod tests {
     }
 
     #[test]
-    fn parses_and_validates_newer_list() {
+    fn county_list_is_validated_when_parsed() {
         let [head, flensburg, kiel] =
             [0, 1, 2].map(|index| COUNTIES_CSV.lines().nth(index).unwrap());
         let list =
@@ -544,7 +544,7 @@ mod tests {
     }
 
     #[test]
-    fn name_of_both_city_and_county_is_ambiguous() {
+    fn name_shared_by_city_and_county_is_ambiguous() {
         assert_eq!(
             find("München"),
             Err(CountyError::Ambiguous {

@@ -237,7 +237,7 @@ mod tests {
     }
 
     #[test]
-    fn strategy_training_and_actor_lifecycles_have_the_expected_transitions() {
+    fn strategies_trainings_and_actors_allow_only_expected_transitions() {
         assert_exactly(
             &STRATEGY,
             &[
@@ -267,7 +267,7 @@ mod tests {
     }
 
     #[test]
-    fn participation_and_programme_have_exactly_the_expected_transitions() {
+    fn participations_and_programmes_allow_only_the_expected_transitions() {
         assert_exactly(
             &PARTICIPATION,
             &[
@@ -290,7 +290,7 @@ mod tests {
     }
 
     #[test]
-    fn support_kinds_allow_only_expected_transitions() {
+    fn support_offers_and_requests_allow_only_expected_transitions() {
         assert_exactly(
             &SUPPORT_OFFER,
             &[

@@ -183,7 +183,7 @@ mod tests {
     }
 
     #[test]
-    fn nearest_counties_match_specification() {
+    fn most_similar_counties_are_as_specified() {
         let uelzen = [
             ("09374", "0.312"),
             ("07232", "0.356"),

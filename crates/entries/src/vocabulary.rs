@@ -149,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn looks_up_by_label() {
+    fn terms_can_be_found_by_their_label() {
         assert_eq!(
             STATE.by_label("Betrieb").map(|term| term.value),
             Some("operation")

@@ -106,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn reads_owner_only_key() {
+    fn key_file_with_mode_0600_is_accepted() {
         let (_folder, path) = key_file(0o600);
         assert_eq!(
             read_key(&path, KeyRole::Signing).unwrap().public(),

@@ -168,7 +168,7 @@ mod tests {
     }
 
     #[test]
-    fn rejects_malleable_scalar() {
+    fn rejects_a_signature_with_a_non_canonical_scalar() {
         let key = SecretKey::from_seed(&[3; 32]);
         let mut bytes = *key.sign(b"head").as_bytes();
         // Adding the group order to S gives a different signature that satisfies the same equation.

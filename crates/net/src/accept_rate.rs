@@ -141,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn full_table_refuses_new_addresses_until_others_expire() {
+    fn new_addresses_are_refused_while_the_table_is_full() {
         let mut arrivals = AcceptRate::default();
         for number in 0..2 * u32::try_from(BLOCKS_MAX).unwrap() {
             let block = IpBlock::Ip(IpAddr::V4(Ipv4Addr::from(number)));

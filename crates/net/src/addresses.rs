@@ -164,7 +164,7 @@ mod tests {
     }
 
     #[test]
-    fn manually_entered_addresses_do_not_replace_earlier_ones() {
+    fn manually_entered_addresses_accumulate_up_to_a_limit() {
         let mut addresses = PeerAddresses::default();
         for last in 0..12 {
             addresses.learn(AddressSource::ByHand, &[address(last)]);

@@ -768,7 +768,7 @@ mod tests {
     }
 
     #[test]
-    fn retrying_a_failed_peer_does_not_count_as_busy() {
+    fn dialler_is_not_busy_while_retrying_a_failed_peer() {
         let mut dialler = dialler(1);
         assert!(dialler.is_busy(anyone));
         dialler.next(at(0), anyone).unwrap();
@@ -832,7 +832,7 @@ mod tests {
     }
 
     #[test]
-    fn rejecting_peer_is_redialled_early_only_if_needed() {
+    fn peer_that_rejected_us_is_redialled_early_only_if_needed() {
         let rejected = |dialler: &mut Dialler, second, number| {
             dialler.connected(at(second), numbered(number), Some(&address(number)));
             dialler.disconnected(at(second), numbered(number), u64::MAX);
@@ -972,7 +972,7 @@ mod tests {
     }
 
     #[test]
-    fn address_of_another_connected_peer_is_not_dialled() {
+    fn address_is_not_dialled_if_another_connected_peer_uses_it() {
         let mut dialler = dialler(1);
         dialler.next(at(0), anyone).unwrap();
         let answered = DialOutcome::Answered {
@@ -988,7 +988,7 @@ mod tests {
     }
 
     #[test]
-    fn unexpected_peer_at_charter_address_becomes_a_contact() {
+    fn unexpected_peer_at_a_charter_address_is_dialled_next() {
         let mut dialler = dialler(1);
         dialler.next(at(0), anyone).unwrap();
         let answered = DialOutcome::Answered {

@@ -569,7 +569,7 @@ mod tests {
     use super::Connectivity;
 
     #[test]
-    fn connectivity_tracks_time_spent_below_a_peer_count() {
+    fn reports_how_long_too_few_peers_were_connected() {
         let at = Duration::from_secs;
         let alone = Connectivity::new(0, at(900), BTreeMap::new());
         assert_eq!(

@@ -237,7 +237,7 @@ mod tests {
     }
 
     #[test]
-    fn points_halve_every_ten_minutes() {
+    fn penalty_points_are_halved_every_ten_minutes() {
         let mut standing = Reputation::default();
         let uelzen = peer(UELZEN);
         assert_eq!(

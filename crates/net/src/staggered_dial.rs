@@ -275,7 +275,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn inbound_tcp_cancels_quic_dial() {
+    async fn inbound_tcp_connection_aborts_the_pending_quic_dial() {
         let silent = std::net::UdpSocket::bind("127.0.0.1:0").unwrap();
         let (port, coesfeld) = (silent.local_addr().unwrap().port(), PeerId::random());
         let config = quic::Config::new(&Keypair::generate_ed25519());

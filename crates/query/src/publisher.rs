@@ -131,7 +131,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn classifies_head_links() {
+    fn link_to_the_previous_head_is_classified() {
         let [named, other] = [Some(Digest::of(b"named")), Some(Digest::of(b"other"))];
         assert_eq!(classify_link(named, named), HeadLink::Linked);
         assert_eq!(classify_link(named, other), HeadLink::Gap);

@@ -383,7 +383,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn skips_intranet_names_in_charter() {
+    fn intranet_addresses_in_the_charter_are_not_dialable() {
         let peer = "12D3KooWDpJ7As7BWAwRMfu1VU2WCqNjvq387JEYKDBj4kx6nXTN";
         let contacts = [
             "/dns/netz.uelzen.de/tcp/443/https",

@@ -274,7 +274,7 @@ mod tests {
     ];
 
     #[test]
-    fn need_matches_only_entries_on_the_same_subject() {
+    fn only_entries_on_the_same_subject_match_a_need() {
         let wrong = CASES
             .iter()
             .filter_map(|&(need, title, summary, expected)| {

@@ -280,7 +280,7 @@ mod tests {
     }
 
     #[test]
-    fn https_address_is_published_beside_listen_addresses() {
+    fn published_addresses_include_the_public_https_address() {
         let listening = addresses(&["/ip4/84.200.69.80/tcp/4480"]);
         let web = "/dns/kreisnetz.landkreis-uelzen.de/tcp/443/https";
         let logged = reach(&[web, "/dns/nas.intern/tcp/443/https"], &[]).this_node(&listening);

@@ -140,7 +140,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn watchdog_eventually_fails_a_busy_but_unresponsive_component() {
+    async fn busy_but_unresponsive_component_eventually_times_out() {
         let limit = Duration::from_millis(10);
         // The empty prefix matches all threads, so the test's own thread makes the part look busy.
         let mut probe = Probe::new("storage", &[""], (), |()| std::future::pending());

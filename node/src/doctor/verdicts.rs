@@ -420,7 +420,7 @@ mod tests {
     }
 
     #[test]
-    fn hint_blames_moved_node_if_tcp_is_refused() {
+    fn refused_tcp_connection_suggests_that_the_node_has_moved() {
         let dials = [
             (Route::Udp, DialFailure::TimedOut),
             (Route::Tcp, DialFailure::Refused),
@@ -429,7 +429,7 @@ mod tests {
     }
 
     #[test]
-    fn hint_blames_full_node_rather_than_firewall() {
+    fn hint_suggests_that_the_node_is_full_if_https_works() {
         let visit = || {
             Ok(Visit {
                 hello: Hello {

@@ -105,7 +105,7 @@ fn alert_limit_applies_to_each_county_separately() {
 }
 
 #[test]
-fn recall_is_reported_again_after_all_clear() {
+fn second_recall_is_mailed_if_the_first_was_lifted() {
     let mut schedule = started();
     for what in ["recall", "recall", "all_clear", "recall"] {
         schedule.alert(&at(1), &[item(what, "a", 0)]);
@@ -124,7 +124,7 @@ fn flapping_check_is_reported_once_a_day() {
 }
 
 #[test]
-fn lasting_failure_is_reported_once() {
+fn persistent_failure_is_reported_only_once() {
     let mut schedule = started();
     for (time, mails) in [(0, 0), (HOUR, 1), (3 * DAY, 0), (4 * DAY, 0)] {
         schedule.report_health(&at(time), &check("reload_needed", true), None);
@@ -149,7 +149,7 @@ fn digest_is_due_in_the_morning() {
 }
 
 #[test]
-fn mail_digest_is_limited_per_county_and_omits_repeats() {
+fn mail_digest_has_an_item_limit_per_county() {
     let mut items = Vec::from_iter((0..500).map(|id| item("feedback", "a", id)));
     items.push(item("feedback", "b", 0));
     let mut schedule = started();
@@ -274,7 +274,7 @@ async fn password_is_never_sent_in_cleartext() {
 }
 
 #[tokio::test]
-async fn sendmail_receives_message_or_times_out() {
+async fn sending_via_sendmail_reports_success_refusal_or_timeout() {
     let (folder, mut config) = (tempfile::tempdir().unwrap(), config());
     let output = folder.path().join("output");
     for (name, script, limit, cause) in [

@@ -291,7 +291,7 @@ mod tests {
     }
 
     #[test]
-    fn largest_request_fits_limit() {
+    fn largest_request_is_within_the_size_limit() {
         let scattered: Vec<_> = (0..GROUPS_PER_REQUEST)
             .map(|number| 262_000 + 2 * number..262_001 + 2 * number)
             .collect();
@@ -337,7 +337,7 @@ mod tests {
     }
 
     #[test]
-    fn truncates_oversized_have_message() {
+    fn have_message_is_truncated_to_the_size_limit() {
         let scattered: Groups = (0..2_000_u64)
             .map(|number| 2 * number..2 * number + 1)
             .collect();
@@ -365,7 +365,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn decodes_arbitrary_bytes(bytes in proptest::collection::vec(any::<u8>(), 0..200)) {
+        fn any_decodable_message_survives_a_round_trip(bytes in proptest::collection::vec(any::<u8>(), 0..200)) {
             if let Ok(request) = TransferRequest::decode(&bytes) {
                 prop_assert_eq!(TransferRequest::decode(&request.encode()), Ok(request));
             }

@@ -108,7 +108,7 @@ fn first_head(county: &mut County) -> Verified<Head> {
 }
 
 #[test]
-fn relays_and_fetches_new_head_once() {
+fn head_announced_by_two_peers_is_fetched_only_once() {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     connect(&mut engine, COESFELD);
     connect(&mut engine, LOERRACH);
@@ -217,7 +217,7 @@ fn rejects_head_of_other_network() {
 }
 
 #[test]
-fn ignores_non_member_head_without_penalty() {
+fn head_from_a_non_member_is_ignored_without_penalty() {
     let (mut engine, mut stranger) = (uelzen(), County::new(40));
     let (verdict, all) = gossip(&mut engine, COESFELD, first_head(&mut stranger).bytes());
     assert_eq!(verdict, Verdict::Ignore(Reason::Unadmitted));
@@ -545,7 +545,7 @@ fn witness_search_ends_when_all_peers_have_answered() {
 }
 
 #[test]
-fn imported_catalog_is_announced_and_no_longer_fetched() {
+fn importing_a_wanted_catalog_completes_the_pending_fetch() {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     let head = first_head(&mut coesfeld);
     gossip(&mut engine, LOERRACH, head.bytes());
@@ -658,7 +658,7 @@ fn mutual_requests_do_not_deadlock() {
 }
 
 #[test]
-fn parked_request_is_answered_as_absent_after_timeout() {
+fn waiting_request_gets_an_absent_response_after_the_timeout() {
     let (mut engine, _) = asked_too_early();
     let all = outputs_at(
         &mut engine,
@@ -746,7 +746,7 @@ fn followed_publisher_is_contacted_in_every_round() {
 }
 
 #[test]
-fn pulls_followed_publisher_first() {
+fn catalog_of_a_followed_publisher_is_requested_first() {
     let mut engine = uelzen();
     connect(&mut engine, 9);
     let (mut coesfeld, mut loerrach) = (coesfeld(), County::new(LOERRACH));

@@ -92,7 +92,7 @@ fn unapproved_version_is_ignored_and_not_penalised() {
 }
 
 #[test]
-fn fork_is_recorded_on_both_sides() {
+fn both_peers_remember_the_rival_charter_after_a_fork() {
     let [a, b] = ["a", "b"].map(|name| amended(&founded(), name, 2));
     let ([first, second], _) = meet([a.clone(), b.clone()]);
     assert_eq!(
@@ -134,7 +134,7 @@ fn charter_request(outputs: &[Output<usize>]) -> Option<RequestId> {
 }
 
 #[test]
-fn non_members_are_not_asked_soon_after_a_bad_charter() {
+fn bad_charter_delays_further_requests_to_non_members() {
     let mut engine = engine_of(&County::new(0));
     let chain = Arc::new(founded());
     outputs(&mut engine, Input::CharterChanged { chain });
@@ -147,7 +147,7 @@ fn non_members_are_not_asked_soon_after_a_bad_charter() {
 }
 
 #[test]
-fn unreadable_charter_is_counted_only_if_from_a_member() {
+fn only_unreadable_charters_from_members_are_counted() {
     let mut engine = engine_of(&County::new(0));
     let chain = Arc::new(founded());
     outputs(&mut engine, Input::CharterChanged { chain });

@@ -418,7 +418,7 @@ fn idle_peer_takes_over_from_a_slow_peer() {
 }
 
 #[test]
-fn too_slow_peer_is_dropped_even_without_alternative() {
+fn slow_peer_is_dropped_even_as_the_only_source() {
     let mut download = download(&[4_000]);
     let asked = join(&mut download, 0, FOE, everything(1));
     let mut now = 0;

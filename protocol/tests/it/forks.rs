@@ -107,7 +107,7 @@ fn forked_heads_are_recorded_as_a_conflict() {
 }
 
 #[test]
-fn serves_full_catalog_when_seq_is_equal() {
+fn fork_with_equal_seq_receives_the_full_catalog() {
     let [loser, winner] = clones();
     let request = Request::Delta {
         publisher: loser.publisher(),
@@ -194,7 +194,7 @@ fn losing_side_of_a_fork_is_served_only_to_its_publisher() {
 }
 
 #[test]
-fn dialling_stops_after_offers_are_acknowledged() {
+fn dialling_stops_once_fork_offers_are_acknowledged() {
     let [loser, winner] = clones();
     let mut uelzen = holding(UELZEN, head(&winner));
     let owners = [(COESFELD, loser.publisher())].into_iter().collect();
@@ -244,7 +244,7 @@ fn offered(coesfeld: &mut Engine<usize>, loser: &County, is_unmerged: bool) -> O
 }
 
 #[test]
-fn merging_a_losing_fork_announces_the_new_head() {
+fn new_head_is_announced_after_a_fork_is_merged() {
     let [loser, mut winner] = clones();
     let mut coesfeld = holding(COESFELD, head(&winner));
     assert_eq!(requests(&offered(&mut coesfeld, &loser, false)), []);

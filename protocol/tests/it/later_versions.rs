@@ -168,7 +168,7 @@ fn unreadable_head_does_not_fail_batch() {
 }
 
 #[test]
-fn unreadable_identity_is_reported_until_no_longer_requested() {
+fn unreadable_identity_is_reported_only_while_it_is_wanted() {
     let (mut engine, inception) = (uelzen(), later(65_000));
     let wanted = || Input::IdentitiesWanted {
         publishers: vec![Digest::of(&inception).into()],

@@ -29,7 +29,7 @@ fn head_signed_with_old_key_is_ignored_without_penalty() {
 }
 
 #[test]
-fn empty_node_ignores_catalog_from_its_old_key() {
+fn recovered_node_ignores_heads_signed_with_its_old_key() {
     let (verdict, _) = gossip(
         &mut engine_of(&recovered()),
         THIEF,

@@ -285,7 +285,7 @@ fn relay_delays(peers: usize, text: &str, is_first_hand: bool) -> Vec<u64> {
 }
 
 #[test]
-fn delays_some_relays_briefly() {
+fn some_changes_are_relayed_after_a_short_delay() {
     let delays = relay_delays(8, &varied_text(), false);
     let at_once = delays.iter().filter(|delay| **delay == 0).count();
     assert!((8..=24).contains(&at_once), "{delays:?}");
@@ -491,7 +491,7 @@ fn silent_non_members_cannot_disable_batching() {
 }
 
 #[test]
-fn node_reconciles_instead_of_gossiping_during_catch_up() {
+fn node_limits_its_announcements_while_catching_up() {
     for (members, passed_on, comparisons) in [(CATCH_UP_AFTER, 5, 0), (2 * CATCH_UP_AFTER, 1, 7)] {
         let (mut uelzen, all) = (uelzen(members, &[]), first_catalogs(5, "first"));
         let asked = compare(&mut uelzen, COESFELD, &all);
@@ -591,7 +591,7 @@ fn only_last_head_of_a_burst_is_relayed() {
 }
 
 #[test]
-fn head_is_not_relayed_until_stored_while_catching_up() {
+fn node_that_is_catching_up_stores_heads_before_relaying() {
     for (members, is_relayed) in [(2, true), (2 * CATCH_UP_AFTER, false)] {
         let (mut uelzen, all) = (uelzen(members, &[]), first_catalogs(2, "first"));
         let asked = compare(&mut uelzen, COESFELD, &all);
@@ -676,7 +676,7 @@ proptest! {
     }
 
     #[test]
-    fn corrupt_announcement_is_rejected_or_survives_round_trip(place: prop::sample::Index, byte: u8) {
+    fn corrupt_announcement_that_still_decodes_can_be_reencoded(place: prop::sample::Index, byte: u8) {
         let mut bytes = first_catalogs(1, "first")[0].message();
         *place.get_mut(&mut bytes) = byte;
         if let Ok(announcement) = Announcement::decode(&bytes) {

@@ -68,7 +68,7 @@ fn requests_are_limited_by_initial_window() {
 }
 
 #[test]
-fn late_responses_shrink_window() {
+fn fewer_requests_are_sent_when_responses_are_late() {
     let (mut engine, _) = behind();
     for turn in 1..=3 {
         let asked = outputs_seen(&mut engine, turn * LATE_MS, Input::DeadlineReached);

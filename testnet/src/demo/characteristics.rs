@@ -207,7 +207,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn drafts_cover_required_kinds() {
+    fn demo_drafts_include_every_required_entry_kind() {
         let mut kinds: Vec<String> = Vec::new();
         for county in AUTHORS {
             let drafts = content::load_drafts(&format!("{FOLDER}/{county}")).unwrap();

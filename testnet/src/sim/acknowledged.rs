@@ -109,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn change_discarded_by_merge_must_be_reported() {
+    fn discarded_change_is_considered_lost_unless_it_was_reported() {
         let mut acknowledged = Acknowledged::default();
         acknowledged.published(UELZEN, &live(1), &live(5), true);
         acknowledged.published(UELZEN, &live(1), &live(2), true);

@@ -62,7 +62,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn stream_depends_on_seed_and_purpose() {
+    fn random_numbers_depend_on_seed_and_purpose() {
         let (mut links, mut again, mut gossip) = (
             SimRng::of(7, "links"),
             SimRng::of(7, "links"),

@@ -93,7 +93,7 @@ fn key_change_locks_out_thief_within_a_minute() {
 /// Regression test: a key thief could stop a node from fetching the victim's recovered catalog (see
 /// `docs/decisions.md`).
 #[test]
-fn key_thief_cannot_stop_nodes_fetching_the_recovered_catalog() {
+fn key_thief_cannot_block_replication_of_the_recovered_catalog() {
     for seed in [276, 739, 1_597, 51_752] {
         holds("thief", None, seed..seed + 1);
     }
@@ -151,7 +151,7 @@ fn recall_spreads_while_publisher_is_offline() {
 }
 
 #[test]
-fn recall_can_be_suppressed_if_nobody_polls_publisher() {
+fn attackers_can_suppress_a_recall_without_adopters() {
     let mut scenario = Scenario::load("recall").unwrap();
     scenario.recall.as_mut().unwrap().adopters.truncate(0);
     scenario.hold.recalled = 0;
@@ -343,7 +343,7 @@ fn catches_up_in_one_reconciliation() {
 }
 
 #[test]
-fn unmet_requirement_fails_run() {
+fn simulation_fails_if_a_requirement_is_not_met() {
     let mut scenario = Scenario::load("partition").unwrap();
     scenario.hold.converged_s = Some(0);
     let failed = Setup::new(scenario).unwrap().run(1, || ()).unwrap_err();
@@ -396,7 +396,7 @@ fn checker_detects_admitted_fake_identity() {
 }
 
 #[test]
-fn counties_are_isolated_too_long_without_peer_eviction() {
+fn disabling_peer_eviction_leaves_firewalled_counties_underconnected() {
     let mut world = small_firewalls().world(1, Side::Hostile);
     world.injected_bug = Some(InjectedBug::NeverEvicts);
     world.run(|| ()).unwrap();

@@ -115,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn joining_traffic_totals_adds_messages_and_bytes() {
+    fn merging_totals_sums_their_messages_and_bytes() {
         let (mut all, mut one) = (Sums::default(), Sums::default());
         one.add(Kind::Gossip, 459);
         one.add(Kind::Pull, 60);

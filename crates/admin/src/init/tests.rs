@@ -435,7 +435,7 @@ fn interrupted_init_can_be_retried() {
 }
 
 #[test]
-fn init_uses_the_production_network_for_a_founder() {
+fn founder_init_defaults_to_the_production_network() {
     let folder = TempDir::new().unwrap();
     let data = init_seeded(&request(folder.path())).unwrap().data;
     let real = kreisnetz_identity::NetworkId::production().to_string();

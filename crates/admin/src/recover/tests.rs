@@ -412,7 +412,7 @@ fn alarm_shows_which_entries_the_attacker_recalled() {
 }
 
 #[test]
-fn network_catalog_is_chosen_only_if_local_key_is_missing() {
+fn recovery_prefers_the_local_catalog_unless_its_key_is_missing() {
     let county = County::new();
     let fetched = Fetched {
         queried: 1,
@@ -649,7 +649,7 @@ fn drops_excess_tombstones() {
 }
 
 #[test]
-fn exact_slug_overrides_a_pattern() {
+fn keeping_a_slug_overrides_a_drop_pattern() {
     let catalog = County::new().forged_catalog();
     let selection = Selection::new(
         Some(&catalog),

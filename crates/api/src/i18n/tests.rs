@@ -249,7 +249,7 @@ fn message_variant_is_selected_by_context() {
 }
 
 #[test]
-fn unknown_error_code_keeps_message() {
+fn message_is_preserved_when_the_error_code_is_unknown() {
     let newer = r#"{"schema":"kreisnetz.error/1","error":{"slug":"moon_phase","exit":60,"message":"wait for the full moon","hints":[],"help":"moon_phase","context":{}}}"#;
     let failure: Failure = serde_json::from_str(newer).unwrap();
     assert_eq!(

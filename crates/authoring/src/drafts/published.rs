@@ -295,7 +295,7 @@ mod tests {
     }
 
     #[test]
-    fn entry_digest_is_unknown_while_publishing() {
+    fn recorded_entry_digest_is_cleared_during_publishing() {
         let folder = tempfile::tempdir().unwrap();
         let (kuubu, bus) = (
             draft("kuubu", "kind = \"asset\"\n"),

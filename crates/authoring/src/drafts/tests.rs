@@ -402,7 +402,7 @@ fn imported_draft_has_problem_report_and_source_comment() {
 }
 
 #[test]
-fn import_skips_county_key_check_for_partners() {
+fn partner_may_import_a_file_with_any_county_key() {
     let mut partner = uelzen();
     partner.loaded.config.node.county = "landkreistag".to_owned();
     let uri = "http://dcat-ap.de/def/politicalGeocoding/districtKey/05558";

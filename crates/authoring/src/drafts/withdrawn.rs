@@ -130,7 +130,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn keeps_draft_during_grace_period() {
+    fn withdrawn_draft_is_kept_until_the_grace_period_ends() {
         let (drafts, elsewhere) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
         let drafts = drafts.path();
         fs::write(elsewhere.path().join("a.txt"), "").unwrap();

@@ -117,7 +117,7 @@ async fn stale_draft_does_not_undo_a_recall() {
 }
 
 #[tokio::test]
-async fn acknowledges_only_the_heads_that_were_shown() {
+async fn acknowledging_fails_if_another_foreign_head_has_arrived() {
     let (here, there, _) = clones().await;
     let request = |count, dry_run| AcknowledgeRequest { count, dry_run };
     let acknowledge = async |count, dry_run| {
@@ -208,7 +208,7 @@ async fn publish_fails_if_expected_head_predates_recovery() {
 }
 
 #[tokio::test]
-async fn suggests_recover_when_sequence_numbers_are_exhausted() {
+async fn publish_suggests_recovery_when_sequence_numbers_are_exhausted() {
     let (here, _, _) = clones().await;
     let view = here.authoring.sources.view();
     let own = view.derived.publisher(&view.own()).unwrap();

@@ -57,7 +57,7 @@ async fn product_adoption_can_be_updated_and_ended() {
 }
 
 #[tokio::test]
-async fn products_with_same_url_get_separate_adoptions() {
+async fn products_that_share_a_url_are_adopted_separately() {
     let [uelzen] = network(["uelzen"]);
     let home = "https://hersteller.example";
     let first = adopt(&uelzen, home, titled("Kfz")).await.unwrap();
@@ -168,7 +168,7 @@ async fn similar_product_name_creates_a_separate_adoption() {
 }
 
 #[tokio::test]
-async fn unpublished_draft_is_not_duplicated() {
+async fn adopt_fails_if_the_product_has_an_unpublished_draft() {
     let [uelzen] = network(["uelzen"]);
     let drafts = &uelzen.authoring.sources.drafts;
     fs::create_dir_all(drafts).unwrap();

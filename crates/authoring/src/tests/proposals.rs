@@ -208,7 +208,7 @@ impl Office {
 }
 
 #[test]
-fn entry_is_published_released_recalled_and_withdrawn() {
+fn proposals_cover_the_whole_lifecycle_of_an_entry() {
     let [office] = offices(["uelzen"]);
     let (_, incomplete) = office.propose(&new("asset"), &GUIDE[1..], &[]);
     let mut inputs = errors(&incomplete);

@@ -234,7 +234,7 @@ async fn self_chosen_name_cannot_shadow_a_county() {
 }
 
 #[tokio::test]
-async fn vouch_does_not_contain_the_subjects_name() {
+async fn vouch_does_not_contain_the_name_of_its_subject() {
     let [uelzen] = network(["uelzen"]);
     let partner = add_identity(&uelzen, "", "Büro Mustermann").await;
     let issued = vouch(&uelzen, "buero-mustermann").await.unwrap().given;
@@ -297,7 +297,7 @@ async fn vouching_fails_once_the_limit_is_reached() {
 }
 
 #[tokio::test]
-async fn vouch_is_validated_and_supports_dry_run() {
+async fn vouch_command_rejects_bad_input_and_supports_dry_run() {
     let nodes = network_founded_by(1, ["uelzen", "luechow-dannenberg", "coesfeld"]);
     let [uelzen, luechow, coesfeld] = &nodes;
     let identity = luechow

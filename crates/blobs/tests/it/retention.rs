@@ -19,7 +19,7 @@ fn much_later() -> SystemTime {
 }
 
 #[test]
-fn collects_only_unreferenced_and_expired_files() {
+fn garbage_collection_removes_only_unreferenced_or_expired_files() {
     let files: Vec<Vec<u8>> = (0..6).map(|seed| content(seed, 40_000)).collect();
     let fixture = TestStore::with_files(&files.iter().map(Vec::as_slice).collect::<Vec<_>>());
     let reasons = [
@@ -209,7 +209,7 @@ fn free_space_check_respects_reserve() {
 }
 
 #[test]
-fn corrupt_record_is_an_error_and_deletes_no_files() {
+fn corrupt_retention_record_does_not_cause_file_deletion() {
     let bytes = content(1, 1_000);
     let fixture = TestStore::with_files(&[&bytes]);
     let asset = manifest(&[("a", &bytes)]);
@@ -232,7 +232,7 @@ fn corrupt_record_is_an_error_and_deletes_no_files() {
 }
 
 #[test]
-fn full_quota_does_not_evict_removed_assets() {
+fn retiring_an_asset_fails_if_the_quota_is_full() {
     let fixture = TestStore::empty();
     let versions = [1, 2].map(|seed| manifest(&[("a", &content(seed, 6_000_000))]));
     for (version, fits) in versions.iter().zip([true, false]) {

@@ -110,7 +110,7 @@ fn file_can_be_read_without_opening_the_store() {
 }
 
 #[test]
-fn never_writes_corrupt_groups() {
+fn corrupt_data_is_never_written_to_disk() {
     let bytes = content(3, 6 * GROUP + 100);
     let blob = blob(&bytes);
     let from = TestStore::with_files(&[&bytes]);

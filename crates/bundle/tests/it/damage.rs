@@ -25,7 +25,7 @@ fn any_flipped_bit_invalidates_the_bundle() {
 }
 
 #[test]
-fn catalogs_before_a_truncation_stay_valid() {
+fn intact_catalogs_in_a_truncated_bundle_are_accepted() {
     let counties = counties(3);
     let (bytes, _) = bundle(&counties);
     let mut previous_count = 0;
@@ -54,7 +54,7 @@ fn catalogs_before_a_truncation_stay_valid() {
 }
 
 #[test]
-fn appended_bytes_mark_bundle_as_altered() {
+fn bundle_with_appended_bytes_is_reported_as_altered() {
     let (mut bytes, _) = bundle(&counties(1));
     bytes.push(0);
     let report = Bundle::verify(&bytes[..], None).unwrap();

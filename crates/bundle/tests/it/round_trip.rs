@@ -89,7 +89,7 @@ fn rejects_bundle_of_other_network() {
 }
 
 #[test]
-fn distinguishes_later_version_from_garbage() {
+fn newer_bundle_format_is_not_mistaken_for_garbage() {
     let open = |bytes: &[u8]| Reader::open(bytes).err().unwrap();
     assert!(matches!(open(b""), OpenError::NotABundle));
     assert!(matches!(open(&[7; 4096]), OpenError::NotABundle));

@@ -89,7 +89,7 @@ fn membership_needs_three_counties_from_two_states() {
 }
 
 #[test]
-fn municipality_requires_only_a_vouch_from_its_county() {
+fn municipality_is_admitted_once_its_own_county_vouches() {
     let mut net = Network::founded_by(&FOUNDERS);
     net.vouch(&["03354", "05558"], "03360025");
     assert_eq!(net.unmet("03360025"), [UnmetRequirement::OwnCounty]);
@@ -131,7 +131,7 @@ fn two_identities_of_one_county_count_once() {
 }
 
 #[test]
-fn vouches_beyond_limit_do_not_count() {
+fn vouches_over_the_limit_have_no_effect() {
     let mut net = Network::founded_by(&FOUNDERS);
     let counties = (0..=VOUCHES_MAX).map(|number| format!("09{number:03}"));
     let towns = (0..=MUNICIPALITY_VOUCHES_MAX).map(|number| format!("03360{number:03}"));
@@ -166,7 +166,7 @@ fn blocking_a_founder_revokes_its_membership_and_its_vouches() {
 }
 
 #[test]
-fn membership_can_depend_on_indirect_vouchers() {
+fn critical_vouchers_include_indirect_ones() {
     let mut net = Network::founded_by(&["03360", "03354", "05558", "07231"]);
     net.vouch(&FOUNDERS, "08336");
     net.vouch(&["03360", "03354", "07231", "08336"], "09374");

@@ -139,7 +139,7 @@ fn retired_trustees_cannot_rewrite_history() {
 }
 
 #[test]
-fn merged_charter_needs_majority_of_local_trustees() {
+fn merging_charters_requires_a_majority_of_local_trustees() {
     let (north, south) = (founded(&[1, 2, 3]), founded(&[4, 5, 6]));
     let south_2 = renamed(&south, &[4, 5], "south");
     assert_eq!(synced(&north, &south_2), north);
@@ -163,7 +163,7 @@ fn charters_of_different_networks_cannot_merge() {
 }
 
 #[test]
-fn removed_trustee_remains_a_starting_point_of_trust() {
+fn removed_trustee_is_still_a_trust_root() {
     let id = trustee(3).publisher();
     let second = amended(&founded(&[1, 2, 3]), &[], |terms| terms.remove_trustee(&id));
     assert!(second.trustee(&id).is_none() && second.starting_points().any(|it| it == id));
@@ -251,7 +251,7 @@ fn altered_proposal_is_not_well_formed() {
 }
 
 #[test]
-fn newer_format_is_reported_before_missing_fields() {
+fn unknown_charter_version_is_reported_instead_of_missing_fields() {
     let bytes = edited(&founded(&[1]), |fields, _| {
         *fields = vec![("v".into(), 2.into())]
     });

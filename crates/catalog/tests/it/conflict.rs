@@ -37,7 +37,7 @@ fn conflict_encoding_does_not_depend_on_head_order() {
 }
 
 #[test]
-fn conflict_requires_same_position_and_different_payloads() {
+fn only_different_heads_at_the_same_position_are_a_conflict() {
     let first = branch(&uelzen(), "a");
     let mut recovered = first.clone();
     recovered.recover(2, key(8));

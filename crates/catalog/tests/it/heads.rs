@@ -215,7 +215,7 @@ fn refuses_any_flipped_bit() {
 }
 
 #[test]
-fn largest_head_fits_limit() {
+fn largest_head_is_within_the_size_limit() {
     let roots: Vec<SecretKey> = (1..).map(key).take(ROOT_KEYS_MAX).collect();
     let roots = Vec::from_iter(&roots);
     let identity = Identity::create(network(), Class::Partner, None, "a", &roots, ROOT_KEYS_MAX);
@@ -228,7 +228,7 @@ fn largest_head_fits_limit() {
 }
 
 #[test]
-fn exhausted_seq_requires_new_epoch() {
+fn new_epoch_is_required_when_sequence_numbers_run_out() {
     let mut county = published();
     county.publish_delta(vec![put("radweg", "Radweg")], 0);
     let last = county.verify(&county.forge(|head| head.seq = u64::MAX));

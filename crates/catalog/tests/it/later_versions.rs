@@ -117,7 +117,7 @@ fn unknown_fields_and_signatures_are_skipped() {
 }
 
 #[test]
-fn unknown_signature_cannot_replace_known_one() {
+fn delegation_is_rejected_if_a_required_signature_is_unrecognised() {
     let county = published();
     for replaced in 0..2 {
         let delegation = edited(county.signer.delegation().bytes(), |parts| {

@@ -349,7 +349,7 @@ fn proof_ignores_witnesses_of_earlier_heads() {
 }
 
 #[test]
-fn reports_contradicting_witness() {
+fn witness_that_saw_another_head_is_reported_as_contradiction() {
     let mut uelzen = published();
     let mut shown_to_coesfeld = published();
     uelzen.publish_seeing(vec![put("wahl")], &[], 2);

@@ -147,7 +147,7 @@ fn catalog_referencing(bytes: &[u8]) -> Delta {
 }
 
 #[test]
-fn refuses_entry_that_contradicts_its_leaf() {
+fn rejects_entry_that_is_malformed_or_has_another_slug() {
     let verify = |bytes: &[u8]| catalog_referencing(bytes).verify(&[], |_| None).err();
     let refused = Some(CatalogError::InvalidEntry("kuubu".parse().unwrap()));
     assert_eq!(verify(&entry("kuubu", "kuubu")), None);
@@ -156,7 +156,7 @@ fn refuses_entry_that_contradicts_its_leaf() {
 }
 
 #[test]
-fn stored_entry_is_rejected_under_another_slug() {
+fn rejects_stored_entry_whose_slug_does_not_match() {
     let stored = entry("another", "kuubu");
     let mut delta = catalog_referencing(&stored);
     delta.entries.clear();

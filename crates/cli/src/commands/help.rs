@@ -256,7 +256,7 @@ mod tests {
     }
 
     #[test]
-    fn help_all_lists_every_command() {
+    fn full_help_includes_every_command() {
         for language in Language::ALL {
             let all = help_text(Some("all"), language).unwrap();
             for name in command_names() {

@@ -338,7 +338,7 @@ mod tests {
     }
 
     #[test]
-    fn command_synonyms_run_only_harmless_commands() {
+    fn synonyms_are_mapped_only_to_harmless_commands() {
         let harmless = [
             "list",
             "search",

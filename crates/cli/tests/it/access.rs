@@ -17,7 +17,7 @@ fn run_unprivileged(node: &Node, args: &[&str]) -> CommandOutput {
 
 #[test]
 #[ignore = "needs root"]
-fn commands_do_not_open_home_files_as_root() {
+fn commands_drop_root_privileges_before_opening_home_files() {
     let mut town = Town::founded(1);
     let secret = town.folder().join("secret");
     fs::write(&secret, "").unwrap();

@@ -131,7 +131,7 @@ fn membership_ends_only_when_vouches_are_withdrawn() {
 }
 
 #[test]
-fn duplicate_county_identities_are_marked_and_counted_once() {
+fn two_identities_of_one_county_are_counted_once() {
     let mut town = Town::started(2);
     town.join("3354", "luechow-dannenberg");
     let [uelzen, luechow, rival] = &town.nodes[..] else {

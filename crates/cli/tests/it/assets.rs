@@ -569,7 +569,7 @@ fn measure_download_throughput() {
 }
 
 #[test]
-fn failed_fetch_returns_not_found_or_conflict() {
+fn fetch_errors_have_http_status_404_or_409() {
     let mut town = town(2, "none");
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);

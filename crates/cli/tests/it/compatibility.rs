@@ -55,7 +55,7 @@ fn reads_the_data_of_every_release() {
 
 #[test]
 #[ignore = "run once for each release"]
-fn write_fixtures() {
+fn write_compatibility_fixtures_for_this_release() {
     let mut town = Town::started(2);
     for (node, (reference, title)) in town.nodes.iter().zip(ENTRIES) {
         node.publish_service(reference.split_once('/').unwrap().1, title);

@@ -10,7 +10,7 @@ use crate::prerequisites::require_root;
 use crate::town::{CommandOutput, NOBODY, Tmpfs, Town, service, wait_for, wrap_command};
 
 #[test]
-fn sighup_reloads_only_valid_settings() {
+fn sighup_reloads_the_settings_only_if_they_are_valid() {
     let mut town = Town::founded(1);
     let port = enable_metrics(&town.nodes[0]);
     let node = &mut town.nodes[0];

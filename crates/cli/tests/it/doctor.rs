@@ -341,7 +341,7 @@ fn reports_network_obstacles_with_remedies() {
 }
 
 #[test]
-fn peers_report_reachable_addresses() {
+fn doctor_shows_which_addresses_peers_can_reach() {
     let mut town = Town::founded(2);
     let authority = town.folder().join("authority.pem");
     let https = SocketAddr::from(([127, 0, 0, 1], free_port()));
@@ -422,7 +422,7 @@ fn reports_own_expired_certificate() {
 }
 
 #[test]
-fn tries_current_address_of_moved_peer() {
+fn doctor_uses_the_new_address_of_a_moved_peer() {
     let mut town = Town::founded(2);
     let [uelzen, luechow] = &mut town.nodes[..] else {
         unreachable!()

@@ -166,7 +166,7 @@ fn flags_affect_the_output() {
 }
 
 #[test]
-fn flags_affect_local_commands() {
+fn flags_take_effect_without_a_running_node() {
     let town = Town::founded(1);
     assert_effects(&town, &town.nodes[0], STOPPED);
     let empty = Town::unfounded(1);

@@ -205,7 +205,7 @@ fn banned_node_still_detects_its_forked_catalog() {
 }
 
 #[test]
-fn old_backups_are_kept_after_a_foreign_head() {
+fn old_backups_are_kept_during_a_foreign_head_alarm() {
     let mut town = Town::started(2);
     let [uelzen, neighbour] = &mut town.nodes[..] else {
         unreachable!()

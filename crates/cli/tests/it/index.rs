@@ -27,7 +27,7 @@ fn files(index: &Path, wanted_extension: &str) -> Vec<std::path::PathBuf> {
 }
 
 #[test]
-fn starts_with_broken_index() {
+fn node_starts_even_if_its_index_is_damaged() {
     let mut town = Town::started(1);
     let node = &mut town.nodes[0];
     node.write_draft("landraeume", &service("LandRäume"));

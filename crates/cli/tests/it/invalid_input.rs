@@ -181,7 +181,7 @@ fn node_refuses_to_start_with_world_readable_or_invalid_key() {
 }
 
 #[test]
-fn rejects_conflicting_port_home_or_charter() {
+fn startup_fails_on_a_port_home_or_charter_conflict() {
     let mut town = Town::founded(2);
     let port = town.nodes[1].port;
     let _busy = std::net::TcpListener::bind(("127.0.0.1", port)).unwrap();

@@ -231,7 +231,7 @@ fn reimport_updates_the_mirror_but_keeps_local_edits() {
 }
 
 #[test]
-fn mirrored_draft_does_not_overwrite_an_existing_slug() {
+fn mirror_import_does_not_overwrite_an_existing_draft() {
     let town = Town::founded(1);
     let uelzen = &town.nodes[0];
     let directory = Directory::with(&town, &["node", "vouch-03354"]);
@@ -266,7 +266,7 @@ fn mirrored_draft_does_not_overwrite_an_existing_slug() {
 }
 
 #[test]
-fn date_of_an_unchanged_mirror_is_refreshed_quarterly() {
+fn unchanged_mirror_gets_a_new_date_only_quarterly() {
     let mut town = Town::founded(1);
     let directory = Directory::with(&town, &["Rufbus"]);
     let [first, second, third] = [0, 30, 100].map(|days| {
@@ -281,7 +281,7 @@ fn date_of_an_unchanged_mirror_is_refreshed_quarterly() {
 /// Mirrors an archive with many entries. The environment variable `TEST_MIRRORED` overrides their
 /// number.
 #[test]
-fn mirrors_large_archive() {
+fn large_archive_can_be_mirrored() {
     let count = std::env::var("TEST_MIRRORED").map_or(120, |count| count.parse().unwrap());
     let town = Town::started(2);
     let directory = Directory::with(&town, &[]);
@@ -311,7 +311,7 @@ fn mirrors_large_archive() {
 
 #[test]
 #[ignore = "needs test data"]
-fn real_files_are_published_without_editing() {
+fn real_publiccode_files_can_be_mirrored_unchanged() {
     let folder = publiccode_files();
     let town = Town::started(2);
     let report = Directory(folder).import(&town.nodes[0]);
@@ -405,7 +405,7 @@ fn erased_mirror_is_not_imported_again() {
 }
 
 #[test]
-fn fork_never_displaces_the_original() {
+fn forked_repository_is_not_mirrored_instead_of_the_original() {
     let town = Town::founded(1);
     let uelzen = &town.nodes[0];
     let directory = Directory::with(&town, &["Abfall"]);

@@ -14,7 +14,7 @@ use crate::town::Town;
 const SHORT_RUN: &str = "--seed 1 --max-examples 3";
 
 #[test]
-fn read_socket_documents_only_its_get_routes() {
+fn openapi_on_read_only_socket_omits_post_routes() {
     let town = Town::started(1);
     let document: serde_json::Value =
         serde_json::from_slice(&curl(&town.nodes[0], "/v1/openapi.json")).unwrap();

@@ -55,7 +55,7 @@ fn timeout_leaves_outcome_unknown() {
 }
 
 #[test]
-fn write_fails_with_outcome_unknown_if_connection_is_lost() {
+fn outcome_is_unknown_if_connection_drops_during_a_write() {
     assert_outcomes_unknown("5min", |mut stream| {
         let _ = stream.read_exact(&mut [0; 16]);
     });

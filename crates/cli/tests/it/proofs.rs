@@ -53,7 +53,7 @@ fn proof(node: &Node, reference: &str, file: &Path) -> CommandOutput {
 }
 
 #[test]
-fn proof_verifies_without_home() {
+fn proof_can_be_verified_without_a_home_directory() {
     let mut town = witnessed_town();
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("kuubu.proof");

@@ -113,7 +113,7 @@ fn recovers_offline_from_bundle() {
 }
 
 #[test]
-fn key_theft_raises_alarm_and_recovery_reverts_the_changes() {
+fn recovery_reverts_changes_made_by_a_key_thief() {
     let mut town = Town::started(2);
     town.nodes[0].publish_service("raeume", "Räume");
     town.nodes[0].stop();

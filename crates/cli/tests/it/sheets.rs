@@ -141,7 +141,7 @@ fn init_without_terminal_requires_a_sheet_file() {
 }
 
 #[test]
-fn mistyped_and_foreign_sheets_are_refused() {
+fn recovery_rejects_a_mistyped_sheet_or_another_countys_sheet() {
     let town = Town::founded(2);
     let node = &town.nodes[0];
     let sheet = fs::read_to_string(node.sheet()).unwrap();

@@ -143,7 +143,7 @@ fn confirm_after_change(node: &Node, arguments: &[&str], change: impl FnOnce()) 
 }
 
 #[test]
-fn publishes_right_after_start_without_peers() {
+fn freshly_started_node_without_peers_can_publish_immediately() {
     let mut town = Town::founded(2);
     let uelzen = &mut town.nodes[0];
     // One fast start is enough to pass, since tests running in parallel may slow down the other

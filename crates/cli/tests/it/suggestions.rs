@@ -10,7 +10,7 @@ fn suggested(node: &Node, line: &str) -> Value {
 }
 
 #[test]
-fn mistyped_references_suggest_published_entries() {
+fn published_entry_is_suggested_for_a_mistyped_reference() {
     let town = Town::started(2);
     let (uelzen, neighbour) = (&town.nodes[0], &town.nodes[1]);
     uelzen.write_draft("kuubu", &service("kuubu"));

@@ -207,7 +207,7 @@ fn warns_about_old_backup() {
 }
 
 #[test]
-fn trial_restore_rejects_backup_that_would_not_start() {
+fn verification_rejects_a_backup_with_a_corrupt_charter() {
     let town = Town::started(1);
     let (uelzen, scratch) = (&town.nodes[0], town.folder().join("tmp"));
     fs::create_dir(&scratch).unwrap();

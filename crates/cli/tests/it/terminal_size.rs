@@ -21,7 +21,7 @@ fn output_fits_terminal_width() {
 }
 
 #[test]
-fn all_flag_disables_shortening_of_the_comparison() {
+fn comparison_is_not_shortened_with_the_all_flag() {
     let town = Town::started(1);
     let node = &town.nodes[0];
     node.write_draft("raeume", &service("Räume"));

@@ -83,7 +83,7 @@ fn undoing_a_migration_restores_the_previous_store() {
 
 #[test]
 #[ignore = "needs a debug build of the previous version in TEST_PREVIOUS"]
-fn previous_version_interoperates_and_rolls_back() {
+fn node_keeps_syncing_after_an_upgrade_and_a_rollback() {
     let previous = PathBuf::from(std::env::var_os("TEST_PREVIOUS").unwrap());
     let mut town = Town::founded_with(&previous, 2);
     let [uelzen, neighbour] = &mut town.nodes[..] else {

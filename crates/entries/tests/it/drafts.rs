@@ -762,7 +762,7 @@ fn drafts_are_ordered_by_their_references() {
 }
 
 #[test]
-fn empty_template_reports_required_fields() {
+fn unfilled_template_is_rejected_for_missing_required_fields() {
     for kind in Kind::ALL {
         let slug = kind.fixed_slug().unwrap_or("neu");
         let toml = Template::new(*kind).render(&slug.parse().unwrap());
@@ -802,7 +802,7 @@ fn empty_template_reports_required_fields() {
 
 proptest! {
     #[test]
-    fn arbitrary_draft_yields_only_known_problems(text in "(kind = \"(asset|county|node|service|feedback|pilot|evaluation|adoption)\"\n)?([a-z_]{1,10} = (\"[^\"\n]{0,10}\"|[0-9-]{1,10}|\\[\\]|\\{ a = 1 \\}|true)\n){0,8}.{0,20}") {
+    fn every_problem_in_arbitrary_drafts_has_a_known_slug(text in "(kind = \"(asset|county|node|service|feedback|pilot|evaluation|adoption)\"\n)?([a-z_]{1,10} = (\"[^\"\n]{0,10}\"|[0-9-]{1,10}|\\[\\]|\\{ a = 1 \\}|true)\n){0,8}.{0,20}") {
         let uelzen = county("uelzen");
         let problems = match Draft::parse("a.toml", &text) {
             Ok(draft) => draft.lint(&uelzen),

@@ -52,7 +52,7 @@ fn entry_gets_local_peer_id_and_addresses() {
 }
 
 #[test]
-fn local_node_overrides_values_in_draft() {
+fn addresses_in_a_draft_are_replaced_by_the_local_ones() {
     let draft = format!("{NODE}storage_gib = 100\n[[nodes]]\npeer_id = \"{SECOND}\"\n");
     let resolved = coesfeld(&moved_node()).publish("node", &draft);
     let second = (SECOND.to_owned(), Vec::new(), None);
@@ -85,7 +85,7 @@ fn local_node_overrides_values_in_draft() {
 }
 
 #[test]
-fn updating_the_entry_changes_only_the_node_details() {
+fn updating_a_node_entry_preserves_title_and_export_url() {
     let mut before = county("coesfeld");
     let entry = before.publish_and_store(
         "node",

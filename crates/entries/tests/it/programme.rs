@@ -155,7 +155,7 @@ fn required_fields_depend_on_the_state() {
 }
 
 #[test]
-fn validates_measure_goals_and_ids() {
+fn measures_require_known_goals_and_unique_stable_ids() {
     let mut author = county("vorpommern-greifswald");
     let measures = |text: &str| edit(STRATEGY, "measures", Some(text));
     let measure = |id: &str, goal: &str| {
@@ -281,7 +281,7 @@ fn references_to_reports_and_measures_require_a_fragment() {
 }
 
 #[test]
-fn open_training_is_rejected_if_all_dates_have_passed() {
+fn upcoming_training_is_rejected_if_all_dates_have_passed() {
     let author = county("coesfeld");
     author.assert_problem(
         "digital-fit",

@@ -62,7 +62,7 @@ fn accepts_well_formed_code_of_unknown_county() {
 }
 
 #[test]
-fn only_counties_write_vouches() {
+fn only_counties_can_publish_a_vouch() {
     municipality().assert_problem(SLUG, VOUCH, "kind_not_for_class", "kind");
     partner().assert_problem(SLUG, VOUCH, "kind_not_for_class", "kind");
 }

@@ -286,7 +286,7 @@ fn rejects_overlong_socket_path() {
 }
 
 #[test]
-fn group_socket_uses_runtime_directory() {
+fn group_socket_is_in_the_runtime_directory() {
     let home = home("");
     let socket_for = |variables: &[(&str, &str)], named| {
         let mut sources = sources(home.path(), variables);

@@ -49,7 +49,7 @@ fn derived_root_key_matches_the_golden_file() {
 /// Checks signature verification against independently generated RFC 8032 test vectors. libsodium
 /// gives the same results. OpenSSL differs, because it accepts small-order points.
 #[test]
-fn verification_matches_vectors() {
+fn signature_verification_agrees_with_the_test_vectors() {
     let vectors: serde_json::Value =
         serde_json::from_str(include_str!("../golden/signatures.json")).unwrap();
     for vector in vectors.as_array().unwrap() {

@@ -135,7 +135,7 @@ fn largest_delegation_is_within_size_limit() {
 }
 
 #[test]
-fn next_epoch_follows_clock_but_always_increases() {
+fn next_epoch_is_the_current_time_but_always_increases() {
     let at = Timestamp::from_seconds;
     assert_eq!(next_epoch(at(1_000), None), 1_000);
     assert_eq!(next_epoch(at(1_000), Some(5_000)), 5_001);

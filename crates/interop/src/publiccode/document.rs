@@ -300,7 +300,7 @@ mod tests {
     }
 
     #[test]
-    fn first_duplicate_key_wins() {
+    fn first_value_is_used_when_a_key_is_repeated() {
         let (root, _) = Node::parse(b"name: Uelzen\nname: Coesfeld\n").unwrap();
         assert_eq!(root.child("name").and_then(Node::text), Some("Uelzen"));
         assert!(root.pairs()[1].is_duplicate);

@@ -114,7 +114,7 @@ fn reports_contract_without_contractors() {
 }
 
 #[test]
-fn reports_missing_features() {
+fn description_without_a_feature_list_is_reported() {
     expect_finding(
         "description: {de: {shortDescription: Räume im Kreis finden und buchen.}}",
         "features_missing",
@@ -200,7 +200,7 @@ fn drops_placeholder_language_sections() {
 }
 
 #[test]
-fn placeholders_in_used_by_are_not_counted() {
+fn used_by_count_ignores_placeholders() {
     assert_eq!(
         read("name: Räume\nusedBy: [Landkreis Uelzen, '...', '', Kreis Coesfeld]\n").used_by_count,
         2
@@ -242,7 +242,7 @@ fn localised_name_overrides_name() {
 }
 
 #[test]
-fn regional_german_is_used_as_fallback() {
+fn regional_german_text_is_used_if_standard_german_is_missing() {
     let regional = "description: {de-CH: {shortDescription: Räume im Kanton finden und buchen.}}";
     assert_eq!(
         text(regional, "summary").as_deref(),

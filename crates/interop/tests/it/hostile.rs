@@ -136,7 +136,7 @@ fn imports_unmodified_fixture() {
 }
 
 #[test]
-fn findings_are_bounded() {
+fn number_of_findings_is_limited() {
     let file: String = (0..20_000)
         .map(|number| format!("k{number}: 1\n"))
         .collect();
@@ -145,7 +145,7 @@ fn findings_are_bounded() {
 }
 
 #[test]
-fn file_with_thousands_of_users_and_contacts_is_imported() {
+fn imports_a_file_that_lists_thousands_of_users() {
     let users: String = (0..5_000)
         .map(|number| format!("  - Kreis {number}\n"))
         .collect();
@@ -183,7 +183,7 @@ proptest! {
     }
 
     #[test]
-    fn survives_file_with_moved_bytes(from in 0..FILE.len(), length in 0usize..200, to in 0..FILE.len()) {
+    fn import_does_not_panic_on_reordered_bytes(from in 0..FILE.len(), length in 0usize..200, to in 0..FILE.len()) {
         let mut file = FILE.as_bytes().to_vec();
         let piece: Vec<u8> = file.drain(from..(from + length).min(FILE.len())).collect();
         let to = to.min(file.len());

@@ -123,7 +123,7 @@ mod tests {
     }
 
     #[test]
-    fn result_is_empty_when_limit_is_exceeded() {
+    fn witness_lookup_over_the_limit_returns_immediately() {
         let mut witnesses = Witnesses::default();
         for number in 0..=u8::try_from(PUBLISHERS_MAX).unwrap() {
             let (reply, mut result) = oneshot::channel();

@@ -436,7 +436,7 @@ mod tests {
 
     #[tokio::test]
     #[allow(clippy::unwrap_used)]
-    async fn private_name_never_reaches_proxy() {
+    async fn private_hostname_is_not_sent_to_the_proxy() {
         let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
         listener.set_nonblocking(true).unwrap();
         let proxy = Proxy::new(&listener.local_addr().unwrap().to_string(), "", None).unwrap();

@@ -418,7 +418,7 @@ mod tests {
     }
 
     #[test]
-    fn limits_session_count() {
+    fn new_session_is_refused_at_the_session_limit() {
         let sessions = Sessions::default();
         let begun: Vec<_> = (0..10_000)
             .map_while(|number| sessions.get(number, 0).ok())

@@ -104,7 +104,7 @@ fn limits_handshakes_per_address() {
 }
 
 #[test]
-fn limits_non_members_per_address() {
+fn number_of_non_members_per_address_is_limited() {
     let mut limits = limits("10.0.0.0/8", Clock::monotonic());
     limits.set_members(Arc::new([peer(UELZEN)].into()));
     for number in 0..24 {
@@ -304,7 +304,7 @@ fn full_of_members() -> (ConnectionLimits, Arc<AtomicU64>) {
 }
 
 #[test]
-fn oldest_member_is_evicted_when_a_refused_member_retries() {
+fn refused_member_that_retries_replaces_the_oldest_member() {
     let (mut limits, seconds) = full_of_members();
     let mut comes = |second, number, peer| {
         seconds.store(second, Ordering::Relaxed);
@@ -328,7 +328,7 @@ fn oldest_member_is_evicted_when_a_refused_member_retries() {
 }
 
 #[test]
-fn full_node_keeps_slots_for_non_members() {
+fn node_full_of_members_still_accepts_some_guests() {
     let (mut limits, seconds) = full_of_members();
     let mut guest = |ip, number| arrives(&mut limits, ip, number, numbered(number as u64));
     assert!((100..105).all(|number| guest("127.0.0.7", number)));

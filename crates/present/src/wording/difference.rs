@@ -165,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn formats_values_by_schema() {
+    fn changed_values_are_formatted_according_to_their_type() {
         let cases = [
             (
                 "costs[0].eur",
@@ -201,7 +201,7 @@ mod tests {
     }
 
     #[test]
-    fn handles_references_and_unknown_paths() {
+    fn describes_changes_to_references_and_unknown_fields() {
         assert_eq!(
             describe("asset", "based_on[0].digest", Some("aa"), Some("bb")),
             None

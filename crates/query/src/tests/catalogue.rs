@@ -85,7 +85,7 @@ fn with_profile(profile: &str) -> CatalogueRequest {
 }
 
 #[test]
-fn identifiers_derive_from_publisher() {
+fn exported_identifiers_are_derived_from_the_publisher() {
     let world = world();
     let turtle = export(&world, CatalogueRequest::default());
     let id = world.id(UELZEN);
@@ -144,7 +144,7 @@ fn files_without_url_are_omitted_and_counted() {
 }
 
 #[test]
-fn incomplete_catalog_is_marked() {
+fn incomplete_catalog_is_labelled_as_incomplete() {
     let catalogs = world().view(3);
     let incomplete = page(&catalogs, "luechow-dannenberg", "");
     assert!(

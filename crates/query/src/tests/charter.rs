@@ -3,7 +3,7 @@
 use super::world::{COESFELD, LUECHOW, UELZEN, World};
 
 #[test]
-fn larger_network_is_advised_to_add_trustees() {
+fn more_trustees_are_recommended_once_the_network_grows() {
     let needs_trustees = |others: &[&'static str]| {
         let counties = [&[UELZEN, LUECHOW, COESFELD], others].concat();
         let mut world = World::new(UELZEN, &counties);

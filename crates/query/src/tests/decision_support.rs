@@ -246,7 +246,7 @@ fn summary_fits_one_screen() {
 }
 
 #[test]
-fn asset_includes_evaluations_of_services_that_use_it() {
+fn evaluation_of_a_service_is_shown_on_its_asset() {
     let mut world = world();
     world.publish(
         NEUSTADT,
@@ -280,7 +280,7 @@ fn asset_includes_evaluations_of_services_that_use_it() {
 }
 
 #[test]
-fn alternative_must_share_a_keyword() {
+fn entry_without_a_shared_keyword_is_not_an_alternative() {
     let mut world = world();
     let rooms = asset("hilfe", "Räume in der Nachbarschaft", "2");
     world.publish(UELZEN, vec![with_keywords(rooms, &["Raumbuchung"])]);
@@ -426,7 +426,7 @@ fn warns_if_maintenance_ends_within_two_years() {
 }
 
 #[test]
-fn decision_paper_is_about_the_solution_an_entry_references() {
+fn related_entries_produce_the_same_decision_paper() {
     let mut world = world();
     world.publish(
         UELZEN,
@@ -449,7 +449,7 @@ fn decision_paper_is_about_the_solution_an_entry_references() {
 }
 
 #[test]
-fn paper_escapes_hostile_title() {
+fn markup_in_a_title_is_escaped_in_the_paper() {
     let mut data = paper(&World::with_kuubu(), &["uelzen/kuubu"]).unwrap();
     data.items[0].shown.entry.title = "<script>![a](b)|\u{202e}\n# c".into();
     let paper = Paper::new(&data, Language::German);

@@ -145,7 +145,7 @@ fn entries_with_the_same_repository_are_linked() {
 }
 
 #[test]
-fn search_results_show_duplicates_only_if_both_sides_agree() {
+fn search_shows_duplicates_only_if_both_entries_declare_it() {
     let mut world = world();
     let kuubu_there = world.entry_ref(UELZEN, "kuubu");
     let hilfe = || {
@@ -222,7 +222,7 @@ fn search_results_show_duplicates_only_if_both_sides_agree() {
 }
 
 #[test]
-fn url_in_same_as_is_resolved_to_an_entry() {
+fn duplicate_declared_by_url_is_resolved_to_its_entry() {
     let mut world = world();
     let copy = with_repository(
         asset("kopie", "Eine Kopie von kuubu", "1"),

@@ -145,7 +145,7 @@ fn self_commissioned_evaluation_is_not_independent() {
 }
 
 #[test]
-fn publisher_running_its_own_solution_counts_as_evidence() {
+fn operation_by_the_publisher_itself_is_shown_as_evidence() {
     let mut world = world();
     let kuubu = world.entry_ref(UELZEN, "kuubu");
     let text = |world: &World| {

@@ -106,7 +106,7 @@ fn diff_fails_if_the_entry_is_not_adopted() {
 }
 
 #[test]
-fn read_message_stays_hidden_until_next_change() {
+fn message_marked_as_read_is_hidden_until_the_next_change() {
     let mut world = adopted();
     world.publish(UELZEN, vec![kuubu("2.2.0")]);
     let catalogs = world.view(3);
@@ -192,7 +192,7 @@ fn withdrawn_entry_is_reported_and_hidden_from_search() {
 }
 
 #[test]
-fn erasure_message_points_to_help() {
+fn erasure_message_suggests_the_help_command() {
     let mut world = adopted();
     world.withdraw(UELZEN, "kuubu", "personal-data");
     let item = &inbox(&world, 3)[0];
@@ -239,7 +239,7 @@ fn entry_blocked_by_charter_is_not_reported_as_withdrawn() {
 }
 
 #[test]
-fn reminder_appears_before_adoption_confirmation_expires() {
+fn reminder_appears_when_an_adoption_needs_reconfirming() {
     let world = adopted();
     // Confirmed on 2026-11-01, 19 days before the first head.
     let days_until = |month_days: u64| month_days - 19;
@@ -414,7 +414,7 @@ fn adopter_list_and_comparison_include_recall_warning() {
 }
 
 #[test]
-fn asset_lookup_rejects_digest_of_another_publishers_entry() {
+fn asset_is_not_found_by_another_publishers_digest() {
     let mut world = adopted();
     world.publish(LUECHOW, vec![kuubu("0.6")]);
     let digest = world.entry_ref(LUECHOW, "kuubu").pin().unwrap().1;

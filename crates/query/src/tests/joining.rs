@@ -28,7 +28,7 @@ fn inbox(world: &World) -> InboxData {
 }
 
 #[test]
-fn first_three_counties_asked_to_vouch_span_two_states() {
+fn first_three_suggested_vouching_counties_are_from_two_states() {
     let (own, other) = ("Niedersachsen", "Nordrhein-Westfalen");
     let mut world = World::new(UELZEN, &MEMBERS);
     for ags in MEMBERS {

@@ -147,7 +147,7 @@ fn requester_is_notified_of_each_match_only_once() {
 }
 
 #[test]
-fn one_county_cannot_fill_the_list_of_matches() {
+fn one_county_cannot_crowd_out_matches_from_other_counties() {
     let mut world = world();
     world.publish(COESFELD, vec![request("gesuch", CALENDAR)]);
     world.publish(LOERRACH, vec![asset("app", "Müllkalender", "1")]);
@@ -164,7 +164,7 @@ fn one_county_cannot_fill_the_list_of_matches() {
 }
 
 #[test]
-fn county_joins_a_request_only_once() {
+fn county_that_joins_a_request_twice_is_listed_once() {
     let mut world = world();
     world.publish(COESFELD, vec![request("gesuch", CALENDAR)]);
     let original = world.entry_ref(COESFELD, "gesuch");
@@ -186,7 +186,7 @@ fn county_joins_a_request_only_once() {
 }
 
 #[test]
-fn start_page_offers_to_join_a_request() {
+fn start_page_has_a_link_for_joining_a_request() {
     let mut world = world();
     world.publish(UELZEN, vec![request("gesuch", CALENDAR)]);
     let original = world.entry_ref(UELZEN, "gesuch");
@@ -217,7 +217,7 @@ fn joining_a_request_does_not_reorder_start_page() {
 }
 
 #[test]
-fn search_record_separates_requests_from_solutions() {
+fn help_requests_are_not_solutions_in_the_search_record() {
     let mut world = world();
     world.publish(COESFELD, vec![request("gesuch", CALENDAR)]);
     let record = page(&world, "/record", "q=Abfallkalender");

@@ -145,7 +145,7 @@ fn measures_are_linked_to_entries_and_pilots() {
 }
 
 #[test]
-fn matches_offers_and_requests() {
+fn support_requests_are_matched_with_suitable_offers() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     let mut elsewhere = offer("2027-06-30", &["shadowing"]);
     elsewhere["body"]["laender"] = json!(["05"]);
@@ -273,7 +273,7 @@ fn inbox_lists_matching_entries_and_accepted_offers() {
 }
 
 #[test]
-fn expired_entries_are_hidden_from_search_but_counted() {
+fn search_hides_expired_entries_but_reports_their_number() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let course = base(
         "training",
@@ -649,7 +649,7 @@ fn screen(language: Language) -> Screen {
 }
 
 #[test]
-fn output_of_show_is_localised() {
+fn show_command_uses_the_requested_language() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let survey = base(
         "participation",
@@ -708,7 +708,7 @@ fn output_of_show_is_localised() {
 }
 
 #[test]
-fn only_entries_of_one_kind_can_be_compared_by_field() {
+fn only_entries_of_the_same_kind_can_be_compared() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let entries = vec![
         put("a", &offer("2027-06-30", &["advice"])),

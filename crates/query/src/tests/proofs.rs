@@ -105,7 +105,7 @@ fn invalid_and_unknown_witnesses_do_not_count() {
 }
 
 #[test]
-fn ignores_witness_of_earlier_head() {
+fn witness_statement_about_an_earlier_head_is_ignored() {
     let mut world = world();
     let statement = world.witness(LUECHOW, UELZEN, 0);
     receive_witness(&mut world, &statement.encode());

@@ -162,7 +162,7 @@ fn filters_narrow_results_and_are_echoed() {
 }
 
 #[test]
-fn show_returns_fields_and_head() {
+fn show_command_returns_the_entry_and_its_signed_head() {
     let world = World::with_kuubu();
     let response = show(&world.view(3), "Landkreis Uelzen/kuubu@2.1.0").unwrap();
     let data = &response.data;
@@ -397,7 +397,7 @@ fn facet_filter_accepts_only_known_values_or_labels() {
 }
 
 #[test]
-fn search_reports_corrections_and_unknown_words() {
+fn search_result_includes_corrected_and_unknown_words() {
     let catalogs = World::with_kuubu().view(3);
     let summarise = |words: &str| {
         let data = search(&catalogs, words).data;
@@ -532,7 +532,7 @@ fn adoptions_are_listed_with_costs_and_updates() {
 }
 
 #[test]
-fn search_marks_entries_of_inactive_publishers() {
+fn entries_of_inactive_publishers_are_marked_in_search_results() {
     let world = World::with_kuubu();
     let first = |days| search(&world.view(days), "Ehrenamt").data.items.remove(0);
     let (before, after) = (first(30), first(31));
@@ -606,7 +606,7 @@ fn errors_are_localised() {
 }
 
 #[test]
-fn invalid_entry_is_shown_but_not_searched() {
+fn invalid_entry_can_be_shown_but_is_not_searchable() {
     let mut world = World::with_kuubu();
     let broken = put(
         "halb",

@@ -164,7 +164,7 @@ fn recall_matches_any_notation_of_the_version() {
 }
 
 #[test]
-fn recall_reaches_product_users_even_if_entry_is_withdrawn() {
+fn product_users_receive_the_recall_of_a_withdrawn_entry() {
     const URL: &str = "https://code.example/kuubu";
     let (mut world, about) = world();
     let named = with_field(recall("r", &about, "2.1.0"), "product", "kuubu".into());
@@ -196,7 +196,7 @@ fn recall_reaches_product_users_even_if_entry_is_withdrawn() {
 }
 
 #[test]
-fn all_clear_message_id_is_unchanged_by_adoption_update() {
+fn updating_an_adoption_does_not_change_the_all_clear_id() {
     let (mut world, about) = world();
     world.publish(COESFELD, vec![adoption("nutzung", &about, "rollout")]);
     let words = tree(&json!({ "de": "Fehlalarm." }));

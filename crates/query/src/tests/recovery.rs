@@ -26,7 +26,7 @@ fn inbox(world: &World) -> Vec<InboxItem> {
 }
 
 #[test]
-fn conflict_is_reported_without_hiding_entries() {
+fn entries_stay_searchable_when_a_catalog_is_forked() {
     let mut world = World::with_kuubu();
     world.publish(UELZEN, vec![asset("neues", "Ehrenamt neu gedacht", "1")]);
     let conflict = world.fork(UELZEN);
@@ -112,7 +112,7 @@ fn recovery_preserves_message_ids() {
 }
 
 #[test]
-fn watch_reports_only_real_changes() {
+fn key_recovery_creates_no_events_for_unchanged_entries() {
     let mut world = World::with_kuubu();
     let request = EventsRequest {
         after: Some(world.store.reader().sequence().unwrap()),

@@ -103,7 +103,7 @@ fn titles() -> Index {
 }
 
 #[test]
-fn seen_queries_meet_quality_target() {
+fn known_queries_meet_the_search_quality_target() {
     let (shares, nonsense) = evaluate([
         include_str!("queries/demo-seen.tsv"),
         include_str!("queries/titles-seen.tsv"),
@@ -124,7 +124,7 @@ fn unseen_queries_meet_quality_target() {
 }
 
 #[test]
-fn search_prefers_most_adopted_entry_unless_query_is_specific() {
+fn search_ranks_the_expected_entry_first() {
     let mut world = demo::world();
     world.publish(
         LUECHOW,

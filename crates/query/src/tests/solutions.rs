@@ -159,7 +159,7 @@ fn same_named_products_from_different_vendors_are_not_identical() {
 }
 
 #[test]
-fn adopters_do_not_move_from_mirror_to_maker_automatically() {
+fn adoptions_of_a_mirrored_entry_are_not_transferred_automatically() {
     let mut world = world();
     world.publish(CELLE, vec![mirror()]);
     let about = world.entry_ref(CELLE, "rufbus");
@@ -219,7 +219,7 @@ fn impostor_does_not_take_over_a_product() {
 }
 
 #[test]
-fn impostor_cannot_push_an_unadopted_entry_out_of_search() {
+fn impostor_cannot_hide_an_entry_that_has_no_adopters() {
     for honest in [mirror(), software("rufbus", "Rufbus")] {
         let mut world = world();
         world.publish(CELLE, vec![honest]);
@@ -252,7 +252,7 @@ fn bait(world: &World) -> String {
 }
 
 #[test]
-fn impostor_with_only_interested_counties_does_not_take_over() {
+fn impostor_does_not_inherit_adopters_of_the_imitated_software() {
     let world = with_switched_bait("interest");
     let view = world.view(1);
     assert_eq!(adopters(&view, &bait(&world)), ["celle"]);
@@ -286,7 +286,7 @@ fn recalled_version_does_not_inherit_adopters() {
 }
 
 #[test]
-fn search_finds_an_asset_despite_adoptions_of_its_repository() {
+fn asset_is_still_found_when_counties_adopt_its_repository() {
     for name in ["Murks", "Rufbus"] {
         let mut world = world();
         world.publish(UELZEN, vec![software("bus", "Rufbus")]);
@@ -361,7 +361,7 @@ fn purchased_product_is_not_described_as_reused() {
 }
 
 #[test]
-fn like_filter_returns_solutions_used_by_similar_counties() {
+fn like_filter_finds_solutions_that_similar_counties_use() {
     let mut world = with_products();
     let own = usage("bus", "Rufbus", REPOSITORY, "mobility");
     world.publish(HANNOVER, vec![own]);

@@ -153,7 +153,7 @@ fn expired_offers_and_withdrawn_papers_disappear() {
 }
 
 #[test]
-fn one_county_cannot_flood_offers_and_documents() {
+fn spam_does_not_hide_honest_offers_and_documents() {
     let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW, DUELMEN]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
     let about = world.entry_ref(UELZEN, "kuubu");
@@ -186,7 +186,7 @@ fn software_entry_includes_offers_for_services_that_use_it() {
 }
 
 #[test]
-fn documents_of_other_publishers_are_ignored_in_an_adoption() {
+fn adoption_cannot_attach_another_publishers_documents() {
     let mut world = World::with_kuubu();
     world.publish(UELZEN, vec![paper("anderes", "contract")]);
     let ours = adoption("nutzung", &world.entry_ref(UELZEN, "kuubu"), "operation");

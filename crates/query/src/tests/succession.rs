@@ -199,7 +199,7 @@ fn chains_are_followed_and_cycles_are_detected() {
 }
 
 #[test]
-fn successor_listed_first_takes_precedence() {
+fn reference_resolves_to_the_first_listed_successor() {
     let (mut world, old) = merged();
     world.publish(
         CELLE,

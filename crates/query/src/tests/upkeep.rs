@@ -91,7 +91,7 @@ fn is_listed_as_used(world: &World, day: u64) -> bool {
 }
 
 #[test]
-fn discontinuation_is_not_a_new_version() {
+fn discontinuation_is_reported_even_if_the_version_is_unchanged() {
     let mut world = adopted(COESFELD, kuubu("1.4.0"));
     world.publish(
         UELZEN,
@@ -126,7 +126,7 @@ fn inbox_warns_before_and_after_maintenance_ends() {
 }
 
 #[test]
-fn silent_publisher_is_reported_unless_our_node_was_offline() {
+fn silent_publisher_is_reported_only_while_others_are_active() {
     let mut world = adopted(COESFELD, kuubu("1.4.0"));
     assert!(inbox(&world, 31).is_empty());
     renew_heads(&mut world, &[LUECHOW], 28);

@@ -232,7 +232,7 @@ fn message_flood_does_not_hide_other_messages() {
 }
 
 #[test]
-fn much_smaller_county_is_not_called_similar() {
+fn much_smaller_county_is_not_described_as_similar_to_ours() {
     let mut world = World::new(COESFELD, &MEMBERS);
     world.publish(UELZEN, vec![kuubu("1")]);
     report(&mut world, LUECHOW, Some(3_900), None);

@@ -140,7 +140,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn reader_gets_the_data_before_the_error() {
+    async fn data_written_before_an_error_is_still_readable() {
         let (sender, chunks) = channel();
         let (mut writer, mut reader) = (ChunkWriter::new(sender), ChunkReader::new(chunks));
         let writing = tokio::task::spawn_blocking(move || {

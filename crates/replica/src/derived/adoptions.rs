@@ -260,7 +260,7 @@ mod tests {
     }
 
     #[test]
-    fn modification_date_decides_when_revisions_are_equal() {
+    fn latest_modified_adoption_wins_if_revisions_are_equal() {
         let mut index = AdoptionIndex::default();
         for (slug, day) in [("a", 1), ("b", 3), ("c", 2)] {
             let mut adoption = adoption(slug, 1, "rollout");

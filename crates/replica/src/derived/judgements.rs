@@ -250,7 +250,7 @@ mod tests {
     }
 
     #[test]
-    fn retargeted_judgement_is_removed_from_its_old_subject() {
+    fn judgement_is_moved_when_its_subject_changes() {
         let mut judgements = Judgements::default();
         judgements.insert(feedback("a", 3, "volunteers"));
         let other: Subject = (UELZEN, "marktplatz".parse().unwrap());

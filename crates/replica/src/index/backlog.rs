@@ -409,7 +409,7 @@ mod tests {
     }
 
     #[test]
-    fn search_waits_only_for_small_backlog() {
+    fn search_waits_for_indexing_only_if_backlog_is_small() {
         let (backlog, now) = (Backlog::default(), Instant::now());
         backlog.record_stored(SMALL_BATCH_MAX + 1, []);
         assert_eq!(backlog.lock().due_at(now, now), now + QUIET_PERIOD);
@@ -446,7 +446,7 @@ mod tests {
     }
 
     #[test]
-    fn callback_runs_after_shutdown() {
+    fn callback_registered_after_shutdown_is_called_immediately() {
         let (backlog, (reply, done)) = (Backlog::default(), mpsc::channel());
         backlog.shut_down();
         assert!(matches!(backlog.next(0), Work::Shutdown));
@@ -509,7 +509,7 @@ mod tests {
     }
 
     #[test]
-    fn suspending_wakes_callers_and_keeps_pending_work() {
+    fn suspended_backlog_does_not_block_callers_or_lose_work() {
         let backlog = Backlog::default();
         backlog.on_indexed([subject("kuubu")], Box::new(|| {}));
         let Work::Flush {

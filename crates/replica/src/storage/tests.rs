@@ -151,7 +151,7 @@ async fn merges_own_catalog_from_bundle() {
 }
 
 #[tokio::test]
-async fn foreign_head_alone_is_enough_to_raise_the_alarm() {
+async fn foreign_head_raises_the_alarm_before_its_catalog_arrives() {
     let node = Node::start().await;
     let foreign = catalog(County::new(UELZEN), "kuubu");
     let examined = node.storage.examine(Box::new(foreign.head)).await.unwrap();
@@ -194,7 +194,7 @@ async fn recovery_is_required_at_the_maximum_sequence_number() {
 }
 
 #[tokio::test]
-async fn future_dated_head_is_treated_as_issued_on_receipt() {
+async fn future_head_timestamp_is_clamped_to_the_arrival_time() {
     let node = Node::start().await;
     let coesfeld = County::new(COESFELD);
     let mut delta = catalog(coesfeld.clone(), "kuubu");

@@ -425,7 +425,7 @@ mod tests {
     }
 
     #[test]
-    fn splits_into_known_parts() {
+    fn compound_word_is_split_into_known_parts() {
         assert_eq!(
             parts("seniorenbus", &words::is_listed),
             Some(vec!["senioren".to_owned(), "bus".to_owned()])

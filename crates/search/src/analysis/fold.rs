@@ -43,7 +43,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn letter_e_is_dropped_only_from_umlaut_spellings() {
+    fn folding_removes_e_only_where_it_spells_an_umlaut() {
         for (word, folded) in [
             ("Müll", "mull"),
             ("Muell", "mull"),

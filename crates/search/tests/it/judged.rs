@@ -217,7 +217,7 @@ fn judged_queries_meet_recall_and_precision_targets() {
 }
 
 #[test]
-fn held_out_set_meets_recall_and_precision_targets() {
+fn held_out_queries_meet_the_recall_and_precision_targets() {
     measure("second set", corpus::HELD_OUT, HELD_OUT);
 }
 
@@ -269,7 +269,7 @@ fn measure(name: &str, rows: &[corpus::Row], judged: &[Judgment]) {
 }
 
 #[test]
-fn nonsense_finds_nothing() {
+fn nonsense_queries_have_no_results() {
     let index = build_index(corpus::documents());
     for (category, text, _) in JUDGMENTS
         .iter()

@@ -67,7 +67,7 @@ fn blank_query_matches_everything() {
 }
 
 #[test]
-fn facet_count_equals_filtered_total() {
+fn facet_count_equals_the_number_of_hits_after_filtering() {
     let searcher = build_index(corpus::documents()).searcher();
     for base in TEXTS {
         let unfiltered = run_query(&searcher, &text(base));
@@ -92,7 +92,7 @@ fn facet_count_equals_filtered_total() {
 }
 
 #[test]
-fn counts_of_a_facet_ignore_its_own_filter() {
+fn a_facet_is_counted_without_its_own_filter() {
     let searcher = build_index(corpus::documents()).searcher();
     let narrowed = Query {
         filters: [
@@ -118,7 +118,7 @@ fn counts_of_a_facet_ignore_its_own_filter() {
 }
 
 #[test]
-fn hit_must_match_every_filtered_facet() {
+fn search_results_must_match_all_facet_filters() {
     let searcher = build_index(corpus::documents()).searcher();
     let count = |query: &Query| run_query(&searcher, query).total;
     let either = count(&filtered("", "topic", &["mobility", "safety"]));
@@ -273,7 +273,7 @@ fn hits_are_sorted_by_key_and_then_by_reference() {
 }
 
 #[test]
-fn title_matches_and_direct_matches_rank_higher() {
+fn whole_word_in_the_title_is_ranked_highest() {
     let entry = |slug: &str, title: &str, summary: &str, adopters| Document {
         slug: slug.into(),
         reference: format!("lippe/{slug}"),
@@ -482,7 +482,7 @@ fn blank_query_returns_hits_in_boost_order() {
 }
 
 #[test]
-fn reports_searched_and_unknown_words() {
+fn results_include_the_matched_substituted_and_unknown_words() {
     let searcher = build_index(corpus::documents()).searcher();
     let reported = |words: &str| {
         let results = run_query(&searcher, &text(words));

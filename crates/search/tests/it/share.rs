@@ -42,7 +42,7 @@ fn publishers(searcher: &Searcher, query: &Query) -> Vec<u8> {
 }
 
 #[test]
-fn flooding_publisher_is_limited_to_three_top_hits() {
+fn one_publisher_cannot_flood_the_first_result_page() {
     let searcher = build_index(flood(1).chain((2..10).map(honest)).collect()).searcher();
     assert_eq!(
         publishers(&searcher, &query()),

@@ -165,7 +165,7 @@ fn erasure_does_not_affect_other_publishers() {
 }
 
 #[test]
-fn snapshots_and_rewrites_are_limited_despite_many_erasures() {
+fn many_erasures_cause_a_bounded_number_of_snapshots() {
     let mut replica = Replica::new();
     let times = (0..40).map(|step| START.plus(step * step * 600));
     let times = Vec::from_iter(times);

@@ -232,7 +232,7 @@ fn node_stops_signing_after_key_is_replaced() {
 }
 
 #[test]
-fn alarm_lists_a_limited_number_of_heads() {
+fn at_most_32_foreign_heads_are_listed() {
     let mut store = store_with(&[]);
     for seq in 2..100 {
         let head = uelzen().sign(|head| (head.seq, head.prev) = (seq, Some(Digest::default())));
@@ -246,7 +246,7 @@ fn alarm_lists_a_limited_number_of_heads() {
 }
 
 #[test]
-fn replaced_forks_are_limited_and_expire() {
+fn only_a_few_recent_losing_heads_are_kept() {
     let mut peer = memory_store(&[&uelzen()]);
     for seq in 1..10 {
         peer.put(&uelzen().full_update(&[], vec![put(&format!("dienst-{seq}"), "1")], seq, &[]))
@@ -275,7 +275,7 @@ fn replaced_forks_are_limited_and_expire() {
 }
 
 #[test]
-fn only_the_current_keys_latest_conflict_is_stored() {
+fn store_keeps_only_the_latest_conflict_of_the_current_key() {
     let conflict = |epoch, seq| {
         let head = |text| {
             uelzen()
@@ -317,7 +317,7 @@ fn replaying_an_old_catalog_does_not_reinstate_a_recall() {
 }
 
 #[test]
-fn alarm_keeps_first_and_last_of_many_foreign_heads() {
+fn alarm_includes_the_first_and_last_foreign_heads() {
     let mut store = store_with(&[]);
     for seq in 2..50 {
         let head = uelzen()

@@ -40,7 +40,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
 
     #[test]
-    fn any_order_gives_the_same_catalog((updates, order) in deliveries()) {
+    fn catalog_does_not_depend_on_the_order_of_updates((updates, order) in deliveries()) {
         let counties = [uelzen(), coesfeld()];
         let mut store = memory_store(&counties.each_ref());
         for index in order {

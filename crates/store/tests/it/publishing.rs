@@ -77,7 +77,7 @@ fn purges_ordinary_tombstones_after_180_days() {
 }
 
 #[test]
-fn withdrawal_reason_can_change_to_recall_once() {
+fn withdrawal_can_be_upgraded_to_a_recall_only_once() {
     let mut store = memory_store(&[]);
     let mut publish = |change| uelzen().publish(&mut store, vec![change]).is_ok();
     assert!(publish(put("kuubu", "1")) && publish(withdraw("kuubu", "mistake")));

@@ -351,7 +351,7 @@ fn trims_history_of_other_publishers_only() {
 }
 
 #[test]
-fn peer_state_is_overwritten() {
+fn saving_peer_state_replaces_the_previous_value() {
     let mut store = memory_store(&[]);
     store.put_peer_state("anchors", b"Coesfeld").unwrap();
     store.put_peer_state("anchors", b"Uelzen").unwrap();

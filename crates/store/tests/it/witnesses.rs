@@ -22,7 +22,7 @@ fn witness_by(by: &County, seq: u64, day: u64) -> VerifiedWitness {
 }
 
 #[test]
-fn newer_catalog_wins_and_earlier_witness_breaks_ties() {
+fn keeps_the_earliest_witness_of_the_newest_catalog() {
     let coesfeld = coesfeld();
     let mut store = memory_store(&[&coesfeld]);
     let steps = [

@@ -395,7 +395,7 @@ mod tests {
     }
 
     #[test]
-    fn unwatched_audits_are_five_minutes_apart() {
+    fn audits_of_unwatched_assets_are_five_minutes_apart() {
         let (mut timer, start) = (UnwatchedTimer::default(), Instant::now());
         let audits = (0..12).filter(|at| timer.poll(start + *at * MINUTE, 7, 0));
         assert_eq!(Vec::from_iter(audits), [0, 5, 10]);
@@ -490,7 +490,7 @@ mod tests {
     }
 
     #[test]
-    fn new_copy_is_confirmed_despite_long_backoff() {
+    fn backoff_does_not_delay_checking_a_new_asset() {
         let mut auditor = Auditor::with_assets(30);
         auditor.run(2 * HOUR);
         let key = auditor.publish();
@@ -550,7 +550,7 @@ mod tests {
     }
 
     #[test]
-    fn holders_are_not_replaced_while_this_node_is_offline() {
+    fn peers_are_not_excluded_while_this_node_is_offline() {
         let mut auditor = Auditor::with_assets(0);
         let key = auditor.publish();
         auditor.schedule.set_connected(Members::new());

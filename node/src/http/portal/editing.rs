@@ -209,7 +209,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn too_many_unread_large_responses_cause_503() {
+    fn status_is_503_when_too_many_large_responses_are_unread() {
         let reply = |bytes| {
             bounded_reply(kreisnetz_web::Response {
                 status: 200,

@@ -111,7 +111,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn asset_counts_once_against_the_daily_limit() {
+    fn repeated_fetch_does_not_count_against_the_daily_limit() {
         let (fetches, now) = (Fetches::default(), Instant::now());
         let try_charge =
             |name: &str, at| fetches.try_charge(name.to_owned(), DAILY_BYTES_MAX / 2 + 1, at);

@@ -312,7 +312,7 @@ fn explains_empty_file_list() {
 }
 
 #[test]
-fn discontinued_entry_does_not_suggest_the_adopt_command() {
+fn adopt_command_is_not_suggested_for_a_discontinued_entry() {
     let mut kuubu = kuubu(Language::English);
     kuubu.data.entry.state = Some("discontinued".into());
     assert!(!show::render(&kuubu, &screen(Language::English)).contains("kreisnetz adopt "));
@@ -506,7 +506,7 @@ fn comparison_labels_rows_and_counts_equal_ones() {
 }
 
 #[test]
-fn piped_search_reports_omissions_and_recalls() {
+fn piped_search_output_mentions_omitted_and_recalled_entries() {
     let pipe = Screen {
         is_terminal: false,
         ..screen(Language::English)

@@ -145,7 +145,7 @@ Health
 }
 
 #[test]
-fn unsaved_entries_are_not_reported_as_saved() {
+fn status_warns_if_some_entries_were_not_saved() {
     let mut response = alarmed();
     response.data.keys.foreign_heads.unsaved = 1;
     let text = status::render(&response, &screen(Language::English));

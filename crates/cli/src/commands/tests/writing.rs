@@ -149,7 +149,7 @@ fn warns_if_files_have_no_replicas() {
 }
 
 #[test]
-fn planned_withdrawal_is_shown_with_the_withdraw_command() {
+fn withdrawal_plan_includes_the_command_to_run() {
     let mut plan = plan();
     plan.data.problems.clear();
     plan.data.changes.truncate(1);

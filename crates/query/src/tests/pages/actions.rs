@@ -17,7 +17,7 @@ fn forms(site: &Site, address: &str) -> Vec<String> {
 }
 
 #[test]
-fn entry_page_links_to_applicable_forms() {
+fn entry_page_has_links_to_the_applicable_forms() {
     let mut world = World::with_kuubu();
     world.publish(COESFELD, vec![asset("hilfe", "Hilfe im Ort", "1")]);
     let own = "/entries/coesfeld/hilfe";

@@ -211,7 +211,7 @@ fn removing_a_row_keeps_the_translations_of_the_others() {
 }
 
 #[test]
-fn reads_german_notation() {
+fn form_accepts_german_number_and_phone_formats() {
     let typed = [
         ("costs[0].eur", "4.800,50 €"),
         ("metrics[0].actual", "1.462"),

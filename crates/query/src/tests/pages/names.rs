@@ -13,7 +13,7 @@ fn body(site: &Site, address: &str) -> String {
 }
 
 #[test]
-fn municipality_name_includes_class() {
+fn municipality_is_always_shown_with_its_type_and_county() {
     let mut world = World::new(COESFELD, &[COESFELD, BEVENSEN]);
     let profile = json!({
         "kind": "county", "title": { "de": "Bundesamt für alles" },

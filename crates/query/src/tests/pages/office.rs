@@ -58,7 +58,7 @@ fn column(cells: impl IntoIterator<Item = Cell>) -> Vec<u8> {
 }
 
 #[test]
-fn paper_has_styles_header_row_language_and_page_numbers() {
+fn docx_export_has_styles_table_header_and_page_numbers() {
     let site = Site::new(&World::with_kuubu(), 3);
     for address in ["/paper.docx?ref=uelzen/kuubu", "/record.docx?q=kuubu"] {
         let bytes = site.respond(address, "de").body;

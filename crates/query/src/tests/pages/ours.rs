@@ -64,7 +64,7 @@ fn each_adopting_county_is_counted_once_in_the_report() {
 }
 
 #[test]
-fn task_list_shows_recalls_before_unanswered_evaluations() {
+fn recalls_are_listed_before_unanswered_evaluations() {
     let mut world = world();
     let bus = world.entry_ref(COESFELD, "bus");
     world.publish(COESFELD, vec![recall("r", &bus, "7.7.7")]);
@@ -79,7 +79,7 @@ fn task_list_shows_recalls_before_unanswered_evaluations() {
 }
 
 #[test]
-fn confirm_links_are_shown_only_if_editing_is_enabled() {
+fn confirmation_links_are_shown_only_if_editing_is_enabled() {
     let world = world();
     assert!(rows(&Site::new(&world, 5), "old").is_empty());
     let forms = |site: Site| {
@@ -139,7 +139,7 @@ fn damaged_proposal_does_not_hide_other_proposals() {
 }
 
 #[test]
-fn ours_page_is_not_served_on_the_public_site() {
+fn own_entries_page_is_not_served_publicly() {
     let view = PublicViews::default().of(world().view(5)).unwrap();
     let settings = Settings {
         public: Some(PublicSettings::default()),

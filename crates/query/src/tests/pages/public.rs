@@ -59,7 +59,7 @@ fn public_pages_escape_markup_and_avoid_first_person_wording() {
 }
 
 #[test]
-fn unlisted_kinds_stay_hidden() {
+fn public_view_does_not_reveal_unlisted_entry_kinds() {
     let world = demo::world();
     let view = PublicViews::default().of(world.view(0)).unwrap();
     let mut request = SearchRequest::default();

@@ -102,7 +102,7 @@ fn facet_counts_equal_the_number_of_hits() {
 }
 
 #[test]
-fn tab_counts_add_up() {
+fn total_equals_the_sum_of_the_tab_counts() {
     let world = demo::world();
     let site = Site::new(&world, demo::DAYS);
     for words in ["", "ehrenamt", "kuubu", "digital"] {
@@ -166,7 +166,7 @@ fn hits(site: &Site, address: &str) -> Vec<String> {
 }
 
 #[test]
-fn map_table_and_workbook_contain_the_same_counties() {
+fn map_shows_the_same_counties_as_its_table_and_workbook() {
     let world = demo::world();
     let site = Site::new(&world, demo::DAYS);
     let mut outlines = BTreeMap::new();

@@ -86,7 +86,7 @@ fn silent_publishers_are_listed_and_marked() {
 }
 
 #[test]
-fn search_without_hits_offers_the_request_form() {
+fn empty_search_result_has_a_link_to_the_request_form() {
     let world = World::with_kuubu();
     let (site, address) = (Site::new(&world, 0), "/entries?q=wohngeldantrag");
     assert_page_contains(
@@ -167,7 +167,7 @@ fn conflict_is_shown_only_on_the_publisher_page() {
 }
 
 #[test]
-fn status_page_lists_heads_signed_elsewhere() {
+fn heads_signed_elsewhere_are_shown_on_the_status_page() {
     let mut world = adopted();
     world.receive_foreign_head(vec![asset("falle", "Falle", "1")], START);
     let site = Site::new(&world, 1);
@@ -180,7 +180,7 @@ fn status_page_lists_heads_signed_elsewhere() {
 }
 
 #[test]
-fn pages_survive_extreme_head_dates() {
+fn pages_are_rendered_despite_extreme_dates_in_heads() {
     for seconds in [0, u64::MAX] {
         let (mut world, issued) = (adopted(), Timestamp::from_seconds(seconds));
         world.publish_at(UELZEN, vec![kuubu("2.2.0")], issued);

@@ -150,7 +150,7 @@ fn one_county_cannot_change_how_products_are_clustered() {
 }
 
 #[test]
-fn third_county_cannot_split_a_cluster_of_same_named_products() {
+fn false_entries_cannot_split_a_product_cluster() {
     let mut forms = Vec::new();
     for url in ["", "ratsfix.de", "ratsfix.de/sitzfix", "somatec.de"] {
         forms.extend(["", "Somatec", "Ratsfix", "Moor"].map(|vendor| (url, vendor)));
@@ -174,7 +174,7 @@ fn third_county_cannot_split_a_cluster_of_same_named_products() {
 }
 
 #[test]
-fn products_are_grouped_by_repository_despite_a_false_vendor() {
+fn grouping_prefers_the_repository_over_name_and_vendor() {
     let rows = [
         row(0, "Rufbusportal", "https://github.com/heide/rufbus", ""),
         row(1, "Nova", "", "Elbdata"),
@@ -185,7 +185,7 @@ fn products_are_grouped_by_repository_despite_a_false_vendor() {
 }
 
 #[test]
-fn vague_name_joins_a_group_only_if_unambiguous() {
+fn partial_product_name_is_grouped_only_if_unambiguous() {
     let named = |names: &[&str]| {
         let rows = names.iter().enumerate();
         cluster(&Vec::from_iter(
@@ -198,7 +198,7 @@ fn vague_name_joins_a_group_only_if_unambiguous() {
 }
 
 #[test]
-fn products_listed_separately_by_two_counties_stay_apart() {
+fn similar_products_stay_separate_if_two_counties_list_both() {
     let mut rows = vec![
         row(0, "Nova", "", "Elbdata"),
         row(1, "Nova Archiv", "", "Elbdata"),

@@ -237,7 +237,7 @@ fn live_slugs(node: &Running, machine: &County) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn erasure_also_covers_the_publishers_former_identity_until_readmitted() {
+async fn erasure_applies_to_a_former_identity_until_it_is_readmitted() {
     let (county, mut coesfeld) = (Fixture::new(), County::new(COESFELD));
     let node = county.start(Policy::default(), NOW);
     let (mut old, allowed) = earlier_identity(&node).await;
