@@ -223,7 +223,7 @@ mod tests {
     }
 
     #[test]
-    fn help_pages() {
+    fn help_pages_match_the_snapshot() {
         let mut pages = Vec::new();
         for topic in command_names()
             .into_iter()

@@ -40,7 +40,7 @@ fn imported() -> ImportData {
 }
 
 #[test]
-fn import_lists_rejections_with_reasons() {
+fn import_output_includes_the_reason_for_each_rejection() {
     let text = import::render(&wrap_response(imported()), &screen(Language::English));
     assert_snapshot!(text);
     let german = import::render(
@@ -56,7 +56,7 @@ fn import_lists_rejections_with_reasons() {
 }
 
 #[test]
-fn export_lists_contents_and_skipped_publishers() {
+fn export_output_includes_totals_and_skipped_publishers() {
     let data = ExportData {
         dry_run: false,
         file: "kreise.bundle".into(),

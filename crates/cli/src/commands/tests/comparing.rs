@@ -70,16 +70,16 @@ fn render_comparison(count: usize, width: usize) -> String {
 }
 
 #[test]
-fn cells_wrap_and_share_width() {
+fn comparison_cells_are_wrapped_to_fit_the_screen() {
     assert_snapshot!(render_comparison(2, 80));
 }
 
 #[test]
-fn headings_split_after_slash() {
+fn long_headings_are_wrapped_after_the_slash() {
     assert_snapshot!(render_comparison(3, 80));
 }
 
 #[test]
-fn narrow_terminal_stacks_entries() {
+fn compared_entries_are_stacked_on_a_narrow_terminal() {
     assert_snapshot!(render_comparison(3, 70));
 }

@@ -162,7 +162,7 @@ fn piped_hits_are_tab_separated() {
 }
 
 #[test]
-fn accessible_search_has_one_value_per_line() {
+fn accessible_search_output_has_one_value_per_line() {
     let mut results = search_response();
     results.data.items.truncate(1);
     results.data.total = 1;
@@ -458,7 +458,7 @@ fn inbox_shows_recall_and_next_step() {
 }
 
 #[test]
-fn comparison_labels_rows_and_counts_equal_ones() {
+fn comparison_table_matches_the_snapshot() {
     let entries = [
         entry(
             county("uelzen", "Uelzen", "03360"),

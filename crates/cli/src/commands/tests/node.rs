@@ -49,7 +49,7 @@ fn renders_status_in_both_languages() {
 }
 
 #[test]
-fn accessible_status_replaces_symbols_with_words() {
+fn status_has_words_instead_of_symbols_in_accessible_mode() {
     let screen = Screen {
         accessible: true,
         color: true,

@@ -85,7 +85,7 @@ fn verified(file: VerifiedFile) -> VerifyData {
 }
 
 #[test]
-fn shows_claim_witnesses_and_limits() {
+fn verify_output_includes_the_claim_witnesses_and_caveats() {
     let data = || {
         wrap_response(verified(file(
             ProofState::Valid,

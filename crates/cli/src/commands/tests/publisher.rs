@@ -55,7 +55,7 @@ fn forked() -> ApiResponse<PublisherData> {
 }
 
 #[test]
-fn shows_heads_and_the_conflicting_pair() {
+fn renders_a_publisher_with_conflicting_heads() {
     let mut response = forked();
     response.data.publisher.admission = kreisnetz_api::Admission::Admitted;
     assert_snapshot!(publisher::render(&response, &screen(Language::English)));

@@ -108,7 +108,7 @@ fn renders_publish_dry_run() {
 }
 
 #[test]
-fn publish_shows_holders_and_undo() {
+fn publish_output_includes_holders_and_the_undo_command() {
     let mut done = plan();
     done.data.dry_run = false;
     done.data.changes.truncate(1);
@@ -174,7 +174,7 @@ fn renders_adoption_in_both_languages() {
 }
 
 #[test]
-fn renders_adoption_dry_run() {
+fn renders_the_dry_run_of_an_adoption() {
     let mut plan = adoption();
     plan.data.head = None;
     plan.data.fetched_bytes = 120_000_000;
@@ -192,7 +192,7 @@ fn renders_adoption_dry_run() {
 }
 
 #[test]
-fn draft_dry_run_renders_differently() {
+fn draft_output_and_dry_run_output_match_their_snapshots() {
     let created = wrap_response(DraftData {
         slug: "kuubu".into(),
         kind: "asset".into(),
