@@ -8,6 +8,7 @@ from unittest.mock import patch
 
 import centre
 from county import FOUNDERS, HOST, founder
+from manual import REPOSITORY
 from service import pid, restart
 from shell import ANSWERS, ASKS_COUNTY, expect, sh, sheet
 
@@ -165,6 +166,7 @@ def everyday(text):
 
 @section("Importing your inventory")
 def inventory(text):
+    sh(f"install -m 644 {REPOSITORY}/crates/authoring/src/drafts/table/tests/libreoffice.xlsx software.xlsx")
     sh("kreisnetz adopt https://aktenplan.example.org --title Aktenplan --yes")
     text.run(NAME="aktenplan")
 
